@@ -12,7 +12,7 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { MINUTE, minutes } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { showNotice } from '../../platform/system-notice.ts';
-import { playTone } from '../../platform/tone.ts';
+import { playTone, unlockTones } from '../../platform/tone.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { callSpeakers, callsOf, startsToCome } from '../../session/meeting/run/calls.ts';
@@ -35,6 +35,7 @@ export function useNotices(wishes: NoticeWishes): void {
   const toasts = useToasts();
   const latest = useRef(wishes);
   latest.current = wishes;
+  useEffect(() => (wishes.sound ? unlockTones() : undefined), [wishes.sound]);
 
   useEffect(() => {
     const { meeting, sync } = open;

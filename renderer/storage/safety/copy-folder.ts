@@ -1,16 +1,29 @@
+import { isWholeCopy } from './copy-format.ts';
+
 /** A folder of files outside the database. */
 export interface CopyFolder {
   names(): Promise<readonly string[]>;
   /** `null` when there is no such file. */
   read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;
-  /** All of it or nothing. */
+  /** All of it or nothing. Only in a worker. */
   write(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
   remove(name: string): Promise<void>;
+}
+
+/** What a worker can open a file as. */
+interface SyncAccess {
+  truncate(size: number): void;
+  write(bytes: Uint8Array, options: { readonly at: number }): number;
+  flush(): void;
+  close(): void;
 }
 
 /**
  * In the file system that a browser keeps for each origin (WHATWG File System, 3), which the database is no part of.
  * `null` where a page has none: a guest's that did not come over https.
+ *
+ * Safari before 26 can only overwrite a file in place. There a copy goes to a folder of spares first, so that one of the
+ * two is whole whenever the writing is cut off.
  */
 export async function openCopyFolder(
   database: string,
@@ -19,6 +32,11 @@ export async function openCopyFolder(
   if (!storage?.getDirectory) return null;
   const root = await storage.getDirectory();
   const folder = await root.getDirectoryHandle(`${database}-safety-copies`, { create: true });
+  const sparesName = `${database}-safety-spares`;
+  const spares = (): Promise<FileSystemDirectoryHandle | null> =>
+    ifThere(root.getDirectoryHandle(sparesName));
+  const removeSpare = async (name: string): Promise<unknown> => ifThere((await spares())?.removeEntry(name));
+  const hasWhole = async (name: string): Promise<boolean> => isWholeCopy(await readFile(folder, name));
   return {
     names: async () => {
       const names: string[] = [];
@@ -26,22 +44,56 @@ export async function openCopyFolder(
       return names;
     },
     read: async (name) => {
-      const handle = await ifThere(folder.getFileHandle(name));
-      return handle && new Uint8Array(await (await handle.getFile()).arrayBuffer());
+      const spare = await readFile(await spares(), name);
+      return isWholeCopy(spare) && !(await hasWhole(name)) ? spare : readFile(folder, name);
     },
     write: async (name, bytes) => {
-      // What is written takes the place of the file when it is closed, and not before.
-      const file = await (await folder.getFileHandle(name, { create: true })).createWritable();
-      await file.write(bytes);
-      await file.close();
+      const handle = await folder.getFileHandle(name, { create: true });
+      if (typeof handle.createWritable === 'function') {
+        // What is written takes the place of the file when it is closed, and not before.
+        const file = await handle.createWritable();
+        await file.write(bytes);
+        await file.close();
+      } else {
+        // Beside a copy that is not whole, the spare is the only good one and must stay.
+        if (await hasWhole(name)) {
+          const spareFolder = await root.getDirectoryHandle(sparesName, { create: true });
+          await overwrite(await spareFolder.getFileHandle(name, { create: true }), bytes);
+        }
+        await overwrite(handle, bytes);
+      }
+      await removeSpare(name);
     },
-    remove: async (name) => void (await ifThere(folder.removeEntry(name))),
+    remove: async (name) => {
+      await removeSpare(name);
+      await ifThere(folder.removeEntry(name));
+    },
   };
 }
 
-async function ifThere<T>(entry: Promise<T>): Promise<T | null> {
+async function readFile(
+  folder: FileSystemDirectoryHandle | null,
+  name: string,
+): Promise<Uint8Array<ArrayBuffer> | null> {
+  const handle = await ifThere(folder?.getFileHandle(name));
+  return handle && new Uint8Array(await (await handle.getFile()).arrayBuffer());
+}
+
+async function overwrite(handle: FileSystemFileHandle, bytes: Uint8Array): Promise<void> {
+  const inWorker = handle as FileSystemFileHandle & { createSyncAccessHandle(): Promise<SyncAccess> };
+  const file = await inWorker.createSyncAccessHandle();
   try {
-    return await entry;
+    file.truncate(0);
+    if (file.write(bytes, { at: 0 }) < bytes.length) throw new Error('A safety copy was written in part');
+    file.flush();
+  } finally {
+    file.close();
+  }
+}
+
+async function ifThere<T>(entry: Promise<T> | undefined): Promise<T | null> {
+  try {
+    return (await entry) ?? null;
   } catch (error) {
     if (error instanceof DOMException && error.name === 'NotFoundError') return null;
     throw error;

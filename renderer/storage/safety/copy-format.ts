@@ -29,11 +29,15 @@ export function encodeCopy({ update, ...facts }: SafetyCopy): Uint8Array<ArrayBu
   return copy;
 }
 
+export function isWholeCopy(copy: Uint8Array | null): boolean {
+  if (!copy || copy.length < HEAD) return false;
+  return new DataView(copy.buffer, copy.byteOffset).getUint32(0) === crc32(copy.subarray(4));
+}
+
 /** `null` for bytes that are not a whole copy. */
 export function decodeCopy(copy: Uint8Array<ArrayBuffer>): SafetyCopy | null {
-  if (copy.length < HEAD) return null;
+  if (!isWholeCopy(copy)) return null;
   const head = new DataView(copy.buffer, copy.byteOffset);
-  if (head.getUint32(0) !== crc32(copy.subarray(4))) return null;
   const update = HEAD + head.getUint32(4);
   const facts = JSON.parse(new TextDecoder().decode(copy.subarray(HEAD, update)));
   return { ...facts, update: update < copy.length ? copy.slice(update) : null };
