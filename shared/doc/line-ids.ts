@@ -4,7 +4,7 @@
 import type * as Y from 'yjs';
 import { linesWithId, setLineAttrs, type TextLineRef } from '../text/crdt/lines.ts';
 import { compare } from './entity.ts';
-import { REPAIR } from './origins.ts';
+import { PARTED } from './origins.ts';
 import { isRemoved } from './removal.ts';
 import { allTexts } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
@@ -29,7 +29,7 @@ export function partLines(doc: Y.Doc): number {
       const suffix = originOf(line).replace(/\W/g, '-').slice(0, 46);
       setLineAttrs(line, { id: `${line.id.slice(0, 80) || 'line'}-${suffix}` });
     }
-  }, REPAIR);
+  }, PARTED);
   return others.length;
 }
 

@@ -10,7 +10,13 @@ export const IMPORTED = Symbol('imported');
 export const UPGRADE = Symbol('upgrade');
 /** What a broken or hostile member left, put right (repair-document.ts). */
 export const REPAIR = Symbol('repair');
+/** New ids for lines that a merge left with the same one (line-ids.ts). */
+export const PARTED = Symbol('parted');
 /** A session saying who writes in it (writers.ts). */
 export const WRITER = Symbol('writer');
+/** The numbers under which lines were exported (sent-numbers.ts). */
+export const NUMBERED = Symbol('numbered');
 /** Hidden text erased for good (purge.ts). */
 export const PURGE = Symbol('purge');
+/** The same, by the app itself once the text has been hidden long enough. */
+export const EXPIRED = Symbol('expired');

@@ -4,7 +4,7 @@ import * as Y from 'yjs';
 import type { CharId } from '../text/crdt/char-ids.ts';
 import { DELETION } from '../text/crdt/model.ts';
 import { purgeText } from '../text/crdt/purge.ts';
-import { PURGE } from './origins.ts';
+import { EXPIRED, PURGE } from './origins.ts';
 import { isRemoved } from './removal.ts';
 import { erasuresOf } from './schema.ts';
 import { allTexts } from './texts.ts';
@@ -33,7 +33,7 @@ export function endUndoAtPurge(manager: Y.UndoManager): void {
     doc.once('afterAllTransactions', () => collectDeleted(doc));
   });
   doc.on('afterTransaction', (transaction: Y.Transaction) => {
-    if (transaction.local && transaction.origin !== PURGE) return;
+    if (transaction.local && transaction.origin !== PURGE && transaction.origin !== EXPIRED) return;
     Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
       const { id } = struct;
       // Somebody else's purge shows in the deletion records that it writes again.

@@ -7,6 +7,7 @@ import { isLineName, type LineNumber, NUMBER_TEXT, numberText } from '../domain/
 import type { CalendarDate, Instant } from '../domain/time.ts';
 import { MAX_ENTRIES } from './check-document.ts';
 import { command } from './entity.ts';
+import { NUMBERED } from './origins.ts';
 import { calendarDate } from './read-fields.ts';
 
 export function sentNumbersOf(doc: Y.Doc): Y.Map<unknown> {
@@ -39,6 +40,6 @@ export function fixNumbers(
   const added = [...lines]
     .map(([line, given]) => ({ line, number: numberText(given), at, day: given.fixedOn ?? day }))
     .filter(({ line, number }) => isLineName(line) && !known.has(`${line} ${number}`));
-  if (added.length > 0) command(doc, () => writeNumbers(doc, added));
+  if (added.length > 0) doc.transact(() => command(doc, () => writeNumbers(doc, added)), NUMBERED);
   return true;
 }

@@ -14,6 +14,7 @@ import { type Act, breaksLock } from './lock.ts';
 import { noteOwnWriting } from './note-writer.ts';
 import { isReadOnly, readRoomMemory, roomKey } from './rooms/room-memory.ts';
 import { readMemory } from './rooms/shared-meetings.ts';
+import { BOOKKEEPING } from './rooms/unsent.ts';
 
 export type EditServices = Pick<Services, 'library' | 'now' | 'newId' | 'me'>;
 
@@ -70,7 +71,13 @@ async function openAndEdit(
     upgrade(doc);
     if (!ignoresLock && breaksLock(doc, act)) return fail(t('app.edit.locked'));
     const offWriting = noteOwnWriting(doc, () => services.me);
+    let hasWork = false;
+    const onUpdate = (_: Uint8Array, origin: unknown): void => {
+      hasWork ||= !BOOKKEEPING.has(origin);
+    };
+    doc.on('update', onUpdate);
     const found = act(doc);
+    doc.off('update', onUpdate);
     offWriting();
     if (!found) return fail(t('app.edit.gone'));
     const { problem } = await stored.settled();
@@ -78,7 +85,7 @@ async function openAndEdit(
     // Background sync may have written to it meanwhile.
     await stored.catchUp();
     await stored.putDerived(derive(id, doc, services.now()));
-    return ok({ shared: await noteUnsent(services, id) });
+    return ok({ shared: await noteUnsent(services, id, hasWork) });
   } catch (error) {
     console.error(error);
     return fail(translate(storageError(error).reason));
@@ -101,10 +108,15 @@ function refusalOf(doc: Y.Doc): string {
   }
 }
 
-/** Counts the change as one that nobody else has, until the meeting has been connected. Whether it is shared at all. */
-async function noteUnsent({ library, newId }: EditServices, id: MeetingId): Promise<boolean> {
+/** Counts work as a change that nobody else has, until the meeting has been connected. Whether it is shared at all. */
+async function noteUnsent(
+  { library, newId }: EditServices,
+  id: MeetingId,
+  hasWork: boolean,
+): Promise<boolean> {
   const isShared = (kept: unknown) => readRoomMemory(kept, id).room !== null;
   if (!isShared(await library.settings.get(roomKey(id)))) return false;
+  if (!hasWork) return true;
   await library.settings.update(roomKey(id), (kept) => {
     const memory = readRoomMemory(kept, id);
     return memory.room ? { ...memory, unsent: { ...memory.unsent, [newId()]: 1 } } : kept;

@@ -2,7 +2,7 @@
 // count never says less than is true; what is confirmed, the mesh says.
 
 import type * as Y from 'yjs';
-import { LOADED, LOCAL, UPGRADE, WRITER } from '../../../../shared/doc/origins.ts';
+import { EXPIRED, LOADED, LOCAL, NUMBERED, PARTED, UPGRADE, WRITER } from '../../../../shared/doc/origins.ts';
 
 export interface Unsent {
   readonly count: number;
@@ -21,9 +21,19 @@ export interface UnsentOptions {
 /** Typing that goes on after a shorter pause is the same act. */
 const PAUSE = 2_000;
 
+/** What the app writes by itself. It syncs like the rest, but nobody misses it as work. */
+export const BOOKKEEPING: ReadonlySet<unknown> = new Set([
+  LOADED,
+  WRITER,
+  UPGRADE,
+  NUMBERED,
+  PARTED,
+  EXPIRED,
+]);
+
 /** Not what peers did, other windows of this computer (they count for themselves), or the app by itself. */
 export function isOwnEdit(origin: unknown, local: boolean): boolean {
-  return local && origin !== LOADED && origin !== WRITER && origin !== UPGRADE;
+  return local && !BOOKKEEPING.has(origin);
 }
 
 export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions): Unsent {

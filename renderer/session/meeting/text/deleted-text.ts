@@ -1,6 +1,7 @@
 // When hidden text is erased for good: once nobody can need it for undo or for a merge.
 
 import * as Y from 'yjs';
+import { EXPIRED } from '../../../../shared/doc/origins.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { readClocks } from '../../../../shared/doc/written-since.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
@@ -21,7 +22,10 @@ export async function purgeExpired(
   if (now - at < RETENTION || !mayEdit()) return;
   if (vector instanceof Uint8Array) {
     const clocks = readClocks(vector);
-    purgeDeletedText(doc, ({ client, clock }) => clock < (clocks.get(client) ?? 0));
+    doc.transact(
+      () => purgeDeletedText(doc, ({ client, clock }) => clock < (clocks.get(client) ?? 0)),
+      EXPIRED,
+    );
   }
   await settings.put(key, [now, Y.encodeStateVector(doc)]);
 }

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import type * as Y from 'yjs';
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import { roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
@@ -7,9 +8,11 @@ import { addDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { metaOf, SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
+import { fixNumbers, sentNumbersOf } from '../../../../shared/doc/sent-numbers.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { readWriters } from '../../../../shared/doc/writers.ts';
 import type { ActionId, ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
+import { lineName } from '../../../../shared/domain/registers/line-numbers.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { date, present } from '../../../shared/doc/peers.ts';
 import { action, doc as text } from '../../../shared/publish/sample-record.ts';
@@ -73,6 +76,19 @@ describe('an action item of a meeting that is not open', () => {
     await settings.put(roomKey(session.id), { room: { invite, joinedAt: 0, offline: true } });
     expect(await finish(session, session.item)).toEqual({ ok: true, value: { shared: true } });
     expect((await session.open()).sync.status.getState().unsent).toBe(1);
+  });
+
+  test('of a room is no unsynced change when an export only fixes its number, open or not', async () => {
+    const session = await withAction();
+    const invite = { secret: new Uint8Array(32), meeting: session.id, title: '', relays: [] };
+    await session.library.settings.put(roomKey(session.id), { room: { invite, joinedAt: 0, offline: true } });
+    const fix = (line: string) => (doc: Y.Doc) =>
+      fixNumbers(doc, new Map([[line, { number: 1 }]]), date('2026-03-10'), session.now());
+    await editStored({ ...session, newId, me: ME })(session.id, fix(lineName('A', BOOK)));
+    const open = await session.open();
+    fix(lineName('D', 'other'))(open.doc);
+    expect(sentNumbersOf(open.doc).size).toBe(2);
+    expect(open.sync.status.getState().unsent).toBe(0);
   });
 
   test('stays as it is where nothing may be written, and the reason is said', async () => {
