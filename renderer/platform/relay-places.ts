@@ -14,6 +14,22 @@ export function isLoopback(url: string): boolean {
   return /^wss?:\/\/(?:127\.|localhost[:/]|localhost$|\[::1\])/i.test(url);
 }
 
+/** Private, shared and link-local IP addresses. */
+const PRIVATE_IP =
+  /^(?:(?:10\.\d+|172\.(?:1[6-9]|2\d|3[01])|192\.168|169\.254|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\.\d+\.\d+$|\[(?:f[cd]..|fe80):)/i;
+/** Names that only a local network resolves. */
+const LOCAL_NAME = /^[\w-]+$|\.(?:local|lan|internal|home\.arpa)$/i;
+
+export function isOnLocalNetwork(url: string): boolean {
+  const host = relayName(url).replace(/:\d+$/, '');
+  return PRIVATE_IP.test(host) || LOCAL_NAME.test(host);
+}
+
+/** The kinds of address that the desktop app hosts at. A team's server without TLS on a local network looks the same. */
+export function isHostsComputer(url: string): boolean {
+  return isPeerAddress(url) || (/^ws:/i.test(url) && !isLoopback(url) && isOnLocalNetwork(url));
+}
+
 /**
  * The page that our relay at `url` serves beside its `signal`, where an invite opens in a browser; `null` for an address
  * of another form, which may belong to a relay without pages.

@@ -5,21 +5,14 @@ import type { Invite } from '../../../../shared/invite/invite.ts';
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { isOnlyLocal, type OwnPage, pageOfInvite } from '../../../platform/invite-address.ts';
-import { isLoopback, relayName } from '../../../platform/relay-places.ts';
+import { isLoopback, isOnLocalNetwork, relayName } from '../../../platform/relay-places.ts';
 
 type Reach = 'networkHere' | 'network' | 'internetHere' | 'internet' | 'server';
-
-/** Private, shared and link-local IP addresses. */
-const PRIVATE_IP =
-  /^(?:(?:10\.\d+|172\.(?:1[6-9]|2\d|3[01])|192\.168|169\.254|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\.\d+\.\d+$|\[(?:f[cd]..|fe80):)/i;
-/** Names that only a local network resolves. */
-const LOCAL_NAME = /^[\w-]+$|\.(?:local|lan|internal|home\.arpa)$/i;
 
 function reachOf(relay: string, hosted: LanState | null): Reach {
   if (isPeerAddress(relay)) return relay === hosted?.peer?.address ? 'internetHere' : 'internet';
   if (hosted?.addresses.some((address) => address.relay === relay)) return 'networkHere';
-  const host = relayName(relay).replace(/:\d+$/, '');
-  return PRIVATE_IP.test(host) || LOCAL_NAME.test(host) ? 'network' : 'server';
+  return isOnLocalNetwork(relay) ? 'network' : 'server';
 }
 
 /** One line for each kind of way to the meeting. A browser can take only the one whose page the link opens. */

@@ -2,10 +2,14 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { nameList } from '../../../session/meeting/people/people-words.ts';
-import type { BanReason, Merge } from '../../../session/sync-types.ts';
+import type { BanReason, Merge, SyncStatus } from '../../../session/sync-types.ts';
 
 export type SyncStrip =
-  | { readonly kind: 'offline'; readonly since: Instant | null }
+  | {
+      readonly kind: 'offline';
+      readonly since: Instant | null;
+      readonly unreachable?: SyncStatus['unreachable'];
+    }
   | { readonly kind: 'merged'; readonly merge: Merge; readonly disputed?: readonly string[] }
   | { readonly kind: 'dropped'; readonly device: string; readonly name: string; readonly reason: BanReason }
   | { readonly kind: 'version'; readonly name: string; readonly version: 'older' | 'newer' };
@@ -23,7 +27,7 @@ export function stripWords(strip: SyncStrip): StripWords {
   switch (strip.kind) {
     case 'offline':
       return {
-        lead: t('share.notice.offline'),
+        lead: t(strip.unreachable ? `share.unreachable.${strip.unreachable}` : 'share.notice.offline'),
         text: t('share.notice.offlineHint'),
       };
     case 'merged': {

@@ -91,12 +91,15 @@ function watchSync(
     const { state, waiting } = sync.status.getState();
     return state === 'offline' && room !== null && !room.offline && !room.ended && !waiting;
   };
-  const tellOffline = () => begin({ kind: 'offline', since: sync.status.getState().since });
+  const tellOffline = () => {
+    const { since, unreachable } = sync.status.getState();
+    begin({ kind: 'offline', since, unreachable });
+  };
   if (isCut()) tellOffline();
   const offs = [
     sync.status.subscribe((next, was) => {
       if (next.state !== 'offline') end('offline');
-      else if (was.state !== 'offline' && isCut()) tellOffline();
+      else if ((was.state !== 'offline' || was.unreachable !== next.unreachable) && isCut()) tellOffline();
       if (next.hint === 'peer-dropped' && was.hint !== 'peer-dropped') {
         const last = sync.details().dropped.at(-1);
         if (last) begin({ kind: 'dropped', ...last });

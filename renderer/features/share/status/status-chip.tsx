@@ -33,13 +33,13 @@ const SETTLED = 2_500;
 
 /** Speaks when the others are lost, found again or cannot be reached; all else is read on request. */
 function useAnnounced({ status, shared, ended }: SyncFacts): void {
-  const { state, peers } = status;
+  const { state, peers, unreachable } = status;
   const said = useRef<string>(state);
   useEffect(() => {
     if (!shared || ended || state === said.current) return;
     const words =
       state === 'offline'
-        ? t('share.announce.offline')
+        ? t(unreachable ? `share.unreachable.${unreachable}` : 'share.announce.offline')
         : state === 'degraded'
           ? t('share.state.degraded')
           : state === 'live'
@@ -51,5 +51,5 @@ function useAnnounced({ status, shared, ended }: SyncFacts): void {
       announce(words);
     }, SETTLED);
     return () => clearTimeout(timer);
-  }, [shared, ended, state, peers]);
+  }, [shared, ended, state, peers, unreachable]);
 }

@@ -44,7 +44,7 @@ export function chipWords(status: SyncStatus, { shared, onTheWay, ended, isWaiti
     case 'alone':
       return shared ? nobodyElse : { shape: 'ring', main: t('share.status.local'), rest: '' };
     case 'offline':
-      return { shape: 'dashed', main: t('share.status.offline'), rest: pending };
+      return { shape: 'dashed', main: offlineLabel(status), rest: pending };
     case 'looking': {
       if (status.nobodyElse) return nobodyElse;
       return { shape: 'half', main: t('share.status.looking'), rest: '' };
@@ -65,6 +65,10 @@ export function chipWords(status: SyncStatus, { shared, onTheWay, ended, isWaiti
         rest: hint ? t(`share.hint.${hint}.short`) : '',
       };
   }
+}
+
+function offlineLabel({ unreachable }: SyncStatus): string {
+  return t(unreachable ? `share.status.unreachable.${unreachable}` : 'share.status.offline');
 }
 
 /** What no other device has yet; '' for nothing. */
@@ -90,6 +94,8 @@ export function stateSentence(
     case 'alone':
       return t(facts.shared ? 'share.state.alone' : 'share.state.local');
     case 'offline':
+      if (status.unreachable && !facts.byChoice)
+        return `${t(`share.unreachable.${status.unreachable}`)} ${t('share.notice.offlineHint')}`;
       return t(facts.byChoice ? 'share.state.workingOffline' : 'share.state.offline');
     case 'looking':
       if (status.nobodyElse) return t('share.state.alone');
@@ -98,7 +104,8 @@ export function stateSentence(
       return t('share.state.connecting');
     case 'live': {
       const online = t('share.state.live', { count: status.peers });
-      return status.relayUp ? online : `${online} ${t('share.state.withoutServer')}`;
+      if (status.relayUp) return online;
+      return `${online} ${t(status.unreachable === 'host' ? 'share.state.withoutHost' : 'share.state.withoutServer')}`;
     }
     case 'degraded':
       return t('share.state.degraded');

@@ -2,6 +2,7 @@
 // nobody is called live before something was exchanged, nor after nothing was heard for a few seconds.
 
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { isHostsComputer } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
 import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../../sync-types.ts';
@@ -61,6 +62,7 @@ export const NOT_SHARED: StatusMemory = {
     since: null,
     hint: null,
     relayUp: false,
+    unreachable: null,
     nobodyElse: false,
     waiting: false,
   },
@@ -97,6 +99,7 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
     lastConfirmedAt: facts.confirmedAt,
     since: sinceWhen(before.status, state, facts.now),
     relayUp: relayUp(mesh),
+    unreachable: state === 'offline' || state === 'live' ? whoIsUnreachable(room, facts) : null,
     nobodyElse: state === 'looking' && relayUp(mesh) && around === 0,
     waiting: facts.waiting,
   };
@@ -171,6 +174,11 @@ function keepExchanged(known: ReadonlySet<string>, others: readonly RemotePeer[]
 
 function relayUp(mesh: TransportState | null): boolean {
   return mesh?.relays.some(({ state }) => state === 'up') ?? false;
+}
+
+function whoIsUnreachable(room: Room, { mesh, online, paused }: StatusFacts): SyncStatus['unreachable'] {
+  if (!mesh || relayUp(mesh) || !online || paused || room.offline || room.ended) return null;
+  return room.guest && room.invite.relays.every(isHostsComputer) ? 'host' : 'server';
 }
 
 /** Not counting the windows of this computer. */

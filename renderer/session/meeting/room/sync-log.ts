@@ -43,7 +43,8 @@ export function statusWords(
         ? t('share.log.liveWith', { names: nameList(names.map(shownName)) })
         : t('share.log.live'),
     );
-  if (after.state !== before.state && after.state === 'offline') lines.push(t('share.status.offline'));
+  if (after.state !== before.state && after.state === 'offline')
+    lines.push(t(after.unreachable ? `share.unreachable.${after.unreachable}` : 'share.status.offline'));
   if (after.hint !== null && after.hint !== before.hint) lines.push(t(`share.hint.${after.hint}.title`));
   if (after.state === 'live' && after.hint === null && before.hint !== null)
     lines.push(t('share.log.resolved'));

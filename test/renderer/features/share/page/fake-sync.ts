@@ -21,6 +21,7 @@ export const ALONE: SyncStatus = {
   since: null,
   hint: null,
   relayUp: false,
+  unreachable: null,
   nobodyElse: false,
   unsentFiles: 0,
   waiting: false,

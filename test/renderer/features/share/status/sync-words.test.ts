@@ -88,6 +88,19 @@ describe('the sentence', () => {
     expect(live(false)).toMatch(/^2 other people are online\. The sync server can’t be reached.*reload/);
   });
 
+  test('says that the host or the server is away, not that the reader is offline', () => {
+    const say = (status: Partial<SyncStatus>) =>
+      stateSentence({ ...ALONE, ...status }, { shared: true, byChoice: false });
+    expect(say({ state: 'offline', unreachable: 'host' })).toMatch(/^The host’s computer can’t be reached\./);
+    expect(say({ state: 'offline', unreachable: 'server' })).toMatch(/^The sync server can’t be reached\./);
+    expect(say({ state: 'live', peers: 1, unreachable: 'host' })).toMatch(
+      /The host’s computer can’t be reached/,
+    );
+    expect(chip({ state: 'offline', unreachable: 'host', unsent: 1 })).toBe(
+      'Can’t reach host · 1 change not synced',
+    );
+  });
+
   test('tells being offline by choice from being cut off', () => {
     const offline: SyncStatus = { ...ALONE, state: 'offline', unsent: 2 };
     expect(stateSentence(offline, { shared: true, byChoice: true })).toMatch(/^You’re working offline/);

@@ -94,6 +94,20 @@ describe('the status', () => {
     expect(other(0, { online: false, mesh: { relays: [DOWN] } }).state).toBe('offline');
   });
 
+  test.each([
+    ['a guest of a desktop app on the network', { guest: true }, 'ws://192.168.1.20:4718/signal', {}, 'host'],
+    ['a guest of one that is known by name', { guest: true }, 'ws://mara.local:4718/signal', {}, 'host'],
+    ['a guest of a sync server', { guest: true }, 'wss://sync.example.org/signal', {}, 'server'],
+    ['an owner', {}, 'ws://192.168.1.20:4718/signal', {}, 'server'],
+    ['a guest without a network', { guest: true }, 'ws://192.168.1.20:4718/signal', { online: false }, null],
+    ['a guest who works offline', { guest: true, offline: true }, 'ws://192.168.1.20:4718/signal', {}, null],
+  ] as const)('names what does not answer for %s', (_, role, url, facts, unreachable) => {
+    const look = story();
+    const room = { ...ROOM, ...role, invite: { ...ROOM.invite, relays: [url] } };
+    look(0, { room, mesh: { relays: [{ ...DOWN, url }] }, ...facts });
+    expect(look(4_100)).toMatchObject({ state: 'offline', unreachable });
+  });
+
   test('is not live before something was exchanged', () => {
     const look = story();
     const relays = [{ ...UP, members: 2 }];
