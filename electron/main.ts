@@ -44,6 +44,7 @@ import { openLog } from './services/local-log.ts';
 import { createMarkOrigin, SYSTEM } from './services/mark-origin.ts';
 import { createNetGet } from './services/net-get.ts';
 import { openFile as readFile } from './services/open-file.ts';
+import { reportWindow } from './services/report-window.ts';
 import { saveFile as writeFile } from './services/save-file.ts';
 import { createSaveForeign } from './services/save-foreign.ts';
 import { openSettings } from './services/settings-file.ts';
@@ -54,8 +55,10 @@ import { dictionarySource } from './spelling/dictionary-source.ts';
 import { type Integration, integrate } from './system/integration.ts';
 import { setShellLanguage } from './system/language.ts';
 import { listingAsRecent } from './system/recent-documents.ts';
+import { onSessionEnd } from './system/session-end.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
 import { createOpenTimer } from './windows/timer-window.ts';
+import { isOnWayland, warnOfMiniTimer, withoutPanels } from './windows/wayland.ts';
 
 const HERE = import.meta.dirname;
 /** Outside the archive, because the system reads it itself. */
@@ -135,16 +138,19 @@ async function boot(): Promise<void> {
 
   const settings = await openSettings(join(userData, 'settings.json'), saveFile);
   await setShellLanguage(settings.current.language ?? app.getLocale());
+  const isWayland = isOnWayland(app.commandLine);
+  const displays = isWayland ? withoutPanels(screen) : screen;
   const window = keepOneWindow({
     app,
     dialog,
-    screen,
+    screen: displays,
     theme: nativeTheme,
     settings,
     log,
     icon: ICON,
     takeIntoTray: () => system.takeIntoTray(),
     onPageGone: () => system.onPageGone(),
+    onNarrowChanged: () => system.announce(),
     preload: join(HERE, 'preload.cjs'),
   });
   main = window;
@@ -178,12 +184,13 @@ async function boot(): Promise<void> {
           const { createReadTitle } = await import('./services/page-title.ts');
           return createReadTitle((url, init) => session.fromPartition('titles').fetch(url, init))(address);
         },
+        confirmMiniTimer: isWayland ? warnOfMiniTimer(dialog) : async () => true,
         guardOf: window.guardOf,
         keepAwake: createKeepAwake(powerSaveBlocker),
         windowOf: files.windowOf,
         openTimer: createOpenTimer({
           icon: ICON,
-          screen,
+          screen: displays,
           settings,
           preload: join(HERE, 'preload.cjs'),
           report: log.writeError,
@@ -200,6 +207,8 @@ async function boot(): Promise<void> {
     log.writeError,
   );
   powerMonitor.on('resume', () => window.tell('system:resumed', null));
+  onSessionEnd(powerMonitor, window.endSession);
+  app.once('browser-window-created', (_event, first) => reportWindow(first));
   app.on('activate', () => window.show());
   window.show(firstRoute);
 }

@@ -2,13 +2,11 @@
 import { spawn } from 'node:child_process';
 import { findElectron } from './electron-binary.ts';
 import { ROOT } from './project.ts';
+import { runElectron } from './run-electron.ts';
 import { type ServedApp, serveApp } from './serve.ts';
 
 /** Fixed, because a browser keeps its data by address: another port would show an empty library. */
 const PORT = Number(process.env.QUORUM_PORT ?? 4717);
-
-/** Milliseconds within which an error of Electron's means that it never showed a window. */
-const BROKEN_WITHIN = 5_000;
 
 if (!Number.isInteger(PORT) || PORT < 1 || PORT > 65_535) {
   console.error(`QUORUM_PORT is ${process.env.QUORUM_PORT}; it must be a port number from 1 to 65535.`);
@@ -17,25 +15,19 @@ if (!Number.isInteger(PORT) || PORT < 1 || PORT > 65_535) {
 const electron = process.argv.includes('--browser')
   ? { reason: 'you passed --browser' }
   : await findElectron();
-if ('path' in electron) startElectron(electron.path);
+if ('path' in electron) await startElectron(electron.path);
 else await startServer(electron.reason);
 
-/** An Electron that cannot start here (a missing library, a forbidden sandbox) says so at once: then the browser serves. */
-function startElectron(path: string): void {
+async function startElectron(path: string): Promise<void> {
   console.error('Opening Quorum in Electron ...');
-  const started = performance.now();
-  const child = spawn(path, [ROOT, ...process.argv.slice(2)], { stdio: 'inherit' });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => child.kill());
-  const ended = (code: number): void => {
-    const brokeAtOnce = !child.killed && code !== 0 && performance.now() - started < BROKEN_WITHIN;
-    if (brokeAtOnce) void startServer('Electron could not start here, see above');
-    else process.exitCode = code;
-  };
-  child.once('error', () => ended(1));
-  child.once('exit', (code) => ended(code ?? 1));
+  const end = await runElectron(path, [ROOT, ...process.argv.slice(2)]);
+  if ('failure' in end) await startServer(end.failure);
+  else process.exitCode = end.exitCode;
 }
 
 async function startServer(reason: string): Promise<void> {
+  // On a line of its own and first: it may end in a command to copy, and holds also when the port is taken.
+  console.error(`Using a browser, because ${reason}`);
   let served: ServedApp;
   try {
     served = await serveApp(PORT);
@@ -49,7 +41,7 @@ async function startServer(reason: string): Promise<void> {
     process.exitCode = 1;
     return;
   }
-  console.error(`Quorum is at ${served.url} (in a browser, because ${reason}). Ctrl C stops it.`);
+  console.error(`Quorum is at ${served.url} (Ctrl C stops it)`);
   openBrowser(served.url);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => {

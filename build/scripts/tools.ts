@@ -69,6 +69,8 @@ export function ensureTestTools(): void {
   if (installs && !which(['python3'])) missing.push('python3');
   // A display for the Electron of spare-electron.ts.
   if (installs && which(['micromamba']) && !which(['xvfb-run'])) missing.push('xvfb', 'xauth', 'libgtk-3-0');
+  // Those tests do not run as root, so they cannot install their Wayland desktop themselves.
+  if (installs && which(['micromamba']) && !which(['weston'])) missing.push('weston');
   if (installs && !existsSync(DICTIONARY)) missing.push('hunspell-en-us');
   if (missing.length > 0) install(missing);
 }

@@ -14,6 +14,8 @@ export interface WindowHost {
   readonly keepAwake: KeepAwake;
   windowOf(sender: WebContents): BrowserWindow | null;
   readonly openTimer: OpenTimer;
+  /** False if the user, told what the desktop would do to it, no longer wants the mini timer. */
+  confirmMiniTimer(asker: BrowserWindow): Promise<boolean>;
 }
 
 type WindowChannels =
@@ -21,6 +23,7 @@ type WindowChannels =
   | 'link:read-title'
   | 'window:set-unsaved'
   | 'window:set-unsent'
+  | 'window:set-guests'
   | 'window:finish-closing'
   | 'window:keep-awake'
   | 'window:show-progress'
@@ -41,6 +44,10 @@ export function windowHandlers(host: WindowHost): Pick<Handlers, WindowChannels>
       host.guardOf(sender)?.setUnsent(unsent);
       return ok(null);
     },
+    'window:set-guests': (hasGuests, sender) => {
+      host.guardOf(sender)?.setGuests(hasGuests);
+      return ok(null);
+    },
     'window:finish-closing': (stored, sender) => {
       host.guardOf(sender)?.finish(stored);
       return ok(null);
@@ -56,9 +63,10 @@ export function windowHandlers(host: WindowHost): Pick<Handlers, WindowChannels>
         ?.setProgressBar(progress?.part ?? -1, { mode: MODES[progress?.state ?? 'running'] });
       return ok(null);
     },
-    'timer:open': (timer, sender) => {
+    'timer:open': async (timer, sender) => {
       const asker = host.windowOf(sender);
-      if (asker) host.openTimer(timer, asker);
+      if (asker && (timer.kind !== 'mini' || (await host.confirmMiniTimer(asker))))
+        host.openTimer(timer, asker);
       return ok(null);
     },
   };

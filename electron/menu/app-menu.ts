@@ -2,6 +2,8 @@
 
 import { t } from '../../shared/i18n/translate.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
+import { narrowLabel } from '../../shared/ipc/narrow-label.ts';
+import type { WindowStatus } from '../../shared/ipc/shell.ts';
 import { meetingMenu } from './meeting-menu.ts';
 import {
   commandItem,
@@ -17,6 +19,7 @@ export interface MenuOptions extends MenuContext {
   readonly isMac: boolean;
   /** A developer's build also offers the developer tools. */
   readonly isPackaged: boolean;
+  readonly window: WindowStatus;
   /** Has the page get its key for it, as if that was pressed there. */
   pressUndo(way: 'undo' | 'redo'): void;
 }
@@ -98,6 +101,7 @@ export function appMenu(options: MenuOptions): Item[] {
       SEPARATOR,
       command('timer', t('desktop.command.timer'), 'CmdOrCtrl+Shift+T'),
       command('mini-timer', t('app.command.miniTimer')),
+      command('narrow-window', t(narrowLabel(options.window)), 'CmdOrCtrl+Shift+N'),
       SEPARATOR,
       role('resetZoom'),
       role('zoomIn'),

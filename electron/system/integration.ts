@@ -3,7 +3,13 @@ import { app, globalShortcut, Menu, Notification, safeStorage, session } from 'e
 import { ok } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
-import type { PageState, ShellChannel, ShellPreferences, ShellStatus } from '../../shared/ipc/shell.ts';
+import type {
+  PageState,
+  ShellChannel,
+  ShellPreferences,
+  ShellStatus,
+  WindowStatus,
+} from '../../shared/ipc/shell.ts';
 import type { Handlers, Report } from '../ipc/handle.ts';
 import { appMenu } from '../menu/app-menu.ts';
 import { createKey, hasKeychain, unwrapKey } from '../security/keychain.ts';
@@ -12,6 +18,7 @@ import type { SettingsFile } from '../services/settings-file.ts';
 import { canUpdate, loadUpdater } from '../updates/load-updater.ts';
 import { createUpdates } from '../updates/updates.ts';
 import type { OneWindow } from '../windows/one-window.ts';
+import { isOnWayland } from '../windows/wayland.ts';
 import { setShellLanguage } from './language.ts';
 import { createTray } from './tray.ts';
 
@@ -22,6 +29,8 @@ export interface Integration {
   /** Whether a window that the user closes goes to the tray. Explains that the first time. */
   takeIntoTray(): boolean;
   onPageGone(): void;
+  /** Brings the menu and the page up to date with the shell's status. */
+  announce(): void;
 }
 
 export function integrate(
@@ -35,6 +44,10 @@ export function integrate(
   let pending: MenuCommand | null = null;
   let shortcutTaken = false;
   const preferences = (): ShellPreferences => settings.current.preferences ?? DEFAULTS;
+  const windowStatus = (): WindowStatus => ({
+    isNarrow: window.narrowMode()?.isOn() ?? false,
+    canStayOnTop: !isOnWayland(app.commandLine),
+  });
   const showTray = createTray(icon);
   const updates = createUpdates({
     load: canUpdate() ? (onError) => loadUpdater(onError, window.prepareRestart) : null,
@@ -64,6 +77,7 @@ export function integrate(
       hasKeychain: await hasKeychain(safeStorage),
       preferences: preferences(),
       shortcutTaken,
+      window: windowStatus(),
       update: updates.status(),
       proxy: proxy.status(),
     };
@@ -84,7 +98,9 @@ export function integrate(
     const context = { page, hasUpdate: updates.status().phase === 'ready', choose, show: window.show };
     const build = { isMac: process.platform === 'darwin', isPackaged: app.isPackaged };
     Menu.setApplicationMenu(
-      Menu.buildFromTemplate(appMenu({ ...context, ...build, pressUndo: window.pressUndo })),
+      Menu.buildFromTemplate(
+        appMenu({ ...context, ...build, window: windowStatus(), pressUndo: window.pressUndo }),
+      ),
     );
     if (page) showTray(preferences().tray ? context : null);
   }
@@ -121,6 +137,7 @@ export function integrate(
     onPageGone() {
       page = null;
     },
+    announce,
     handlers: {
       'shell:language': async (language) => {
         if (language === settings.current.language) return ok(null);
@@ -148,6 +165,11 @@ export function integrate(
       'shell:show': () => {
         window.show();
         return ok(null);
+      },
+      'shell:toggle-narrow': () => {
+        const mode = window.narrowMode();
+        mode?.set(!mode.isOn());
+        return ok(windowStatus());
       },
       'update:check': updates.check,
       'update:install': updates.install,

@@ -1,9 +1,10 @@
 // The one window with the app in it. Decides how it looks and what it may; what it shows is the page's business.
 
-import { app, BrowserWindow, type Rectangle } from 'electron';
+import { app, BrowserWindow } from 'electron';
 import type { WindowBounds } from '../services/settings-file.ts';
 import { GROUND } from './ground.ts';
 import { PAGE_PREFERENCES, withLocale } from './page-preferences.ts';
+import { whenLoaded } from './when-loaded.ts';
 import { SMALLEST } from './window-state.ts';
 
 export interface MainWindowOptions {
@@ -12,8 +13,8 @@ export interface MainWindowOptions {
   readonly icon: string;
   readonly bounds: WindowBounds;
   readonly darkGround: boolean;
-  /** The window closes now, and this is where it was. */
-  onClosing(bounds: WindowBounds): void;
+  /** The window closes now. */
+  onClosing(): void;
   /** True hides the window instead of closing it. */
   takeIntoTray(): boolean;
   /** False keeps the window open for now. */
@@ -36,9 +37,9 @@ export function openMainWindow(options: MainWindowOptions): BrowserWindow {
     webPreferences: { ...PAGE_PREFERENCES, ...withLocale(app), preload: options.preload, spellcheck: true },
   });
   if (options.bounds.maximized) window.maximize();
-  window.once('ready-to-show', () => window.show());
+  whenLoaded(window, () => window.show());
   const onClose = (event: { preventDefault(): void }, isSessionEnd: boolean): void => {
-    if (options.mayClose(isSessionEnd)) options.onClosing(boundsOf(window));
+    if (options.mayClose(isSessionEnd)) options.onClosing();
     else event.preventDefault();
   };
   window.on('close', (event) => {
@@ -59,9 +60,4 @@ export function showWindow(window: BrowserWindow): void {
   if (window.isMinimized()) window.restore();
   window.show();
   window.focus();
-}
-
-function boundsOf(window: BrowserWindow): WindowBounds {
-  const normal: Rectangle = window.getNormalBounds();
-  return { ...normal, maximized: window.isMaximized() };
 }

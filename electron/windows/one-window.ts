@@ -1,6 +1,6 @@
 // Keeps the one main window: opens it, brings it back, closes it when nothing is lost by that, revives its page.
 
-import type { App, BrowserWindow, Dialog, InputEvent, NativeTheme, Screen, WebContents } from 'electron';
+import type { App, BrowserWindow, Dialog, InputEvent, NativeTheme, WebContents } from 'electron';
 import type { EventChannel, Events } from '../../shared/ipc/contract.ts';
 import { tell } from '../ipc/tell.ts';
 import { APP_URL } from '../security/app-origin.ts';
@@ -8,8 +8,10 @@ import type { LocalLog } from '../services/local-log.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { type CloseGuard, createCloseGuard } from './close-guard.ts';
 import { openMainWindow, showWindow } from './main-window.ts';
+import { createNarrowMode, type NarrowMode } from './narrow-mode.ts';
 import { messageBox, type Question } from './questions.ts';
 import { recoverWindow } from './recovery.ts';
+import type { Displays } from './wayland.ts';
 import { placeWindow, rememberWindow } from './window-state.ts';
 
 export interface OneWindow {
@@ -19,6 +21,10 @@ export interface OneWindow {
   isOpen(): boolean;
   /** For an update: the window may close, and unsent changes go out after the restart. */
   prepareRestart(): void;
+  /** The system shuts down or logs out: quits, and asks only about what cannot be saved. */
+  endSession(): void;
+  /** `null` while there is no window. */
+  narrowMode(): NarrowMode | null;
   guardOf(sender: WebContents): CloseGuard | null;
   /** Presses the key for it in the page, whose undo is its own. */
   pressUndo(way: 'undo' | 'redo'): void;
@@ -27,7 +33,7 @@ export interface OneWindow {
 export interface OneWindowParts {
   readonly app: Pick<App, 'quit' | 'on'>;
   readonly dialog: Pick<Dialog, 'showMessageBox'>;
-  readonly screen: Pick<Screen, 'getAllDisplays' | 'getPrimaryDisplay' | 'getDisplayMatching'>;
+  readonly screen: Displays;
   readonly theme: Pick<NativeTheme, 'shouldUseDarkColors'>;
   readonly settings: SettingsFile;
   readonly log: LocalLog;
@@ -35,13 +41,18 @@ export interface OneWindowParts {
   readonly icon: string;
   takeIntoTray(): boolean;
   onPageGone(): void;
+  onNarrowChanged(): void;
 }
 
 /** How long a page may take to store what it has and back up, and then to unload. */
 const ANSWER_TIME_MS = 5_000;
 
 export function keepOneWindow(parts: OneWindowParts): OneWindow {
-  let current: { readonly window: BrowserWindow; readonly guard: CloseGuard } | null = null;
+  let current: {
+    readonly window: BrowserWindow;
+    readonly guard: CloseGuard;
+    readonly narrow: NarrowMode;
+  } | null = null;
   let quitting = false;
   let restarting = false;
   parts.app.on('before-quit', () => {
@@ -58,7 +69,8 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
       takeIntoTray: () => !quitting && !isClosing && parts.takeIntoTray(),
       bounds: placeWindow(settings.current, screen.getAllDisplays(), screen.getPrimaryDisplay()),
       darkGround: parts.theme.shouldUseDarkColors,
-      onClosing: (bounds) => {
+      onClosing: () => {
+        const bounds = narrow.wideBounds();
         const display = screen.getDisplayMatching(bounds);
         void settings.change(rememberWindow(settings.current, display, bounds));
       },
@@ -71,10 +83,13 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
         return mayClose;
       },
     });
-    const ask = async (question: Question) => {
+    const narrow = createNarrowMode(window, screen, parts.onNarrowChanged);
+    const ask = async (question: Question, signal?: AbortSignal) => {
       // It may be in the tray, where its dialog would be hidden too.
       showWindow(window);
-      return (await parts.dialog.showMessageBox(window, messageBox(question))).response;
+      return (
+        await parts.dialog.showMessageBox(window, { ...messageBox(question), ...(signal && { signal }) })
+      ).response;
     };
     const close = (): void => {
       if (quitting) parts.app.quit();
@@ -82,7 +97,9 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     };
     const guard = createCloseGuard({
       askPage: () => tell(window.webContents, 'window:closing', null),
-      askUser: async (about) => (await ask(about)) === 1,
+      askUser: async (about, signal) => (await ask(about, signal)) === 1,
+      // On macOS the app, and its hosting, outlive the window.
+      endsHosting: () => quitting || process.platform !== 'darwin',
       close: () => {
         isClosing = true;
         // Not within the `close` event that was just prevented: Electron would ignore the quit, and then cancel it.
@@ -116,9 +133,10 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     });
     window.on('closed', () => {
       current = null;
+      if (narrow.isOn()) parts.onNarrowChanged();
       parts.onPageGone();
     });
-    current = { window, guard };
+    current = { window, guard, narrow };
   };
 
   return {
@@ -142,8 +160,14 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     prepareRestart: () => {
       quitting = true;
       restarting = true;
-      current?.guard.setUnsent(false);
+      current?.guard.waiveWarnings();
     },
+    endSession: () => {
+      quitting = true;
+      current?.guard.waiveWarnings();
+      parts.app.quit();
+    },
+    narrowMode: () => current?.narrow ?? null,
     guardOf: (sender) => (current?.window.webContents === sender ? current.guard : null),
   };
 }

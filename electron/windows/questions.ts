@@ -5,6 +5,8 @@ import { t } from '../../shared/i18n/translate.ts';
 const BUTTONS = {
   unsaved: ['desktop.ask.keepOpen', 'desktop.ask.discard'],
   unsent: ['desktop.ask.keepOpen', 'desktop.ask.closeAnyway'],
+  guests: ['desktop.ask.keepOpen', 'desktop.ask.closeAnyway'],
+  miniTimer: ['common.cancel', 'desktop.ask.openAnyway'],
   crashed: ['common.tryAgain', 'desktop.role.quit'],
   unresponsive: ['desktop.ask.wait', 'desktop.role.reload'],
 } as const;

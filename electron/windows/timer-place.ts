@@ -29,12 +29,13 @@ export function placeTimer(
   if (kind === 'mini') return { ...clearOf(main, workArea), fullScreen: false };
   const other = displays.find(({ id }) => id !== beside.id);
   if (other) return { ...other.bounds, fullScreen: true };
-  return {
+  const centred = {
     ...IN_A_WINDOW,
     x: workArea.x + Math.round((workArea.width - IN_A_WINDOW.width) / 2),
     y: workArea.y + Math.round((workArea.height - IN_A_WINDOW.height) / 2),
     fullScreen: false,
   };
+  return fitInto(centred, workArea, smallest(kind));
 }
 
 /** Next to the main window where there is room; else in its bottom right corner, where Run has no control. */

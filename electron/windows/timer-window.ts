@@ -10,6 +10,7 @@ import type { SettingsFile } from '../services/settings-file.ts';
 import { WALL_GROUND } from './ground.ts';
 import { PAGE_PREFERENCES, withLocale } from './page-preferences.ts';
 import { MINI, placeTimer, rememberTimer } from './timer-place.ts';
+import { whenLoaded } from './when-loaded.ts';
 
 export interface TimerWindowParts {
   readonly screen: Pick<Screen, 'getAllDisplays' | 'getDisplayMatching'>;
@@ -64,8 +65,8 @@ export function createOpenTimer({ screen, settings, preload, icon, report }: Tim
       window.setAlwaysOnTop(true, 'screen-saver');
       window.setVisibleOnAllWorkspaces(true, { visibleOnFullScreen: true, skipTransformProcessType: true });
     }
-    // The keyboard stays with whoever is typing the minutes.
-    window.once('ready-to-show', () => window.showInactive());
+    // The keyboard stays with whoever is typing the minutes, except on Wayland.
+    whenLoaded(window, () => window.showInactive());
     // A page that closes its own window causes no `close`, and at `closed` the bounds are gone.
     let place = { ...bounds, fullScreen };
     const track = (): void => {

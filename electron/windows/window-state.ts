@@ -5,7 +5,9 @@ import type { Settings, WindowBounds } from '../services/settings-file.ts';
 
 type Screen = Pick<Display, 'id' | 'workArea'>;
 
-export const SMALLEST = { width: 800, height: 560 };
+export const SMALLEST = { width: 360, height: 560 };
+/** A third of a small laptop's screen. */
+const NARROW_WIDTH = 455;
 const USUAL = { width: 1440, height: 900 };
 
 /** The bounds remembered for the display last used, if it is still there; else the usual size on the first one. */
@@ -40,6 +42,13 @@ export function fitInto<T extends Rectangle>(
     x: Math.round(Math.min(Math.max(bounds.x, area.x), area.x + area.width - width)),
     y: Math.round(Math.min(Math.max(bounds.y, area.y), area.y + area.height - height)),
   };
+}
+
+/** The full height of the work area, at the side that the window is nearer to; the right one from the middle. */
+export function narrowBounds(window: Rectangle, area: Rectangle): Rectangle {
+  const width = Math.min(NARROW_WIDTH, area.width);
+  const isLeft = window.x + window.width / 2 < area.x + area.width / 2 - 1;
+  return { ...area, width, x: isLeft ? area.x : area.x + area.width - width };
 }
 
 function centreIn(area: Rectangle): WindowBounds {

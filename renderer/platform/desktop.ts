@@ -23,6 +23,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
   // The shell learns that this page listens, and forgets what it said before a reload.
   void desktop.setUnsaved(false);
   void desktop.setUnsent(false);
+  void desktop.setGuests(false);
   return {
     kind: 'desktop',
     openFile: async () => unwrap(await desktop.openFile()),
@@ -75,6 +76,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       report: async (payload) => unwrap(await desktop.report(payload)),
       status: async () => unwrap(await desktop.status()),
       configure: async (payload) => unwrap(await desktop.configure(payload)),
+      toggleNarrow: async () => unwrap(await desktop.toggleNarrow()),
       checkForUpdate: async () => unwrap(await desktop.checkForUpdate()),
       installUpdate: async () => unwrap(await desktop.installUpdate()),
       createKey: async () => unwrap(await desktop.createKey()),
@@ -98,6 +100,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       state: async () => unwrap(await desktop.lanState()),
       setPeerMode: async (mode) => unwrap(await desktop.setPeerMode(mode)),
       onChange: (listener) => desktop.onLanChanged(listener),
+      setGuests: (hasGuests) => void desktop.setGuests(hasGuests),
     },
   };
 }

@@ -19,6 +19,7 @@ import type {
   ProxyAnswer,
   ShellPreferences,
   ShellStatus,
+  WindowStatus,
 } from '../../shared/ipc/shell.ts';
 import type { Trackers } from '../../shared/ipc/tickets.ts';
 import type { TimerWindow } from '../../shared/ipc/timer-window.ts';
@@ -79,6 +80,8 @@ export interface Shell extends Keychain {
   /** `task` is run when the window closes, once everything is stored. The window waits a few seconds for it. */
   beforeQuit(task: () => Promise<void>): Dispose;
   configure(preferences: ShellPreferences): Promise<null>;
+  /** Makes the window narrow and keeps it on top, or brings it back. */
+  toggleNarrow(): Promise<WindowStatus>;
   checkForUpdate(): Promise<null>;
   installUpdate(): Promise<null>;
   answerProxy(answer: ProxyAnswer): Promise<null>;
@@ -92,6 +95,8 @@ export interface LanHost {
   state(): Promise<LanState>;
   setPeerMode(mode: PeerMode): Promise<LanState>;
   onChange(listener: (state: LanState) => void): Dispose;
+  /** True while others are in a meeting on this relay: quitting then asks the user. */
+  setGuests(hasGuests: boolean): void;
 }
 
 /** Why the host could not do something, in words for the user. */

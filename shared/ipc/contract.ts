@@ -33,6 +33,8 @@ export interface Requests extends BackupRequests, ShellRequests, TicketRequests 
   /** True while something written here is not yet stored. From the first call on, closing asks the window first. */
   'window:set-unsaved': { payload: boolean; answer: null };
   'window:set-unsent': { payload: boolean; answer: null };
+  /** True while others are in a meeting that this computer hosts. */
+  'window:set-guests': { payload: boolean; answer: null };
   /** The answer to `window:closing`: true when everything is stored now. */
   'window:finish-closing': { payload: boolean; answer: null };
   /** True while a meeting runs: timers are not throttled and the screen stays on. */

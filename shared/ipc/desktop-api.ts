@@ -19,6 +19,7 @@ export interface DesktopApi {
   readTitle(url: string): Promise<Answer<'link:read-title'>>;
   setUnsaved(unsaved: boolean): Promise<Answer<'window:set-unsaved'>>;
   setUnsent(unsent: boolean): Promise<Answer<'window:set-unsent'>>;
+  setGuests(hasGuests: boolean): Promise<Answer<'window:set-guests'>>;
   finishClosing(stored: boolean): Promise<Answer<'window:finish-closing'>>;
   keepAwake(awake: boolean): Promise<Answer<'window:keep-awake'>>;
   showProgress(progress: Progress | null): Promise<Answer<'window:show-progress'>>;
@@ -39,6 +40,7 @@ export interface DesktopApi {
   status(): Promise<Answer<'shell:status'>>;
   configure(payload: Payload<'shell:configure'>): Promise<Answer<'shell:configure'>>;
   showWindow(): Promise<Answer<'shell:show'>>;
+  toggleNarrow(): Promise<Answer<'shell:toggle-narrow'>>;
   checkForUpdate(): Promise<Answer<'update:check'>>;
   installUpdate(): Promise<Answer<'update:install'>>;
   createKey(): Promise<Answer<'key:create'>>;

@@ -15,6 +15,7 @@ export const MENU_COMMANDS = [
   'connection',
   'timer',
   'mini-timer',
+  'narrow-window',
   'help',
   'shortcuts',
   'quick-action',

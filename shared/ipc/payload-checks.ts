@@ -49,6 +49,7 @@ export const PAYLOAD_CHECKS = {
   'link:read-title': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'window:set-unsaved': v.boolean(),
   'window:set-unsent': v.boolean(),
+  'window:set-guests': v.boolean(),
   'window:finish-closing': v.boolean(),
   'window:keep-awake': v.boolean(),
   'window:show-progress': v.nullable(

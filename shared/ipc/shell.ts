@@ -48,6 +48,7 @@ export const SHELL_CHECKS = {
   'shell:status': v.null(),
   'shell:configure': SHELL_PREFERENCES,
   'shell:show': v.null(),
+  'shell:toggle-narrow': v.null(),
   'update:check': v.null(),
   'update:install': v.null(),
   'key:create': v.null(),
@@ -73,9 +74,16 @@ export interface UpdateStatus {
   readonly version: string;
 }
 
+export interface WindowStatus {
+  readonly isNarrow: boolean;
+  /** False on Wayland, where an app can neither place a window nor keep it on top. */
+  readonly canStayOnTop: boolean;
+}
+
 export interface ShellStatus {
   readonly preferences: ShellPreferences;
   readonly shortcutTaken: boolean;
+  readonly window: WindowStatus;
   readonly hasKeychain: boolean;
   readonly update: UpdateStatus;
   /** The proxy that last asked for a password. */
@@ -89,6 +97,8 @@ interface Answers {
   'shell:configure': null;
   /** Brings the main window to the front, also from the tray. */
   'shell:show': null;
+  /** Makes the main window narrow and keeps it on top, or brings it back. */
+  'shell:toggle-narrow': WindowStatus;
   'update:check': null;
   'update:install': null;
   /** A new data key, encrypted by the system's keychain; `null` without one. */

@@ -71,11 +71,13 @@ describe('closing the window', () => {
   });
 
   test.runIf(SHELL_RUNS_ON === 'electron' && process.platform !== 'win32')(
-    'at the request of the system ends the app, also when the warning is answered at once',
+    'at the request of the system ends the app, without a warning about saved work or guests',
     async () => {
       const page = await app.page();
-      await answerQuestions(app, 1);
-      await page.evaluate(() => window.desktop?.setUnsent(true));
+      await answerQuestions(app, 0);
+      await page.evaluate(() =>
+        Promise.all([window.desktop?.setUnsent(true), window.desktop?.setGuests(true)]),
+      );
       process.kill(await app.evaluate(() => process.pid, null), 'SIGTERM');
       await app.ended;
     },

@@ -19,6 +19,7 @@ import {
   TEMPLATES,
 } from '../routes/paths.ts';
 import type { Command } from './commands.ts';
+import { useNarrowCommand } from './use-narrow-command.ts';
 
 /** What the commands need of the app around them. */
 export interface CommandDeps {
@@ -42,7 +43,8 @@ export interface CommandDeps {
 /** All commands that make sense at the address one is at. Give it stable functions. */
 export function useCommands(given: CommandDeps): readonly Command[] {
   const deps = useStable(given);
-  return useMemo(() => listCommands(deps), [deps]);
+  const narrow = useNarrowCommand();
+  return useMemo(() => [...listCommands(deps), ...(narrow ? [narrow] : [])], [deps, narrow]);
 }
 
 function listCommands(deps: CommandDeps): readonly Command[] {

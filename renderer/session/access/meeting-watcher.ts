@@ -81,6 +81,7 @@ export function watchClosedMeeting(
         if (needsReceipt) send({ type: 'receiptRequest' });
       };
       const receive = async (message: Ephemeral, peer: string): Promise<void> => {
+        hub.guests.hear(message, { storeId: relay.info.storeId, peer }, device);
         if (message.type === 'receiptRequest') return sendReceipt(peer);
         if (!needsReceipt || savedElsewhere(message, device) < checkpoint.cursor.seq) return;
         if (message.type === 'receipt')

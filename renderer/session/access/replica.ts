@@ -147,7 +147,8 @@ export async function openReplica(
       if (room.logRelay !== relay.address)
         updateRoom(library, room.invite, () => ({ logRelay: relay.address })).catch(console.warn);
     },
-    onEphemeral: (message) => {
+    onEphemeral: (message, peer) => {
+      hub.guests.hear(message, { storeId: relay.info.storeId, peer }, me().device);
       const seq = savedElsewhere(message, me().device);
       copiedSeq = Math.max(copiedSeq, seq);
       if (seq >= 0 && message.type === 'receipt' && !isOtherDisk)

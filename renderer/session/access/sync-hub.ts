@@ -10,11 +10,13 @@ import { tryWebSocket } from '../../sync/open-socket.ts';
 import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
+import { type GuestWatch, watchGuests } from './guest-watch.ts';
 import { readLostKeys } from './lost-keys.ts';
 
 export interface SyncHub {
   readonly library: Library;
   readonly pool: RelayPool;
+  readonly guests: GuestWatch;
   /** As it was at the start. Linking and a lost device change it, so sign with that of `inRoom`. */
   readonly device: DeviceKey;
   /** The same with the key that this device has in that room: a restored meeting keeps its own. `null`: for a new room. */
@@ -39,6 +41,7 @@ export async function createSyncHub(
   const hub: SyncHub = {
     library,
     pool: createRelayPool(openSocket, (address) => host.allowRelays([address])),
+    guests: watchGuests(host.lan),
     device: signerOf(seed),
     inRoom: async (room) => {
       const [keys, lostIds] = await Promise.all([library.signingKeys(), readLostKeys(library.settings)]);

@@ -29,6 +29,7 @@ export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
     history: either('Ctrl Shift H', 'H'),
     connection: either('Ctrl Shift C', 'O'),
     timer: either('Ctrl Shift T', 'K'),
+    narrow: either('Ctrl Shift N', 'Y'),
     attendance: either('Ctrl Shift P', 'U'),
     liveItem: either('Ctrl L', 'L'),
     comment: own('J'),

@@ -7,6 +7,7 @@ import { byRole, checkScreen, LOCALE, own, t } from '../support/tour.ts';
 const UPDATE_READY: ShellStatus = {
   preferences: { tray: true, autoUpdate: true, shortcut: 'Ctrl Shift F9' },
   shortcutTaken: true,
+  window: { isNarrow: false, canStayOnTop: true },
   hasKeychain: true,
   update: { phase: 'ready', version: '2.0.0' },
   proxy: { address: '10.0.0.1:3128', phase: 'signed-in' },

@@ -16,6 +16,7 @@ test('the icon of the window that asks shows how much of the item is over', asyn
     guardOf: unused,
     keepAwake: unused,
     openTimer: unused,
+    confirmMiniTimer: unused,
     windowOf: () => window,
   });
   const sender = {} as WebContents;

@@ -15,6 +15,7 @@ function items(isMac: boolean, isPackaged = true): { list: Item[]; chosen: strin
         isMac,
         isPackaged,
         page: null,
+        window: { isNarrow: false, canStayOnTop: true },
         hasUpdate: false,
         show: () => {},
         choose: (command) => chosen.push(command),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createCloseGuard } from '../../../electron/windows/close-guard.ts';
+import { type CloseQuestion, createCloseGuard } from '../../../electron/windows/close-guard.ts';
 
 /** A guard whose effects are written down; `answer` is what the user will say. */
 function start(answer = false) {
@@ -15,6 +15,7 @@ function start(answer = false) {
       did.push('close');
       expect(guard.mayClose()).toBe(true);
     },
+    endsHosting: () => true,
     stay: () => did.push('stay'),
     later: (f) => {
       timeUp = f;
@@ -124,5 +125,65 @@ describe('closing a window', () => {
     guard.setUnsaved(true);
     guard.forget();
     expect(guard.mayClose()).toBe(true);
+  });
+});
+
+/** A guard whose page has stored everything, and whose user never answers. */
+function withWarnings({ endsHosting = true } = {}) {
+  const did: (CloseQuestion | 'close' | 'stay')[] = [];
+  const guard = createCloseGuard({
+    askPage: () => {},
+    askUser: (about, signal) => {
+      did.push(about);
+      return new Promise((resolve) => signal.addEventListener('abort', () => resolve(false)));
+    },
+    endsHosting: () => endsHosting,
+    close: () => did.push('close'),
+    stay: () => did.push('stay'),
+    later: () => () => {},
+  });
+  guard.setUnsaved(false);
+  guard.setUnsent(true);
+  guard.setGuests(true);
+  return { guard, did };
+}
+
+describe('a warning', () => {
+  test.each([
+    [true, 'guests'],
+    [false, 'unsent'],
+  ])('is about guests only if hosting ends (%s)', (endsHosting, question) => {
+    const { guard, did } = withWarnings({ endsHosting });
+    guard.mayClose();
+    guard.finish(true);
+    expect(did).toEqual([question]);
+  });
+
+  test('never holds up a shutdown, also when the page first had to save', () => {
+    expect(withWarnings().guard.mayClose(true)).toBe(true);
+    const { guard, did } = withWarnings();
+    guard.setUnsaved(true);
+    expect(guard.mayClose(true)).toBe(false);
+    guard.finish(true);
+    expect(did).toEqual(['close']);
+  });
+
+  test('that is on screen is withdrawn by a shutdown', async () => {
+    const { guard, did } = withWarnings();
+    guard.mayClose();
+    guard.finish(true);
+    guard.waiveWarnings();
+    await settled();
+    expect(did).toEqual(['guests', 'close']);
+  });
+
+  test('gives way to the question about unsaved work, which a shutdown does not withdraw', async () => {
+    const { guard, did } = withWarnings();
+    guard.setUnsaved(true);
+    guard.mayClose();
+    guard.finish(false);
+    guard.waiveWarnings();
+    await settled();
+    expect(did).toEqual(['unsaved']);
   });
 });

@@ -17,6 +17,7 @@ function hostOf(api: Partial<DesktopApi>) {
     onClosing: () => () => {},
     setUnsaved: hear,
     setUnsent: hear,
+    setGuests: hear,
     ...api,
   } as DesktopApi);
 }

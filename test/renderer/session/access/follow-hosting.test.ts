@@ -18,7 +18,14 @@ test("a host's new address replaces the old one in its meetings, for members too
 
   const launchAt = async (relay: string): Promise<void> => {
     const state = async (): Promise<LanState> => ({ running: true, addresses: [{ page: '', relay }] });
-    const lan: LanHost = { state, start: state, stop: state, setPeerMode: state, onChange: () => () => {} };
+    const lan: LanHost = {
+      state,
+      start: state,
+      stop: state,
+      setPeerMode: state,
+      onChange: () => () => {},
+      setGuests: () => {},
+    };
     const services = { library: ana.library, host: { ...testHost(), lan }, now: () => 1 as Instant };
     followHosting(
       services,
@@ -35,7 +42,10 @@ test("a host's new address replaces the old one in its meetings, for members too
 
 test('the own relay is no other device, also at an address that the shell has not noticed yet', async () => {
   testPage();
-  const lan = { state: async () => ({ running: true, addresses: [], storeId: 'own' }) } as unknown as LanHost;
+  const lan = {
+    state: async () => ({ running: true, addresses: [], storeId: 'own' }),
+    onChange: () => {},
+  } as unknown as LanHost;
   const hub = await createSyncHub((await startDevice('Ana')).library, { ...testHost(), lan });
   const isOther = (storeId: string) =>
     hub.isOtherDisk({ address: 'ws://10.0.0.5:4718/signal', info: { durable: true, storeId } } as never);

@@ -113,7 +113,14 @@ function fakeLan(): NonNullable<Host['lan']> {
     sync.asked.push(`peer ${mode}`);
     return state();
   };
-  return { state, start: set(true), stop: set(false), setPeerMode, onChange: () => () => {} };
+  return {
+    state,
+    start: set(true),
+    stop: set(false),
+    setPeerMode,
+    onChange: () => () => {},
+    setGuests: () => {},
+  };
 }
 
 function Page({ onName }: { readonly onName: (name: string) => void }) {
