@@ -104,7 +104,9 @@ function isRepeat(
   const view = history.viewOf(own[0] as Char);
   const stretch = chars.slice(...range);
   const [words, rest] = [wordsOf(say(version)), wordsOf(say(version.filter((char) => !hidden.has(char))))];
-  const readable = new Set([...wordsOf([...onScreen, say(base)].join('\n')), ...rest]);
+  // Characters that all had before replace nothing.
+  const replaced = own.some((char) => base.includes(char)) ? '' : say(base);
+  const readable = new Set([...wordsOf([...onScreen, replaced].join('\n')), ...rest]);
   if (!words.every((word) => readable.has(word))) return false;
   const isReplacement =
     stretch.some(isDeletedTwice) || base.some((char) => char.text.trim() !== '' && !version.includes(char));
