@@ -28,6 +28,7 @@ import { startBackgroundSync } from './session/access/start-background.ts';
 import { loadIdentity } from './session/identity.ts';
 import { type Backups, createBackups } from './session/library/backups.ts';
 import { guardWindow } from './session/meeting/saving/unsaved-guard.ts';
+import type { Services } from './session/services.tsx';
 import { unlockKeys } from './storage/keys/unlock-keys.ts';
 import { createVault } from './storage/keys/vault.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
@@ -83,7 +84,12 @@ async function start(root: Root): Promise<void> {
   const relays = createRelayService(async () =>
     (await import('./session/access/sync-hub.ts')).createSyncHub(library, host),
   );
-  const services = { library, relays, host, newId, now, ownZone: computerZone(), me, suggests: true };
+  const zones: Pick<Services, 'ownZone' | 'zoneChoice' | 'chooseZone'> = {
+    ownZone: computerZone(),
+    zoneChoice: preferences.getState().zoneChoice,
+    chooseZone: (zoneChoice) => preferences.setState({ zoneChoice }),
+  };
+  const services = { library, relays, host, newId, now, ...zones, me, suggests: true };
   if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);
   root.render(
     <StrictMode>

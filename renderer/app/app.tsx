@@ -69,22 +69,23 @@ function preload(): void {
 }
 
 export interface AppProps {
-  /** The services as made at start; name, zone and suggestions follow the preferences. */
+  /** The services as made at start; name, zones and suggestions follow the preferences. */
   readonly services: Services;
   readonly preferences: PreferencesStore;
 }
 
 export function App({ services, preferences }: AppProps) {
-  const { name, zone, suggestions } = useStore(preferences);
+  const { name, zone, zoneChoice, suggestions } = useStore(preferences);
   const language = useStore(languageStore, (state) => state.language);
   const current = useMemo(
     () => ({
       ...services,
       me: { ...services.me, name },
       ownZone: zone ?? services.ownZone,
+      zoneChoice,
       suggests: suggestions,
     }),
-    [services, name, zone, suggestions],
+    [services, name, zone, zoneChoice, suggestions],
   );
   return (
     <LucideProvider size={16} strokeWidth={1.75}>

@@ -2,6 +2,7 @@
 // page, the clock, fresh ids, and who sits here.
 
 import type { ReactNode } from 'react';
+import type { ZoneChoice } from '../../shared/domain/calendar/time-format.ts';
 import type { NewId } from '../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
 import type { Host } from '../platform/host.ts';
@@ -27,6 +28,10 @@ export interface Services {
   readonly now: () => Instant;
   /** The zone of the person at this computer. */
   readonly ownZone: TimeZone;
+  /** Whose zone they see meetings in. With `ownZone` it makes the `Reader` that `timeFormat` takes. */
+  readonly zoneChoice: ZoneChoice;
+  /** Holds for all windows, and is remembered. */
+  readonly chooseZone: (choice: ZoneChoice) => void;
   readonly me: Me;
   /** Whether this person wants lines offered to be made decisions and action items. */
   readonly suggests: boolean;

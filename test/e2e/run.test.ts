@@ -338,12 +338,14 @@ describe('moving on', () => {
     await page.getByRole('menuitem', { name: 'End day' }).click();
     const question = page.getByRole('dialog', { name: 'When did the day end?' });
     await question
-      .getByText('The timer for Search index trial has been running since Wed 11 Mar 11:04.')
+      .getByText('The timer for Search index trial has been running since Wed 11 Mar 11:04 Phoenix.')
       .waitFor();
     expect(await violations()).toEqual([]);
     await question.getByLabel('Ended at').fill('10:00');
     await page.keyboard.press('Enter');
-    await question.getByText('Enter a time between Wed 11 Mar 11:04 and Thu 12 Mar 08:00.').waitFor();
+    await question
+      .getByText('Enter a time between Wed 11 Mar 11:04 Phoenix and Thu 12 Mar 08:00 Phoenix.')
+      .waitFor();
     await question.getByLabel('Ended at').fill('12:30');
     await question.getByText('Wed 11 Mar 12:30').waitFor();
     await page.keyboard.press('Enter');
@@ -381,7 +383,7 @@ describe('late', () => {
     await page.clock.setFixedTime(LATE);
     await page.getByRole('region', { name: 'Pace' }).getByText('16 min behind').waitFor();
     await button('Adjust schedule…').click();
-    await page.getByRole('row', { name: /Early loans data 12:00 12:08, 22 min/ }).waitFor();
+    await page.getByRole('row', { name: /Early loans data 12:00 12:08 Phoenix, 22 min/ }).waitFor();
     await page.getByText('Let them know').waitFor();
     expect(await violations()).toEqual([]);
     await page.keyboard.press('Escape');

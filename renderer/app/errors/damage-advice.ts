@@ -1,18 +1,17 @@
-import { dateLocale, formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
-import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { dateLocale } from '../../../shared/domain/calendar/display.ts';
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
+import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 
 /** Says how old the last intact copy of a damaged meeting is, and how much it may lack. */
 export function damageAdvice(
   { wholeUntil, lastAt }: { readonly wholeUntil: Instant | null; readonly lastAt: Instant },
-  zone: TimeZone,
+  times: TimeFormat,
 ): string {
   if (wholeUntil === null) return t('app.open.noIntactCopy');
-  const { date, minutes } = wallTime(wholeUntil, zone);
   return t('app.open.intactUntil', {
-    date: formatDate(date, 'short'),
-    time: formatClock(minutes),
+    date: times.date(wholeUntil, 'short'),
+    time: times.time(wholeUntil),
     duration: roundedUp(Math.max(1, (lastAt - wholeUntil) / MINUTE)),
   });
 }

@@ -1,3 +1,4 @@
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { t, translate } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -12,7 +13,7 @@ export function NotOpened(props: {
   readonly onReopen: (mode: OpeningMode) => void;
 }) {
   const { error, onReopen } = props;
-  const { ownZone } = useServices();
+  const times = timeFormat(useServices());
   switch (error.code) {
     case 'not-found':
       return <NotHere title={translate(error.reason)} />;
@@ -20,7 +21,7 @@ export function NotOpened(props: {
       return (
         <Failure
           title={translate(error.reason)}
-          text={damageAdvice(error.damage, ownZone)}
+          text={damageAdvice(error.damage, times)}
           detail={t('app.open.unreadable', { count: error.damage.unreadable.length })}
           actions={
             <>

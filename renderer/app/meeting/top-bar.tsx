@@ -2,12 +2,13 @@ import { ChevronLeft, Link2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
-import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { LibraryActs } from '../../features/library/use-library-acts.ts';
 import { PeopleBar } from '../../features/presence/people-bar.tsx';
 import { StatusChip } from '../../features/share/status/status-chip.tsx';
+import { plannedDates } from '../../session/meeting/agenda/day-plan.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { BarPlace } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import segmented from '../../ui/controls/segmented.module.css';
@@ -106,7 +107,7 @@ function Title(): ReactNode {
 }
 
 function DatesChip(): ReactNode {
-  const [first, last] = useMeeting(({ days }) => [days[0]?.date, days.at(-1)?.date]);
-  if (!first || !last) return null;
-  return <Chip className={styles.dates}>{formatDateRange(first, last)}</Chip>;
+  const times = useTimeFormat();
+  const dates = useMeeting(({ days }) => plannedDates(times, days));
+  return dates && <Chip className={styles.dates}>{dates}</Chip>;
 }

@@ -1,8 +1,7 @@
 // What the dialogs of the Devices page share.
 
 import { useEffect, useEffectEvent, useState } from 'react';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
-import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { newDevice, storedPersonal, type ThisDevice } from '../../session/access/personal/manage-devices.ts';
@@ -30,12 +29,13 @@ const SYSTEMS = {
 };
 
 /** Named by its program, its system and the time, which tells two of a kind apart. */
-export function thisDevice({ me, now, ownZone }: Services): ThisDevice {
+export function thisDevice(services: Services): ThisDevice {
+  const { me, now } = services;
   const words = [PROGRAMS, SYSTEMS].flatMap(
     (names) => Object.entries(names).find(([, pattern]) => pattern.test(navigator.userAgent))?.[0] ?? [],
   );
-  const { date, minutes } = wallTime(now(), ownZone);
-  return newDevice(me.device, [...words, `${date} ${formatClock(minutes)}`].join(' · '));
+  const [times, at] = [timeFormat(services), now()];
+  return newDevice(me.device, [...words, `${times.dateOf(at)} ${times.time(at)}`].join(' · '));
 }
 
 export async function hubOf({ relays }: Services): Promise<SyncHub> {

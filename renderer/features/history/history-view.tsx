@@ -7,13 +7,11 @@ import { useStore } from 'zustand';
 import { lastErasure } from '../../../shared/doc/erasures.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import { clocksOf } from '../../../shared/doc/written-since.ts';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { useServices } from '../../session/services.tsx';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import styles from './history-view.module.css';
@@ -48,7 +46,7 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   // biome-ignore lint/correctness/useExhaustiveDependencies: the record is new when the document changed
   const written = useMemo(() => ({ clocks: clocksOf(doc), writers: readWriters(doc) }), [doc, record]);
   const selection = readSelection(shown);
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const erasure = lastErasure(doc);
   return (
     <div className={styles.view}>
@@ -83,7 +81,7 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
           {erasure &&
             `${t('history.erased', {
               name: written.writers.get(erasure.id.client)?.name || t('history.erasedBySomebody'),
-              date: formatDate(wallTime(erasure.at, ownZone).date, 'weekday'),
+              date: times.date(erasure.at, 'weekday'),
             })} `}
           {t('history.footnote')}
         </p>

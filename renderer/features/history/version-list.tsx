@@ -4,12 +4,9 @@ import { Header } from 'react-aria-components/Header';
 import { ListBox, ListBoxItem, ListBoxSection } from 'react-aria-components/ListBox';
 import type { Writer } from '../../../shared/doc/writers.ts';
 import type { Clocks } from '../../../shared/doc/written-since.ts';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockAt } from '../../session/meeting/people/people-words.ts';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import type { Version } from '../../session/meeting/versions.ts';
-import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
 import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import type { PublishedVersion } from './published-versions.ts';
@@ -35,7 +32,7 @@ export interface VersionListProps {
 }
 
 export function VersionList({ versions, published, selected, onSelect, clocks, writers }: VersionListProps) {
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const mayTakeFocus = useMayTakeFocus();
   const [latest] = versions;
   const since = latest ? writersWords(clocksOfVersion(latest), clocks, writers) : '';
@@ -69,15 +66,15 @@ export function VersionList({ versions, published, selected, onSelect, clocks, w
             <ListBoxItem key={id} id={id} textValue={label} className={cx(styles.version, styles.named)}>
               <span className={styles.title}>{label}</span>
               <span className={styles.detail}>
-                {[formatDate(wallTime(at, ownZone).date, 'short'), by].filter(Boolean).join(' · ')}
+                {[times.date(at, 'short'), by].filter(Boolean).join(' · ')}
               </span>
             </ListBoxItem>
           ))}
         </ListBoxSection>
       )}
-      {byDay(versions, ownZone).map((day) => (
+      {byDay(versions, times).map((day) => (
         <ListBoxSection key={day.date}>
-          <Header className={styles.day ?? ''}>{formatDate(day.date, 'weekday')}</Header>
+          <Header className={styles.day ?? ''}>{day.heading}</Header>
           {day.versions.map((version) => (
             <ListBoxItem
               key={version.id}
@@ -86,7 +83,7 @@ export function VersionList({ versions, published, selected, onSelect, clocks, w
               className={cx(styles.version, version.why === 'named' && styles.named)}
             >
               <span className={styles.title}>
-                <time>{clockAt(version.at, ownZone)}</time> {versionTitle(version)}
+                <time>{times.time(version.at)}</time> {versionTitle(version)}
               </span>
               <span className={styles.size}>{sizeWords(version.size)}</span>
               <span className={styles.detail}>{versionDetail(version, writersOf(version))}</span>

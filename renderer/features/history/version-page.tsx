@@ -8,6 +8,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import type { Version } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -38,7 +39,7 @@ export interface VersionPageProps {
 
 export function VersionPage(props: VersionPageProps) {
   const { versions, selection, record, onShow } = props;
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const { to, whole } = selection;
   const version = versions.find(({ id }) => id === to);
   const published = publishedVersions(record);
@@ -67,13 +68,13 @@ export function VersionPage(props: VersionPageProps) {
     ...published.filter(({ id }) => id !== to).map(({ id, label }) => ({ id, label })),
     ...versions
       .filter(({ id }) => id !== to)
-      .map((other) => ({ id: other.id, label: versionLabel(other, ownZone) })),
+      .map((other) => ({ id: other.id, label: versionLabel(other, times) })),
   ];
   const known = new Set(agendaItems(record.days).map(({ id }) => id));
   return (
     <>
       <div className={styles.bar}>
-        <h2>{version ? versionLabel(version, ownZone) : (stored?.label ?? t('history.current'))}</h2>
+        <h2>{version ? versionLabel(version, times) : (stored?.label ?? t('history.current'))}</h2>
         <Segmented
           label={t('common.show')}
           size="sm"
@@ -138,7 +139,7 @@ export function VersionPage(props: VersionPageProps) {
               restoreItem={
                 source && source.why !== 'spoilt' && !isReadOnly && !isBusy
                   ? {
-                      label: versionLabel(source, ownZone),
+                      label: versionLabel(source, times),
                       from: to === NOW ? 'before' : 'after',
                       run: (item, title) =>
                         void restore(source.id, t('history.restore.itemDone', { title }), item),
@@ -150,7 +151,7 @@ export function VersionPage(props: VersionPageProps) {
       </div>
       {isAsking && version && (
         <RestoreDialog
-          version={versionLabel(version, ownZone)}
+          version={versionLabel(version, times)}
           hasDisputes={
             comparison.kind === 'ready' && to !== NOW && disputedTitles(comparison.record).length > 0
           }

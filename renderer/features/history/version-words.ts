@@ -3,14 +3,13 @@
 import { namesOf } from '../../../shared/doc/changes-between.ts';
 import type { Writer } from '../../../shared/doc/writers.ts';
 import { type Clocks, clientsBetween, readClocks } from '../../../shared/doc/written-since.ts';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
-import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
+import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, FORMAT_IDS } from '../../../shared/publish/export-formats.ts';
-import { clockAt, nameList } from '../../session/meeting/people/people-words.ts';
+import { nameList } from '../../session/meeting/people/people-words.ts';
 import type { Version } from '../../session/meeting/versions.ts';
 
 /** Automatic versions are stored with English names ("version 2", "Web page"), whatever the language. */
@@ -26,9 +25,8 @@ export function versionTitle({ why, name }: Pick<Version, 'why' | 'name'>): stri
 }
 
 /** "Meeting started, Wed 11 Mar, 11:04", where it stands alone. */
-export function versionLabel(version: Version, zone: TimeZone): string {
-  const day = formatDate(wallTime(version.at, zone).date, 'short');
-  return `${versionTitle(version)}, ${day}, ${clockAt(version.at, zone)}`;
+export function versionLabel(version: Version, times: TimeFormat): string {
+  return `${versionTitle(version)}, ${times.dateTime(version.at)}`;
 }
 
 /** "Tomo Kimura · named by Ines Maur": who wrote since the version before, and who asked for this one. */
@@ -72,17 +70,21 @@ export function sizeWords(bytes: number): string {
 
 export interface VersionDay {
   readonly date: CalendarDate;
+  readonly heading: string;
   readonly versions: readonly Version[];
 }
 
 /** Latest first, as the list is. */
-export function byDay(versions: readonly Version[], zone: TimeZone): readonly VersionDay[] {
-  const days: { date: CalendarDate; versions: Version[] }[] = [];
+export function byDay(versions: readonly Version[], times: TimeFormat): readonly VersionDay[] {
+  // A heading covers a whole day, so it is foreign wherever the clocks differ.
+  const headingAt = (at: Instant): string =>
+    times.isForeignAt(at) ? times.labelDate(times.bare.date(at, 'weekday')) : times.date(at, 'weekday');
+  const days: { date: CalendarDate; heading: string; versions: Version[] }[] = [];
   for (const version of versions) {
-    const { date } = wallTime(version.at, zone);
+    const date = times.dateOf(version.at);
     const day = days.at(-1);
     if (day?.date === date) day.versions.push(version);
-    else days.push({ date, versions: [version] });
+    else days.push({ date, heading: headingAt(version.at), versions: [version] });
   }
   return days;
 }

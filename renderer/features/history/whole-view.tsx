@@ -2,12 +2,14 @@
 // this is for finding a passage and copying it.
 
 import { useMemo } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { RichDoc } from '../../../shared/text/rich-text.ts';
+import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
+import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/display/chip.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { RichTextView } from '../../ui/text/rich-text-view.tsx';
@@ -16,6 +18,7 @@ import styles from './whole-view.module.css';
 
 export function WholeView({ record }: { readonly record: MeetingRecord }) {
   const { days, meta, proposals, people, attachments } = record;
+  const times = timeFormat(useServices(), meta.timeZone);
   const all = useTextImages();
   const images = useMemo(() => all.among(attachments), [all, attachments]);
   if (days.length === 0 && proposals.length === 0)
@@ -27,7 +30,7 @@ export function WholeView({ record }: { readonly record: MeetingRecord }) {
         {days.map((day) => (
           <section key={day.id}>
             <h3>
-              {formatDate(day.date, 'weekday')}
+              {plannedDay(times, day).date('weekday')}
               {day.title && `, ${day.title}`}
             </h3>
             {day.blocks.map((block) => (

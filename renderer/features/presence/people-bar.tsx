@@ -11,7 +11,7 @@ import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../session/meeti
 import { useFollow } from '../../session/meeting/people/follow.ts';
 import { doingWords, doubtWords, firstName } from '../../session/meeting/people/people-words.ts';
 import { markOf, useSeconds } from '../../session/meeting/people/use-people.ts';
-import { useServices } from '../../session/services.tsx';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Avatar } from '../../ui/display/avatar.tsx';
@@ -167,13 +167,13 @@ function FollowChip({ offered }: { readonly offered: PersonHere | undefined }) {
 /** What somebody does, from anywhere in the meeting. */
 function useWords(): (person: PersonHere) => string {
   const { meeting, sync } = useOpenMeeting();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const inDoubt = useStore(sync.people, ({ people }) =>
     people.some(({ liveness }) => liveness === 'doubtful'),
   );
   const now = useSeconds(inDoubt);
   return (person) => {
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item);
-    return doubtWords(person, now, ownZone) ?? doingWords(person, null, titleOf);
+    return doubtWords(person, now, times) ?? doingWords(person, null, titleOf);
   };
 }

@@ -2,11 +2,9 @@
 // version, which is asked for once: everybody who has the meeting sees it.
 
 import { useState } from 'react';
-import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
-import type { TimeZone } from '../../../shared/domain/time.ts';
 import { thaw } from '../../../shared/domain/versions/frozen.ts';
 import { hasOtherApprovals } from '../../../shared/domain/versions/said.ts';
 import { nextVersion } from '../../../shared/domain/versions/versions.ts';
@@ -14,6 +12,7 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, type Published } from '../../../shared/publish/published.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
@@ -35,7 +34,7 @@ export function MinutesState(props: {
 }) {
   const { record } = props;
   const readOnly = useReadOnly();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const [asks, setAsks] = useState(false);
   const published = latestPublished(record);
   const next = nextVersion(record.publications);
@@ -50,7 +49,7 @@ export function MinutesState(props: {
               version: published.name,
             })}
           </b>
-          <div className={styles.hint}>{byline(published.publication, record.meta.timeZone ?? ownZone)}</div>
+          <div className={styles.hint}>{byline(published.publication, times)}</div>
           {!isStored && (
             <div className={styles.hint}>{t('publish.notStored', { version: published.name })}</div>
           )}
@@ -78,12 +77,11 @@ export function MinutesState(props: {
   );
 }
 
-function byline({ at, by }: Publication, zone: TimeZone): string {
-  const { date, minutes } = wallTime(at, zone);
+function byline({ at, by }: Publication, times: TimeFormat): string {
   return t(by ? 'publish.publishedBy' : 'publish.publishedOn', {
     name: by,
-    date: formatDate(date, 'long'),
-    time: formatClock(minutes),
+    date: times.bare.date(at, 'long'),
+    time: times.time(at),
   });
 }
 

@@ -13,7 +13,7 @@ import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
-import { useServices } from '../../session/services.tsx';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
 import { useRedirect } from '../../ui/use-redirect.ts';
 import { useStable } from '../../ui/use-stable.ts';
@@ -50,15 +50,14 @@ export const [RunContext, useRun] = createRequiredContext<Run>('RunContext');
 export function RunProvider(props: { readonly item: ItemId | undefined; readonly children: ReactNode }) {
   const { id, doc, sync } = useOpenMeeting();
   const readOnly = useLocked();
-  const { ownZone } = useServices();
   const [, navigate] = useLocation();
   const days = useMeeting((meeting) => meeting.days);
   const events = useMeeting((meeting) => meeting.run);
-  const zone = useMeeting((meeting) => meeting.meta.timeZone);
+  const times = useTimeFormat();
   const [question, ask] = useState<RunQuestion | null>(null);
   const [folds] = useState(() => new Map<ItemId, boolean>());
 
-  const facts = useRunFacts(days, events, zone, ownZone, sync.clock.now);
+  const facts = useRunFacts(days, events, times, sync.clock.now);
   const { state, live, next } = facts;
   const ticker = useRunTicker(sync.clock.now, state);
   const order = useMemo(() => runOrder(days), [days]);

@@ -9,6 +9,7 @@ import {
   type RegionChoices,
   setRegion,
 } from '../../../shared/domain/calendar/region.ts';
+import type { ZoneChoice } from '../../../shared/domain/calendar/time-format.ts';
 import { isTimeZone } from '../../../shared/domain/calendar/zones.ts';
 import { isLanguage, type Language } from '../../../shared/domain/language.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
@@ -27,6 +28,7 @@ export interface Preferences extends RegionChoices {
   readonly density: Density;
   /** `null` follows the computer. */
   readonly zone: TimeZone | null;
+  readonly zoneChoice: ZoneChoice;
   /** The relay named in new invites; '' when none was set. */
   readonly relay: string;
   /** A tone when time runs out. */
@@ -52,6 +54,7 @@ const DEFAULTS: Preferences = {
   theme: 'system',
   density: 'normal',
   zone: null,
+  zoneChoice: 'own',
   relay: '',
   sound: false,
   notices: false,
@@ -73,6 +76,7 @@ export function readPreferences(kept: unknown): Preferences {
     theme: theme === 'light' || theme === 'dark' ? theme : DEFAULTS.theme,
     density: density === 'compact' || density === 'roomy' ? density : DEFAULTS.density,
     zone: typeof zone === 'string' && isTimeZone(zone) ? zone : DEFAULTS.zone,
+    zoneChoice: from.zoneChoice === 'meeting' ? 'meeting' : DEFAULTS.zoneChoice,
     relay: typeof relay === 'string' && isRelayAddress(relay) ? relay : DEFAULTS.relay,
     sound: sound === true,
     notices: notices === true,

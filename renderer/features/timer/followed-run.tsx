@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
@@ -20,10 +21,10 @@ export function RoomTime(props: {
 }
 
 export function useFollowedRun({ meeting, line }: FollowedMeeting): RunFacts {
-  const { ownZone } = useServices();
+  const reader = useServices();
   const { days, run, zone } = useStore(
     meeting,
     useShallow((now) => ({ days: now.days, run: now.run, zone: now.meta.timeZone })),
   );
-  return useRunFacts(days, run, zone, ownZone, line.now);
+  return useRunFacts(days, run, timeFormat(reader, zone), line.now);
 }

@@ -1,11 +1,11 @@
 // What is said when a phase begins and when somebody's turn is near. Pure.
 
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import type { Clock } from '../../../shared/domain/run/run-clock.ts';
-import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { Told } from '../../session/meeting/run/calls.ts';
-import { clockOf } from '../../session/meeting/run/pace-words.ts';
 
 /** `null` for phases that nobody has to hear of. */
 export function phaseNotice({ phase, remaining }: Clock, kind: AgendaItem['kind']): string | null {
@@ -21,9 +21,9 @@ export function phaseNotice({ phase, remaining }: Clock, kind: AgendaItem['kind'
   }
 }
 
-/** Reminds a presenter of their item, in their own time zone. */
-export function callWords(title: string, { start, isPutOff }: Told, now: Instant, ownZone: TimeZone): string {
-  const time = clockOf(start, ownZone);
+/** Reminds a presenter of their item. */
+export function callWords(title: string, { start, isPutOff }: Told, now: Instant, times: TimeFormat): string {
+  const time = times.time(start);
   if (isPutOff) return t('timer.reminder.later', { title, time });
   const minutes = Math.round((start - now) / MINUTE);
   return minutes < 1

@@ -3,6 +3,7 @@
 
 import { useEffect, useRef } from 'react';
 import { listedName } from '../../../shared/doc/people/read-claims.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
@@ -31,7 +32,7 @@ const LOOK_EVERY = 15_000;
 
 export function useNotices(wishes: NoticeWishes): void {
   const open = useOpenMeeting();
-  const { me, ownZone } = useServices();
+  const { me, ownZone, zoneChoice } = useServices();
   const toasts = useToasts();
   const latest = useRef(wishes);
   latest.current = wishes;
@@ -63,7 +64,7 @@ export function useNotices(wishes: NoticeWishes): void {
         if (told === before.get(item) || !speaksIn(state, item, listedName(open.doc, state.people, me)))
           continue;
         const title = itemTitle(state.days, item) ?? '';
-        const text = callWords(title, told, now, ownZone);
+        const text = callWords(title, told, now, timeFormat({ ownZone, zoneChoice }, state.meta.timeZone));
         toasts.show({ text, subject: `call:${item}` });
         if (latest.current.system)
           showNotice({ title, text, name: `quorum:call:${item}`, route: `/m/${open.id}/run/${item}` });
@@ -72,7 +73,7 @@ export function useNotices(wishes: NoticeWishes): void {
     look();
     const timer = setInterval(look, LOOK_EVERY);
     return () => clearInterval(timer);
-  }, [open, me, ownZone, toasts]);
+  }, [open, me, ownZone, zoneChoice, toasts]);
 
   // A clock that is set forward cannot be told from a sleep, so the person at it gets to know.
   useEffect(() => {

@@ -2,7 +2,7 @@
 // and presses *Next* for the small one, which cannot write.
 
 import { useEffect } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';
@@ -12,6 +12,7 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isLocked } from '../../session/library/lock.ts';
+import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
 import { answerTimers } from '../../session/meeting/run/timer-line.ts';
@@ -45,7 +46,7 @@ export function useTimersAnswered(): void {
         return;
       }
       if (from === null && isOtherDate(turn.day, state, zone, now)) {
-        const date = formatDate(turn.day.date, 'short');
+        const date = plannedDay(timeFormat(services, meta.timeZone), turn.day).date('short');
         toasts.show({
           text: t('timer.otherDate', { title: shownTitle(turn.item), date }),
           subject: 'meeting',

@@ -1,8 +1,6 @@
-// All that the timer on a wall says at one moment, as plain text. Whoever reads it stands in one place, so every time of
-// day is by the clocks of this computer. Pure.
+// All that the timer on a wall says at one moment, as plain text. Pure.
 
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime, zoneDifference, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
+import { zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
@@ -13,7 +11,6 @@ import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { type ClockBar, clockBar } from '../../session/meeting/run/clock-bar.ts';
 import { numerals, phaseWord, timerName } from '../../session/meeting/run/clock-words.ts';
 import { isOver, liveEnd, nextStart } from '../../session/meeting/run/moment-words.ts';
-import { clockOf } from '../../session/meeting/run/pace-words.ts';
 import type { LiveClock } from '../../session/meeting/run/use-clock.ts';
 import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
 
@@ -79,17 +76,17 @@ function running(facts: WallFacts, clock: LiveClock): Omit<WallScene, 'time'> {
 
 function chipWord(facts: WallFacts, clock: LiveClock): string {
   const end = clock.phase === 'break' ? liveEnd(facts, clock) : null;
-  const word = phaseWord(clock, clock.paused, end === null ? null : clockOf(end, facts.ownZone));
+  const word = phaseWord(clock, clock.paused, end === null ? null : facts.times.time(end));
   return word ?? t(clock.phase === 'untimed' ? 'timer.elapsed' : 'timer.remaining');
 }
 
-function nextWord({ next, projection, ownZone }: WallFacts, clock: Clock): string {
+function nextWord({ next, projection, times }: WallFacts, clock: Clock): string {
   if (!next) return '';
   const title = shownTitle(next.item);
   if (clock.phase === 'over') return t('timer.waiting', { title });
   const item = projection?.items.get(next.item.id);
   if (!item || item.isOpenEnded) return t('timer.next', { title });
-  return t('timer.nextAt', { exact: item.kept, time: clockOf(item.start.likely, ownZone), title });
+  return t('timer.nextAt', { exact: item.kept, time: times.time(item.start.likely), title });
 }
 
 /** Nothing is live: it counts down to the next start, or says when that is. */
@@ -105,7 +102,7 @@ function waiting(facts: WallFacts, now: Instant): Omit<WallScene, 'time'> {
   if (start === null || left <= 0) return { ...plain, message: t('timer.notStartedYet'), next: first };
   if (left > COUNTED) {
     const verb = state.phase === 'ended' ? t('timer.continuesHeading') : t('timer.startsHeading');
-    return { ...plain, message: `${verb}\n${dateAndTime(start, facts)}`, next: first };
+    return { ...plain, message: `${verb}\n${facts.times.dateTime(start)}`, next: first };
   }
   // Rounded up: it starts when nothing is left.
   const whole = (Math.ceil(left / 1000) * 1000) as Duration;
@@ -114,18 +111,13 @@ function waiting(facts: WallFacts, now: Instant): Omit<WallScene, 'time'> {
     numerals: formatTimer(whole),
     message: '',
     spoken: t('timer.spoken.startsIn', { count: Math.ceil(left / 60_000) }),
-    chip: t('timer.starts', { when: clockOf(start, facts.ownZone) }),
+    chip: t('timer.starts', { when: facts.times.time(start) }),
     next: first,
   };
 }
 
-function dateAndTime(at: Instant, { ownZone }: WallFacts): string {
-  return `${formatDate(wallTime(at, ownZone).date, 'short')}, ${clockOf(at, ownZone)}`;
-}
-
-/** "11:29"; with the zone where the meeting goes by other clocks: "19:29 CET". */
-function timeOfDay({ zone, ownZone }: WallFacts, now: Instant): string {
-  const time = clockOf(now, ownZone);
-  const letters = zoneDifference(zone, ownZone, now) === 0 ? null : zoneLetters(ownZone, now);
-  return letters ? `${time} ${letters}` : time;
+/** "11:29". Others read the wall too, so where the zones differ it names even this computer's: "19:29 Berlin". */
+function timeOfDay({ times }: WallFacts, now: Instant): string {
+  const time = times.bare.time(now);
+  return times.differsAt(now) ? `${time} ${zoneCity(times.zone)}` : time;
 }

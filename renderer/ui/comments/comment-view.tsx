@@ -1,7 +1,5 @@
 import { Pencil, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Comment } from '../../../shared/domain/comments/comment.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -28,8 +26,7 @@ export function CommentView(props: {
   const isOwn = commenting.isOwn(comment);
   const hasTools = !commenting.readOnly && !edit && !action;
   const name = shownName(comment.by);
-  const { date, minutes } = wallTime(comment.at, commenting.zone);
-  const when = `${formatDate(date, 'short')}, ${formatClock(minutes)}`;
+  const when = commenting.times.dateTime(comment.at);
   const close = (): void => {
     keepFocus();
     setEdit(null);

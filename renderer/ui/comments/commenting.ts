@@ -1,7 +1,7 @@
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { Comment, ThreadAction } from '../../../shared/domain/comments/comment.ts';
 import type { CommentId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import type { TimeZone } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 
 /** What threads need of the meeting. A command gives false when it could not be done. */
@@ -10,7 +10,7 @@ export interface Commenting {
   readonly readOnly: boolean;
   /** The owner may; others only their own. */
   readonly mayDeleteAll: boolean;
-  readonly zone: TimeZone;
+  readonly times: TimeFormat;
   readonly undo: { last(): unknown; undo(step: unknown): boolean };
   /** Keeps what is typed into a field until it is sent. */
   readonly useDraft: (field: string) => [readonly string[], (lines: readonly string[]) => void];

@@ -1,5 +1,5 @@
-// Dates and times for the screen, in the user's regional formats. Stored text and data exports use the fixed formats of
-// zones.ts and plan-times.ts.
+// Calendar dates and clock times in the user's regional formats. It knows no zones: views show moments and the days of a
+// meeting through time-format.ts. Stored text and data exports use the fixed formats of zones.ts and plan-times.ts.
 
 import { formatClock as format24Hours, parseClock } from '../plan/plan-times.ts';
 import { type CalendarDate, DAY_MINUTES, type TimeOfDay, timeOfDay } from '../time.ts';
@@ -30,6 +30,19 @@ export function formatNearDate(date: CalendarDate, today: CalendarDate): string 
   return formatDate(date, date.slice(0, 4) === today.slice(0, 4) ? 'short' : 'shortWithYear');
 }
 
+/** `medium` is "10 Mar 2026", `dayOfMonth` "Tue 10", and `near` leaves out the year of that date. */
+export type DateStyle =
+  | Parameters<typeof formatDateIn>[1]
+  | 'medium'
+  | 'dayOfMonth'
+  | { readonly near: CalendarDate };
+
+export function formatDateAs(date: CalendarDate, style: DateStyle): string {
+  if (typeof style === 'object') return formatNearDate(date, style.near);
+  if (style === 'medium') return formatDateRange(date, date);
+  return style === 'dayOfMonth' ? formatDayOfMonth(date) : formatDate(date, style);
+}
+
 /** "13:30" or "1:30pm", with "+1" on the following day. */
 export function formatClock(minutes: number): string {
   return formatClockAs(minutes, currentRegion().clock);
@@ -47,6 +60,11 @@ export function formatClockRange(start: number, end: number): string {
   const share = (span: number): boolean => Math.floor(start / span) === Math.floor(end / span);
   const from = formatClock(share(DAY_MINUTES) ? timeOfDay(start) : start);
   return `${share(DAY_MINUTES / 2) ? from.replace(/[ap]m$/, '') : from}–${formatClock(end)}`;
+}
+
+/** A range, or one time for what has no length. */
+export function formatSlot(start: number, end: number | null): string {
+  return end === null || end === start ? formatClock(start) : formatClockRange(start, end);
 }
 
 /** A time as the user types it. With a 12-hour clock, a bare 1:00 to 6:59 is in the afternoon. */

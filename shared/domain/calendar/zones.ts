@@ -96,6 +96,7 @@ export const DEFAULT_LOCALE = 'en-GB';
 
 const DATE_STYLES = {
   day: { weekday: 'short' },
+  month: { month: 'short' },
   short: { weekday: 'short', day: 'numeric', month: 'short' },
   shortWithYear: { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' },
   long: { day: 'numeric', month: 'long', year: 'numeric' },
@@ -105,7 +106,7 @@ const DATE_STYLES = {
 // A page that is drawn again says the same dates again.
 const dates = new Map<string, string>();
 
-/** day "Tue", short "Tue 10 Mar", long "10 March 2026", weekday "Tuesday 10 March". */
+/** day "Tue", month "Mar", short "Tue 10 Mar", long "10 March 2026", weekday "Tuesday 10 March". */
 export function formatDate(
   date: CalendarDate,
   style: keyof typeof DATE_STYLES,

@@ -17,6 +17,7 @@ import { readRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { EventId, ItemId, MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { flipBit, newPlace, refuseWrites, testClock } from './test-db.ts';
@@ -411,9 +412,9 @@ describe('a damaged meeting', () => {
       error: { code: 'damaged', message: 'This meeting’s file is damaged.' },
     });
     if (opened.ok || opened.error.code !== 'damaged') throw new Error('Not damaged');
-    expect(damageAdvice(opened.error.damage, 'UTC' as TimeZone)).toMatch(
-      /^The last intact copy is from .*, 09:03\. It is missing up to 3 minutes of changes\.$/,
-    );
+    expect(
+      damageAdvice(opened.error.damage, timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' })),
+    ).toMatch(/^The last intact copy is from .*, 09:03\. It is missing up to 3 minutes of changes\.$/);
   });
 
   test('is not duplicated without what is lost', async () => {

@@ -2,6 +2,7 @@ import { formatDate, formatDateRange } from '../../../../shared/domain/calendar/
 import type { DecisionId } from '../../../../shared/domain/ids.ts';
 import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ComboBox } from '../../../ui/controls/combo-box.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -28,6 +29,7 @@ export function DecisionRow(props: {
 }) {
   const { entry, decisions } = props;
   const { readOnly } = useRegister();
+  const reader = useServices();
   const { replaces } = entry;
   const by = decisions.replacedBy.get(entry.id);
   const old = replaces === null ? null : decisions.byId.get(replaces);
@@ -57,7 +59,7 @@ export function DecisionRow(props: {
           </span>
         )}
         {entry.motion && <span className={styles.aside}>{decisionVote(entry)}</span>}
-        {entry.room && <span className={styles.aside}>{decisionAttendance(entry)}</span>}
+        {entry.room && <span className={styles.aside}>{decisionAttendance(entry, reader)}</span>}
       </td>
       <td>
         {readOnly || entry.motion ? old && decisionLabel(old) : <ReplacesCell {...props} old={old ?? null} />}

@@ -146,7 +146,7 @@ function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: De
         entry.day,
         itemWords(entry),
         meetingTitle(entry.of),
-        decisionAttendance(entry),
+        decisionAttendance(entry, null),
       ],
       nameOf(entry.replaces === null ? undefined : byId.get(entry.replaces)),
       nameOf(replacedBy.get(entry.id)),

@@ -1,6 +1,8 @@
 // Decisions as rows of a register: which earlier one each replaces, and which later one replaced it. Pure.
 
 import { describeAttendance } from '../../../../shared/domain/attendance/room-words.ts';
+import type { Reader } from '../../../../shared/domain/calendar/time-format.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { DecisionId } from '../../../../shared/domain/ids.ts';
 import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
@@ -8,7 +10,6 @@ import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { motionFacts, motionWords } from '../../../../shared/domain/voting/motion-words.ts';
 import { shownLanguage, t } from '../../../../shared/i18n/translate.ts';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
-import { clockAt } from '../../../session/meeting/people/people-words.ts';
 import { itemWords, meetingTitle } from './action-entry.ts';
 import { holdsAll, isIn, wordsOf } from './find-actions.ts';
 
@@ -60,11 +61,13 @@ export function earlierThan(entry: DecisionEntry, { entries }: Decisions): reado
   return entries.filter(isEarlier);
 }
 
-/** "14 present, without Wanda Ferro"; '' if attendance was not taken. */
-export function decisionAttendance({ room }: DecisionEntry): string {
+/** "14 present, without Wanda Ferro"; '' if attendance was not taken. An export has no `reader`. */
+export function decisionAttendance({ room }: DecisionEntry, reader: Reader | null): string {
   if (!room) return '';
   const zone = room.zone ?? ('UTC' as TimeZone);
-  return describeAttendance(room, (at) => clockAt(at, zone) + (room.zone ? '' : ` ${zone}`), shownPhrases());
+  const times = timeFormat(reader ?? { ownZone: zone, zoneChoice: 'own' }, room.zone);
+  const suffix = reader || room.zone ? '' : ` ${zone}`;
+  return describeAttendance(room, (at) => times.time(at) + suffix, shownPhrases());
 }
 
 /** "Moved by Ada · Carried: 5 for, 2 against, 1 abstention"; '' for a decision that is no motion. */

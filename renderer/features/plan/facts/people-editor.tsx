@@ -10,9 +10,9 @@ import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
-import { clockAt } from '../../../session/meeting/people/people-words.ts';
 import { useAttendedDays } from '../../../session/meeting/people/use-attended-days.ts';
 import { useClaims } from '../../../session/meeting/people/use-claims.ts';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
@@ -32,9 +32,10 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
   const { list } = usePlanPeople();
   const zone = useMeeting((meeting) => meeting.meta.timeZone) ?? ownZone;
   const days = useAttendedDays(zone);
+  const times = useTimeFormat();
   const { user } = useServices().me;
   const mine = findPerson(list, claimIn({ claims: useClaims() }, user)?.person ?? ownPersonId(user))?.id;
-  const attended = (person: Person) => attendedWords(person, days, (at) => clockAt(at, zone), shownPhrases());
+  const attended = (person: Person) => attendedWords(person, days, (at) => times.time(at), shownPhrases());
   return (
     <Dialog title={t('common.people')} size="lg" isOpen={props.isOpen} onClose={props.onClose}>
       {!readOnly && <AddPeople />}

@@ -7,7 +7,7 @@ import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
-import { clockOf, minutesWord } from '../../../session/meeting/run/pace-words.ts';
+import { minutesWord } from '../../../session/meeting/run/pace-words.ts';
 import { useProjection, useProjectionTime } from '../../../session/meeting/run/use-projection.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
@@ -29,7 +29,7 @@ export function Pace(props: Props): ReactNode {
 function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
   const { day } = props.live;
   const run = useRun();
-  const { state, plans, zone, readOnly, controls, ask } = run;
+  const { state, plans, zone, times, readOnly, controls, ask } = run;
   const [now, projection, plan] = [useProjectionTime(), useProjection(run, day), plans.get(day.id)];
   const warning = plan && paceWarning({ day, plan, run: state, zone, now }, projection);
   const missed = warning?.kind === 'late' && props.only !== 'off-plan' ? warning.missed : null;
@@ -37,7 +37,7 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
     missed &&
     t('run.pace.due', {
       title: itemTitle([day], missed.item) ?? '',
-      time: clockOf(missed.at, zone),
+      time: times.time(missed.at),
       past: missed.isPast,
     });
   useEffect(() => {

@@ -2,8 +2,6 @@
 
 import { useState } from 'react';
 import { readItemFate } from '../../../../shared/doc/item-fate.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -13,19 +11,20 @@ import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useRun } from '../run-context.tsx';
-import { MomentForm, momentWord } from '../times/moment-form.tsx';
+import { MomentForm } from '../times/moment-form.tsx';
 import form from './length-dialog.module.css';
 
 export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
-  const { days, zone, controls } = useRun();
+  const { days, times, controls } = useRun();
   const { now } = useSync().clock;
   const found = findItem(days, item);
   if (!found) return null;
-  const day = formatDate(found.day.date, 'weekday');
+  const day = plannedDay(times, found.day).date('weekday');
   return (
     <Dialog
       title={t('run.otherDate.title', { unit: runUnit(days), date: day })}
@@ -50,7 +49,7 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
       {t('run.otherDate.text', {
         title: shownTitle(found.item),
         date: day,
-        today: formatDate(wallTime(now(), zone).date, 'weekday'),
+        today: times.date(now(), 'weekday'),
       })}
     </Dialog>
   );
@@ -63,7 +62,7 @@ export function RehearsalQuestion(props: {
   readonly onClose: () => void;
 }) {
   const { day, item, onClose } = props;
-  const { state, zone, next, controls, ask } = useRun();
+  const { state, times, next, controls, ask } = useRun();
   const close = (act: () => void) => () => {
     onClose();
     act();
@@ -88,7 +87,7 @@ export function RehearsalQuestion(props: {
         </>
       }
     >
-      {last && t('run.rehearsal.text', { when: momentWord(last.start, zone) })}
+      {last && t('run.rehearsal.text', { when: times.moment(last.start) })}
     </Dialog>
   );
 }
@@ -96,7 +95,7 @@ export function RehearsalQuestion(props: {
 /** Asked before moving on from an item whose timer was left running or paused. */
 export function GapQuestion(props: { readonly move: Move; readonly gap: Gap; readonly onClose: () => void }) {
   const { move, gap, onClose } = props;
-  const { state, days, zone, controls } = useRun();
+  const { state, days, times, controls } = useRun();
   const { doc, sync } = useOpenMeeting();
   // Once, at the opening: the range does not change under anybody's hands.
   const [now] = useState(sync.clock.now);
@@ -117,13 +116,13 @@ export function GapQuestion(props: { readonly move: Move; readonly gap: Gap; rea
       <div className={form.form}>
         <p>
           {isPaused
-            ? t('run.leftRunning.paused', { title, when: momentWord(gap.suggested, zone) })
-            : t('run.leftRunning.text', { title, when: momentWord(gap.since, zone) })}
+            ? t('run.leftRunning.paused', { title, when: times.moment(gap.suggested) })
+            : t('run.leftRunning.text', { title, when: times.moment(gap.since) })}
         </p>
         <MomentForm
           label={t('run.leftRunning.endedAt')}
           act={isEnd ? t('run.end', { unit }) : t('run.leftRunning.continue')}
-          zone={zone}
+          times={times}
           range={{ from: gap.since, until: now, near: gap.suggested, at: gap.suggested }}
           onAct={answer}
         >

@@ -4,18 +4,17 @@ import { CircleSlash, Clock, Lock, Play, Ticket } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
-import { heldOn } from '../../../../shared/domain/run/held-times.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
-import { clockOf, plannedWord } from '../../../session/meeting/run/pace-words.ts';
+import { runDay } from '../../../session/meeting/run/run-day.ts';
 import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -100,15 +99,18 @@ function useItemCommands({ item, block }: FoundItem): readonly ViewCommand[] {
 function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {
   const { item, day } = found;
   const named = useTicketsIn(item.title);
-  const { state, plans, zone, floating, ownZone } = useRun();
+  const { state, plans, zone, floating, times } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
-  const planned = slot && plannedWord(slot, day.date, floating ? null : zone, ownZone);
+  const asPlanned = plannedDay(times, day);
+  const planned = slot && asPlanned.slot(slot.from, slot.to);
   const run = state.done.get(item.id);
   const isLive = state.item === item.id && state.startedAt !== null;
   const started = run?.start ?? (isLive ? state.startedAt : null);
-  const date = heldOn(day, state, zone);
-  const otherDate = date === day.date ? '' : `${formatDate(date, 'short')}, `;
-  const start = started === null ? null : otherDate + clockOf(started, zone, date);
+  const held = runDay({ times, state, zone }, day);
+  const isOtherDate =
+    held.meetingDate !== day.date || (held.shownDate !== asPlanned.shownDate && !asPlanned.isForeignDate);
+  const start =
+    started === null ? null : (isOtherDate ? `${held.bare.date('short')}, ` : '') + held.time(started);
   const presenters = item.presenters.flatMap((id) => people.find((person) => person.id === id) ?? []);
   return (
     <ul className={styles.facts}>
@@ -130,7 +132,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
       {start !== null && (
         <Fact icon={<Play {...ICON} />}>
           {run && !isLive
-            ? t('run.startedAndEnded', { start, end: clockOf(run.end, zone, date) })
+            ? t('run.startedAndEnded', { start, end: held.time(run.end) })
             : t('run.startedAt', { start })}
         </Fact>
       )}

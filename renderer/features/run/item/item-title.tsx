@@ -16,7 +16,7 @@ export function ItemTitle(props: {
 }): ReactNode {
   const { item, as: Heading = 'h1' } = props;
   const { doc } = useOpenMeeting();
-  const { newId } = useServices();
+  const services = useServices();
   const readOnly = useLocked();
   const isFinding = useIsFinding();
   const title = shownTitle(item);
@@ -31,7 +31,7 @@ export function ItemTitle(props: {
       value={item.title}
       placeholder={shownTitle({ ...item, title: '' })}
       autosave={item.title !== ''}
-      onCommit={(text) => nameItem(doc, newId, item, text)}
+      onCommit={(text) => nameItem(doc, services.newId, item, text, services)}
       onKeyExit={props.onRenamed}
     />
   );

@@ -2,10 +2,10 @@
 
 import { Fragment, type ReactNode, type RefObject, useCallback } from 'react';
 import { useLocation } from 'wouter';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { cx } from '../../../ui/cx.ts';
 import page from '../item/item-page.module.css';
@@ -15,7 +15,7 @@ import { NotesSection } from './notes-section.tsx';
 
 export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }): ReactNode {
   const { id } = useOpenMeeting();
-  const { days, shown, state, focusMinutes } = useRun();
+  const { days, shown, state, times, focusMinutes } = useRun();
   const title = useMeeting(({ meta }) => meta.title);
   const [, navigate] = useLocation();
   const select = useCallback(
@@ -27,7 +27,7 @@ export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElemen
       <h1>{title || t('common.untitledMeeting')}</h1>
       {days.map((day) => (
         <Fragment key={day.id}>
-          {days.length > 1 && <h2 className={styles.day}>{formatDate(day.date, 'weekday')}</h2>}
+          {days.length > 1 && <h2 className={styles.day}>{plannedDay(times, day).date('weekday')}</h2>}
           {agendaItems([day]).map((item) => (
             <NotesSection
               key={item.id}

@@ -5,7 +5,6 @@ import { formatTimes, readTimes } from '../../../../shared/domain/attendance/att
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
@@ -28,7 +27,7 @@ export function AttendanceRow(props: {
   readonly isNext: boolean;
 }) {
   const { person, sitting, taking, item } = props;
-  const { zone } = useRun();
+  const { times: format } = useRun();
   const { doc } = useOpenMeeting();
   const toasts = useToasts();
   // The menu gives the focus back to its button; only then can the field for the reason take it.
@@ -41,10 +40,12 @@ export function AttendanceRow(props: {
   }, [excusing]);
   const presences = taking.presencesOf(person);
   const note = presences.find((presence) => presence.note !== '')?.note ?? '';
-  const times = formatTimes(presences, (at) => clockOf(at, zone));
+  const times = formatTimes(presences, (at) => format.bare.time(at));
+  const timesLabel = t('people.timesFor', { name: person.name });
+  const isForeign = format.isForeignAt(sitting.from);
 
   const setTimes = (text: string) => {
-    const typed = readTimes(text, sitting, zone);
+    const typed = readTimes(text, sitting, format.zone);
     if (typed) taking.setTimes(person, typed);
     else toasts.show({ text: t('people.invalidTimes', { text }), tone: 'warn' });
   };
@@ -97,7 +98,7 @@ export function AttendanceRow(props: {
       />
       {times !== '' && (
         <InlineText
-          label={t('people.timesFor', { name: person.name })}
+          label={isForeign ? format.labelDate(timesLabel) : timesLabel}
           value={times}
           onCommit={setTimes}
           autosave={false}

@@ -6,7 +6,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { useFollow } from '../../../session/meeting/people/follow.ts';
 import { doingWords, doubtWords, itemOf } from '../../../session/meeting/people/people-words.ts';
 import { markOf, useSeconds } from '../../../session/meeting/people/use-people.ts';
-import { useServices } from '../../../session/services.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import type { PersonHere } from '../../../session/sync-types.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
@@ -22,7 +22,7 @@ export function HereNow(props: {
 }) {
   const { people, expected } = props;
   const { shown } = useRun();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const titleOf = useTitles();
   const follow = useFollow();
   const { user, keeps } = useStore(follow.state);
@@ -38,7 +38,7 @@ export function HereNow(props: {
         {people.map((person) => {
           const followed = keeps && user === person.user;
           const elsewhere = person.view !== 'run' || itemOf(person) !== here;
-          const doing = doubtWords(person, now, ownZone) ?? doingWords(person, here, titleOf);
+          const doing = doubtWords(person, now, times) ?? doingWords(person, here, titleOf);
           return (
             <PersonLine
               key={person.user}

@@ -4,7 +4,6 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useLocked } from '../../../session/meeting/meeting-context.tsx';
 import { nameList } from '../../../session/meeting/people/people-words.ts';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Kbd } from '../../../ui/keyboard/kbd.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
@@ -18,7 +17,7 @@ import { useConnected } from './use-connected.ts';
 import { useTaking } from './use-taking.ts';
 
 export function InTheRoom() {
-  const { zone } = useRun();
+  const { times } = useRun();
   const { attendance, sitting } = useRoom();
   const people = usePeople();
   const presencesOf = ({ id }: Person) => presencesIn(attendance, id, sitting);
@@ -28,7 +27,7 @@ export function InTheRoom() {
   );
   const why = (person: Person) => {
     const left = presencesOf(person).at(-1)?.to;
-    if (left) return t('people.nameLeft', { name: person.name, time: clockOf(left, zone) });
+    if (left) return t('people.nameLeft', { name: person.name, time: times.time(left) });
     return person.apology === null ? person.name : t('people.nameExcused', { name: person.name });
   };
   return (

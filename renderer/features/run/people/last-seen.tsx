@@ -7,8 +7,8 @@ import {
   usePeopleHere,
   useSyncStatus,
 } from '../../../session/meeting/meeting-context.tsx';
-import { clockAt, type WhereAbouts, wasWords } from '../../../session/meeting/people/people-words.ts';
-import { useServices } from '../../../session/services.tsx';
+import { type WhereAbouts, wasWords } from '../../../session/meeting/people/people-words.ts';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import type { PersonHere } from '../../../session/sync-types.ts';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import styles from '../clock/clock.module.css';
@@ -25,7 +25,7 @@ export function LastSeen(props: {
 }) {
   const { people, places, expected } = props;
   const { shown, state } = useRun();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const { since } = useSyncStatus();
   const hasEnded = useStore(useOpenMeeting().sync.room, ({ room }) => room?.ended !== undefined);
   const titleOf = useTitles();
@@ -33,14 +33,14 @@ export function LastSeen(props: {
     <section aria-label={t('people.lastSeen')} className={styles.section}>
       <div className={styles.sectionHead}>
         <h3>{t('people.lastSeen')}</h3>
-        {since !== null && <span>{clockAt(since, ownZone)}</span>}
+        {since !== null && <span>{times.time(since)}</span>}
       </div>
       <ul>
         {people.map(({ user, name, lastSeen }) => {
           const place = places.get(user);
           const was = place
             ? wasWords(place, shown?.item.id ?? null, titleOf)
-            : t('people.lastSeenAt', { time: clockAt(lastSeen, ownZone) });
+            : t('people.lastSeenAt', { time: times.time(lastSeen) });
           return (
             <PersonLine
               key={user}

@@ -3,7 +3,6 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { callsOf } from '../../../session/meeting/run/calls.ts';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import styles from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
@@ -14,7 +13,7 @@ import { useConnected } from './use-connected.ts';
 
 /** Presenters and guests of the next item, and what Quorum told those of them who have it open. */
 export function NextToSpeak() {
-  const { live, next, zone } = useRun();
+  const { live, next, times } = useRun();
   const people = usePeople();
   const connected = useConnected();
   const told = useStore(callsOf(useOpenMeeting()), ({ calls }) =>
@@ -28,7 +27,7 @@ export function NextToSpeak() {
     const part = kind === 'guest' ? t('people.role.guest') : item.title;
     if (!told) return part;
     if (!connected.people.has(id)) return t('people.notJoined');
-    return t('people.notified', { delayed: told.isPutOff, time: clockOf(told.start, zone) });
+    return t('people.notified', { delayed: told.isPutOff, time: times.time(told.start) });
   };
   return (
     <section aria-label={t('people.nextToSpeak')} className={styles.section}>

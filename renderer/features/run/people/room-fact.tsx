@@ -3,7 +3,6 @@ import { attendedIn } from '../../../../shared/domain/attendance/attended.ts';
 import { timesOfItem } from '../../../../shared/domain/attendance/room-words.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { firstName } from '../../../session/meeting/people/people-words.ts';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
@@ -13,7 +12,7 @@ import { roomWords } from './room-summary.ts';
 
 /** "14 present, Jonas from 10:40": who was in the room for an item. A press opens the attendance of its day. */
 export function RoomFact({ item }: { readonly item: AgendaItem }) {
-  const { zone, readOnly } = useRun();
+  const { times, readOnly } = useRun();
   const { attendance, take } = useRoom();
   const people = usePeople();
   const within = timesOfItem(attendance, item);
@@ -25,7 +24,7 @@ export function RoomFact({ item }: { readonly item: AgendaItem }) {
   const words = roomWords(
     attended,
     within,
-    (at) => clockOf(at, zone),
+    (at) => times.time(at),
     (name) => (shared(name) ? name : firstName(name)),
   );
   return (

@@ -3,14 +3,12 @@
 
 import { useId, useState } from 'react';
 import { countVotes } from '../../../../shared/doc/read-floor.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -28,7 +26,7 @@ import { type Taking, useTaking } from './use-taking.ts';
 const ROLL_CALL = 10 * MINUTE;
 
 export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
-  const { zone, live } = useRun();
+  const { times, live } = useRun();
   const { attendance, done } = useRoom();
   const { now } = useSync().clock;
   const { doc } = useOpenMeeting();
@@ -63,7 +61,6 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
     else if (isNew) taking.newcomer(typed.trim(), item?.id ?? null);
     setTyped('');
   };
-  const { date } = wallTime(sitting.from, zone);
   return (
     <section
       aria-label={t('people.attendance')}
@@ -78,8 +75,11 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
       <div className={cx(clock.sectionHead, styles.head)}>
         <h3>
           {sitting.state === 'over'
-            ? t('people.attendanceOn', { date: formatDate(date, 'short') })
+            ? t('people.attendanceOn', { date: times.date(sitting.from, 'short') })
             : t('people.attendance')}
+          {times.isForeignAt(sitting.from) && (
+            <span className={styles.count}>{t('plan.zone.named', { city: zoneCity(times.zone) })}</span>
+          )}
           <span className={styles.count}>
             {t('common.partOf', { part: here.length, total: here.length + away.length })}
           </span>
@@ -130,7 +130,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
           taking={taking}
           expected={expected}
           isFirst={here.length === 0}
-          start={sitting.state === 'live' ? clockOf(sitting.from, zone) : null}
+          start={sitting.state === 'live' ? times.time(sitting.from) : null}
           since={since}
           onSince={setSince}
         />

@@ -24,7 +24,6 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -50,7 +49,7 @@ export interface Taking {
 export function useTaking(sitting: Sitting, since: Instant | null): Taking {
   const { doc, sync } = useOpenMeeting();
   const { newId } = useServices();
-  const { zone } = useRun();
+  const { times } = useRun();
   const { attendance } = useRoom();
   const toasts = useToasts();
   const ticked = useRef(new Map<PersonId, Tick>());
@@ -85,9 +84,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     votesAtLeaving.current.set(person.id, votes);
     ticked.current.delete(person.id);
     record(person, (all) => (wasSlip ? tick.before : leave(all, now)));
-    announce(
-      wasSlip ? t('common.undone') : t('people.leftAt', { name: person.name, time: clockOf(now, zone) }),
-    );
+    announce(wasSlip ? t('common.undone') : t('people.leftAt', { name: person.name, time: times.time(now) }));
   };
   const wasAway = (person: Person) => {
     const before = presencesOf(person);

@@ -1,17 +1,17 @@
 // What one line of the agenda rail says, as plain text. Pure.
 
 import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatClock } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { itemEstimate, type PlannedSlot } from '../../../../shared/domain/plan/plan-times.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../../shared/domain/run/run-length.ts';
 import { isOpen, type RunState } from '../../../../shared/domain/run/run-state.ts';
-import { type CalendarDate, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
+import { MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { clockOf, expectedAt } from '../../../session/meeting/run/pace-words.ts';
+import { expectedAt } from '../../../session/meeting/run/pace-words.ts';
 
 export interface RailLine {
   readonly state: 'done' | 'live' | 'todo' | 'skipped' | 'cancelled';
@@ -26,8 +26,8 @@ export interface RailLine {
 
 interface RailFacts {
   readonly item: AgendaItem;
-  /** The date the day is held on. */
-  readonly date: CalendarDate;
+  /** Of the day as it is held. */
+  readonly format: DayFormat;
   /** Whether the day's items have lengths. */
   readonly isTimed: boolean;
   readonly slot: PlannedSlot | undefined;
@@ -39,7 +39,7 @@ interface RailFacts {
 }
 
 export function railLine(facts: RailFacts): RailLine {
-  const { item, date, slot, state, passed, zone, projected } = facts;
+  const { item, format, slot, state, passed, projected } = facts;
   const plain = {
     isBreak: item.kind === 'break',
     isPinned: item.kind === 'break' && slot?.pinned === true,
@@ -54,9 +54,8 @@ export function railLine(facts: RailFacts): RailLine {
   }
   const done = state.done.get(item.id);
   if (item.id === state.item && state.startedAt !== null)
-    return { ...plain, state: 'live', time: clockOf(done?.start ?? state.startedAt, zone, date) };
-  if (done && !isOpen(state, item.id))
-    return { ...plain, state: 'done', time: clockOf(done.start, zone, date) };
+    return { ...plain, state: 'live', time: format.time(done?.start ?? state.startedAt) };
+  if (done && !isOpen(state, item.id)) return { ...plain, state: 'done', time: format.time(done.start) };
   if (passed.has(item.id)) {
     const note = item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen');
     return { ...plain, state: 'skipped', note };
@@ -66,15 +65,15 @@ export function railLine(facts: RailFacts): RailLine {
   return { ...plain, state: 'todo', time: timeToCome(facts), note };
 }
 
-function timeToCome({ item, date, isTimed, slot, zone, projected }: RailFacts): string {
-  const { start = null, from = null, pinned = false } = slot ?? {};
+function timeToCome({ item, format, isTimed, slot, zone, projected }: RailFacts): string {
+  const { from = null, pinned = false } = slot ?? {};
   if (projected && !projected.isOpenEnded) {
-    const planned = from === null ? null : momentOf(date, from, zone);
-    return clockOf(expectedAt(projected.start, planned), zone, date);
+    const planned = from === null ? null : momentOf(format.meetingDate, from, zone);
+    return format.time(expectedAt(projected.start, planned));
   }
   // A round is run slot by slot, and they have the times.
   const isKnown = item.slots.length === 0 && (pinned || (isTimed && !projected));
-  return start !== null && isKnown ? formatClock(start) : '';
+  return isKnown ? format.slot(from) : '';
 }
 
 /** Minutes as re-planned on the way, else as in the plan: "30", "60?", "30+"; what has no length has none. */

@@ -7,11 +7,11 @@ import { Link } from 'wouter';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
-import { heldOn } from '../../../../shared/domain/run/held-times.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
+import { runDay } from '../../../session/meeting/run/run-day.ts';
 import { cx } from '../../../ui/cx.ts';
 import { PeerDots } from '../../../ui/display/peer-dots.tsx';
 import { useRun } from '../run-context.tsx';
@@ -27,11 +27,12 @@ export function RailRow(props: {
 }) {
   const { item, day, projected } = props;
   const { id } = useOpenMeeting();
-  const { state, passed, plans, zone, shown } = useRun();
+  const { state, passed, plans, zone, times, shown } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
-  const date = heldOn(day, state, zone);
+  // The rail names the zone once, above its rows.
+  const format = runDay({ times: times.bare, state, zone }, day);
   const isTimed = hasPlannedLength(day);
-  const line = railLine({ item, date, isTimed, slot, state, passed, zone, projected });
+  const line = railLine({ item, format, isTimed, slot, state, passed, zone, projected });
   return (
     <li className={styles.place} data-files-of={item.id}>
       <Row

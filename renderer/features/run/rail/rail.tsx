@@ -4,17 +4,19 @@
 import { Check, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { agendaItems, agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endOfDay } from '../../../session/meeting/run/moment-words.ts';
 import { useProjection } from '../../../session/meeting/run/use-projection.ts';
+import { useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
+import { ZoneSwitch } from '../../../ui/controls/zone-switch.tsx';
 import { useRun } from '../run-context.tsx';
 import { TIMES } from '../times/times-view.tsx';
 import { useNames } from '../use-names.ts';
@@ -23,6 +25,7 @@ import styles from './rail.module.css';
 import { RailRow } from './rail-row.tsx';
 
 export function Rail() {
+  const offer = useZoneOffer();
   const { days, shown } = useRun();
   const [picked, setPicked] = useState<{ readonly day: DayId; readonly at: DayId | undefined } | null>(null);
   // A day that was picked stays until the item on screen changes day.
@@ -31,6 +34,7 @@ export function Rail() {
   if (!day) return null;
   return (
     <nav aria-label={t('common.agenda')} className={styles.rail}>
+      {offer && <ZoneSwitch {...offer} className={styles.zone} />}
       {days.length > 1 && <DayTabs day={day} onDay={(id) => setPicked({ day: id, at: shown?.day.id })} />}
       <DayLines day={day} />
       <RailFoot day={day} />
@@ -39,14 +43,14 @@ export function Rail() {
 }
 
 function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => void }) {
-  const { days, state } = useRun();
+  const { days, state, times } = useRun();
   const isDone = (day: Day) => {
     const lines = agendaItems([day]);
     return lines.some(({ id }) => state.done.has(id)) && !lines.some(({ id }) => id === state.item);
   };
   const options = days.map((day) => ({
     id: day.id,
-    label: formatDayOfMonth(day.date),
+    label: plannedDay(times.bare, day).date('dayOfMonth'),
     icon: isDone(day) ? <Check size={14} aria-label={t('common.status.done')} /> : undefined,
   }));
   return (

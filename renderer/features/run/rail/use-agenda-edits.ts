@@ -8,11 +8,13 @@ import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
+import { typedStart } from '../../../session/meeting/agenda/day-plan.ts';
 import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
 import { withMove } from '../../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 
@@ -26,12 +28,14 @@ export interface AgendaEdits {
 export function useAgendaEdits(): AgendaEdits {
   const { doc, meeting } = useOpenMeeting();
   const { newId } = useServices();
+  const times = useTimeFormat();
   return {
     add: (dayId, text) => {
       const { days, people } = meeting.getState();
       const day = days.find(({ id }) => id === dayId);
       if (!day) return;
-      const { kind, start, duration, title, tickets, ...named } = parseQuickEntry(text, people);
+      const { kind, duration, title, tickets, ...named } = parseQuickEntry(text, people);
+      const start = typedStart(times, day, named.start);
       command(doc, () => {
         const block = lastBlockOf(doc, newId, day);
         const added = named.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'named' }));

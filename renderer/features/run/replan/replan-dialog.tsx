@@ -4,15 +4,15 @@
 import { useMemo, useState } from 'react';
 import { cancelItem } from '../../../../shared/doc/commands/items.ts';
 import { postponeItem, returnToProposals } from '../../../../shared/doc/commands/postpone.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { replanDay } from '../../../../shared/domain/run/replan.ts';
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { clockOf, minutesWord } from '../../../session/meeting/run/pace-words.ts';
+import { minutesWord } from '../../../session/meeting/run/pace-words.ts';
 import { useProjection, useProjectionTime } from '../../../session/meeting/run/use-projection.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -31,7 +31,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
   const run = useRun();
   const { doc } = useOpenMeeting();
   const { newId } = useServices();
-  const { state, plans, zone, controls } = run;
+  const { state, plans, zone, times, controls } = run;
   const { behind, stop } = useProjection(run, live.day);
   const now = useProjectionTime();
   const [more, setMore] = useState<(typeof MORE)[number]>('0');
@@ -89,7 +89,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
     >
       <div className={styles.choices}>
         {stop && stop.at > now && (
-          <p className={styles.kept}>{t('run.replan.breakStays', { time: clockOf(stop.at, zone) })}</p>
+          <p className={styles.kept}>{t('run.replan.breakStays', { time: times.time(stop.at) })}</p>
         )}
         <div className={styles.more}>
           <span>{t('run.replan.moreTime', { title: shownTitle(live.item) })}</span>
@@ -124,13 +124,13 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
         />
         {out && <LeavingFields leaving={leaving} />}
       </div>
-      <ReplanPreview replan={chosen} out={out && outWords(out, run.days)} />
+      <ReplanPreview replan={chosen} out={out && outWords(out, run)} />
     </Dialog>
   );
 }
 
-function outWords({ item, to, day }: Leaving, days: ReturnType<typeof useRun>['days']) {
-  const date = days.find(({ id }) => id === day)?.date;
+function outWords({ item, to, day }: Leaving, { days, times }: ReturnType<typeof useRun>) {
+  const target = days.find(({ id }) => id === day);
   const where =
     to === 'proposals' ? t('run.replan.movedToProposals') : to === 'nowhere' ? t('run.replan.dropped') : '';
   return (
@@ -138,8 +138,8 @@ function outWords({ item, to, day }: Leaving, days: ReturnType<typeof useRun>['d
       item,
       words:
         where ||
-        (date
-          ? t('run.replan.movedToDate', { date: formatDate(date, 'short') })
+        (target
+          ? t('run.replan.movedToDate', { date: plannedDay(times, target).date('short') })
           : t('run.replan.movedToDay')),
     }
   );

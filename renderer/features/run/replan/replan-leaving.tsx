@@ -1,11 +1,11 @@
 // Which item leaves the day, and where it goes: the one that suffers most is suggested.
 
 import { useState } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { Replan } from '../../../../shared/domain/run/replan.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { type Choice, Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
@@ -28,10 +28,10 @@ interface LeavingChoice extends Leaving {
 }
 
 export function useLeaving(day: Day, asItIs: Replan | null): LeavingChoice {
-  const { days, state } = useRun();
+  const { days, state, times } = useRun();
   const others = days
     .filter(({ id }) => id !== day.id)
-    .map(({ id, date }) => ({ id, label: formatDate(date, 'short') }));
+    .map((other) => ({ id: other.id, label: plannedDay(times, other).date('short') }));
   const later = days[days.findIndex(({ id }) => id === day.id) + 1]?.id ?? others[0]?.id ?? null;
   const [chosen, setChosen] = useState<Partial<Leaving>>({});
   const topics = (asItIs?.items ?? []).filter(

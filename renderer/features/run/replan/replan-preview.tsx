@@ -3,7 +3,7 @@ import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { isMoved, type Replan } from '../../../../shared/domain/run/replan.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { clockOf, endWord } from '../../../session/meeting/run/pace-words.ts';
+import { endWord } from '../../../session/meeting/run/pace-words.ts';
 import { cx } from '../../../ui/cx.ts';
 import { useConnected } from '../people/use-connected.ts';
 import { useRun } from '../run-context.tsx';
@@ -17,7 +17,7 @@ export function ReplanPreview(props: {
   readonly out: { readonly item: ItemId; readonly words: string } | null;
 }) {
   const { replan, out } = props;
-  const { zone, days } = useRun();
+  const { times, days } = useRun();
   const shown = replan.items.filter((one) => one.kept || isMoved(one) || one.change !== 0);
   const leaving = out && findItem(days, out.item)?.item;
   const late = replan.late === null ? '' : ` · ${endWord(replan.late).text}`;
@@ -49,10 +49,10 @@ export function ReplanPreview(props: {
               className={cx(one.kept && !isMoved(one) && one.change === 0 && styles.quiet)}
             >
               <th scope="row">{shownTitle(one.item)}</th>
-              <td>{one.planned !== null && isMoved(one) && <s>{clockOf(one.planned, zone)}</s>}</td>
+              <td>{one.planned !== null && isMoved(one) && <s>{times.bare.time(one.planned)}</s>}</td>
               <td className={cx(!one.reached && styles.over)}>
                 {[
-                  clockOf(one.start, zone),
+                  times.time(one.start),
                   one.kept && !isMoved(one) && one.change === 0
                     ? t('run.replan.unchanged')
                     : one.minutes > 0 && t('run.minutes', { count: one.minutes }),
@@ -68,7 +68,7 @@ export function ReplanPreview(props: {
       <p role="status" className={cx(styles.sum, (replan.short > 0 || missing > 0) && styles.over)}>
         {replan.short > 0
           ? t('run.replan.stillShort', { count: replan.short })
-          : t('run.replan.endsAbout', { time: clockOf(replan.end, zone) }) + late}
+          : t('run.replan.endsAbout', { time: times.time(replan.end) }) + late}
       </p>
       <Told replan={replan} leaving={leaving && out ? { item: leaving, words: out.words } : null} />
     </div>
@@ -77,10 +77,10 @@ export function ReplanPreview(props: {
 
 /** Presenters and guests whose start changes. The app calls those who have it open; the others are for the chair to tell. */
 function Told(props: Pick<Parameters<typeof whoIsTold>[0], 'replan' | 'leaving'>) {
-  const { zone } = useRun();
+  const { times } = useRun();
   const people = usePeople();
   const connected = useConnected().people;
-  const { called, others } = whoIsTold({ ...props, people, connected, zone });
+  const { called, others } = whoIsTold({ ...props, people, connected, times });
   const lines = [
     { who: called, words: t('run.replan.notified') },
     { who: others, words: t('run.replan.notNotified') },

@@ -1,11 +1,10 @@
 // Whom a new plan concerns: presenters and guests of what starts at another time, or leaves the day. Pure.
 
+import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { isMoved, type Replan } from '../../../../shared/domain/run/replan.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { speakersOf } from '../people/expected-people.ts';
 
 /** "Wanda Ferro (11:20)", by the clocks of the meeting. */
@@ -22,9 +21,9 @@ export function whoIsTold(facts: {
   readonly leaving: { readonly item: AgendaItem; readonly words: string } | null;
   readonly people: readonly Person[];
   readonly connected: ReadonlySet<PersonId>;
-  readonly zone: TimeZone;
+  readonly times: TimeFormat;
 }): WhoIsTold {
-  const { replan, leaving, people, connected, zone } = facts;
+  const { replan, leaving, people, connected, times } = facts;
   const called = new Map<Person, string[]>();
   const others = new Map<Person, string[]>();
   const add = (item: AgendaItem, words: string, isCalled: boolean) => {
@@ -34,7 +33,7 @@ export function whoIsTold(facts: {
     }
   };
   for (const one of replan.items.filter(isMoved))
-    add(one.item, one.reached ? clockOf(one.start, zone) : t('run.replan.wontFit'), one.reached);
+    add(one.item, one.reached ? times.time(one.start) : t('run.replan.wontFit'), one.reached);
   if (leaving) add(leaving.item, leaving.words, false);
   return { called: inWords(called), others: inWords(others) };
 }

@@ -2,31 +2,32 @@
 
 import { useState } from 'react';
 import { readItemFate } from '../../../../shared/doc/item-fate.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { EventId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { type Correctable, turnsOf } from '../../../../shared/domain/run/corrections.ts';
-import type { CalendarDate, Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { appendPress } from '../../../session/meeting/run/press.ts';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import form from '../controls/length-dialog.module.css';
-import { MomentForm, momentWord } from './moment-form.tsx';
+import { MomentForm } from './moment-form.tsx';
 import styles from './times-view.module.css';
 
 export function CorrectTimes(props: {
   readonly day: Day;
-  /** The date it was held on. */
-  readonly date: CalendarDate;
+  /** Of the day as it was held. */
+  readonly format: DayFormat;
   readonly zone: TimeZone;
 }) {
-  const { day, date, zone } = props;
+  const { day, format, zone } = props;
   const [isOpen, setOpen] = useState(false);
   const isReadOnly = useLocked();
   if (isReadOnly) return null;
@@ -34,7 +35,7 @@ export function CorrectTimes(props: {
     <>
       <Button
         size="sm"
-        aria-label={t('run.correct.forDate', { date: formatDate(date, 'short') })}
+        aria-label={t('run.correct.forDate', { date: format.date('short') })}
         className={styles.correct}
         onPress={() => setOpen(true)}
       >
@@ -49,6 +50,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   const { day, zone, onClose } = props;
   const open = useOpenMeeting();
   const services = useServices();
+  const times = useTimeFormat();
   const tell = useUndoToast(open.undo);
   const run = useMeeting((meeting) => meeting.run);
   const days = useMeeting((meeting) => meeting.days);
@@ -59,7 +61,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   const wordsOf = ({ item, isEnd }: Correctable, at: Instant): string =>
     t(isEnd ? 'run.correct.ended' : 'run.correct.started', {
       title: shownTitle(readItemFate(open.doc, item) ?? { title: '', kind: 'topic' }),
-      when: momentWord(at, zone),
+      when: times.moment(at),
     });
   return (
     <Dialog title={t('run.correct.title')} onClose={onClose} size="sm">
@@ -75,7 +77,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
         />
         <MomentForm
           key={turn.press}
-          {...{ label: t('run.correct.actual'), act: t('common.save'), zone }}
+          {...{ label: t('run.correct.actual'), act: t('common.save'), times }}
           range={turn}
           onAct={(to) => {
             onClose();

@@ -1,12 +1,11 @@
 // When something was, in the past: a time of day as typed, and the date that follows from what came before it.
 
 import { type ReactNode, useState } from 'react';
-import { formatDate, parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
+import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { type TimeRange, typedMoment } from '../../../../shared/domain/run/corrections.ts';
-import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import styles from '../controls/length-dialog.module.css';
@@ -15,19 +14,19 @@ export function MomentForm(props: {
   readonly label: string;
   /** Its `at` is in the field at first. */
   readonly range: TimeRange;
-  readonly zone: TimeZone;
+  readonly times: TimeFormat;
   /** The button's name. */
   readonly act: string;
   readonly onAct: (at: Instant) => void;
   /** Other ways out, before the button. */
   readonly children?: ReactNode;
 }) {
-  const { range, zone } = props;
+  const { range, times } = props;
   const { from, until } = range;
-  const [text, setText] = useState(() => clockOf(range.at, zone));
+  const [text, setText] = useState(() => times.bare.time(range.at));
   const [isWrong, setWrong] = useState(false);
   const time = parseTypedClock(text);
-  const moment = time === null ? null : typedMoment(time, range, zone);
+  const moment = time === null ? null : typedMoment(time, range, times.zone);
   return (
     <form
       className={styles.form}
@@ -38,7 +37,7 @@ export function MomentForm(props: {
       }}
     >
       <TextField
-        label={props.label}
+        label={times.isForeignAt(range.at) ? times.labelDate(props.label) : props.label}
         autoFocus
         value={text}
         onFocus={({ target }) => target instanceof HTMLInputElement && target.select()}
@@ -46,11 +45,9 @@ export function MomentForm(props: {
           setText(next);
           setWrong(false);
         }}
-        description={moment === null ? undefined : momentWord(moment, zone)}
+        description={moment === null ? undefined : times.moment(moment)}
         error={
-          isWrong
-            ? t('run.timeOutOfRange', { from: momentWord(from, zone), until: momentWord(until, zone) })
-            : ''
+          isWrong ? t('run.timeOutOfRange', { from: times.moment(from), until: times.moment(until) }) : ''
         }
       />
       <div className={styles.foot}>
@@ -61,9 +58,4 @@ export function MomentForm(props: {
       </div>
     </form>
   );
-}
-
-/** "Tue 10 Mar 16:30". */
-export function momentWord(at: Instant, zone: TimeZone): string {
-  return `${formatDate(wallTime(at, zone).date, 'short')} ${clockOf(at, zone)}`;
 }

@@ -1,14 +1,16 @@
-// The report as a plain table, for spreadsheets. Pure.
+// The report as a plain table for spreadsheets, in the meeting's zone like every export, and its heading. Pure.
 
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Cell } from '../../../../shared/domain/files/csv.ts';
-import { formatClock, hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
+import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { minutesOf, type ReportDay } from '../../../../shared/domain/run/run-report.ts';
-import type { Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import type { CalendarDate, Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { redactReport } from '../../../../shared/publish/redact-rows.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 
 const HEAD: readonly MessageKey[] = [
@@ -23,7 +25,8 @@ const HEAD: readonly MessageKey[] = [
 ];
 
 export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonly (readonly Cell[])[] {
-  const clock = (at: Instant | null) => (at === null ? null : formatClock(wallTime(at, zone).minutes));
+  const exported = timeFormat({ ownZone: zone, zoneChoice: 'own' });
+  const clock = (at: Instant | null) => (at === null ? null : exported.time(at));
   const minutes = (length: Duration | null) => (length === null ? null : minutesOf(length));
   const isTimed = report.some(({ day }) => hasPlannedLength(day));
   const overrun = (length: Duration | null) => (isTimed ? minutes(length) : null);
@@ -43,22 +46,33 @@ export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonl
   return [HEAD.map((key) => t(key)), ...rows];
 }
 
+/** The formatter for a day of the report. */
+export function reportedDay(times: TimeFormat, { day, date, held }: ReportDay): DayFormat {
+  return held ? times.heldDay(date, held.start) : plannedDay(times, day);
+}
+
 /** "Planned 10:00–11:30 · Actual 10:20–12:20", or "Started 10:20" while it runs. */
-export function timesWord(
-  { day, date, plannedStart, plannedEnd, moved, held }: ReportDay,
-  clock: (at: Instant) => string,
-): string {
-  const range = (by: number) =>
-    plannedStart &&
-    plannedEnd && { start: clock((plannedStart + by) as Instant), end: clock((plannedEnd + by) as Instant) };
+export function timesWord(report: ReportDay, times: TimeFormat): string {
+  const { day, date, plannedStart, plannedEnd, moved, held } = report;
+  const format = reportedDay(times, report);
+  // A range names its zone once, at its end.
+  const ends = (start: Instant, end: Instant, since: CalendarDate) => ({
+    start: times.bare.time(start, since),
+    end: times.time(end, since),
+  });
+  const range = (by: number) => {
+    if (!plannedStart || !plannedEnd) return null;
+    const start = (plannedStart + by) as Instant;
+    return ends(start, (plannedEnd + by) as Instant, times.dateOf(start));
+  };
   const [announced, shifted] = [range(0), moved && range(moved)];
-  const on = day.date === date ? '' : `${formatDate(day.date, 'short')}, `;
+  const on = day.date === date ? '' : `${plannedDay(times.bare, day).date('short')}, `;
   const planned = announced && t('run.times.plannedRange', { ...announced, start: on + announced.start });
   const movedTo = shifted && t('run.times.movedRange', shifted);
   const actual = (held?.sittings ?? []).map(({ start, end }) =>
     end === null
-      ? t('run.startedAt', { start: clock(start) })
-      : t('run.times.actualRange', { start: clock(start), end: clock(end) }),
+      ? t('run.startedAt', { start: format.time(start) })
+      : t('run.times.actualRange', ends(start, end, format.shownDate)),
   );
   return [planned, movedTo, ...actual].filter(Boolean).join(' · ');
 }

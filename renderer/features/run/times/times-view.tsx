@@ -3,7 +3,7 @@
 import { ChevronLeft } from 'lucide-react';
 import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import {
@@ -22,15 +22,15 @@ import { redactReport } from '../../../../shared/publish/redact-rows.ts';
 import { useTableExport } from '../../../session/library/exports/use-table-export.tsx';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { clockOf, endWord } from '../../../session/meeting/run/pace-words.ts';
-import { useServices } from '../../../session/services.tsx';
+import { endWord } from '../../../session/meeting/run/pace-words.ts';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { cx } from '../../../ui/cx.ts';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { useIsPrinting } from '../../../ui/printing.ts';
 import { CorrectTimes } from './correct-times.tsx';
-import { timesRows, timesWord } from './times-rows.ts';
+import { reportedDay, timesRows, timesWord } from './times-rows.ts';
 import styles from './times-view.module.css';
 
 /** Stands in the address where an item's id would. */
@@ -38,10 +38,10 @@ export const TIMES = 'times' as ItemId;
 
 export function TimesView() {
   const { id } = useOpenMeeting();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const days = useMeeting((meeting) => meeting.days);
   const events = useMeeting((meeting) => meeting.run);
-  const zone = useMeeting((meeting) => meeting.meta.timeZone) ?? ownZone;
+  const zone = times.meetingZone ?? times.ownZone;
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
   const isPrinting = useIsPrinting();
@@ -58,8 +58,8 @@ export function TimesView() {
         {report.length === 0 && <Empty title={t('run.times.empty')} text={t('run.times.emptyHint')} />}
         {(isPrinting ? redactReport(report) : report).map((day) => (
           <Fragment key={day.day.id}>
-            <DayTimes report={day} zone={zone} />
-            {!isPrinting && <CorrectTimes day={day.day} date={day.date} zone={zone} />}
+            <DayTimes report={day} times={times} />
+            {!isPrinting && <CorrectTimes day={day.day} format={reportedDay(times, day)} zone={zone} />}
           </Fragment>
         ))}
       </div>
@@ -87,8 +87,9 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
   );
 }
 
-function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone: TimeZone }) {
-  const { blocks, date, late, sums } = report;
+function DayTimes({ report, times }: { readonly report: ReportDay; readonly times: TimeFormat }) {
+  const { blocks, late, sums } = report;
+  const format = reportedDay(times, report);
   const lines = blocks.flatMap((block) => block.lines);
   const longest = Math.max(1, ...lines.flatMap((line) => [line.planned ?? 0, line.spent ?? 0]));
   const isTimed = hasPlannedLength(report.day);
@@ -96,9 +97,9 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
   return (
     <table className={styles.table}>
       <caption>
-        <h2>{formatDate(date, 'weekday')}</h2>
+        <h2>{format.date('weekday')}</h2>
         <span>
-          {timesWord(report, (at) => clockOf(at, zone, date))}
+          {timesWord(report, times)}
           {word && (
             <>
               {' · '}
@@ -130,7 +131,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
             <td aria-hidden />
           </tr>
           {own.map((line) => (
-            <Line key={line.item} report={report} line={line} zone={zone} longest={longest} />
+            <Line key={line.item} report={report} line={line} format={format.bare} longest={longest} />
           ))}
         </tbody>
       ))}
@@ -153,11 +154,12 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
 function Line(props: {
   readonly report: ReportDay;
   readonly line: ReportLine;
-  readonly zone: TimeZone;
+  /** The caption names the zone. */
+  readonly format: DayFormat;
   readonly longest: number;
 }) {
-  const { line, zone, longest } = props;
-  const { day, date, moved } = props.report;
+  const { line, format, longest } = props;
+  const { day, moved } = props.report;
   const { plannedStart, start, planned, isLive, spent } = line;
   const over = hasPlannedLength(day) ? line.over : null;
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
@@ -166,8 +168,8 @@ function Line(props: {
     <tr className={cx(spent === null && styles.open)}>
       <td>
         {start === null
-          ? plannedStart && clockOf((plannedStart + moved) as Instant, zone)
-          : clockOf(start, zone, date)}
+          ? plannedStart && format.times.time((plannedStart + moved) as Instant)
+          : format.time(start)}
       </td>
       <th scope="row">{itemTitle([day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>

@@ -7,9 +7,8 @@ import { useStore } from 'zustand';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
-import { clockAt } from '../../../session/meeting/people/people-words.ts';
 import { mergeWords } from '../../../session/meeting/room/sync-log.ts';
-import { useServices } from '../../../session/services.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import type { Merge, MergedChange } from '../../../session/sync-types.ts';
 import { IconButton } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -38,7 +37,7 @@ export function MergedPanel({ merge: id, itemHref, onClose }: MergedPanelProps) 
 }
 
 function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<MergedPanelProps, 'itemHref'>) {
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const places = useMemo(() => byPlace(merge.changes), [merge]);
   const count = merge.changes.length;
   const { at, step } = useSteps(count);
@@ -51,7 +50,7 @@ function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<Mer
     <>
       <div className={styles.bar}>
         <p className={styles.words}>
-          {mergeWords(merge)} · {clockAt(merge.at, ownZone)}
+          {mergeWords(merge)} · {times.time(merge.at)}
         </p>
         <span className={styles.count} role="status">
           {at >= 0 && t('common.partOf', { part: at + 1, total: count })}

@@ -5,8 +5,7 @@ import { Check, TriangleAlert, WifiOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
-import { clockAt } from '../../../session/meeting/people/people-words.ts';
-import { useServices } from '../../../session/services.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { type SyncStrip, stripWords } from './strip-words.ts';
@@ -56,7 +55,7 @@ function OneStrip(props: SyncStripsProps & { readonly strip: SyncStrip; readonly
 function Acts(props: SyncStripsProps & { readonly strip: SyncStrip; readonly close: () => void }) {
   const { strip, close } = props;
   const sync = useSync();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const leaving = (act: () => void) => () => {
     close();
     act();
@@ -66,9 +65,7 @@ function Acts(props: SyncStripsProps & { readonly strip: SyncStrip; readonly clo
       return (
         <>
           {strip.since !== null && (
-            <span className={styles.since}>
-              {t('share.notice.since', { time: clockAt(strip.since, ownZone) })}
-            </span>
+            <span className={styles.since}>{t('share.notice.since', { time: times.time(strip.since) })}</span>
           )}
           <Button size="sm" onPress={sync.tryNow}>
             {t('share.tryNow')}

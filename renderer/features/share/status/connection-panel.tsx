@@ -6,10 +6,10 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { usePeopleHere, useSync } from '../../../session/meeting/meeting-context.tsx';
-import { clockAt } from '../../../session/meeting/people/people-words.ts';
 import { useSeconds } from '../../../session/meeting/people/use-people.ts';
 import { mergeWords } from '../../../session/meeting/room/sync-log.ts';
 import { useSaveWords } from '../../../session/meeting/saving/use-save-words.ts';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Switch } from '../../../ui/controls/switch.tsx';
@@ -112,15 +112,14 @@ function EvictionFact() {
 
 function ConfirmedFact() {
   const { status, onTheWay } = useSyncFacts();
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const { lastConfirmedAt } = status;
   const pending = unsentWords(status);
   const isSynced = !pending && onTheWay === 0 && lastConfirmedAt !== null;
   return (
     <Fact icon={isSynced ? <Check className={styles.good} /> : <Circle className={styles.quiet} />}>
       {isSynced ? t('share.panel.synced') : pending || t('share.panel.unconfirmed')}
-      {lastConfirmedAt !== null &&
-        ` · ${t('share.panel.lastSynced', { time: clockAt(lastConfirmedAt, ownZone) })}`}
+      {lastConfirmedAt !== null && ` · ${t('share.panel.lastSynced', { time: times.time(lastConfirmedAt) })}`}
     </Fact>
   );
 }
@@ -147,7 +146,7 @@ function PeopleList() {
 }
 
 function Merges({ onShowMerge }: Pick<ConnectionPanelProps, 'onShowMerge'>) {
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const merges = useStore(useSync().merges, ({ merges }) => merges);
   if (merges.length === 0) return null;
   return (
@@ -156,7 +155,7 @@ function Merges({ onShowMerge }: Pick<ConnectionPanelProps, 'onShowMerge'>) {
       <ul>
         {merges.toReversed().map((merge) => (
           <li key={merge.id} className={styles.line}>
-            <time>{clockAt(merge.at, ownZone)}</time>
+            <time>{times.time(merge.at)}</time>
             <span>{mergeWords(merge)}</span>
             <Button size="sm" variant="quiet" onPress={() => onShowMerge(merge.id)}>
               {t('common.show')}
@@ -171,7 +170,7 @@ function Merges({ onShowMerge }: Pick<ConnectionPanelProps, 'onShowMerge'>) {
 const LOGGED = 40;
 
 function Log() {
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const lines = useStore(useSync().log, ({ lines }) => lines);
   if (lines.length === 0) return null;
   return (
@@ -184,7 +183,7 @@ function Log() {
           .toReversed()
           .map((line) => (
             <li key={`${line.at} ${line.text}`} className={styles.line}>
-              <time>{clockAt(line.at, ownZone)}</time>
+              <time>{times.time(line.at)}</time>
               <span>{line.text}</span>
             </li>
           ))}

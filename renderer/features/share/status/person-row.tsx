@@ -2,7 +2,7 @@ import type { PeerMark } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useServices } from '../../../session/services.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import type { PersonHere } from '../../../session/sync-types.ts';
 import { cx } from '../../../ui/cx.ts';
 import { Avatar } from '../../../ui/display/avatar.tsx';
@@ -22,7 +22,7 @@ export type PersonRowProps = { readonly name: string } & (
 
 /** One person: who, how they are connected, how long a message takes to them and back. */
 export function PersonRow(props: PersonRowProps) {
-  const { ownZone } = useServices();
+  const times = useTimeFormat();
   const person = 'person' in props ? props.person : null;
   const isHere = person === null || person.liveness === 'live';
   return (
@@ -31,7 +31,7 @@ export function PersonRow(props: PersonRowProps) {
       <span className={styles.who}>
         <span className={styles.name}>{shownName(props.name)}</span>
         <span className={styles.how}>
-          {'person' in props ? personWords(props.person, props.now, ownZone, props.isCutOff) : props.words}
+          {'person' in props ? personWords(props.person, props.now, times, props.isCutOff) : props.words}
         </span>
       </span>
       {person && isHere && person.rttMs !== null && (

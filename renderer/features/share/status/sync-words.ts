@@ -1,8 +1,9 @@
 // The state of working together in words and a shape. Pure.
 
-import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { clockAt, doubtWords } from '../../../session/meeting/people/people-words.ts';
+import { doubtWords } from '../../../session/meeting/people/people-words.ts';
 import type { PersonHere, Room, SyncHint, SyncStatus } from '../../../session/sync-types.ts';
 
 /** Seen beside the words: a full dot is live, half a dot connects, a ring is alone, a dashed ring is offline. */
@@ -123,10 +124,10 @@ export function hintWords(hint: SyncHint): HintWords {
 }
 
 /** "direct, up to date", "last seen 8 s ago, reconnecting", "away since 11:07"; cut off, "last seen 11:07". */
-export function personWords(person: PersonHere, now: Instant, zone: TimeZone, isCutOff: boolean): string {
+export function personWords(person: PersonHere, now: Instant, times: TimeFormat, isCutOff: boolean): string {
   const doubt = isCutOff
-    ? t('share.person.lastSeen', { time: clockAt(person.lastSeen, zone) })
-    : doubtWords(person, now, zone);
+    ? t('share.person.lastSeen', { time: times.time(person.lastSeen) })
+    : doubtWords(person, now, times);
   const parts =
     doubt === null
       ? [

@@ -1,7 +1,8 @@
+import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { type DayPlan, planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
+import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
 
 const plans = new WeakMap<Day, Map<TimeZone | null, DayPlan>>();
 
@@ -12,6 +13,26 @@ export function dayPlan(day: Day, zone: TimeZone | null): DayPlan {
   const plan = known.get(zone) ?? planDay(day, zone);
   known.set(zone, plan);
   return plan;
+}
+
+/** The formatter for a day as it is planned. */
+export function plannedDay(times: TimeFormat, day: Day): DayFormat {
+  return times.day(day.date, dayPlan(day, times.meetingZone).start);
+}
+
+/** "10–12 Mar 2026", or as `spell` puts it; `null` without a day. */
+export function plannedDates(
+  times: TimeFormat,
+  days: readonly Day[],
+  spell?: Parameters<TimeFormat['dates']>[2],
+): string | null {
+  const [first, last] = [days[0], days.at(-1)];
+  return first && last ? times.dates(plannedDay(times, first), plannedDay(times, last), spell) : null;
+}
+
+/** The start to store for a time that was typed in the zone that is shown. */
+export function typedStart(times: TimeFormat, day: Day, typed: TimeOfDay | null): TimeOfDay | null {
+  return typed === null ? null : plannedDay(times, day).typed(typed, dayPlan(day, times.meetingZone).from);
 }
 
 /** When an item starts by the clocks of the meeting; `null` where nothing says so yet. */

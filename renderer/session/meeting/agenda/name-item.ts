@@ -3,32 +3,39 @@ import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { addPerson, setPresenters } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import type { Reader } from '../../../../shared/domain/calendar/time-format.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { NewId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { typedStart } from './day-plan.ts';
 import { parseQuickEntry, splitLength } from './quick-entry.ts';
 
 /**
  * The first title of an item is read as the line that adds one: "10m Loans @tomo". A later one is taken as it stands. So a
  * field must not autosave the first, or half a name would become a person.
  */
-export function nameItem(doc: Y.Doc, newId: NewId, item: AgendaItem, line: string): void {
+export function nameItem(doc: Y.Doc, newId: NewId, item: AgendaItem, line: string, reader: Reader): void {
   if (item.title !== '') {
     editItem(doc, item.id, { title: line });
     return;
   }
-  const entry = parseQuickEntry(line, readMeeting(doc).people);
+  const { people, days, meta } = readMeeting(doc);
+  const entry = parseQuickEntry(line, people);
   if (entry.unclear.length > 0) {
     // The names stay in the title, where they can be seen and corrected.
     const { title, duration } = splitLength(line);
     editItem(doc, item.id, { title, duration: duration || item.duration });
     return;
   }
+  const day = findItem(days, item.id)?.day;
+  const start = day && typedStart(timeFormat(reader, meta.timeZone), day, entry.start);
   doc.transact(() => {
     const added = entry.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'attendee' }));
     editItem(doc, item.id, {
       title: entry.title,
       kind: item.kind === 'topic' ? entry.kind : item.kind,
-      start: entry.start ?? item.start,
+      start: start ?? item.start,
       duration: entry.duration || item.duration,
       tickets: [...item.tickets, ...entry.tickets],
     });

@@ -20,12 +20,14 @@ import { isOwner } from '../../library/rooms/room-memory.ts';
 import { useServices } from '../../services.tsx';
 import { useAccess, useMeeting, useOpenMeeting } from '../meeting-context.tsx';
 import { useKeptEntry, useKeptFields } from '../saving/use-kept-entry.ts';
+import { useTimeFormat } from '../use-time-format.ts';
 
 /** What the person here can do with the open meeting's comments: `Commenting` of ui/comments, and `written`. */
 export function useCommenting() {
   const { doc, undo, sync } = useOpenMeeting();
   const mayDeleteAll = useStore(sync.room, ({ room }) => !room || isOwner(room));
-  const { me, now, newId, ownZone } = useServices();
+  const { me, now, newId } = useServices();
+  const times = useTimeFormat();
   const people = useMeeting((meeting) => meeting.people);
   const readOnly = useAccess().kind !== 'edit';
   return useMemo(() => {
@@ -33,7 +35,7 @@ export function useCommenting() {
     const signed = (): Signature => ({ by: listedName(doc, people, me), at: now(), author });
     const written = (text: string): Written => ({ ...signed(), text, mentions: mentionsIn(text, people) });
     return {
-      ...{ people, readOnly, mayDeleteAll, undo, written, zone: ownZone, useDraft: useKeptEntry },
+      ...{ people, readOnly, mayDeleteAll, undo, written, times, useDraft: useKeptEntry },
       useDraftFields: useKeptFields,
       isOwn: (comment: Comment) => (comment.author ? comment.author === author : comment.by === me.name),
       reply: (thread: CommentId, text: string) => addReply(doc, newId, thread, written(text)) !== null,
@@ -47,5 +49,5 @@ export function useCommenting() {
         return acceptSuggestion(doc, newId, thread, signed()) === 'accepted' ? null : 'comments.textChanged';
       },
     };
-  }, [doc, undo, me, now, newId, ownZone, people, readOnly, mayDeleteAll]);
+  }, [doc, undo, me, now, newId, times, people, readOnly, mayDeleteAll]);
 }

@@ -1,9 +1,8 @@
 // What other people do, in words: "writing here", "reading Archive formats", "last seen 8 s ago, reconnecting". Pure.
 
-import { formatClock } from '../../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import type { PersonHere } from '../../sync-types.ts';
 
@@ -57,16 +56,11 @@ export function wasWords(
 export function doubtWords(
   { liveness, lastSeen }: Pick<PersonHere, 'liveness' | 'lastSeen'>,
   now: Instant,
-  zone: TimeZone,
+  times: TimeFormat,
 ): string | null {
   if (liveness === 'live') return null;
-  if (liveness === 'away') return t('people.awaySince', { time: clockAt(lastSeen, zone) });
+  if (liveness === 'away') return t('people.awaySince', { time: times.time(lastSeen) });
   return t('people.reconnecting', { seconds: Math.max(1, Math.round((now - lastSeen) / 1000)) });
-}
-
-/** "11:07" in `zone`. */
-export function clockAt(at: Instant, zone: TimeZone): string {
-  return formatClock(wallTime(at, zone).minutes);
 }
 
 /** "Mara Okafor", "Mara Okafor and Tomo Kimura", "Mara Okafor, Tomo Kimura and 3 others". */

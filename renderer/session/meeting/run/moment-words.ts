@@ -1,8 +1,7 @@
 // Moments of the run in words: when it starts, until when a break lasts, when the day ends. Pure.
 
 import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatClock, formatDate, formatNearDate } from '../../../../shared/domain/calendar/display.ts';
-import { instantOf, wallTime, zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { heldOn, heldTimes } from '../../../../shared/domain/run/held-times.ts';
@@ -12,7 +11,9 @@ import type { Expected } from '../../../../shared/domain/run/project-day.ts';
 import type { Clock } from '../../../../shared/domain/run/run-clock.ts';
 import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { clockOf, expectedAt } from './pace-words.ts';
+import { plannedDay } from '../agenda/day-plan.ts';
+import { expectedAt } from './pace-words.ts';
+import { runDay } from './run-day.ts';
 import type { RunFacts } from './use-run-facts.ts';
 
 /** When what comes next is planned to start; `null` without a time. */
@@ -35,40 +36,39 @@ const ANOTHER_DAY = 12 * 60 * MINUTE;
 
 /** "Starts Wed 11 Mar 11:00"; once that has passed "Was due 11:00"; "Ended" after the last day. */
 export function startWord(facts: RunFacts, now: Instant): string | null {
-  const { next, plans, days } = facts;
+  const { next, plans, days, times } = facts;
   if (isOver(facts)) return t('timer.ended');
   if (!next) return null;
-  const { day } = next;
-  const start = plans.get(day.id)?.slots.get(next.item.id)?.start ?? null;
-  const date = days.length > 1 ? `${formatDate(day.date, 'short')} ` : '';
-  if (start === null) return date ? t('timer.starts', { when: date.trim() }) : null;
+  const format = plannedDay(times, next.day);
+  const from = plans.get(next.day.id)?.slots.get(next.item.id)?.from ?? null;
+  if (from === null) return days.length > 1 ? t('timer.starts', { when: format.date('short') }) : null;
+  const time = format.slot(from);
   // In whole minutes, as clocks show them.
   const late = Math.floor((now - (nextStart(facts) ?? now)) / MINUTE) * MINUTE;
-  if (late <= 0 || isOnTime(late)) return t('timer.starts', { when: date + formatClock(start) });
+  if (late <= 0 || isOnTime(late))
+    return t('timer.starts', { when: days.length > 1 ? `${format.bare.date('short')} ${time}` : time });
   if (late > ANOTHER_DAY)
-    return t('timer.wasDue', {
-      date: formatNearDate(day.date, wallTime(now, facts.zone).date),
-      time: formatClock(start),
-    });
-  return t('timer.wasDueAt', { time: formatClock(start) });
+    return t('timer.wasDue', { date: format.bare.date({ near: times.dateOf(now) }), time });
+  return t('timer.wasDueAt', { time });
 }
 
 /** When a day ends, or did; `null` where that is not known. */
 export function endOfDay(
-  { days, plans, live, state, zone }: Pick<RunFacts, 'days' | 'plans' | 'live' | 'state' | 'zone'>,
+  facts: Pick<RunFacts, 'days' | 'plans' | 'live' | 'state' | 'zone' | 'times'>,
   day: Day,
   expected: Expected | null,
 ): { readonly verb: string; readonly time: string } | null {
+  const { days, plans, live, state, zone, times } = facts;
   const held = heldTimes(days, state, zone).get(day.id);
   if (held?.sittings.at(-1)?.end && held.end)
-    return { verb: t('timer.ended'), time: clockOf(held.end, zone, held.date) };
+    return { verb: t('timer.ended'), time: times.heldDay(held.date, held.start).time(held.end) };
   if (!hasPlannedLength(day) || (live?.day.id === day.id && !expected)) return null;
   const date = heldOn(day, state, zone);
   const to = plans.get(day.id)?.to ?? null;
   const planned = to === null ? null : momentOf(date, to, zone);
   const at = expected ? expectedAt(expected, planned) : planned;
   if (at === null) return null;
-  return { verb: at === planned ? t('timer.ends') : t('timer.endsAbout'), time: clockOf(at, zone, date) };
+  return { verb: at === planned ? t('timer.ends') : t('timer.endsAbout'), time: runDay(facts, day).time(at) };
 }
 
 /** When the live item is to end; `null` without a length. */
@@ -78,16 +78,8 @@ export function liveEnd({ live, state }: RunFacts, { length, elapsed }: Clock): 
   return (state.startedAt + (length - elapsed) + stay + state.pausedFor) as Instant;
 }
 
-/** "11:00 MST (19:00 here)": when the break that is live is to end. */
+/** When the break that is live is to end. */
 export function untilWord(facts: RunFacts, clock: Clock): string | null {
-  const { live, state, zone, floating, ownZone } = facts;
   const end = liveEnd(facts, clock);
-  if (!live || end === null) return null;
-  const date = heldOn(live.day, state, zone);
-  const there = clockOf(end, zone, date);
-  if (floating) return there;
-  const letters = zoneLetters(zone, end);
-  const here = clockOf(end, ownZone, date);
-  const time = letters ? `${there} ${letters}` : there;
-  return here === there ? time : t('timer.timeHere', { time, local: here });
+  return facts.live && end !== null ? runDay(facts, facts.live.day).time(end) : null;
 }

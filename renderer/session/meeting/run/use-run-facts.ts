@@ -2,6 +2,7 @@
 // planned. All of it is derived from the meeting; knows neither presses nor what is on screen.
 
 import { useMemo } from 'react';
+import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
@@ -23,19 +24,19 @@ export interface RunFacts {
   /** Zone that planned times are read in: the meeting's, or where it has none this computer's. */
   readonly zone: TimeZone;
   readonly floating: boolean;
-  readonly ownZone: TimeZone;
+  /** For showing times; `zone` is only for calculating. */
+  readonly times: TimeFormat;
 }
 
 export function useRunFacts(
   days: Meeting['days'],
   events: Meeting['run'],
-  zone: TimeZone | null,
-  ownZone: TimeZone,
+  times: TimeFormat,
   now: () => Instant,
 ): RunFacts {
   const state = useMemo(() => deriveRun(events), [events]);
   const order = useMemo(() => runOrder(days), [days]);
-  const clocks = zone ?? ownZone;
+  const clocks = times.meetingZone ?? times.ownZone;
   const plans = useMemo(
     () => new Map(days.map((day) => [day.id, announcedPlan(day, state, clocks)])),
     [days, state, clocks],
@@ -44,7 +45,7 @@ export function useRunFacts(
   const today = wallTime(now(), clocks).date;
   const next = useMemo(() => nextItem(order, state, today), [order, state, today]);
   return useMemo(
-    () => ({ state, days, plans, live, next, zone: clocks, floating: zone === null, ownZone }),
-    [state, days, plans, live, next, clocks, zone, ownZone],
+    () => ({ state, days, plans, live, next, zone: clocks, floating: times.meetingZone === null, times }),
+    [state, days, plans, live, next, clocks, times],
   );
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { listedName } from '../../../../shared/doc/people/read-claims.ts';
-import { formatClock } from '../../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { findLaterIn } from '../../series/later-action.ts';
@@ -30,9 +30,9 @@ export function useTextServices() {
         return names.filter((name) => name.trim() !== '' && !findByName(people, name));
       },
       now: () => {
-        const zone = meeting.getState().meta.timeZone ?? ownZone;
-        const { minutes } = wallTime(sync.clock.now(), zone);
-        return { date: wallTime(now(), ownZone).date, time: formatClock(minutes) };
+        // It becomes part of the text, which everybody reads and which is exported: the meeting's time.
+        const times = timeFormat({ ownZone, zoneChoice: 'meeting' }, meeting.getState().meta.timeZone);
+        return { date: wallTime(now(), ownZone).date, time: times.time(sync.clock.now()) };
       },
     }),
     [id, doc, meeting, sync, library, newId, host, now, ownZone, suggests],

@@ -45,7 +45,9 @@ async function secondWeek() {
   const root = createRoot(document.body.appendChild(document.createElement('div')));
   onTestFinished(() => root.unmount());
   root.render(
-    <ServicesProvider services={{ ...desk.services, suggests: false }}>
+    <ServicesProvider
+      services={{ ...desk.services, suggests: false, zoneChoice: 'own', chooseZone: () => {} }}
+    >
       <ToastProvider>
         <MeetingProvider open={open}>
           <ReviewTasks lineHref={(...parts) => `#${parts.join('/')}`} />

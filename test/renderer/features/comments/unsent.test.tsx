@@ -53,7 +53,7 @@ async function meeting() {
     const root = createRoot(document.body.appendChild(document.createElement('div')));
     onTestFinished(() => root.unmount());
     root.render(
-      <ServicesProvider services={{ ...services, suggests: false }}>
+      <ServicesProvider services={{ ...services, suggests: false, zoneChoice: 'own', chooseZone: () => {} }}>
         <ToastProvider>
           <MeetingProvider open={open}>
             <CommentsProvider>{view}</CommentsProvider>

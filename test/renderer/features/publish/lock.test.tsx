@@ -72,7 +72,7 @@ async function approved(more: readonly RichBlock[] = []) {
     const root = createRoot(document.body.appendChild(document.createElement('div')));
     onTestFinished(() => root.unmount());
     root.render(
-      <ServicesProvider services={{ ...services, suggests: false }}>
+      <ServicesProvider services={{ ...services, suggests: false, zoneChoice: 'own', chooseZone: () => {} }}>
         <ToastProvider>
           <MeetingProvider open={open}>{view}</MeetingProvider>
         </ToastProvider>

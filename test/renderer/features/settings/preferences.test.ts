@@ -11,6 +11,7 @@ const DEFAULTS = {
   theme: 'system',
   density: 'normal',
   zone: null,
+  zoneChoice: 'own',
   relay: '',
   sound: false,
   notices: false,

@@ -57,6 +57,8 @@ async function start(tracker: string) {
         services={{
           ...desk.services,
           suggests: false,
+          zoneChoice: 'own',
+          chooseZone: () => {},
           host: { ...desk.services.host, openExternal, ...host },
         }}
       >

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type WallScene, wallScene } from '../../../../renderer/features/timer/wall-scene.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
@@ -56,7 +57,7 @@ function scene(
       next: coming,
       zone: PHOENIX,
       floating: false,
-      ownZone,
+      times: timeFormat({ ownZone, zoneChoice: 'own' }, PHOENIX),
       meeting: 'Spring review',
       names: (ids) => ids.join(', '),
       projection:
@@ -114,7 +115,7 @@ describe('the timer on a wall', () => {
 
   test('every time is by the clocks of the place where it hangs, which is named when the meeting has others', () => {
     expect(scene('11:10', STARTED, { ownZone: BERLIN })).toMatchObject({
-      time: '19:10 CET',
+      time: '19:10 Berlin',
       next: 'Next about 19:34: Break',
     });
   });

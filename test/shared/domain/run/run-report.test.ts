@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { timesRows, timesWord } from '../../../../renderer/features/run/times/times-rows.ts';
 import { endWord } from '../../../../renderer/session/meeting/run/pace-words.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
@@ -13,7 +14,7 @@ const ZONE = 'UTC' as TimeZone;
 const nine = Date.UTC(2026, 2, 10, 9);
 const at = (min: number) => (nine + min * 60_000) as Instant;
 const id = (text: string) => text as ItemId;
-const clock = (when: Instant) => new Date(when).toISOString().slice(11, 16);
+const times = timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' });
 
 test('a moved day gives the announced times as planned, as the minutes do, and is late against the moved ones', () => {
   const one = day('d', [item('a', { at: '09:00', duration: '30' }), item('b', { duration: '20' })]);
@@ -28,7 +29,7 @@ test('a moved day gives the announced times as planned, as the minutes do, and i
       ]),
       ZONE,
     );
-  const summary = (by: number) => reportOf(by).map((each) => [timesWord(each, clock), each.late]);
+  const summary = (by: number) => reportOf(by).map((each) => [timesWord(each, times), each.late]);
   expect(summary(120)).toEqual([
     ['Planned 09:00–09:50 · Moved to 11:00–11:50 · Actual 11:00–11:53', minutes(3)],
   ]);
@@ -87,16 +88,16 @@ describe('planned against actual', () => {
       plain('5', at(200), 'end'),
     ];
     const [report] = reportRun([short], deriveRun(presses), ZONE);
-    expect(report && timesWord(report, clock)).toBe('Planned 10:00–11:30 · Actual 10:20–12:20');
+    expect(report && timesWord(report, times)).toBe('Planned 10:00–11:30 · Actual 10:20–12:20');
     expect(report?.late && endWord(report.late).text).toBe('50 min late');
     const postponed = report && { ...report, date: '2031-01-01' as typeof report.date };
-    expect(postponed && timesWord(postponed, clock)).toMatch(/^Planned \w+ \d+ \w+, 10:00–11:30/);
+    expect(postponed && timesWord(postponed, times)).toMatch(/^Planned \w+ \d+ \w+, 10:00–11:30/);
     expect(report?.sums).toEqual([
       { kind: 'unused', planned: 0, spent: minutes(60), over: minutes(60) },
       { kind: 'total', planned: minutes(90), spent: minutes(120), over: minutes(30) },
     ]);
     const [running] = reportRun([short], deriveRun(presses.slice(0, 4)), ZONE);
-    expect(running && timesWord(running, clock)).toBe('Planned 10:00–11:30 · Started 10:20');
+    expect(running && timesWord(running, times)).toBe('Planned 10:00–11:30 · Started 10:20');
     expect(running?.late).toBeNull();
     expect(running?.sums.at(-1), 'what is to come is neither won nor lost').toEqual({
       kind: 'soFar',

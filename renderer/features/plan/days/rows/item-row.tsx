@@ -13,6 +13,7 @@ import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
 import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
+import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
@@ -58,6 +59,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const { item, mine, round, together, isNew } = props;
   const isSlot = round !== null;
   const { doc, newId, readOnly } = usePlan();
+  const times = useTimeFormat();
   const { startTitle } = useContext(DayActsContext);
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
@@ -113,7 +115,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             startEditing={isNew}
             autosave={item.title !== ''}
             onCommit={(title) => {
-              nameItem(doc, newId, item, title);
+              nameItem(doc, newId, item, title, times);
               return null;
             }}
             readOnly={readOnly}

@@ -37,6 +37,8 @@ const services = {
   now,
   ownZone: 'Europe/Berlin' as TimeZone,
   suggests: true,
+  zoneChoice: 'meeting' as const,
+  chooseZone: () => {},
   me: { name: 'Mara Okafor', user: 'mara', device: 'mara-desk' },
 };
 const record = springReview({

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { railLine } from '../../../../../renderer/features/run/rail/rail-line.ts';
+import { plannedDay } from '../../../../../renderer/session/meeting/agenda/day-plan.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { hasPlannedLength, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import { projectDay } from '../../../../../shared/domain/run/project-day.ts';
@@ -19,7 +21,14 @@ function rows(items: readonly AgendaItem[], since: number, now: number): readonl
   const projection = projectDay(today, plan, state, zone, at(now), usualPace([today], state));
   return items.map((each) => {
     const { time, note } = railLine({
-      ...{ item: each, date: today.date, isTimed: hasPlannedLength(today), state, zone, passed: new Set() },
+      ...{
+        item: each,
+        format: plannedDay(timeFormat({ ownZone: zone, zoneChoice: 'own' }, zone), today),
+        isTimed: hasPlannedLength(today),
+        state,
+        zone,
+        passed: new Set(),
+      },
       ...{ slot: plan.slots.get(each.id), projected: projection.items.get(each.id) },
     });
     return time + note;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { whoIsTold } from '../../../../../renderer/features/run/replan/who-is-told.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import { instantOf } from '../../../../../shared/domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../../../../shared/domain/ids.ts';
 import { parseClock, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
@@ -46,7 +47,13 @@ describe('who is told of a new plan', () => {
     if (!replan) throw new Error('Nothing is live');
     const out = items.find(({ id }) => id === without);
     const leaving = out ? { item: out, words: 'to Thu 12 Mar' } : null;
-    return whoIsTold({ replan, leaving, people, connected, zone: ZONE });
+    return whoIsTold({
+      replan,
+      leaving,
+      people,
+      connected,
+      times: timeFormat({ ownZone: ZONE, zoneChoice: 'own' }),
+    });
   };
 
   test('the app calls who has it open, the chair tells the others, and nobody whose start stays', () => {

@@ -61,6 +61,8 @@ const services = {
   now,
   ownZone: 'Europe/Berlin' as TimeZone,
   suggests: true,
+  zoneChoice: 'meeting' as const,
+  chooseZone: () => {},
   me: { user: 'me', device: 'here', name: asked.has('unnamed') ? '' : (bare ?? 'Ines Maur') },
 };
 const record = springReview({ run: 'running' });

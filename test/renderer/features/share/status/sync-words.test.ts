@@ -7,6 +7,7 @@ import {
   stateSentence,
 } from '../../../../../renderer/features/share/status/sync-words.ts';
 import type { SyncState, SyncStatus } from '../../../../../renderer/session/sync-types.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { Instant, TimeZone } from '../../../../../shared/domain/time.ts';
 import { ALONE, person } from '../page/fake-sync.ts';
 
@@ -121,7 +122,7 @@ describe('a person', () => {
     personWords(
       person('Mara Okafor', { lastSeen: (NOW - 8_000) as Instant, ...more }),
       NOW,
-      BERLIN,
+      timeFormat({ ownZone: BERLIN, zoneChoice: 'own' }),
       isCutOff,
     );
 

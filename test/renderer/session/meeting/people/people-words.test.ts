@@ -7,6 +7,7 @@ import {
   type WhereAbouts,
   wasWords,
 } from '../../../../../renderer/session/meeting/people/people-words.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../../../../shared/domain/time.ts';
 
@@ -47,17 +48,17 @@ describe('what somebody does', () => {
   });
 
   test('is doubted in words', () => {
-    const zone = 'Europe/Berlin' as TimeZone;
+    const times = timeFormat({ ownZone: 'Europe/Berlin' as TimeZone, zoneChoice: 'own' });
     const lastSeen = Date.parse('2026-03-11T10:07:00Z') as Instant;
     const later = (ms: number) => (lastSeen + ms) as Instant;
-    expect(doubtWords({ liveness: 'live', lastSeen }, later(9000), zone)).toBe(null);
-    expect(doubtWords({ liveness: 'doubtful', lastSeen }, later(8200), zone)).toBe(
+    expect(doubtWords({ liveness: 'live', lastSeen }, later(9000), times)).toBe(null);
+    expect(doubtWords({ liveness: 'doubtful', lastSeen }, later(8200), times)).toBe(
       'last seen 8 s ago, reconnecting',
     );
-    expect(doubtWords({ liveness: 'doubtful', lastSeen }, later(-500), zone)).toBe(
+    expect(doubtWords({ liveness: 'doubtful', lastSeen }, later(-500), times)).toBe(
       'last seen 1 s ago, reconnecting',
     );
-    expect(doubtWords({ liveness: 'away', lastSeen }, later(90_000), zone)).toBe('away since 11:07');
+    expect(doubtWords({ liveness: 'away', lastSeen }, later(90_000), times)).toBe('away since 11:07');
   });
 });
 

@@ -7,15 +7,10 @@ import {
   spokenPhase,
   timerName,
 } from '../../../../../renderer/session/meeting/run/clock-words.ts';
-import { endWord, plannedWord } from '../../../../../renderer/session/meeting/run/pace-words.ts';
+import { endWord } from '../../../../../renderer/session/meeting/run/pace-words.ts';
 import type { Clock } from '../../../../../shared/domain/run/run-clock.ts';
 import { deltaWord } from '../../../../../shared/domain/run/run-report.ts';
-import {
-  type CalendarDate,
-  type Duration,
-  minutes,
-  type TimeZone,
-} from '../../../../../shared/domain/time.ts';
+import { type Duration, minutes } from '../../../../../shared/domain/time.ts';
 
 const s = (seconds: number) => (seconds * 1000) as Duration;
 const NONE = s(0);
@@ -97,32 +92,5 @@ describe('the pace in words', () => {
       '−4',
       '0',
     ]);
-  });
-});
-
-describe('planned times', () => {
-  const date = '2026-03-11' as CalendarDate;
-  const phoenix = 'America/Phoenix' as TimeZone;
-  const berlin = 'Europe/Berlin' as TimeZone;
-
-  test('are told in both zones', () => {
-    expect(plannedWord({ start: 660, end: 690 }, date, phoenix, berlin)).toBe(
-      '11:00–11:30 MST, 19:00 your time',
-    );
-  });
-
-  test('in one where both are the same', () => {
-    expect(plannedWord({ start: 660, end: 690 }, date, phoenix, phoenix)).toBe('11:00–11:30 MST');
-  });
-
-  test('across midnight say so', () => {
-    expect(plannedWord({ start: 1020, end: 1020 }, date, phoenix, berlin)).toBe(
-      '17:00 MST, 01:00 +1 your time',
-    );
-  });
-
-  test('without a zone stand alone', () => {
-    expect(plannedWord({ start: 660, end: 690 }, date, null, berlin)).toBe('11:00–11:30');
-    expect(plannedWord({ start: null, end: null }, date, null, berlin)).toBeNull();
   });
 });

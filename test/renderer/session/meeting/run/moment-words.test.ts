@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { endOfDay, startWord } from '../../../../../renderer/session/meeting/run/moment-words.ts';
 import type { RunFacts } from '../../../../../renderer/session/meeting/run/use-run-facts.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import { instantOf } from '../../../../../shared/domain/calendar/zones.ts';
 import type { AgendaItem, Day } from '../../../../../shared/domain/meeting.ts';
 import { parseClock, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
@@ -21,7 +22,16 @@ function facts(presses: readonly RunEvent[], ...days: readonly Day[]): RunFacts 
   const state = deriveRun(presses);
   const plans = new Map(days.map((each) => [each.id, planDay(each, ZONE)]));
   const next = nextItem(runOrder(days), state);
-  return { state, days, plans, live: null, next, zone: ZONE, floating: false, ownZone: ZONE };
+  return {
+    state,
+    days,
+    plans,
+    live: null,
+    next,
+    zone: ZONE,
+    floating: false,
+    times: timeFormat({ ownZone: ZONE, zoneChoice: 'own' }, ZONE),
+  };
 }
 
 const ENDED = [start('1', at('11:00'), A), plain('2', at('11:40'), 'end')];
