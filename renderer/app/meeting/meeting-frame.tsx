@@ -1,5 +1,5 @@
-// Opens one meeting and keeps it open while the address stays in it; over its views stand the top bar and at most one
-// strip. Does not know what the views show.
+// Opens one meeting and keeps it open while the address stays in it; over its views stand the top bar and the
+// notices. Does not know what the views show.
 
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
@@ -9,20 +9,16 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { FilesProvider, preloadFiles } from '../../features/attachments/files-provider.tsx';
 import { CommentsProvider, preloadComments } from '../../features/comments/comments-provider.tsx';
-import { WhoAreYou } from '../../features/join/who-are-you.tsx';
 import type { LibraryActs } from '../../features/library/use-library-acts.ts';
 import { FollowProvider } from '../../features/presence/follow-provider.tsx';
-import { MovedOnStrip } from '../../features/presence/moved-on.tsx';
 import { PresentColoursProvider } from '../../features/presence/present-colours.tsx';
 import type { PreferencesStore } from '../../features/settings/preferences.ts';
-import { SyncStrips } from '../../features/share/merges/sync-strips.tsx';
 import { MeetingTickets } from '../../features/tickets/meeting-tickets.tsx';
 import { useNotices } from '../../features/timer/use-notices.ts';
 import { useTaskbar } from '../../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
 import { MeetingVoting } from '../../features/voting/meeting-voting.tsx';
 import {
-  isApproved,
   MeetingProvider,
   useAccess,
   useMeeting,
@@ -41,15 +37,12 @@ import styles from '../app.module.css';
 import { useMeetingKeys } from '../commands/use-meeting-keys.ts';
 import { ErrorBoundary } from '../errors/error-boundary.tsx';
 import { NotOpened } from '../errors/not-opened.tsx';
-import { MeetingStrips } from '../notices/meeting-strips.tsx';
-import { RoundNotice } from '../notices/round-notice.tsx';
-import { MeetingNotice } from '../notices/series-notices.tsx';
+import { MeetingNotices } from '../notices/meeting-notices.tsx';
 import { useConfidentialNotice } from '../notices/use-confidential-notice.ts';
 import { useErasureNotice } from '../notices/use-erasure-notice.ts';
 import { useUnknownItemNotice } from '../notices/use-unknown-item-notice.ts';
-import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { Busy } from '../routes/busy.tsx';
-import { HOME, historyPath, type MeetingPlace, meetingPath, openingPath } from '../routes/paths.ts';
+import { HOME, type MeetingPlace, meetingPath, openingPath } from '../routes/paths.ts';
 import { usePageTitle } from '../routes/use-page-title.ts';
 import { viewOfDay } from '../routes/view-of-day.ts';
 import type { BesideMeeting } from './beside.ts';
@@ -63,8 +56,6 @@ import { useOpening } from './use-opening.ts';
 import { useScrollToLine } from './use-scroll-to-line.ts';
 
 const WAITING = lazyCode(async () => (await import('../../features/share/waiting-screen.tsx')).WaitingScreen);
-
-const APPROVED = lazyCode<object>(async () => (await import('../notices/approved-strip.tsx')).ApprovedStrip);
 
 /** A meeting's views, the likeliest first. */
 export function preloadAll(): void {
@@ -177,31 +168,12 @@ function OpenFrame(props: MeetingFrameProps) {
     ),
   );
   useAsCurrent();
-  const showsApproval = useMeeting(isApproved) && ['plan', 'run', 'history'].includes(place.view);
   return (
     <div className={styles.meeting}>
       <KeptAwake />
       <MeetingPrint place={place} />
       <TopBar place={place} acts={props.acts} beside={beside} />
-      <div>
-        <MeetingStrips onShowHistory={() => go(historyPath(place.id))}>
-          <MovedOnStrip shown={place.view === 'run' ? place.item : null}>
-            <SyncStrips
-              onShowMerge={(id) => beside.show({ kind: 'merge', id })}
-              onShowConnection={() => beside.show({ kind: 'connection' })}
-              otherwise={
-                <RoundNotice>
-                  <MeetingNotice>
-                    <PdfOffer />
-                  </MeetingNotice>
-                </RoundNotice>
-              }
-            />
-          </MovedOnStrip>
-        </MeetingStrips>
-        {showsApproval && <LazyView code={APPROVED} props={{}} waiting={null} />}
-        <WhoAreYou />
-      </div>
+      <MeetingNotices place={place} beside={beside} />
       <div className={styles.view}>
         <ErrorBoundary resetKey={`${place.id}/${place.view}`}>
           <CommentsProvider>{!isOutOfPlace && <MeetingViewOf {...props} />}</CommentsProvider>

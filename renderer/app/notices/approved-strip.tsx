@@ -9,6 +9,7 @@ import { latestPublished } from '../../../shared/publish/published.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useRecord } from '../meeting/use-record.ts';
 import { historyPath } from '../routes/paths.ts';
@@ -22,7 +23,7 @@ export function ApprovedStrip(): ReactNode {
   if (!approved) return null;
   const { name: version, approval, isAmended, others } = approved;
   return (
-    <section aria-label={t('publish.approval.title')}>
+    <Notice kind="approved" label={t('publish.approval.title')}>
       <Strip
         tone={isAmended || isAmending ? 'warn' : 'ok'}
         role="status"
@@ -54,6 +55,6 @@ export function ApprovedStrip(): ReactNode {
         {isAmended && <b>{t('publish.approval.amended')} </b>}
         {!readOnly && t(isAmending ? 'publish.approval.amending' : 'publish.approval.locked')}
       </Strip>
-    </section>
+    </Notice>
   );
 }

@@ -12,6 +12,7 @@ import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useToday } from '../../session/series/use-today.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
 import { dayPath, seriesPath } from '../routes/paths.ts';
 
 function hasRuleConflict({ id, seriesId, plan, deletedAt }: MeetingSummary, today: CalendarDate): boolean {
@@ -27,13 +28,12 @@ export function HomeNotices({ all }: { readonly all: readonly MeetingSummary[] }
     .map((series) => <RuleStrip key={series.id} series={series} boxed />);
 }
 
-/** `children` are shown while there is no conflict. */
-export function MeetingNotice({ children }: { readonly children: ReactNode }): ReactNode {
+export function SeriesNotices(): ReactNode {
   const isInSeries = useMeeting(({ meta }) => Boolean(meta.seriesId || meta.series || meta.repeat));
-  return isInSeries ? <SeriesNotice>{children}</SeriesNotice> : children;
+  return isInSeries && <Conflicts />;
 }
 
-function SeriesNotice({ children }: { readonly children: ReactNode }): ReactNode {
+function Conflicts(): ReactNode {
   const { id } = useOpenMeeting();
   const all = useKeptMeetings()?.all ?? [];
   const today = useToday();
@@ -42,33 +42,38 @@ function SeriesNotice({ children }: { readonly children: ReactNode }): ReactNode
   const own = all.find((each) => each.id === id);
   const duplicate = own && duplicateOf(own, all);
   const series = all.find((each) => each.id === own?.seriesId && !own.isHeld && hasRuleConflict(each, today));
-  if (closedIn === id || !(duplicate || series)) return children;
+  if (closedIn === id) return null;
   const close = (
     <Button size="sm" variant="quiet" onPress={() => setClosedIn(id)}>
       {t('common.close')}
     </Button>
   );
   return (
-    <section aria-label={t('app.notice')}>
-      {duplicate ? (
-        <Strip
-          tone="warn"
-          role="status"
-          actions={
-            <>
-              <Button size="sm" onPress={() => go(dayPath(duplicate.id))}>
-                {t('series.duplicate.open')}
-              </Button>
-              {close}
-            </>
-          }
-        >
-          {t('series.duplicate.notice')}
-        </Strip>
-      ) : (
-        series && <RuleStrip series={series} close={close} />
+    <>
+      {duplicate && (
+        <Notice kind="duplicate-meeting">
+          <Strip
+            tone="warn"
+            role="status"
+            actions={
+              <>
+                <Button size="sm" onPress={() => go(dayPath(duplicate.id))}>
+                  {t('series.duplicate.open')}
+                </Button>
+                {close}
+              </>
+            }
+          >
+            {t('series.duplicate.notice')}
+          </Strip>
+        </Notice>
       )}
-    </section>
+      {series && (
+        <Notice kind="rule-conflict">
+          <RuleStrip series={series} close={close} />
+        </Notice>
+      )}
+    </>
   );
 }
 

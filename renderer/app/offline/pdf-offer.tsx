@@ -1,4 +1,5 @@
 // On a slow or metered connection, the PDF tools are downloaded only if the user wants them.
+
 import { Download } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
@@ -6,15 +7,15 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { downloadPdfTools, type PdfTools, pdfToolsStore } from './offline-store.ts';
 
 const DECLINED = 'offline.pdfDeclined';
 
-/** Takes the row of the strips, also while it is empty. */
 export function PdfOffer() {
   const state = useStore(pdfToolsStore);
-  return state === 'unknown' || state === 'cached' ? <div /> : <Offer state={state} />;
+  return state === 'unknown' || state === 'cached' ? null : <Offer state={state} />;
 }
 
 function Offer({ state }: { readonly state: Exclude<PdfTools, 'unknown' | 'cached'> }) {
@@ -22,7 +23,7 @@ function Offer({ state }: { readonly state: Exclude<PdfTools, 'unknown' | 'cache
   const { show } = useToasts();
   const [isHidden, setHidden] = useState(true);
   useEffect(() => settings.watch(DECLINED, (value) => setHidden(value === true)), [settings]);
-  if (isHidden) return <div />;
+  if (isHidden) return null;
   const accept = async (): Promise<void> => {
     if (await downloadPdfTools()) show({ text: t('publish.offline.done'), tone: 'ok' });
   };
@@ -31,7 +32,7 @@ function Offer({ state }: { readonly state: Exclude<PdfTools, 'unknown' | 'cache
     settings.put(DECLINED, true).catch(console.warn);
   };
   return (
-    <section aria-label={t('app.notice')}>
+    <Notice kind="pdf-offer">
       <Strip
         tone={state === 'failed' ? 'warn' : 'neutral'}
         role="status"
@@ -49,6 +50,6 @@ function Offer({ state }: { readonly state: Exclude<PdfTools, 'unknown' | 'cache
       >
         {t(`publish.offline.${state}`)}
       </Strip>
-    </section>
+    </Notice>
   );
 }

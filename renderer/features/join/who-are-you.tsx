@@ -12,6 +12,7 @@ import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './who-are-you.module.css';
@@ -49,7 +50,7 @@ function Choice({ question: { candidates, likely } }: { readonly question: Quest
       .finally(() => setBusy(false));
   };
   return (
-    <section aria-label={t('people.who.question')}>
+    <Notice kind="who-are-you" label={t('people.who.question')}>
       <Strip
         tone="accent"
         icon={<CircleUserRound />}
@@ -73,6 +74,6 @@ function Choice({ question: { candidates, likely } }: { readonly question: Quest
         <strong>{t('people.who.question')}</strong>{' '}
         <span className={styles.hint}>{t('people.who.hint')}</span>
       </Strip>
-    </section>
+    </Notice>
   );
 }

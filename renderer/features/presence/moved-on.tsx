@@ -1,7 +1,7 @@
 // "Mara moved on to Recovery rehearsals": the group goes on and the view stays; this offers the way.
 
 import { ArrowRight } from 'lucide-react';
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
@@ -15,6 +15,7 @@ import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { useWhenNoKey } from '../../ui/keyboard/use-when-no-key.ts';
+import { Notice } from '../../ui/notices/notice.tsx';
 
 const SHOWN_FOR = 12_000;
 const TICK = 500;
@@ -28,20 +29,13 @@ interface Move {
   readonly to: ItemId;
 }
 
-/** Stands in for other strips (`children`) while there is something to follow. */
 export function MovedOnStrip(props: {
   /** The item on screen in Run; `null` elsewhere, where nobody follows the clock. */
   readonly shown: ItemId | null;
-  readonly children: ReactNode;
 }) {
   const { move, hold, close } = useMove(props.shown);
   const due = useWhenNoKey(move);
-  return (
-    <div>
-      {due && <MoveStrip move={due} onHold={hold} onClose={close} />}
-      <div hidden={due !== null}>{props.children}</div>
-    </div>
-  );
+  return due && <MoveStrip move={due} onHold={hold} onClose={close} />;
 }
 
 function MoveStrip(props: {
@@ -63,26 +57,28 @@ function MoveStrip(props: {
     else navigate(`/m/${id}/run/${move.to}`);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: only holds the time still.
-    <div
-      onPointerEnter={() => onHold(true)}
-      onPointerLeave={() => onHold(false)}
-      onFocus={() => onHold(true)}
-      onBlur={() => onHold(false)}
-    >
-      <Strip
-        tone="accent"
-        role="status"
-        icon={<ArrowRight />}
-        actions={
-          <Button size="sm" onPress={goAlong}>
-            {t('share.presence.follow')}
-          </Button>
-        }
+    <Notice kind="moved-on">
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: only holds the time still. */}
+      <div
+        onPointerEnter={() => onHold(true)}
+        onPointerLeave={() => onHold(false)}
+        onFocus={() => onHold(true)}
+        onBlur={() => onHold(false)}
       >
-        {moveWords(move, title)}
-      </Strip>
-    </div>
+        <Strip
+          tone="accent"
+          role="status"
+          icon={<ArrowRight />}
+          actions={
+            <Button size="sm" onPress={goAlong}>
+              {t('share.presence.follow')}
+            </Button>
+          }
+        >
+          {moveWords(move, title)}
+        </Strip>
+      </div>
+    </Notice>
   );
 }
 

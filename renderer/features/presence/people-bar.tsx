@@ -143,6 +143,7 @@ function FollowChip({ offered }: { readonly offered: PersonHere | undefined }) {
       <Button
         size="sm"
         className={styles.following}
+        data-following
         aria-label={t('share.presence.stopFollowing', { name: shownName(followed.name) })}
         preventFocusOnPress
         onPress={follow.stop}

@@ -1,7 +1,7 @@
 // Which columns are shown. Wide enough, both stand beside the minutes; narrower, they are drawers over them, closed at
 // first. The keys that hide a column work in both.
 
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 
 export type Width = 'wide' | 'narrow' | 'small';
 
@@ -21,15 +21,10 @@ export function useColumns(): Columns {
   const [open, setOpen] = useState(() => initially(readWidth()));
 
   useEffect(() => {
-    const queries = [NARROW, SMALL].map((query) => window.matchMedia(query));
-    const read = () => {
+    return watchWidth(() => {
       setWidth(readWidth());
       setOpen(initially(readWidth()));
-    };
-    for (const query of queries) query.addEventListener('change', read);
-    return () => {
-      for (const query of queries) query.removeEventListener('change', read);
-    };
+    });
   }, []);
 
   const toggle = useCallback(
@@ -38,6 +33,18 @@ export function useColumns(): Columns {
   );
   const closeDrawers = useCallback(() => setOpen(initially(readWidth())), []);
   return useMemo(() => ({ width, ...open, toggle, closeDrawers }), [width, open, toggle, closeDrawers]);
+}
+
+export function useWidth(): Width {
+  return useSyncExternalStore(watchWidth, readWidth);
+}
+
+function watchWidth(changed: () => void): () => void {
+  const queries = [NARROW, SMALL].map((query) => window.matchMedia(query));
+  for (const query of queries) query.addEventListener('change', changed);
+  return () => {
+    for (const query of queries) query.removeEventListener('change', changed);
+  };
 }
 
 function readWidth(): Width {

@@ -31,7 +31,7 @@ export function Dialog(props: DialogProps) {
       isDismissable={props.role !== 'alertdialog'}
       className={cx(styles.scrim, bare && styles.top)}
     >
-      <Modal className={cx(styles.modal, styles[size])}>
+      <Modal data-modal className={cx(styles.modal, styles[size])}>
         <RacDialog
           ref={keepFocus}
           className={styles.dialog ?? ''}

@@ -91,7 +91,7 @@ export function MainPress(props: { readonly short?: boolean }) {
     return (
       <Link href={`/m/${id}/publish/send`} className={cx(button.button, look, !props.short && styles.main)}>
         <Send {...ICON} />
-        {t('run.send')}
+        <span>{t('run.send')}</span>
       </Link>
     );
   }
@@ -101,10 +101,10 @@ export function MainPress(props: { readonly short?: boolean }) {
     ? ([<Play key="start" {...ICON} />, t('run.start')] as const)
     : next
       ? ([<StepForward key="next" {...ICON} />, t('run.next')] as const)
-      : ([<Square key="end" {...ICON} />, t('run.end', { unit: runUnit(days) })] as const);
+      : ([<Square key="end" {...ICON} />, t('run.endShort')] as const);
   const named = next
     ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })
-    : verb;
+    : t('run.end', { unit: runUnit(days) });
   return (
     <Button
       variant={leads ? 'primary' : 'quiet'}

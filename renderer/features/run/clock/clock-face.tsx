@@ -1,6 +1,6 @@
 // The one large thing of the screen: numerals, phase in a word, bar. Renders once a second and nothing around it does.
 
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -78,24 +78,24 @@ function LengthWord({ length }: { readonly length: Duration }) {
   );
 }
 
-/** For narrow windows: the clock in one line. */
-export function ClockLine() {
+/** The clock in the bar of a narrow window. `children` follow the phase, on the line below. */
+export function ClockLine({ children }: { readonly children: ReactNode }) {
   const run = useRun();
   const clock = useClock(run);
-  const chip = useChip(clock);
+  const phase = useChip(clock);
   const [counting] = useCounting();
-  if (isOver(run)) return <Ended className={styles.small} />;
+  useSpokenPhases(clock);
+  if (isOver(run)) return <Ended className={styles.status} />;
   return (
     <>
       <div role="timer" aria-label={timerName(clock)} className={cx(styles.small, styles[clock.phase])}>
         <span aria-hidden>{numerals(clock, counting)}</span>
       </div>
-      {chip && (
-        <Chip tone={clockTone(clock)} className={styles.phase}>
-          {chip}
-        </Chip>
-      )}
-      <ClockBar clock={clock} />
+      <div className={styles.status}>
+        {phase && <span data-tone={clockTone(clock)}>{phase}</span>}
+        {children}
+      </div>
+      <ClockBar clock={clock} isEdge />
     </>
   );
 }
@@ -108,7 +108,7 @@ function Ended({ className }: { readonly className: string | undefined }) {
   );
 }
 
-function ClockBar({ clock }: { readonly clock: Clock }) {
+function ClockBar({ clock, isEdge }: { readonly clock: Clock; readonly isEdge?: boolean }) {
   const { isOver: isOverrun, filled, marks, end } = clockBar(clock);
   if (clock.length === null) return null;
   return (
@@ -116,6 +116,7 @@ function ClockBar({ clock }: { readonly clock: Clock }) {
       aria-hidden
       className={cx(
         styles.bar,
+        isEdge && styles.edge,
         styles[`bar_${isOverrun ? 'over' : clockTone(clock)}`],
         clock.phase === 'paused' && styles.barPaused,
       )}

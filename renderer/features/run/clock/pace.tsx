@@ -10,12 +10,14 @@ import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { minutesWord } from '../../../session/meeting/run/pace-words.ts';
 import { useProjection, useProjectionTime } from '../../../session/meeting/run/use-projection.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
+import { Notice } from '../../../ui/notices/notice.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
 import styles from './pace.module.css';
 
 interface Props {
-  /** In a narrow window the two kinds have different places. */
+  /** In a narrow window a delay is in the bar and the sidebar, and a start off the plan is a notice. */
   readonly only?: PaceWarning['kind'] | undefined;
   /** A delay in a few words, without its button. */
   readonly brief?: boolean;
@@ -47,27 +49,37 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
 
   if (warning.kind === 'off-plan') {
     const { minutes } = warning;
-    return (
-      !readOnly && (
-        <section aria-label={t('run.pace.title')} className={styles.pace}>
-          <p>
-            {t(wallTime(now, zone).date === day.date ? 'run.pace.offPlan' : 'run.pace.offPlanOtherDate', {
-              duration: minutesWord(minutes * MINUTE),
-              late: minutes > 0,
-            })}
-          </p>
-          <Button size="sm" onPress={() => controls.shift(day.id, minutes)}>
-            {t('run.pace.move')}
-          </Button>
-          <Button size="sm" variant="quiet" onPress={() => controls.shift(day.id, 0)}>
-            {t('run.pace.keep')}
-          </Button>
-        </section>
-      )
+    const words = t(
+      wallTime(now, zone).date === day.date ? 'run.pace.offPlan' : 'run.pace.offPlanOtherDate',
+      {
+        duration: minutesWord(minutes * MINUTE),
+        late: minutes > 0,
+      },
+    );
+    const actions = (
+      <>
+        <Button size="sm" onPress={() => controls.shift(day.id, minutes)}>
+          {t('run.pace.move')}
+        </Button>
+        <Button size="sm" variant="quiet" onPress={() => controls.shift(day.id, 0)}>
+          {t('run.pace.keep')}
+        </Button>
+      </>
+    );
+    if (readOnly) return null;
+    return props.only ? (
+      <Notice kind="off-plan" label={t('run.pace.title')}>
+        <Strip actions={actions}>{words}</Strip>
+      </Notice>
+    ) : (
+      <section aria-label={t('run.pace.title')} className={styles.pace}>
+        <p>{words}</p>
+        {actions}
+      </section>
     );
   }
   const behind = warning.behind !== null && t('run.pace.behind', { duration: minutesWord(warning.behind) });
-  if (props.brief) return <p className={styles.brief}>{behind || due}</p>;
+  if (props.brief) return <span className={styles.brief}>{behind || due}</span>;
   return (
     <section aria-label={t('run.pace.title')} className={styles.pace} data-late>
       {behind && <p>{behind}</p>}

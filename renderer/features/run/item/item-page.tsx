@@ -27,6 +27,7 @@ import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import { DiscussedBefore } from './discussed-before.tsx';
 import { FromProposals } from './from-proposals.tsx';
+import { ItemDetails } from './item-details.tsx';
 import styles from './item-page.module.css';
 import { ItemTitle } from './item-title.tsx';
 import { Preparation } from './preparation.tsx';
@@ -49,9 +50,11 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   useOffered(useItemCommands(found));
   return (
     <article className={styles.sheet} data-files-of={item.id}>
-      <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
-      <Facts found={found} people={people} />
-      {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
+      <ItemDetails item={item} prep={prep}>
+        <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
+        <Facts found={found} people={people} />
+        {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
+      </ItemDetails>
       <ReviewSlot item={item.id} />
       {minutes && (
         <section

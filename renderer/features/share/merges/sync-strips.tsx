@@ -2,12 +2,12 @@
 // leaves after twelve seconds and stays in the panel's log; being offline stays in the chip.
 
 import { Check, TriangleAlert, WifiOff } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
+import { Notice } from '../../../ui/notices/notice.tsx';
 import { type SyncStrip, stripWords } from './strip-words.ts';
 import styles from './sync-strips.module.css';
 import { useSyncStrip } from './use-sync-strip.ts';
@@ -15,24 +15,23 @@ import { useSyncStrip } from './use-sync-strip.ts';
 export interface SyncStripsProps {
   readonly onShowMerge: (id: string) => void;
   readonly onShowConnection: () => void;
-  /** Shown while there is no strip about others. */
-  readonly otherwise?: ReactNode;
 }
 
 export function SyncStrips(props: SyncStripsProps) {
   const { strip, hold, close } = useSyncStrip();
-  // The row of the grid stays, so that nothing under it is placed anew.
-  if (!strip) return props.otherwise ?? <div />;
+  if (!strip) return null;
   return (
-    <section
-      aria-label={t('share.notice.label')}
-      onPointerEnter={() => hold(true)}
-      onPointerLeave={() => hold(false)}
-      onFocus={() => hold(true)}
-      onBlur={() => hold(false)}
-    >
-      <OneStrip strip={strip} close={close} {...props} />
-    </section>
+    <Notice kind="sync">
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: only holds the time still. */}
+      <div
+        onPointerEnter={() => hold(true)}
+        onPointerLeave={() => hold(false)}
+        onFocus={() => hold(true)}
+        onBlur={() => hold(false)}
+      >
+        <OneStrip strip={strip} close={close} {...props} />
+      </div>
+    </Notice>
   );
 }
 

@@ -8,6 +8,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
+import appStyles from '../../../../../renderer/app/app.module.css';
 import { FollowProvider } from '../../../../../renderer/features/presence/follow-provider.tsx';
 import { MovedOnStrip } from '../../../../../renderer/features/presence/moved-on.tsx';
 import { PeopleBar } from '../../../../../renderer/features/presence/people-bar.tsx';
@@ -19,6 +20,7 @@ import { MeetingProvider } from '../../../../../renderer/session/meeting/meeting
 import { openMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../../renderer/session/services.tsx';
 import { openLibrary } from '../../../../../renderer/storage/library.ts';
+import { NoticeArea } from '../../../../../renderer/ui/notices/notice.tsx';
 import { LiveRegion } from '../../../../../renderer/ui/overlays/live-region.tsx';
 import { ToastProvider } from '../../../../../renderer/ui/overlays/toast.tsx';
 import { writeRecord } from '../../../../../shared/doc/record.ts';
@@ -65,13 +67,7 @@ function Page() {
   const [path] = useHashLocation();
   const item = /\/run\/(.+)$/.exec(path)?.[1];
   return (
-    <div
-      style={{
-        display: 'grid',
-        gridTemplate: 'var(--bar-h) auto minmax(0,1fr) / minmax(0,1fr)',
-        height: '100dvh',
-      }}
-    >
+    <div className={appStyles.meeting} style={{ height: '100dvh' }}>
       <header
         style={{
           display: 'flex',
@@ -85,8 +81,11 @@ function Page() {
       >
         <PeopleBar />
       </header>
-      <MovedOnStrip shown={item ? (item as ItemId) : null}>{null}</MovedOnStrip>
-      <RunView {...(item && { item: item as ItemId })} />
+      <NoticeArea placement="floating" />
+      <MovedOnStrip shown={item ? (item as ItemId) : null} />
+      <div className={appStyles.view}>
+        <RunView {...(item && { item: item as ItemId })} />
+      </div>
     </div>
   );
 }

@@ -16,13 +16,12 @@ import appStyles from '../../../../../renderer/app/app.module.css';
 import { useBeside } from '../../../../../renderer/app/meeting/beside.ts';
 import { BesideView } from '../../../../../renderer/app/meeting/beside-view.tsx';
 import { TopBar } from '../../../../../renderer/app/meeting/top-bar.tsx';
-import { MeetingStrips } from '../../../../../renderer/app/notices/meeting-strips.tsx';
+import { MeetingNotices } from '../../../../../renderer/app/notices/meeting-notices.tsx';
 import { historyPath, readMeetingPath } from '../../../../../renderer/app/routes/paths.ts';
 import { HistoryView } from '../../../../../renderer/features/history/history-view.tsx';
 import { useLibraryActs } from '../../../../../renderer/features/library/use-library-acts.ts';
 import { FollowProvider } from '../../../../../renderer/features/presence/follow-provider.tsx';
 import { RunView } from '../../../../../renderer/features/run/run-view.tsx';
-import { SyncStrips } from '../../../../../renderer/features/share/merges/sync-strips.tsx';
 import { WaitingScreen } from '../../../../../renderer/features/share/waiting-screen.tsx';
 import { now } from '../../../../../renderer/platform/clock.ts';
 import { createHost } from '../../../../../renderer/platform/create-host.ts';
@@ -146,12 +145,7 @@ function Page({ onName }: { readonly onName: (name: string) => void }) {
   return (
     <div className={appStyles.meeting}>
       <TopBar place={place} acts={acts} beside={beside} />
-      <MeetingStrips onShowHistory={() => go(historyPath(id))}>
-        <SyncStrips
-          onShowMerge={(merge) => beside.show({ kind: 'merge', id: merge })}
-          onShowConnection={() => beside.show({ kind: 'connection' })}
-        />
-      </MeetingStrips>
+      <MeetingNotices place={place} beside={beside} />
       <div className={appStyles.view}>
         {place.view === 'history' ? (
           <HistoryView

@@ -1,5 +1,4 @@
-// At most one strip under the top bar. What is not saved comes first, and is the only alert; then what keeps the meeting
-// from being edited; what is to be said of others (`children`) last.
+// Notices about the open meeting's own state: not saved, damaged, read-only, split or repaired.
 
 import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
@@ -15,13 +14,14 @@ import {
 } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { ExportCopy, SaveFailureStrip } from '../saving/save-failure.tsx';
 
 const strong = (text: ReactNode): ReactNode => <strong>{text}</strong>;
 
-export function MeetingStrips(props: { readonly onShowHistory: () => void; readonly children: ReactNode }) {
+export function StateNotices(props: { readonly onShowHistory: () => void }): ReactNode {
   const [repaired, setRepaired] = useState(false);
   const access = useAccess();
   const { state, problem, retry } = useSaveState();
@@ -34,58 +34,54 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
   const { drop } = useToasts();
   // An undo that is offered after the meeting was left would reach nothing.
   useEffect(() => () => drop('meeting'), [drop]);
-  if (state === 'failed' && problem) return <SaveFailureStrip doc={doc} problem={problem} retry={retry} />;
-  if (access.kind === 'read-only' && access.reason === 'spoilt')
-    return (
-      <Notice>
-        {access.repairable ? (
-          <SpoiltStrip problem={access.problem} onRepaired={() => setRepaired(true)} />
-        ) : (
-          <CameSpoilt problem={access.problem} />
-        )}
-      </Notice>
-    );
-  if (access.kind === 'read-only') {
-    return (
-      <Notice>
-        <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
-          {access.reason === 'view-only' && isDemoted && `${t('share.newRole', { name, role: 'view' })} `}
-          {t(
-            access.reason === 'removed' && personal?.isShutOut
-              ? 'share.devices.shutOut'
-              : `app.readOnly.${access.reason}`,
+  const close = (): void => setRepaired(false);
+  const showHistory = (): void => {
+    close();
+    props.onShowHistory();
+  };
+  return (
+    <>
+      {state === 'failed' && problem && (
+        <Notice kind="save-failed">
+          <SaveFailureStrip doc={doc} problem={problem} retry={retry} />
+        </Notice>
+      )}
+      {access.kind === 'read-only' && access.reason === 'spoilt' && (
+        <Notice kind="damaged">
+          {access.repairable ? (
+            <SpoiltStrip problem={access.problem} onRepaired={() => setRepaired(true)} />
+          ) : (
+            <CameSpoilt problem={access.problem} />
           )}
-          {access.reason === 'view-only' && hasUnsendable && ` ${t('app.readOnly.unsendable')}`}
-        </Strip>
-      </Notice>
-    );
-  }
-  if (isSplit)
-    return (
-      <Notice>
-        <Strip tone="warn" role="status" icon={<TriangleAlert />}>
-          {t('share.split', { name })}
-        </Strip>
-      </Notice>
-    );
-  if (repaired) {
-    const close = () => setRepaired(false);
-    const showHistory = () => {
-      close();
-      props.onShowHistory();
-    };
-    return (
-      <Notice>
-        <RepairedStrip onShowHistory={showHistory} onClose={close} />
-      </Notice>
-    );
-  }
-  return props.children;
-}
-
-/** Part of no other region of the page, and found as one. */
-function Notice({ children }: { readonly children: ReactNode }) {
-  return <section aria-label={t('app.notice')}>{children}</section>;
+        </Notice>
+      )}
+      {access.kind === 'read-only' && access.reason !== 'spoilt' && (
+        <Notice kind="read-only">
+          <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
+            {access.reason === 'view-only' && isDemoted && `${t('share.newRole', { name, role: 'view' })} `}
+            {t(
+              access.reason === 'removed' && personal?.isShutOut
+                ? 'share.devices.shutOut'
+                : `app.readOnly.${access.reason}`,
+            )}
+            {access.reason === 'view-only' && hasUnsendable && ` ${t('app.readOnly.unsendable')}`}
+          </Strip>
+        </Notice>
+      )}
+      {isSplit && (
+        <Notice kind="split">
+          <Strip tone="warn" role="status" icon={<TriangleAlert />}>
+            {t('share.split', { name })}
+          </Strip>
+        </Notice>
+      )}
+      {repaired && (
+        <Notice kind="repaired">
+          <RepairedStrip onShowHistory={showHistory} onClose={close} />
+        </Notice>
+      )}
+    </>
+  );
 }
 
 function RepairedStrip(props: { readonly onShowHistory: () => void; readonly onClose: () => void }) {

@@ -7,11 +7,12 @@ import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
 
 const LOOK_MS = 1_000;
 
-/** Tells what a merge could not settle in a round that was made from a list (RULES.md, D46). Else it shows `children`. */
-export function RoundNotice({ children }: { readonly children: ReactNode }): ReactNode {
+/** Tells what a merge could not settle in a round that was made from a list (RULES.md, D46). */
+export function RoundNotices(): ReactNode {
   const { doc } = useOpenMeeting();
   const days = useMeeting((meeting) => meeting.days);
   const rounds = useMemo(
@@ -36,35 +37,40 @@ export function RoundNotice({ children }: { readonly children: ReactNode }): Rea
   }, [doc, rounds]);
   const doubled = rounds.find(({ twins }) => twins.length > 0);
   const edited = rounds.filter(({ id }) => unchecked.split(' ').includes(id));
-  if (!doubled && edited.length === 0) return children;
   const check = (): void => {
     for (const { id } of edited) markChecked(doc, id);
     setUnchecked('');
   };
   return (
-    <section aria-label={t('app.notice')}>
-      {doubled ? (
-        <Strip tone="warn" role="status">
-          {t('app.twinSlots', {
-            round: doubled.title,
-            slots: formatList([...new Set(doubled.twins.map(({ title }) => title))]),
-          })}
-        </Strip>
-      ) : (
-        <Strip
-          tone="warn"
-          role="status"
-          actions={
-            <Button size="sm" onPress={check}>
-              {t('app.editedApart.checked')}
-            </Button>
-          }
-        >
-          {t('app.editedApart', {
-            rounds: formatList(edited.map(({ title }) => title || t('common.untitledItem'))),
-          })}
-        </Strip>
+    <>
+      {doubled && (
+        <Notice kind="twin-slots">
+          <Strip tone="warn" role="status">
+            {t('app.twinSlots', {
+              round: doubled.title,
+              slots: formatList([...new Set(doubled.twins.map(({ title }) => title))]),
+            })}
+          </Strip>
+        </Notice>
       )}
-    </section>
+      {edited.length > 0 && (
+        <Notice kind="edited-apart">
+          {' '}
+          <Strip
+            tone="warn"
+            role="status"
+            actions={
+              <Button size="sm" onPress={check}>
+                {t('app.editedApart.checked')}
+              </Button>
+            }
+          >
+            {t('app.editedApart', {
+              rounds: formatList(edited.map(({ title }) => title || t('common.untitledItem'))),
+            })}
+          </Strip>
+        </Notice>
+      )}
+    </>
   );
 }

@@ -1,0 +1,50 @@
+// The sources of a meeting's notices, and where they appear. Their priorities are in ui/notices/notice-order.ts.
+
+import { type ReactNode, useMemo } from 'react';
+import { useLocation } from 'wouter';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { WhoAreYou } from '../../features/join/who-are-you.tsx';
+import { MovedOnStrip } from '../../features/presence/moved-on.tsx';
+import { SyncStrips } from '../../features/share/merges/sync-strips.tsx';
+import { isApproved, useMeeting } from '../../session/meeting/meeting-context.tsx';
+import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { NoticeArea } from '../../ui/notices/notice.tsx';
+import type { BesideMeeting } from '../meeting/beside.ts';
+import { PdfOffer } from '../offline/pdf-offer.tsx';
+import { historyPath, type MeetingPlace } from '../routes/paths.ts';
+import { RoundNotices } from './round-notices.tsx';
+import { SeriesNotices } from './series-notices.tsx';
+import { StateNotices } from './state-notices.tsx';
+
+const APPROVED = lazyCode<object>(async () => (await import('./approved-strip.tsx')).ApprovedStrip);
+
+export function MeetingNotices(props: {
+  readonly place: MeetingPlace;
+  readonly beside: BesideMeeting;
+}): ReactNode {
+  const { place, beside } = props;
+  const [, go] = useLocation();
+  const run = useMeeting((meeting) => meeting.run);
+  const isLive = useMemo(() => deriveRun(run).item !== null, [run]);
+  const approved = useMeeting(isApproved);
+  // Minutes are also taken without the timer, so Run counts as a meeting until they are approved.
+  const floats = place.view === 'run' && (isLive || !approved);
+  return (
+    <>
+      <NoticeArea placement={floats ? 'floating' : isLive ? 'bottom' : 'top'} />
+      <StateNotices onShowHistory={() => go(historyPath(place.id))} />
+      <MovedOnStrip shown={place.view === 'run' ? place.item : null} />
+      <SyncStrips
+        onShowMerge={(id) => beside.show({ kind: 'merge', id })}
+        onShowConnection={() => beside.show({ kind: 'connection' })}
+      />
+      {approved && ['plan', 'run', 'history'].includes(place.view) && (
+        <LazyView code={APPROVED} props={{}} waiting={null} />
+      )}
+      <WhoAreYou />
+      <RoundNotices />
+      <SeriesNotices />
+      <PdfOffer />
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+// The item, the timer and Next in one bar, for windows too narrow for the right column.
+
+import { ListTree, LocateFixed, PanelRight, Pause, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
+import { useLeadsMeeting } from '../controls/use-leads-meeting.ts';
+import { useRun } from '../run-context.tsx';
+import type { Columns } from '../use-columns.ts';
+import { MainPress } from './clock-controls.tsx';
+import { ClockLine } from './clock-face.tsx';
+import { Pace } from './pace.tsx';
+import styles from './run-bar.module.css';
+
+export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
+  const { state, live, shown } = useRun();
+  const leads = useLeadsMeeting();
+  const isElsewhere = !columns.rail && live !== null && live.item.id !== shown?.item.id;
+  const title = shown && shownTitle(shown.item);
+  return (
+    <section aria-label={t('run.clock')} className={styles.bar} data-clock-region>
+      {columns.width === 'small' && (
+        <IconButton
+          label={t('common.agenda')}
+          icon={<ListTree size={16} />}
+          aria-expanded={columns.rail}
+          onPress={() => columns.toggle('rail')}
+        />
+      )}
+      <div className={styles.now}>
+        <span className={styles.title} title={title ?? undefined}>
+          {shown && shown.item.cancelled !== null ? <s>{title}</s> : title}
+        </span>
+        <ClockLine>
+          <Pace only="late" brief />
+        </ClockLine>
+      </div>
+      {isElsewhere && <CatchUp isMain={!leads} />}
+      {leads && state.item !== null && !isElsewhere && <TimeControls />}
+      {leads && <MainPress short />}
+      <IconButton
+        label={t('run.toggleSidebar')}
+        shortcut={KEYS.rightColumn}
+        icon={<PanelRight size={16} />}
+        aria-expanded={columns.side}
+        onPress={() => columns.toggle('side')}
+      />
+      {leads && <Pace only="off-plan" />}
+    </section>
+  );
+}
+
+/** Each is hidden where the bar has no room for it. The sidebar always has both. */
+function TimeControls(): ReactNode {
+  const { state, live, readOnly, controls } = useRun();
+  const isPaused = state.phase === 'paused';
+  return (
+    <>
+      <IconButton
+        variant="secondary"
+        label={t(isPaused ? 'run.resume' : 'run.pause')}
+        shortcut={KEYS.pause}
+        icon={isPaused ? <Play size={16} /> : <Pause size={16} />}
+        className={styles.pause}
+        isDisabled={readOnly}
+        onPress={controls.pauseOrResume}
+      />
+      {live && itemEstimate(live.item) && (
+        <Button
+          aria-label={t('run.minutes', { count: '+5' })}
+          className={styles.extend}
+          isDisabled={readOnly}
+          onPress={() => controls.extend(5)}
+        >
+          +5
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** For a guest it takes the place of Next. */
+function CatchUp({ isMain }: { readonly isMain: boolean }): ReactNode {
+  const { live, show } = useRun();
+  const label = t('run.goToCurrent');
+  const go = (): void => void (live && show(live.item.id));
+  return isMain ? (
+    <Button variant="primary" aria-label={label} onPress={go}>
+      {t('run.goToCurrentShort')}
+    </Button>
+  ) : (
+    <IconButton
+      variant="secondary"
+      label={label}
+      shortcut={KEYS.liveItem}
+      icon={<LocateFixed size={16} />}
+      onPress={go}
+    />
+  );
+}

@@ -1,0 +1,52 @@
+// In a small window, an item's heading, facts and preparation fold into one line, so that the minutes come first.
+
+import { ChevronDown, ChevronRight, Lock, NotebookText } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
+import { useIsEmpty } from '../../../editor/use-is-empty.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { useWidth } from '../use-columns.ts';
+import { useIsFinding } from './find-in-run.tsx';
+import styles from './item-page.module.css';
+
+type Text = TextEditorProps['text'];
+
+/** Once opened, it stays open for the following items. */
+export function ItemDetails(props: {
+  readonly item: AgendaItem;
+  readonly prep: Text | null;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { item, prep } = props;
+  const [isOpen, setOpen] = useState(false);
+  const isFinding = useIsFinding();
+  const folds = useWidth() === 'small' && !isFinding;
+  return (
+    <>
+      {folds && (
+        <div className={styles.details}>
+          <Button
+            variant="quiet"
+            size="sm"
+            icon={isOpen ? <ChevronDown /> : <ChevronRight />}
+            aria-expanded={isOpen}
+            data-folds-text
+            onPress={() => setOpen(!isOpen)}
+          >
+            {t('run.details')}
+            {prep && <PrepMark text={prep} />}
+            {item.confidential && <Lock size={14} role="img" aria-label={t('run.confidential')} />}
+          </Button>
+        </div>
+      )}
+      {folds && !isOpen ? <h1 className="visually-hidden">{shownTitle(item)}</h1> : props.children}
+    </>
+  );
+}
+
+function PrepMark({ text }: { readonly text: Text }): ReactNode {
+  return !useIsEmpty(text) && <NotebookText size={14} role="img" aria-label={t('run.prep.title')} />;
+}

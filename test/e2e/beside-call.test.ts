@@ -1,0 +1,104 @@
+// Run in a narrow window, and notices that leave the line being typed alone. Their order is tested in ui/notices.
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type App, startApp } from './support/app.ts';
+import { inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { openSample } from './support/sample-meeting.ts';
+import { button, join } from './support/team.ts';
+
+const NARROW = { width: 455, height: 768 };
+/** Four hours after the sample meeting's planned start, so that Start asks whether to move the agenda. */
+const LATE = '2026-03-10T20:00:00Z';
+
+let apps: App[] = [];
+let host: Page;
+let guest: Page;
+
+beforeAll(async () => {
+  const first = await startApp({ viewport: NARROW });
+  apps = [await startApp({ viewport: NARROW, served: { url: first.url, close: async () => {} } }), first];
+  for (const app of apps) await app.context.clock.install({ time: LATE });
+  host = await first.open();
+  await host.getByRole('heading', { level: 1 }).waitFor();
+  await openSample(host);
+  guest = await (apps[0] as App).open(new URL(await inviteLink(host)).hash);
+  await join(guest, 'Hugo');
+  for (const page of [host, guest]) await openView(page, 'Run');
+  await button(host, /^Start: /).click();
+});
+afterAll(async () => {
+  for (const app of apps) await app.close();
+});
+
+const notices = (page: Page): Locator => page.locator('[data-notices] > *');
+const edges = (part: Locator): Promise<{ top: number; bottom: number; right: number }> =>
+  part.evaluate((element) => element.getBoundingClientRect().toJSON());
+/** Once the page has been laid out, and resize observers have run. */
+const caretTop = (page: Page): Promise<number | undefined> =>
+  page.evaluate(async () => {
+    await new Promise((done) => new ResizeObserver(done).observe(document.body));
+    return getSelection()?.getRangeAt(0).getClientRects()[0]?.top;
+  });
+
+test.each([455, 360])(
+  'at %i px, one bar holds item, timer and Next, and the minutes follow',
+  async (width) => {
+    await host.setViewportSize({ ...NARROW, width });
+    await button(host, 'Keep times').waitFor();
+    const bar = host.getByRole('region', { name: 'Clock' });
+    const row = await edges(bar);
+    expect(row.bottom - row.top).toBeLessThan(50);
+    for (const part of [
+      bar.getByText('Welcome and code of conduct'),
+      bar.getByRole('timer'),
+      bar.getByRole('button', { name: /^Next/ }),
+      bar.getByRole('button', { name: 'People and pace' }),
+    ]) {
+      const { bottom, right } = await edges(part);
+      expect(bottom).toBeLessThanOrEqual(row.bottom);
+      expect(right).toBeLessThanOrEqual(width);
+    }
+    expect((await edges(minutesOf(host))).top).toBeLessThanOrEqual(200);
+    expect(await host.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+  },
+);
+
+test('the keyboard unfolds the presenter and the preparation', async () => {
+  const presenter = host.getByRole('main').getByText('Wanda Ferro');
+  expect(await presenter.count()).toBe(0);
+  await host.getByRole('radio', { name: 'One item' }).press('Tab');
+  await host.keyboard.press('Enter');
+  await presenter.waitFor();
+  await host.getByRole('region', { name: 'Preparation' }).waitFor();
+  await host.keyboard.press('Enter');
+  await presenter.waitFor({ state: 'detached' });
+});
+
+test('a notice makes way for the caret', async () => {
+  await minutesOf(host).click();
+  await host.keyboard.type(`${'a\n'.repeat(26)}Last`);
+  const notice = await edges(notices(host));
+  const typed = Number(await caretTop(host));
+  expect(typed + 20).toBeLessThan(notice.top);
+  await host.getByRole('main').evaluate((main, by) => main.scrollBy(0, by), typed - notice.top - 10);
+  await expect.poll(async () => (await edges(notices(host))).bottom).toBeLessThan(NARROW.height / 2);
+});
+
+test.each([360, 1440])('at %i px, notices take turns and the line being typed stays', async (width) => {
+  await guest.setViewportSize({ ...NARROW, width });
+  const question = guest.getByRole('button', { name: 'Confirm' });
+  await question.waitFor();
+  await minutesOf(guest).click({ position: { x: 5, y: 5 } });
+  await guest.keyboard.type('Typing');
+  const before = await caretTop(guest);
+  expect(before).toBeGreaterThan(0);
+
+  await button(host, /^Next: /).click();
+  await notices(guest).getByRole('button', { name: 'Follow' }).waitFor();
+  expect(await notices(guest).count()).toBe(1);
+  expect(await caretTop(guest)).toBe(before);
+
+  await button(host, 'Undo').last().click();
+  await question.waitFor();
+  expect(await caretTop(guest)).toBe(before);
+});

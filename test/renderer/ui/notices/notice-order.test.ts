@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { NOTICE_ORDER, type NoticeKind, shownNotices } from '../../../../renderer/ui/notices/notice-order.ts';
+
+test('during a meeting, a failure to save hides every other notice, whichever came first', () => {
+  expect(shownNotices(NOTICE_ORDER, true)).toEqual(['save-failed']);
+  expect(shownNotices(NOTICE_ORDER.toReversed(), true)).toEqual(['save-failed']);
+});
+
+test.each<[NoticeKind, NoticeKind]>([
+  ['damaged', 'split'],
+  ['read-only', 'sync'],
+  ['moved-on', 'sync'],
+  ['sync', 'who-are-you'],
+  ['approved', 'who-are-you'],
+  ['who-are-you', 'twin-slots'],
+  ['off-plan', 'twin-slots'],
+  ['twin-slots', 'edited-apart'],
+  ['duplicate-meeting', 'rule-conflict'],
+  ['rule-conflict', 'pdf-offer'],
+])('during a meeting, %s goes before %s', (first, second) => {
+  expect(shownNotices([second, first], true)).toEqual([first]);
+});
+
+test('outside a meeting, the approval and the question of who one is stay beside the most urgent notice', () => {
+  expect(shownNotices(['pdf-offer', 'who-are-you', 'approved', 'read-only'], false)).toEqual([
+    'read-only',
+    'approved',
+    'who-are-you',
+  ]);
+  expect(shownNotices(['pdf-offer', 'twin-slots', 'approved'], false)).toEqual(['approved', 'twin-slots']);
+});
