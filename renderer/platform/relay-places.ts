@@ -30,6 +30,13 @@ export function isHostsComputer(url: string): boolean {
   return isPeerAddress(url) || (/^ws:/i.test(url) && !isLoopback(url) && isOnLocalNetwork(url));
 }
 
+/** A desktop app hosts at several addresses: plain ones with the same port, and one over the internet. */
+export function isSameHost(a: string, b: string): boolean {
+  const [first, second] = [a, b].map((url) => /^ws:\/\/[^/]+:(\d+)\//i.exec(url)?.[1]);
+  if (first && second) return first === second;
+  return a === b || (first ? isPeerAddress(b) : second !== undefined && isPeerAddress(a));
+}
+
 /**
  * The page that our relay at `url` serves beside its `signal`, where an invite opens in a browser; `null` for an address
  * of another form, which may belong to a relay without pages.

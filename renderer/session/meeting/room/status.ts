@@ -2,7 +2,7 @@
 // nobody is called live before something was exchanged, nor after nothing was heard for a few seconds.
 
 import type { Instant } from '../../../../shared/domain/time.ts';
-import { isHostsComputer } from '../../../platform/relay-places.ts';
+import { isHostsComputer, isSameHost } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
 import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../../sync-types.ts';
@@ -184,8 +184,10 @@ function whoIsUnreachable(room: Room, { mesh, online, paused }: StatusFacts): Sy
 /** Not counting the windows of this computer. */
 function othersInRoom(mesh: TransportState | null, device: string): number | null {
   if (!mesh) return null;
-  const counts = mesh.relays.flatMap(({ state, members }) =>
-    state === 'up' && members !== null ? [members] : [],
+  const up = mesh.relays.filter(({ state }) => state === 'up');
+  // A relay counts connections, and a window has one to each of its addresses.
+  const counts = up.flatMap(({ url, members }) =>
+    members === null ? [] : Math.ceil(members / up.filter((other) => isSameHost(url, other.url)).length),
   );
   if (counts.length === 0) return null;
   const own = 1 + mesh.peers.filter(({ hello }) => hello.device === device).length;

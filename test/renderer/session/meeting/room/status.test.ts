@@ -66,6 +66,18 @@ describe('the status', () => {
     expect(look(41_000)).toMatchObject({ state: 'connecting', nobodyElse: false });
   });
 
+  test('does not take its own connections to the other addresses of a host for other people', () => {
+    const at = (urls: readonly string[], members: number) =>
+      story()(0, { mesh: { relays: urls.map((url) => ({ ...UP, url, members })) } }).nobodyElse;
+    const host = [
+      'ws://192.168.1.20:4718/signal',
+      'ws://[fd00::2]:4718/signal',
+      'ws://mara.local:4718/signal',
+    ];
+    expect([at(host, 3), at(host, 4)]).toEqual([true, false]);
+    expect(at(['wss://one.example/signal', 'wss://two.example/signal'], 2)).toBe(false);
+  });
+
   test('is offline by choice, whoever is there', () => {
     expect(story()(0, { room: { ...ROOM, offline: true }, mesh: null })).toMatchObject({ state: 'offline' });
   });
