@@ -1,4 +1,4 @@
-// The desktop app against an empty Electron window, in alternating launches. QUORUM_ROUNDS sets how many of each.
+// The desktop app against an empty Electron window and a release, in alternating launches. QUORUM_ROUNDS sets how many of each.
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,8 +7,10 @@ import { installedElectron } from '../../build/scripts/electron-binary.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { AS_USER, testsOnSpareElectron } from '../../build/scripts/spare-electron.ts';
 import { ENGLISH } from '../../shared/i18n/message.ts';
-import { stageApp } from '../doubles/stage-app.ts';
+import { type StagedApp, stageApp } from '../doubles/stage-app.ts';
+import { releaseCheckout } from './release.ts';
 
+const RELEASE = '881e2861';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Long enough for the work that the app defers at start. */
 const SETTLE_MS = 6_000;
@@ -62,16 +64,22 @@ function median(samples: readonly Sample[], of: 'ms' | 'megabytes'): number {
   return samples.map((sample) => sample[of]).sort((a, b) => a - b)[samples.length >> 1] ?? Number.NaN;
 }
 
+async function stageWithProbe(checkout: string): Promise<StagedApp> {
+  const app = await stageApp(join(checkout, 'dist', 'renderer'), checkout);
+  cpSync(join(import.meta.dirname, 'desktop', 'probe.mjs'), join(app.folder, 'probe.mjs'));
+  return app;
+}
+
 export const bench: Bench = async () => {
   const [program, ...args] = electronCommand() ?? [];
   if (!program) {
     console.error('Skipped: the desktop benchmark needs Electron.');
     return [];
   }
-  const app = await stageApp(join(ROOT, 'dist', 'renderer'));
-  const probe = join(app.folder, 'probe.mjs');
-  cpSync(join(import.meta.dirname, 'desktop', 'probe.mjs'), probe);
-  const launch = (steps: readonly object[]): Sample => {
+  const released = await stageWithProbe(releaseCheckout(RELEASE));
+  const current = await stageWithProbe(ROOT);
+  const launch = (steps: readonly object[], app = current): Sample => {
+    const probe = join(app.folder, 'probe.mjs');
     const isEmpty = steps === EMPTY;
     const QUORUM_PROBE = JSON.stringify({ isEmpty, steps, settleMs: SETTLE_MS });
     const calledAt = Date.now();
@@ -91,16 +99,21 @@ export const bench: Bench = async () => {
     // The first launches create the profiles, and do not count.
     const { electron } = launch(EMPTY);
     launch(START_SAMPLE);
+    launch(START_SAMPLE, released);
+    const before: Sample[] = [];
     const empty: Sample[] = [];
     const quorum: Sample[] = [];
     for (let round = 0; round < ROUNDS; round += 1) {
       empty.push(launch(EMPTY));
+      before.push(launch(RESUME, released));
       quorum.push(launch(RESUME));
     }
     return [
       figure(`desktop: launch, empty window of Electron ${electron}`, median(empty, 'ms'), 'ms'),
       figure('desktop: launch to a usable Home', median(quorum, 'ms'), 'ms'),
       figure('desktop: launch, against the empty window', median(quorum, 'ms') / median(empty, 'ms'), 'x', 2),
+      figure(`desktop: launch to a usable Home, ${RELEASE}`, median(before, 'ms'), 'ms'),
+      figure(`desktop: launch, against ${RELEASE}`, median(quorum, 'ms') / median(before, 'ms'), 'x', 1.1),
       figure('desktop: working sets, empty window', median(empty, 'megabytes'), 'MB'),
       figure(
         'desktop: a running meeting adds',
@@ -110,6 +123,7 @@ export const bench: Bench = async () => {
       ),
     ];
   } finally {
-    app.remove();
+    current.remove();
+    released.remove();
   }
 };

@@ -8,7 +8,7 @@ import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'c126677e';
+const RELEASE = '881e2861';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Lets indexing and caching end before the measurement. */
 const SETTLE_MS = 10_000;

@@ -14,14 +14,14 @@ export interface StagedApp {
   remove(): void;
 }
 
-/** `renderer` is the folder of the built page. */
-export async function stageApp(renderer: string): Promise<StagedApp> {
+/** `renderer` is the folder of the built page; `checkout` has the rest. */
+export async function stageApp(renderer: string, checkout = ROOT): Promise<StagedApp> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-app-'));
   const dist = join(folder, 'dist');
   mkdirSync(dist);
-  cpSync(join(ROOT, 'dist', 'electron'), join(dist, 'electron'), COPY);
+  cpSync(join(checkout, 'dist', 'electron'), join(dist, 'electron'), COPY);
   cpSync(renderer, join(dist, 'renderer'), COPY);
-  const { name, version, type, main } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  const { name, version, type, main } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ name, version, type, main }));
   return {
     folder,
