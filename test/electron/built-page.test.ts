@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
-import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
+import { type LaunchedApp, launchApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { answerSaveDialog } from '../doubles/shell-answers.ts';
 import { openView } from '../e2e/support/meeting.ts';
 
@@ -97,6 +97,32 @@ describe.skipIf(!BUILT)('the real page in the shell', () => {
     await choose('home');
     await page.waitForURL(/#\/$/);
   });
+
+  test.runIf(SHELL_RUNS_ON === 'electron')(
+    'becomes narrow and stays on top by its key, and comes back by the menu',
+    async () => {
+      const page = await app.page();
+      const seen = () =>
+        app.evaluate(({ BrowserWindow, Menu }) => {
+          const [window] = BrowserWindow.getAllWindows();
+          const label = Menu.getApplicationMenu()?.getMenuItemById('narrow-window')?.label;
+          return {
+            label,
+            bounds: window?.getBounds(),
+            isOnTop: window?.isAlwaysOnTop(),
+            least: window?.getMinimumSize()[0],
+          };
+        }, null);
+      const wide = await seen();
+      expect(wide).toMatchObject({ label: 'Narrow window (always on top)', isOnTop: false, least: 360 });
+      await page.keyboard.press('ControlOrMeta+Shift+N');
+      await expect
+        .poll(seen)
+        .toMatchObject({ label: 'Leave narrow window', bounds: { width: 455 }, isOnTop: true });
+      await choose('narrow-window');
+      await expect.poll(seen).toEqual(wide);
+    },
+  );
 
   test('has the meeting at the next start, with a title that was still being typed', async () => {
     const before = await app.page();

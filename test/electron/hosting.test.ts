@@ -1,0 +1,74 @@
+// The real page in the shell, at a meeting that it hosts on its network.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { ENGLISH } from '../../shared/i18n/message.ts';
+import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
+import { answerQuestions, answerSaveDialog, questionsAsked } from '../doubles/shell-answers.ts';
+import { startApp } from '../e2e/support/app.ts';
+import { appendToMinutes, minutesOf, openView } from '../e2e/support/meeting.ts';
+import { join as joinAs } from '../e2e/support/team.ts';
+import { button, chooseInMenu, startDesktop, temporaryFolder } from './support/desktop.ts';
+
+const ONLY_LOOPBACK = ['--host-resolver-rules=MAP * 127.0.0.1', '--no-proxy-server'];
+const chip = (page: Page): Locator => page.locator('[data-connection-chip]');
+
+/** Whatever network this computer is on, the app finds itself at `host.lan`. */
+function putOnNetwork(folder: string): void {
+  const main = join(folder, 'dist', 'electron', 'main.js');
+  const stub = `
+    process.getBuiltinModule('os').networkInterfaces = () => ({ eth0: [{ address: 'host.lan', family: 'IPv4' }] });
+    process.getBuiltinModule('module').syncBuiltinESMExports();`;
+  writeFileSync(main, stub + readFileSync(main, 'utf8'));
+}
+
+test.runIf(SHELL_RUNS_ON === 'electron')(
+  'a host who only saves the PDF stays synced, and is asked before quitting on a guest',
+  async () => {
+    const { app, page } = await startDesktop({ args: ONLY_LOOPBACK, prepare: putOnNetwork });
+    await button(page, 'library.startNow').click();
+    await appendToMinutes(page, 'a: Book the room');
+    await page.getByRole('button', { name: 'Share' }).click();
+    await button(page, 'share.hosting.shareLan').click();
+    const link = new URL(await page.getByRole('textbox', { name: 'Invite link' }).inputValue());
+    await page.keyboard.press('Escape');
+    const browser = await startApp({
+      served: { url: `${link.origin}/`, close: async () => {} },
+      flags: ONLY_LOOPBACK,
+    });
+    onTestFinished(() => {
+      // Refused connections, once the host has quit.
+      browser.problems.splice(
+        0,
+        Infinity,
+        ...browser.problems.filter((text) => !text.includes('net::ERR_CONNECTION')),
+      );
+      return browser.close();
+    });
+    const guest = await browser.open(link.hash);
+    await joinAs(guest, 'Ben');
+    await minutesOf(guest).getByText('Book the room').waitFor();
+    await chip(page).getByText('Synced').waitFor();
+
+    const meeting = guest.url();
+    await guest.goto('about:blank');
+    await chip(page).getByText('Nobody else').waitFor();
+    const pdf = join(temporaryFolder(), 'minutes.pdf');
+    await answerSaveDialog(app, pdf);
+    await chooseInMenu(app, 'save-pdf');
+    await expect.poll(() => existsSync(pdf)).toBe(true);
+    for (const view of ['Plan', 'Actions', 'Publish', 'Run']) await openView(page, view);
+    await minutesOf(page).waitFor();
+    expect(await chip(page).textContent()).not.toContain('not synced');
+
+    await guest.goto(meeting);
+    await chip(page).getByText('2 online').waitFor();
+    await answerQuestions(app, 0);
+    await app.evaluate(({ app: running }) => running.quit(), null);
+    await expect.poll(() => questionsAsked(app)).toEqual([ENGLISH.format('desktop.ask.guests.title')]);
+    await answerQuestions(app, 1);
+    await app.quit();
+    await chip(guest).getByText(ENGLISH.format('share.status.unreachable.host')).waitFor();
+  },
+);
