@@ -435,7 +435,7 @@ describe('with others played by the test', () => {
       await button(/^2 online/).click();
       await dialog('Connection').getByText('Details', { exact: true }).click();
       await check('connection');
-      await button('Show changes').click();
+      await dialog('Connection').getByRole('button', { name: /^Show/ }).click();
       await dialog('Changes merged').waitFor();
       await page.keyboard.press(']');
       await check('merged');

@@ -42,9 +42,11 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
       time: times.time(missed.at),
       past: missed.isPast,
     });
+  // In a narrow window the bar announces it, and the sidebar only repeats it.
+  const spoken = (props.brief || !props.only) && due;
   useEffect(() => {
-    if (due) announce(due);
-  }, [due]);
+    if (spoken) announce(spoken);
+  }, [spoken]);
   if (!warning || warning.kind !== (props.only ?? warning.kind)) return null;
 
   if (warning.kind === 'off-plan') {
