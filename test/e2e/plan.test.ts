@@ -594,10 +594,12 @@ describe('an agenda', () => {
     await plan()
       .getByText(/^Berlin, \d h later$/)
       .waitFor();
-    const spoken = await cell('time', 0).getAttribute('aria-label');
-    expect(spoken).toMatch(/09:00–09:10 Phoenix, 1[78]:00 your time, pinned/);
-    await page.getByRole('radio', { name: 'Mine' }).click();
     expect((await rows())[0]).toMatch(/^1[78]:00–1[78]:10 10 Welcome$/);
+    // The choice is remembered: from here on, the tests read and type the meeting's times.
+    await page.getByRole('radio', { name: 'Phoenix time' }).click();
+    await expect
+      .poll(() => cell('time', 0).getAttribute('aria-label'))
+      .toMatch(/09:00–09:10 Phoenix, 1[78]:00 your time, pinned/);
   });
 
   test('has a language, which its exports use', async () => {

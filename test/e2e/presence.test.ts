@@ -114,7 +114,7 @@ describe('people who are here', () => {
     await put({ ...TOMO, liveness: 'doubtful' }, { ...LEILA, liveness: 'doubtful' });
     await list('Last seen').getByText('note-taker, was writing here').waitFor();
     await list('Last seen').getByText('by phone, was reading Archive formats').waitFor();
-    await list('Last seen').getByText('19:29').waitFor();
+    await list('Last seen').getByText('11:29 Phoenix').waitFor();
     expect(await page.locator('[data-user="u1"]').count()).toBe(0);
     expect(await page.getByRole('list', { name: 'People here' }).count()).toBe(0);
   });

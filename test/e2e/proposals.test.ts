@@ -215,7 +215,7 @@ describe('what becomes of a proposal', () => {
     await page.getByRole('option', { name: 'Welcome' }).click();
     await confirm('Merge');
     await button('from 2 proposals').click();
-    await card(ROTA).getByRole('button', { name: 'Merged into “Welcome”, Tue 10 Mar 09:00' }).click();
+    await card(ROTA).getByRole('button', { name: 'Merged into “Welcome”, Tue 10 Mar 09:00 Phoenix' }).click();
     await expect
       .poll(() => page.evaluate(() => document.activeElement?.closest('[data-item]')?.textContent))
       .toContain('Welcome');

@@ -1,8 +1,11 @@
 import { useMemo } from 'react';
-import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../../features/library/meeting-summary.ts';
+import { listedDates } from '../../session/library/meeting-times.ts';
+import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { listSeries } from '../../session/series/series-list.ts';
+import { useServices } from '../../session/services.tsx';
 import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
 import { meetingPath, seriesPath } from '../routes/paths.ts';
 
@@ -17,20 +20,21 @@ export interface PaletteGoal {
 /** The agenda items of the open meeting; none outside of one. */
 export function useItemDestinations(): readonly PaletteGoal[] {
   const open = useCurrentMeeting();
+  const reader = useServices();
   return useMemo(() => {
     if (!open) return [];
-    const { days } = open.meeting.getState();
+    const { days, meta } = open.meeting.getState();
     return days.flatMap((day) =>
       day.blocks
         .flatMap((block) => block.items)
         .map((item) => ({
           id: item.id,
           label: item.title,
-          detail: formatDate(day.date, 'short'),
+          detail: plannedDay(timeFormat(reader, meta.timeZone), day).date('short'),
           path: meetingPath(open.id, 'run', item.id),
         })),
     );
-  }, [open]);
+  }, [open, reader]);
 }
 
 /** `all`: every document of this device. */
@@ -49,6 +53,7 @@ export function useSeriesDestinations(all: readonly MeetingSummary[] | undefined
 
 /** The meetings as places to go to. */
 export function usePaletteDestinations(meetings: readonly MeetingSummary[] | null): readonly PaletteGoal[] {
+  const reader = useServices();
   return useMemo(
     () =>
       (meetings ?? []).map((meeting) => ({
@@ -56,11 +61,9 @@ export function usePaletteDestinations(meetings: readonly MeetingSummary[] | nul
         label: meeting.title || t('common.untitledMeeting'),
         detail: meeting.template
           ? t('library.template')
-          : meeting.firstDay && meeting.lastDay
-            ? formatDateRange(meeting.firstDay, meeting.lastDay)
-            : t('search.noDate'),
+          : (listedDates(meeting, reader) ?? t('search.noDate')),
         path: meetingPath(meeting.id, meeting.live ? 'run' : 'plan'),
       })),
-    [meetings],
+    [meetings, reader],
   );
 }

@@ -17,12 +17,15 @@ const PROXY = lazyCode(async () => (await import('./proxy-dialog.tsx')).ProxyDia
 
 /** The main window's side of the menu, the tray, the global shortcut, updates and the proxy. */
 export function DesktopShell({ shell }: { readonly shell: Shell }) {
-  const { host, library, now } = useServices();
+  const { host, library, now, ownZone, zoneChoice } = useServices();
   const { show } = useToasts();
   const open = useCurrentMeeting();
   const [isAdding, setAdding] = useState(false);
   useMenuCommands(host, { 'quick-action': () => setAdding(true) });
-  useEffect(() => reportPage(shell, library, now), [shell, library, now]);
+  useEffect(
+    () => reportPage(shell, library, now, { ownZone, zoneChoice }),
+    [shell, library, now, ownZone, zoneChoice],
+  );
 
   const status = useShellStatus(shell);
   const update = status?.update;

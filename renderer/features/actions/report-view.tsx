@@ -6,6 +6,7 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
@@ -56,7 +57,8 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const { entries, edit, found, chosen } = state;
   const decisions = useMemo(() => collectDecisions(registers), [registers]);
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
-  const places = useMemo(() => meetingPlaces(registers), [registers]);
+  const listed = useListedDays();
+  const places = useMemo(() => meetingPlaces(registers, listed), [registers, listed]);
   const screen = useMemo(
     (): RegisterScreen => ({
       isReport: true,

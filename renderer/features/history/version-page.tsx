@@ -2,13 +2,14 @@
 
 import { Copy, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
+import { zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
-import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
+import { useTimeFormat, useZoneOffer } from '../../session/meeting/use-time-format.ts';
 import type { Version } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -40,6 +41,7 @@ export interface VersionPageProps {
 export function VersionPage(props: VersionPageProps) {
   const { versions, selection, record, onShow } = props;
   const times = useTimeFormat();
+  const offer = useZoneOffer();
   const { to, whole } = selection;
   const version = versions.find(({ id }) => id === to);
   const published = publishedVersions(record);
@@ -117,6 +119,9 @@ export function VersionPage(props: VersionPageProps) {
         </Strip>
       )}
       <div className={styles.page}>
+        {offer && !whole && from !== null && (
+          <p className={styles.words}>{t('common.changesInZone', { city: zoneCity(offer.zone) })}</p>
+        )}
         {comparison.kind === 'busy' && <p className={styles.words}>{t('history.comparing')}</p>}
         {comparison.kind === 'failed' && <Empty title={t('history.openFailed')} text={comparison.problem} />}
         {comparison.kind === 'ready' &&

@@ -1,10 +1,10 @@
 import { Trash } from 'lucide-react';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { restorable } from '../../session/library/delete-meeting.ts';
 import { countDuplicates } from '../../session/library/duplicates.ts';
+import { listedDay } from '../../session/library/meeting-times.ts';
 import { keptUntil, useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -20,7 +20,7 @@ export function DeletedMeetings(props: {
   readonly deleted: readonly MeetingSummary[];
   readonly acts: LibraryActs;
 }) {
-  const { ownZone } = useServices();
+  const reader = useServices();
   const all = useKeptMeetings()?.all ?? [];
   if (props.deleted.length === 0) {
     return (
@@ -32,11 +32,12 @@ export function DeletedMeetings(props: {
     );
   }
   const parts = restorable(all);
-  const dateOf = (at: Instant) => formatDate(wallTime(at, ownZone).date, 'short');
+  const dateOf = (at: Instant) => timeFormat(reader).date(at, 'short');
   return (
     <section aria-label={t('library.deleted.title')} className={lists.section}>
       <ul className={lists.list}>
-        {props.deleted.map(({ id, title, series, template, kind, firstDay, deletedAt }) => {
+        {props.deleted.map((meeting) => {
+          const { id, title, series, template, kind, firstDay, deletedAt } = meeting;
           const count = countDuplicates(all, parts.get(id) ?? []);
           const name =
             (kind && series) ||
@@ -47,7 +48,9 @@ export function DeletedMeetings(props: {
               <div className={lists.text}>
                 <span className={lists.title}>{name}</span>
                 {!template && firstDay && (
-                  <div className={lists.second}>{formatDate(firstDay, 'shortWithYear')}</div>
+                  <div className={lists.second}>
+                    {listedDay(meeting, firstDay, reader).date('shortWithYear')}
+                  </div>
                 )}
                 <div className={lists.second}>
                   {template && `${t(kind ? 'common.series' : 'library.template')} · `}

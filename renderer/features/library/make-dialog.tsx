@@ -1,11 +1,11 @@
 // Asks what has to be known before a meeting is made of another: what it is called, when it is, and what it takes along.
 
 import { useEffect, useState } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shiftDays } from '../../../shared/domain/plan/shift-dates.ts';
-import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { useMeetings } from '../../session/library/use-meetings.ts';
@@ -120,7 +120,9 @@ function MakeForm(
               autoFocus={isCopy}
             />
           )}
-          {hasDays && <Days dates={date ? shiftDays(source.dates, date) : []} />}
+          {hasDays && (
+            <Days zone={source.record.meta.timeZone} dates={date ? shiftDays(source.dates, date) : []} />
+          )}
           {isCopy && source.openProposals > 0 && (
             <Switch
               label={t('library.create.proposals', { count: source.openProposals })}
@@ -143,10 +145,17 @@ function MakeForm(
 const MOST_DAYS = 5;
 
 /** Each day that it will have: working days stay working days, so the distance alone does not say which they are. */
-function Days({ dates }: { readonly dates: ReturnType<typeof shiftDays> }) {
+function Days({
+  zone,
+  dates,
+}: {
+  readonly zone: TimeZone | null;
+  readonly dates: ReturnType<typeof shiftDays>;
+}) {
+  const times = timeFormat(useServices(), zone);
   const shown = dates
     .slice(0, MOST_DAYS)
-    .map((date) => formatDate(date, dates.length === 1 ? 'weekday' : 'short'));
+    .map((date) => times.day(date, null).date(dates.length === 1 ? 'weekday' : 'short'));
   const more = dates.length - shown.length;
   return (
     <p className={styles.days} aria-live="polite">

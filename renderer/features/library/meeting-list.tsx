@@ -3,7 +3,7 @@ import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { canExtendSeries } from '../../session/access/series-link.ts';
 import { importedTwice } from '../../session/library/duplicates.ts';
-import { dateMark, otherYear, whenOf } from '../../session/library/meeting-times.ts';
+import { dateMark, pastWhen, whenOf } from '../../session/library/meeting-times.ts';
 import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useServices } from '../../session/services.tsx';
@@ -77,11 +77,12 @@ function MeetingLine(props: {
   readonly href: string | null;
 }) {
   const { meeting, past, state, acts } = props;
-  const { ownZone, now } = useServices();
+  const services = useServices();
   const row = useFocusBeside<HTMLLIElement>();
-  const mark = dateMark(meeting, ownZone);
+  const mark = dateMark(meeting, services);
   const title = meeting.title || t('common.untitledMeeting');
-  const when = past && meeting.dayCount < 2 ? otherYear(meeting, now(), ownZone) : whenOf(meeting, ownZone);
+  const when =
+    past && meeting.dayCount < 2 ? pastWhen(meeting, services.now(), services) : whenOf(meeting, services);
   return (
     <li ref={row} className={styles.row}>
       <div className={styles.date}>

@@ -10,6 +10,7 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { deleteMeeting, restoreMeeting } from '../../session/library/delete-meeting.ts';
+import { listedDay } from '../../session/library/meeting-times.ts';
 import { listMeetings } from '../../session/library/read-library.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
@@ -128,7 +129,8 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         onMade(await createSample(services));
       }, t('library.failed.create')),
       duplicate: (id) => onAsk({ kind: 'duplicate', id }),
-      skip: ({ id, seriesId, occurrence }) => {
+      skip: (meeting) => {
+        const { id, seriesId, occurrence } = meeting;
         if (!seriesId || !occurrence) return;
         const skip = async (isSkipped: boolean): Promise<void> =>
           (await import('../../session/series/edit-series.ts')).skipMeeting(
@@ -140,7 +142,9 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
           );
         told(async () => {
           await skip(true);
-          const text = t('plan.repeat.skipped', { date: formatDate(occurrence, 'short') });
+          const text = t('plan.repeat.skipped', {
+            date: listedDay(meeting, occurrence, services).date('short'),
+          });
           show({ text, undo: told(() => skip(false), t('library.failed.restore')) });
         }, t('library.failed.skip'))();
       },

@@ -1,5 +1,5 @@
 // The Plan view: facts and days in the centre, proposals at the side. Holds what only this window knows (the day shown,
-// whose clocks, whether the drawer is open); all else is read from the meeting by the parts.
+// whether the drawer is open); all else is read from the meeting by the parts.
 
 import { Lightbulb } from 'lucide-react';
 import { type FocusEvent, useCallback, useEffect, useState } from 'react';
@@ -13,7 +13,7 @@ import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { InlineText } from '../../ui/editing/inline-text.tsx';
 import { DayBar } from './days/day-bar.tsx';
-import { DayTable, type TimesShown } from './days/day-table.tsx';
+import { DayTable } from './days/day-table.tsx';
 import { FirstDay } from './days/first-day.tsx';
 import { UsualTimes } from './days/rows/usual-time.tsx';
 import { Facts } from './facts/facts.tsx';
@@ -43,7 +43,6 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
     const item = askedRound();
     return item && (findItem(read().days, item)?.day.id ?? null);
   });
-  const [times, setTimes] = useState<TimesShown>('both');
   // A series may have topics waiting in its inbox.
   const drawer = useDrawer(
     useMeeting(({ proposals, meta }) => proposals.length > 0 || Boolean(meta.seriesId)),
@@ -83,8 +82,8 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
               <FirstDay onDay={setWanted} />
             ) : (
               <>
-                <DayBar day={day} onDay={setWanted} times={times} onTimes={setTimes} />
-                <DayTable dayId={day} shown={times} onDay={setWanted} />
+                <DayBar day={day} onDay={setWanted} />
+                <DayTable dayId={day} onDay={setWanted} />
               </>
             )}
           </main>

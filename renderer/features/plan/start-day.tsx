@@ -4,17 +4,19 @@ import { Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { DayId, EventId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { isDueToStart, isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
 import { pressTime } from '../../../shared/domain/run/run-log.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { toStart, toWrite } from '../../session/meeting/run/to-write.ts';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -23,11 +25,12 @@ import { usePlan } from './plan-context.tsx';
 /** Tells what starts a day at this moment; `null` where there is nothing to start: no item, or something runs already. */
 export function useStartDay(): (day: DayId) => { readonly label: string; readonly act: () => void } | null {
   const { doc, newId, ownZone, read, readOnly, itemPath } = usePlan();
+  const times = useTimeFormat();
   const { me } = useServices();
   const { now } = useSync().clock;
   const [, navigate] = useLocation();
   return (day) => {
-    const first = readOnly ? null : firstPress(read(), day, ownZone, now());
+    const first = readOnly ? null : firstPress(read(), day, times, now());
     if (!first) return null;
     const { item, label } = first;
     return {
@@ -49,7 +52,7 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
 function firstPress(
   { days, meta, run }: Meeting,
   day: DayId,
-  ownZone: TimeZone,
+  times: TimeFormat,
   now: Instant,
 ): { readonly item: ItemId; readonly label: string } | null {
   const index = days.findIndex(({ id }) => id === day);
@@ -57,8 +60,8 @@ function firstPress(
   const state = deriveRun(run);
   if (meta.template || !first || state.item !== null) return null;
   const { id } = first.item;
-  const isOther = isOtherDate(first.day, state, meta.timeZone ?? ownZone, now);
-  const values = { days: days.length, number: index + 1, date: formatDate(first.day.date, 'short') };
+  const isOther = isOtherDate(first.day, state, meta.timeZone ?? times.ownZone, now);
+  const values = { days: days.length, number: index + 1, date: plannedDay(times, first.day).date('short') };
   return { item: id, label: t(isOther ? 'plan.start.today' : 'plan.start.asPlanned', values) };
 }
 

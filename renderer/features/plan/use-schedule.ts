@@ -6,15 +6,16 @@ import type { BlockPlace } from '../../../shared/doc/commands/item-places.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { scheduleProposal } from '../../../shared/doc/commands/proposals.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';
-import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
+import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../session/meeting/agenda/day-plan.ts';
+import { dayPlan, plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { withInsert } from '../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../session/meeting/agenda/pins-after-move.ts';
+import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { firstStart } from './logic/first-start.ts';
 import { usualPlace } from './logic/usual-place.ts';
@@ -45,6 +46,7 @@ export function useSchedule(): (proposal: ProposalId, place: BlockPlace) => Item
 export function useAddToDay(): (proposal: ProposalId, day: DayId | null) => ItemId | null {
   const { doc, newId, read, undoable } = usePlan();
   const schedule = useSchedule();
+  const times = useTimeFormat();
   return useCallback(
     (proposal, dayId) => {
       const day = read().days.find(({ id }) => id === dayId);
@@ -60,23 +62,23 @@ export function useAddToDay(): (proposal: ProposalId, day: DayId | null) => Item
           item = place && schedule(proposal, place);
           return item !== null;
         }, LOCAL);
-      undoable(() => scheduledWords(read(), item), act);
+      undoable(() => scheduledWords(read(), item, times), act);
       return item;
     },
-    [doc, newId, read, schedule, undoable],
+    [doc, newId, read, schedule, undoable, times],
   );
 }
 
 /** "Recovery rehearsals added to Tuesday 10 March at 10:30". */
-function scheduledWords(meeting: Meeting, id: ItemId | null): string {
+function scheduledWords(meeting: Meeting, id: ItemId | null, times: TimeFormat): string {
   const found = findItem(meeting.days, id);
   if (!found) return '';
   const { day, item } = found;
-  const start = dayPlan(day, meeting.meta.timeZone).slots.get(item.id)?.start ?? null;
-  const time = start === null ? 'none' : formatClock(start);
+  const format = plannedDay(times, day);
+  const time = format.slot(dayPlan(day, times.meetingZone).slots.get(item.id)?.from ?? null) || 'none';
   return t('proposals.scheduledFor', {
     title: shownTitle(item),
-    date: formatDate(day.date, 'weekday'),
+    date: format.date('weekday'),
     time,
   });
 }

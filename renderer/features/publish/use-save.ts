@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { errorText, formatList, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
@@ -69,7 +69,8 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
       if (notes)
         show({ text: open ? notes : t('publish.savedWithWarnings', { warnings: notes }), tone: 'warn' });
       else if (calendar && calendar.cancelled.length > 0) {
-        const dates = formatList(calendar.cancelled.map(({ date }) => formatDate(date, 'short')));
+        const times = timeFormat(services, record.meta.timeZone);
+        const dates = formatList(calendar.cancelled.map(({ date }) => times.day(date, null).date('short')));
         show({ text: t('publish.savedCancelling', { dates }) });
       } else if (!open) show({ text: t('publish.saved'), tone: 'ok' });
       return true;

@@ -29,7 +29,8 @@ interface Props {
 }
 
 export function QuickActionDialog(props: Props) {
-  const { now } = useServices();
+  const reader = useServices();
+  const { now } = reader;
   const all = useMeetings()?.filter(({ template, itemCount }) => !template && itemCount > 0);
   if (!all) return null;
   const first =
@@ -42,7 +43,7 @@ export function QuickActionDialog(props: Props) {
     );
   const meetings = [...new Set([first, ...all])]
     .slice(0, MAX_MEETINGS)
-    .map((meeting) => ({ id: meeting.id, label: meetingLabel(meeting) }));
+    .map((meeting) => ({ id: meeting.id, label: meetingLabel(meeting, reader) }));
   return <ActionForm {...props} meetings={meetings} first={first.id} />;
 }
 

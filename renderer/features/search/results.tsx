@@ -1,8 +1,8 @@
 // What was found, by meeting. Every hit is a link; the arrow keys walk them.
 
 import { memo } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../session/library/use-listed-days.ts';
 import type { MeetingHits, SearchHit } from '../../session/library/use-search.ts';
 import { Chip } from '../../ui/display/chip.tsx';
 import { KINDS } from './kinds.tsx';
@@ -25,6 +25,7 @@ export const Results = memo(function Results(props: {
 
 function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs: HitPaths }) {
   const { title, date, live, series } = of;
+  const listed = useListedDays();
   const itself = of.hits.find(({ kind }) => kind === 'meeting');
   const hits = of.hits.filter((hit) => hit !== itself);
   return (
@@ -35,7 +36,7 @@ function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs:
         </a>
         {live && <Chip tone="over">{t('library.state.live')}</Chip>}
         <span className={styles.when}>
-          {date ? formatDate(date, 'long') : t('search.noDate')}
+          {date ? listed(of.meeting, date).date('long') : t('search.noDate')}
           {series && !title.includes(series) && ` · ${series}`}
         </span>
       </h2>

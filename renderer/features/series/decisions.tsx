@@ -1,6 +1,5 @@
 import { Diamond, Lock } from 'lucide-react';
 import { Fragment, type ReactNode, useState } from 'react';
-import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import {
   type DecisionLine,
   decisionLabel,
@@ -9,6 +8,7 @@ import {
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
 import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Chip } from '../../ui/display/chip.tsx';
@@ -23,6 +23,7 @@ const [FEW, MORE] = [5, 50];
 
 export function Decisions({ series }: { readonly series: Series }): ReactNode {
   const { today, lineHref } = useSeriesPage();
+  const listed = useListedDays();
   const [count, setCount] = useState(FEW);
   const decisions = latestDecisions(series, count + 1);
   return (
@@ -47,7 +48,7 @@ export function Decisions({ series }: { readonly series: Series }): ReactNode {
               {line.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
               <DecisionVote line={line} people={of.people} />
             </div>
-            <span className={styles.quiet}>{formatNearDate(line.day, today)}</span>
+            <span className={styles.quiet}>{listed(of.meeting, line.day).date({ near: today })}</span>
           </li>
         ))}
       </ul>

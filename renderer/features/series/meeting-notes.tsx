@@ -1,12 +1,12 @@
 import { Lock } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useState } from 'react';
-import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { listedDates, listedDay } from '../../session/library/meeting-times.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/display/chip.tsx';
@@ -22,7 +22,8 @@ type Read = { readonly updatedAt: number; readonly content: MeetingRecord | stri
 /** The minutes of one meeting. Its document is read once it comes into view, and again when it changes there. */
 export function MeetingNotes({ meeting }: { readonly meeting: MeetingSummary }): ReactNode {
   const { id, updatedAt, firstDay, lastDay, title } = meeting;
-  const { library } = useServices();
+  const services = useServices();
+  const { library } = services;
   const { meetingHref } = useSeriesPage();
   const [isInView, ref] = useInView();
   const [read, setRead] = useState<Read | null>(null);
@@ -42,8 +43,8 @@ export function MeetingNotes({ meeting }: { readonly meeting: MeetingSummary }):
   const date = !firstDay
     ? t('library.noDate')
     : lastDay && lastDay !== firstDay
-      ? formatDateRange(firstDay, lastDay)
-      : formatDate(firstDay, 'weekday');
+      ? listedDates(meeting, services)
+      : listedDay(meeting, firstDay, services).date('weekday');
   return (
     <article ref={ref} className={styles.notes} aria-busy={hasMinutes && !read}>
       <h4>

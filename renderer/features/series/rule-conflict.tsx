@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { conflictingRules } from '../../../shared/domain/series/conflicts.ts';
 import type { RulePeriod, SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
 import { nextDates } from '../../../shared/domain/series/series-registers.ts';
@@ -21,13 +20,15 @@ export function RuleConflict(props: {
   readonly meetings: readonly MeetingSummary[];
 }): ReactNode {
   const { plan, meetings } = props;
-  const { id, today, mayEdit } = useSeriesPage();
+  const { id, today, dayOn, mayEdit } = useSeriesPage();
   const services = useServices();
   const report = useReport();
   const choices = conflictingRules(plan, today);
   if (choices.length === 0) return null;
   const datesOf = (rules: readonly RulePeriod[]): string => {
-    const dates = nextDates({ ...plan, rules }, meetings, today).map((date) => formatNearDate(date, today));
+    const dates = nextDates({ ...plan, rules }, meetings, today).map((date) =>
+      dayOn(date).date({ near: today }),
+    );
     return dates.length > 0 ? t('plan.repeat.next', { date: formatList(dates) }) : t('series.noNext');
   };
   return (
@@ -37,7 +38,7 @@ export function RuleConflict(props: {
           {t(mayEdit ? 'series.conflict.choose' : 'series.conflict.ask')}
         </li>
         {choices.map((rules) => {
-          const words = ruleWords({ rules }, today);
+          const words = ruleWords({ rules }, dayOn(today));
           return (
             <li key={JSON.stringify(rules)} className={styles.row}>
               <div className={styles.text}>

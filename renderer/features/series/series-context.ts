@@ -1,3 +1,4 @@
+import type { DayFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
@@ -17,6 +18,8 @@ export interface SeriesPage extends SeriesLinks {
   readonly id: MeetingId;
   /** Where the meetings take place. */
   readonly today: CalendarDate;
+  /** The formatter for a date of its rule, at its usual start. */
+  readonly dayOn: (date: CalendarDate) => DayFormat;
   /** Its document is here and may be changed. */
   readonly mayEdit: boolean;
 }

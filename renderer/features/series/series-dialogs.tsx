@@ -1,5 +1,4 @@
 import { type ReactNode, useState } from 'react';
-import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { daysBetween } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
@@ -42,7 +41,7 @@ function likelyDate({ meetings }: ListedSeries, today: CalendarDate): CalendarDa
 }
 
 export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
-  const { id, today } = useSeriesPage();
+  const { id, today, dayOn } = useSeriesPage();
   const services = useServices();
   const [suggested] = useState(() => {
     // A series that has ended goes on as it last did.
@@ -61,7 +60,7 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
       ? { ...chosen, anchor: from }
       : chosen;
   const next = from && rule ? nextDates({ ...plan, rules: [{ from, rule }] }, listed.meetings, from) : [];
-  const dates = next.map((date) => formatNearDate(date, today));
+  const dates = next.map((date) => dayOn(date).in('meeting').date({ near: today }));
   return (
     <FormDialog
       title={t('plan.repeat.label')}
@@ -70,7 +69,7 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
       onClose={onClose}
     >
       <TextField
-        label={t('series.rule.starting')}
+        label={dayOn(suggested).in('meeting').labelDate(t('series.rule.starting'))}
         type="date"
         value={text}
         onChange={setText}
@@ -87,7 +86,7 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
 }
 
 export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
-  const { id, today, onPlan } = useSeriesPage();
+  const { id, today, dayOn, onPlan } = useSeriesPage();
   const services = useServices();
   const repeats = currentRule(plan) !== null;
   const [text, setText] = useState<string>(() => (repeats ? today : likelyDate(listed, today)));
@@ -104,7 +103,7 @@ export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
       onClose={onClose}
     >
       <TextField
-        label={t('common.date')}
+        label={dayOn(today).in('meeting').labelDate(t('common.date'))}
         type="date"
         value={text}
         onChange={setText}

@@ -27,7 +27,7 @@ export function SeriesHead({
   readonly listed: ListedSeries;
   readonly all: readonly MeetingSummary[];
 }): ReactNode {
-  const { id, today, mayEdit, onPlan, onDeleted } = useSeriesPage();
+  const { id, today, dayOn, mayEdit, onPlan, onDeleted } = useSeriesPage();
   const services = useServices();
   const report = useReport();
   const openTracker = use(TrackerDialogContext);
@@ -35,7 +35,7 @@ export function SeriesHead({
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
   const { name, meetings } = listed;
   const plan = listed.document?.plan;
-  const rule = plan && ruleWords(plan, today);
+  const rule = plan && ruleWords(plan, dayOn(today));
   const Asking = dialog && DIALOGS[dialog];
   const remove = async (): Promise<void> => {
     const memories = await readMemories(services.library);

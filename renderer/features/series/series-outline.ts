@@ -1,6 +1,7 @@
 // What the series page lists, from summaries and registers alone. Pure.
 
 import { dateLocale, formatNearDate } from '../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { DecisionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
@@ -112,8 +113,9 @@ export function latestDecisions({ all }: Pick<Series, 'all'>, count: number): re
   return found.slice(0, count);
 }
 
-/** The rule that holds today, and the changes to come. */
-export function ruleWords({ rules }: Pick<SeriesPlan, 'rules'>, today: CalendarDate): string {
+/** The rule that holds today, and the changes to come. Its weekdays and dates are those of the meetings' zone. */
+export function ruleWords({ rules }: Pick<SeriesPlan, 'rules'>, day: DayFormat): string {
+  const today = day.meetingDate;
   const words = (rule: Recurrence | null | undefined): string =>
     rule ? translate(describeRecurrence(rule, dateLocale())) : t('plan.repeat.never');
   const ahead = rules.slice(
@@ -123,7 +125,7 @@ export function ruleWords({ rules }: Pick<SeriesPlan, 'rules'>, today: CalendarD
     ),
   );
   const [first, ...changes] = ahead[0]?.rule || ahead.length < 2 ? ahead : ahead.slice(1);
-  return [
+  const text = [
     words(first?.rule),
     ...changes.flatMap(({ from, rule }, at) =>
       words(rule) === words((changes[at - 1] ?? first)?.rule)
@@ -131,4 +133,5 @@ export function ruleWords({ rules }: Pick<SeriesPlan, 'rules'>, today: CalendarD
         : t('series.rule.from', { date: formatNearDate(from, today), rule: words(rule) }),
     ),
   ].join(' · ');
+  return first?.rule ? day.in('meeting').labelDate(text) : text;
 }

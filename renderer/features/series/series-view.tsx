@@ -3,7 +3,9 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { Calendar } from 'lucide-react';
 import { type ReactNode, useDeferredValue, useMemo } from 'react';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
@@ -11,6 +13,7 @@ import { useIsSharingKnown, useSharingStates } from '../../session/library/rooms
 import { useRegisters } from '../../session/library/use-registers.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useToday } from '../../session/series/use-today.ts';
+import { useServices } from '../../session/services.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Decisions } from './decisions.tsx';
@@ -44,9 +47,15 @@ function SeriesContent({ listed, all, links, tasks, sharing }: SeriesViewProps):
   const { key, document, meetings } = listed;
   const id = key as MeetingId;
   const sharingOf = useSharingStates();
-  const today = useToday(document?.timeZone ?? meetings[0]?.timeZone ?? null);
+  const zone = document?.timeZone ?? meetings[0]?.timeZone ?? null;
+  const start = document?.startMinutes ?? meetings[0]?.startMinutes ?? null;
+  const today = useToday(zone);
+  const times = timeFormat(useServices(), zone);
   const mayEdit = document !== null && !isReadOnly(sharingOf(id).room);
-  const page = useMemo(() => ({ ...links, id, today, mayEdit }), [links, id, today, mayEdit]);
+  const page = useMemo(
+    () => ({ ...links, id, today, mayEdit, dayOn: (date: CalendarDate) => times.day(date, start) }),
+    [links, id, today, mayEdit, times, start],
+  );
   // A ticked task is drawn first; the rest of the page follows.
   const registers = useDeferredValue(useRegisters());
   const series = useMemo(() => registers && registersOf(registers, key), [registers, key]);

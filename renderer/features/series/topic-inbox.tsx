@@ -1,10 +1,11 @@
 import { Plus, X } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { editStored } from '../../session/library/edit-stored.ts';
+import { listedDay } from '../../session/library/meeting-times.ts';
+import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { splitLength } from '../../session/meeting/agenda/quick-entry.ts';
 import { useKeptEntryOf } from '../../session/meeting/saving/use-kept-entry.ts';
 import { addTopic, dismissTopic, rewordTopic, scheduleTopic } from '../../session/series/edit-series.ts';
@@ -114,11 +115,13 @@ function TopicRow({
   const report = useReport();
   const [isBusy, setBusy] = useState(false);
   const title = topic.title || t('common.untitledItem');
+  const listed = useListedDays();
   const isOwn = topic.of.kind === 'series';
-  const schedule = async ({ id: meeting, lastDay }: MeetingSummary): Promise<void> => {
+  const schedule = async (target: MeetingSummary): Promise<void> => {
+    const { id: meeting, lastDay } = target;
     if (isBusy) return;
     setBusy(true);
-    const date = lastDay ? formatNearDate(lastDay, today) : t('library.noDate');
+    const date = lastDay ? listedDay(target, lastDay, services).date({ near: today }) : t('library.noDate');
     await report(scheduleTopic(services, id, topic, meeting, editStored(services)), {
       text: t('series.inbox.scheduled', { title, date }),
     });
@@ -143,6 +146,7 @@ function TopicRow({
         />
         <div className={styles.quiet}>
           <TopicFacts
+            dayOf={listed}
             topic={topic}
             today={today}
             href={isOwn ? undefined : meetingHref(topic.of.meeting, topic.kind === 'remark' ? 'run' : 'plan')}

@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { dateMark, whenOf } from '../../session/library/meeting-times.ts';
+import { dateMark, listedDay, whenOf } from '../../session/library/meeting-times.ts';
 import { skipMeeting } from '../../session/series/edit-series.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
@@ -60,9 +59,9 @@ function DateRow({
   const services = useServices();
   const report = useReport();
   const { firstDay, occurrence, isSkipped = false } = meeting;
-  const date = firstDay ? formatNearDate(firstDay, today) : t('library.noDate');
+  const date = firstDay ? listedDay(meeting, firstDay, services).date({ near: today }) : t('library.noDate');
   const title = meeting.title || t('common.untitledMeeting');
-  const mark = isNext && dateMark(meeting, services.ownZone);
+  const mark = isNext && dateMark(meeting, services);
   const name = isNext ? title : date;
   // Opening a date creates its meeting, which a viewer may not do.
   const canOpen = !meeting.isUntouched || (mayEdit && !isSkipped);
@@ -93,7 +92,7 @@ function DateRow({
         )}
         {isNext ? (
           <div className={styles.quiet}>
-            {whenOf(meeting, services.ownZone)} · {t('common.itemCount', { count: meeting.itemCount })}
+            {whenOf(meeting, services)} · {t('common.itemCount', { count: meeting.itemCount })}
           </div>
         ) : (
           title !== meeting.series && !meeting.isUntouched && <span className={styles.quiet}> {title}</span>

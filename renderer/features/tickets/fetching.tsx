@@ -2,8 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatClock } from '../../../shared/domain/calendar/display.ts';
-import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { Tracker } from '../../../shared/domain/tickets/tracker.ts';
 import { apiOf, type TrackerApi } from '../../../shared/domain/tickets/tracker-api.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
@@ -101,7 +100,7 @@ function Controls(
   const asksToken = LASTING.includes(problem)
     ? problem !== 'redirected'
     : doubt !== null || (!hasToken && (!fetcher || missing.length > 0));
-  const time = formatClock(wallTime((retryAt + 59_999) as Instant, ownZone).minutes);
+  const time = timeFormat({ ownZone, zoneChoice: 'own' }).time((retryAt + 59_999) as Instant);
   const interruption = props.optIn === 'changed' || props.optIn === 'series' ? props.optIn : null;
   const words = interruption ?? (problem === 'unauthorized' && !hasToken ? 'needsToken' : (problem ?? doubt));
   const withScopes = (text: string): string => (isJira ? `${text} ${t('tickets.token.scopes')}` : text);

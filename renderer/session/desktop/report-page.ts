@@ -1,6 +1,7 @@
 // Tells the shell what its menu and tray show.
+
 import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
-import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import type { Reader } from '../../../shared/domain/calendar/time-format.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { MAX_LABEL_LENGTH, MAX_RECENT, type PageState } from '../../../shared/ipc/shell.ts';
@@ -8,6 +9,7 @@ import type { Shell } from '../../platform/host.ts';
 import type { Library } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { ROOMS } from '../../storage/meeting-rows.ts';
+import { listedDay } from '../library/meeting-times.ts';
 import { enabledCommands } from './menu-commands.ts';
 
 /** A timer that nobody stopped must not hold back updates for ever. */
@@ -25,9 +27,13 @@ export function isRunning({ live, updatedAt }: MeetingSummary, now: number): boo
 }
 
 /** With its date, because the meetings of a series share a title. */
-export function meetingLabel({ title, firstDay }: MeetingSummary): string {
+export function meetingLabel(meeting: MeetingSummary, reader: Reader): string {
+  const { title, firstDay } = meeting;
   const name = shorten(title) || t('common.untitledMeeting');
-  return (firstDay ? `${name} · ${formatDateRange(firstDay, firstDay)}` : name).slice(0, MAX_LABEL_LENGTH);
+  return (firstDay ? `${name} · ${listedDay(meeting, firstDay, reader).date('medium')}` : name).slice(
+    0,
+    MAX_LABEL_LENGTH,
+  );
 }
 
 function runningItem(meetings: readonly MeetingSummary[], now: number): PageState['running'] {
@@ -40,7 +46,7 @@ function runningItem(meetings: readonly MeetingSummary[], now: number): PageStat
   };
 }
 
-export function reportPage(shell: Shell, library: Library, now: () => number): Dispose {
+export function reportPage(shell: Shell, library: Library, now: () => number, reader: Reader): Dispose {
   let meetings: readonly MeetingSummary[] | null = null;
   let rooms: ReadonlyMap<string, unknown> = new Map();
   let sent = '';
@@ -52,7 +58,7 @@ export function reportPage(shell: Shell, library: Library, now: () => number): D
       running: runningItem(meetings, now()),
       recent: meetings
         .slice(0, MAX_RECENT)
-        .map((meeting) => ({ title: meetingLabel(meeting), route: `/m/${meeting.id}` })),
+        .map((meeting) => ({ title: meetingLabel(meeting, reader), route: `/m/${meeting.id}` })),
       hasShared: meetings.some(({ id }) => Object(rooms.get(id)).room),
     };
     const json = JSON.stringify(state);

@@ -1,8 +1,9 @@
 // The desktop app's backups: when they run, and how the last run went. The work is loaded on demand.
+
 import { createStore, type StoreApi } from 'zustand';
 import { dateLocale } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
-import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type {
   BackupFolder,
@@ -40,12 +41,12 @@ export interface Backups {
 export const isMissing = ({ place }: BackupEntry): boolean => place === 'missing';
 
 /** With seconds where `others` has another backup of the same minute. */
-export function backupTime(time: number, others: readonly number[] = []): string {
+export function backupTime(time: number, others: readonly number[] = [], timeZone?: TimeZone): string {
   const minute = (each: number): number => Math.floor(each / 60_000);
   const timeStyle = others.some((each) => each !== time && minute(each) === minute(time))
     ? 'medium'
     : 'short';
-  return new Date(time).toLocaleString(dateLocale(), { dateStyle: 'medium', timeStyle });
+  return new Date(time).toLocaleString(dateLocale(), { dateStyle: 'medium', timeStyle, timeZone });
 }
 
 const FIRST_AFTER_MS = 30_000;

@@ -1,62 +1,70 @@
-// When a listed meeting takes place, in the user's own zone. Pure.
+// When a listed meeting takes place, in the zone that the reader chose. Pure.
 
-import {
-  dateLocale,
-  formatClock,
-  formatDate,
-  formatDateRange,
-} from '../../../shared/domain/calendar/display.ts';
-import { addDays, instantOf, wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
-import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { dayClock } from '../../../shared/domain/calendar/day-clock.ts';
+import type { DayFormat, Reader } from '../../../shared/domain/calendar/time-format.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 
-/** "Mon 18:15–19:00 (10:15 Los Angeles)": in one's own zone, the meeting's in brackets when they differ. */
-export function whenOf(meeting: MeetingSummary, ownZone: TimeZone): string {
-  const { firstDay, lastDay, dayCount, timeZone, startMinutes, endMinutes } = meeting;
+export type MeetingStart = Pick<MeetingSummary, 'timeZone' | 'firstDay' | 'startMinutes'>;
+
+/** The formatter for a date of any meeting of the library. */
+export type ListedDays = (meeting: MeetingId, date: CalendarDate) => DayFormat;
+
+/** Lists know only when the first day starts, so the other dates stay in the meeting's calendar. */
+export function listedDay(meeting: MeetingStart, date: CalendarDate, reader: Reader): DayFormat {
+  return timeFormat(reader, meeting.timeZone).day(
+    date,
+    date === meeting.firstDay ? meeting.startMinutes : null,
+  );
+}
+
+/** "10–12 Mar 2026"; `null` without a date. */
+export function listedDates(meeting: MeetingSummary, reader: Reader): string | null {
+  const { firstDay, lastDay } = meeting;
+  if (firstDay === null || lastDay === null) return null;
+  const first = listedDay(meeting, firstDay, reader);
+  return first.times.dates(first, listedDay(meeting, lastDay, reader));
+}
+
+/** "Mon 18:15–19:00 (10:15 Los Angeles)": after the reader's own time, the meeting's in brackets when they differ. */
+export function whenOf(meeting: MeetingSummary, reader: Reader): string {
+  const { firstDay, dayCount, timeZone, startMinutes, endMinutes } = meeting;
   if (meeting.waiting) return t('library.joined');
-  if (firstDay === null || lastDay === null) return t('library.noDate');
-  if (dayCount > 1)
-    return `${formatDateRange(firstDay, lastDay)}, ${t('library.count.days', { count: dayCount })}`;
-  if (startMinutes === null) return formatDate(firstDay, 'weekday');
-  const end = endMinutes ?? startMinutes;
-  if (timeZone === null) {
-    return t('library.noZone', { day: weekday(firstDay), time: clockRange(startMinutes, end) });
-  }
-  const startsAt = instantOf(firstDay, startMinutes, timeZone);
-  const own = wallTime(startsAt, ownZone);
-  const range = `${weekday(own.date)} ${clockRange(own.minutes, own.minutes + end - startMinutes)}`;
-  const same = own.minutes === startMinutes % (24 * 60) && own.date === dateOf(meeting, startsAt);
-  return same ? range : `${range} (${formatClock(startMinutes)} ${zoneCity(timeZone)})`;
+  if (firstDay === null) return t('library.noDate');
+  if (dayCount > 1) return `${listedDates(meeting, reader)}, ${t('library.count.days', { count: dayCount })}`;
+  const day = listedDay(meeting, firstDay, reader);
+  if (startMinutes === null) return day.date('weekday');
+  const { elapsed } = dayClock(firstDay, timeZone);
+  const [from, to] = [
+    elapsed(startMinutes, startMinutes),
+    elapsed(endMinutes ?? startMinutes, endMinutes ?? startMinutes),
+  ];
+  const time = to > from ? `${day.bare.slot(from)}–${day.slot(to)}` : day.slot(from);
+  const weekday = day.bare.date('day');
+  if (timeZone === null) return t('library.noZone', { day: weekday, time });
+  const isConverted = reader.zoneChoice === 'own' && day.in('meeting').slot(from) !== day.slot(from);
+  return isConverted ? `${weekday} ${time} (${day.in('meeting').slot(from)})` : `${weekday} ${time}`;
 }
 
-function dateOf(meeting: MeetingSummary, startsAt: Instant) {
-  return meeting.timeZone ? wallTime(startsAt, meeting.timeZone).date : meeting.firstDay;
-}
-
-function weekday(date: Parameters<typeof formatDate>[0]): string {
-  return formatDate(date, 'day');
-}
-
-function clockRange(start: number, end: number): string {
-  return end > start ? `${formatClock(start)}–${formatClock(end)}` : formatClock(start);
-}
-
-/** The date to print large at the left: in one's own zone where the meeting's is known. */
-export function dateMark(meeting: MeetingSummary, ownZone: TimeZone): { day: string; month: string } | null {
+/** The date to print large at the left. It has no room for a zone, so the line beside it names that: see `whenOf`. */
+export function dateMark(meeting: MeetingSummary, reader: Reader): { day: string; month: string } | null {
   if (meeting.firstDay === null) return null;
-  const start = meeting.startMinutes ?? 12 * 60;
-  const date =
-    meeting.timeZone && meeting.dayCount === 1
-      ? wallTime(instantOf(meeting.firstDay, start, meeting.timeZone), ownZone).date
-      : addDays(meeting.firstDay, 0);
-  const [, month = '', day = ''] = date.split('-');
-  const name = new Intl.DateTimeFormat(dateLocale(), { month: 'short', timeZone: 'UTC' });
-  return { day: String(Number(day)), month: name.format(new Date(Date.UTC(2000, Number(month) - 1, 1))) };
+  const day = listedDay(
+    meeting.dayCount > 1 ? { ...meeting, startMinutes: null } : meeting,
+    meeting.firstDay,
+    reader,
+  );
+  return { day: String(Number(day.shownDate.slice(8))), month: day.bare.date('month') };
 }
 
-/** The meeting's year, which `dateMark` lacks; '' in that year. */
-export function otherYear({ firstDay }: MeetingSummary, now: Instant, ownZone: TimeZone): string {
-  const year = firstDay?.slice(0, 4) ?? '';
-  return wallTime(now, ownZone).date.startsWith(year) ? '' : year;
+/** What `dateMark` lacks for a past meeting of one day: its year unless it is this one, and the zone of a foreign date. */
+export function pastWhen(meeting: MeetingSummary, now: Instant, reader: Reader): string {
+  if (meeting.firstDay === null) return '';
+  const day = listedDay(meeting, meeting.firstDay, reader);
+  if (day.isForeignDate) return day.date('medium');
+  const year = day.shownDate.slice(0, 4);
+  return timeFormat(reader).dateOf(now).startsWith(year) ? '' : year;
 }

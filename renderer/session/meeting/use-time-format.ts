@@ -1,8 +1,8 @@
-import type { TimeFormat, ZoneChoice } from '../../../shared/domain/calendar/time-format.ts';
+import type { DayFormat, TimeFormat, ZoneChoice } from '../../../shared/domain/calendar/time-format.ts';
 import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
-import type { TimeZone } from '../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { useServices } from '../services.tsx';
-import { plannedDay } from './agenda/day-plan.ts';
+import { dayPlan, plannedDay } from './agenda/day-plan.ts';
 import { useMeeting } from './meeting-context.tsx';
 
 /** The formatter for the open meeting, in the zone that the user chose. */
@@ -11,6 +11,13 @@ export function useTimeFormat(): TimeFormat {
     useServices(),
     useMeeting(({ meta }) => meta.timeZone),
   );
+}
+
+/** For choosing a date of the open meeting: it stays in the meeting's calendar, and names the zone if the reader's differs. */
+export function useMeetingCalendar(): (date: CalendarDate) => DayFormat {
+  const times = useTimeFormat().in('meeting');
+  const start = useMeeting(({ days: [first] }) => (first ? dayPlan(first, times.meetingZone).start : null));
+  return (date) => times.day(date, start);
 }
 
 interface ZoneOffer {

@@ -1,6 +1,7 @@
 // For a line in the minutes whose task is tracked elsewhere: the way there (shared/domain/registers/tasks.ts).
 
-import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import type { Reader } from '../../../shared/domain/calendar/time-format.ts';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { copiedTasks, isCurrent, type Task } from '../../../shared/domain/registers/tasks.ts';
 import { inOrder } from '../../../shared/domain/series/series-registers.ts';
@@ -11,7 +12,7 @@ import { readRegisters } from '../library/read-library.ts';
 /** `null`: editing this line edits the task. */
 export type FindLater = (action: string) => Promise<{ readonly title: string; readonly href: string } | null>;
 
-export function findLaterIn(library: Library, meeting: MeetingId): FindLater {
+export function findLaterIn(library: Library, meeting: MeetingId, reader: Reader): FindLater {
   /** The lines of a text ask all at once. */
   let reading: Promise<(action: string) => Task | null> | null = null;
   const read = async () => {
@@ -34,8 +35,9 @@ export function findLaterIn(library: Library, meeting: MeetingId): FindLater {
     if (!task) return null;
     const { of, item, id, day } = task;
     if (of.kind === 'tasks') return { title: of.series, href: `#/series/${of.seriesId}` };
+    const { timeZone = null, start = null } = of.hours?.find(({ date }) => date === day) ?? {};
     return {
-      title: `${of.title || t('common.untitledMeeting')}, ${formatDateRange(day, day)}`,
+      title: `${of.title || t('common.untitledMeeting')}, ${timeFormat(reader, timeZone).day(day, start).date('medium')}`,
       href: `#/m/${of.meeting}/run/${item}/${id}`,
     };
   };

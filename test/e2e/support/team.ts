@@ -11,7 +11,7 @@ import { optionalTool } from '../../../build/scripts/tools.ts';
 import { startRelay } from '../../../electron/relay/server.ts';
 import { openSqliteStore } from '../../../electron/relay/store/sqlite.ts';
 import { removeTemporaryDatabases, temporaryDatabase } from '../../relay/support/temporary.ts';
-import { type App, startApp } from './app.ts';
+import { type App, type AppOptions, startApp } from './app.ts';
 import { PEER_FLAGS } from './bundled-page.ts';
 import { importPage } from './import-page.ts';
 import { minutesOf } from './meeting.ts';
@@ -42,8 +42,9 @@ export async function serveOverHttps(): Promise<ServedApp> {
   };
 }
 
-export function startMember(served: ServedApp): Promise<App> {
+export function startMember(served: ServedApp, options: AppOptions = {}): Promise<App> {
   return startApp({
+    ...options,
     served: { ...served, url: served.url.replace('127.0.0.1', HOST) },
     flags: [
       `--host-resolver-rules=MAP ${HOST} 127.0.0.1`,

@@ -1,7 +1,7 @@
-import { formatDate, formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { DecisionId } from '../../../../shared/domain/ids.ts';
 import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ComboBox } from '../../../ui/controls/combo-box.tsx';
@@ -30,6 +30,7 @@ export function DecisionRow(props: {
   const { entry, decisions } = props;
   const { readOnly } = useRegister();
   const reader = useServices();
+  const listed = useListedDays();
   const { replaces } = entry;
   const by = decisions.replacedBy.get(entry.id);
   const old = replaces === null ? null : decisions.byId.get(replaces);
@@ -65,7 +66,7 @@ export function DecisionRow(props: {
         {readOnly || entry.motion ? old && decisionLabel(old) : <ReplacesCell {...props} old={old ?? null} />}
       </td>
       <td>
-        <div className={styles.text}>{formatDateRange(entry.day, entry.day)}</div>
+        <div className={styles.text}>{listed(entry.of.meeting, entry.day).date('medium')}</div>
       </td>
       <td>
         <FromLink entry={entry} />
@@ -116,6 +117,7 @@ function EarlierChoice(props: {
   readonly onClose: () => void;
 }) {
   const { entry, decisions, onClose } = props;
+  const listed = useListedDays();
   const earlier = earlierThan(entry, decisions);
   const choose = (replaces: DecisionId | null) => {
     props.onReplace(replaces);
@@ -133,7 +135,7 @@ function EarlierChoice(props: {
         items={earlier.map((old) => ({
           id: old.id,
           label: `${decisionLabel(old)} ${old.text}`,
-          description: `${meetingTitle(old.of)}, ${formatDate(old.day, 'long')}`,
+          description: `${meetingTitle(old.of)}, ${listed(old.of.meeting, old.day).date('long')}`,
         }))}
         value={null}
         onChange={(id) => id !== null && choose(id)}

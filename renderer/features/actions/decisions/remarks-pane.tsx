@@ -3,12 +3,12 @@
 import { MessageCircleQuestionMark } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { settleRemark } from '../../../../shared/doc/commands/actions.ts';
-import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
 import type { MeetingRegister, RemarkLine } from '../../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { LINE_KINDS, needsFollowUp } from '../../../../shared/text/line-kinds.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { Tick } from '../../../ui/controls/tick.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { settledLabel } from '../../../ui/text/line-looks.ts';
@@ -94,6 +94,7 @@ export function RemarksPane(props: {
 }
 
 function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (settled: boolean) => void }) {
+  const listed = useListedDays();
   const { entry } = props;
   const { readOnly } = useRegister();
   const { kind, settled, text } = entry;
@@ -125,7 +126,7 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
         {settled && <span className={table.aside}>{done}</span>}
       </td>
       <td>
-        <div className={table.text}>{formatDateRange(entry.day, entry.day)}</div>
+        <div className={table.text}>{listed(entry.of.meeting, entry.day).date('medium')}</div>
       </td>
       <td>
         <FromLink entry={entry} />

@@ -1,9 +1,9 @@
 // One action item beside the table: who, when and state, the tickets it speaks of, and how it went so far.
 
 import { ArrowRight, X } from 'lucide-react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { IconButton } from '../../../ui/controls/button.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
@@ -34,6 +34,7 @@ export function ActionDetails({
   const { edit, readOnly, isReport, lineHref, today } = useRegister(entry);
   const { of, item, status, deferredTo, carriedFrom } = entry;
   const isListed = isTaskList(of);
+  const dayOf = useListedDays();
   return (
     <aside
       className={styles.details}
@@ -95,7 +96,9 @@ export function ActionDetails({
           </>
         )}
         <dt>{t('actions.from')}</dt>
-        <dd>{isListed ? meetingTitle(of) : `${itemWords(entry)}, ${formatDate(entry.day, 'long')}`}</dd>
+        <dd>
+          {isListed ? meetingTitle(of) : `${itemWords(entry)}, ${dayOf(of.meeting, entry.day).date('long')}`}
+        </dd>
         {carriedFrom !== null && (
           <>
             <dt>{t('actions.carriedFrom')}</dt>

@@ -1,4 +1,4 @@
-import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { type ActionEntry, isTaskList, itemWords, meetingTitle } from '../model/action-entry.ts';
 import { useRegister } from '../register-context.ts';
 import styles from '../table/register-table.module.css';
@@ -14,6 +14,7 @@ export function FromLink(props: {
 }) {
   const { of, item, id, day } = props.entry;
   const { isReport, lineHref } = useRegister();
+  const listed = useListedDays();
   if (isTaskList(of)) return <span className={styles.from}>{meetingTitle(of)}</span>;
   const words = itemWords(props.entry);
   return (
@@ -21,7 +22,7 @@ export function FromLink(props: {
       {isReport ? meetingTitle(of) : words}
       {isReport && (
         <span className={styles.aside}>
-          {formatDateRange(day, day)}, {words}
+          {listed(of.meeting, day).date('medium')}, {words}
         </span>
       )}
     </a>

@@ -1,8 +1,8 @@
 // The other lines of a task that an older release copied, or that was moved to a task list.
 
 import { useId } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import { type ActionEntry, isTaskList, meetingTitle } from '../model/action-entry.ts';
 import { useRegister } from '../register-context.ts';
@@ -11,6 +11,7 @@ import styles from './action-details.module.css';
 export function SameAction({ entry }: { readonly entry: ActionEntry }) {
   const { lineHref } = useRegister();
   const title = useId();
+  const listed = useListedDays();
   const others = (useRegisters()?.registers ?? []).flatMap((of) =>
     of.meeting === entry.of.meeting
       ? []
@@ -32,7 +33,7 @@ export function SameAction({ entry }: { readonly entry: ActionEntry }) {
               ) : (
                 <>
                   <a href={lineHref(of.meeting, line.item, line.id)}>{meetingTitle(of)}</a>{' '}
-                  <span className={styles.when}>{formatDate(line.day, 'long')}</span>
+                  <span className={styles.when}>{listed(of.meeting, line.day).date('long')}</span>
                 </>
               )}
             </li>

@@ -8,6 +8,7 @@ import type { MeetingRegister } from '../../../../shared/domain/registers/regist
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
+import type { ListedDays } from '../../../session/library/meeting-times.ts';
 import { type ActionEntry, isOpen, isTaskList, itemWords, meetingTitle, namesOf } from './action-entry.ts';
 
 export type GroupBy = 'due' | 'week' | 'person' | 'item' | 'meeting' | 'series' | 'status';
@@ -37,11 +38,13 @@ interface Place {
 interface Context {
   readonly people: KnownPeople;
   readonly today: CalendarDate;
+  readonly listed: ListedDays;
 }
 
 interface Calendar {
   readonly today: CalendarDate;
   readonly inAWeek: CalendarDate;
+  readonly listed: ListedDays;
 }
 
 /** An action item stands in the group of each of its assignees, and otherwise in one. Empty groups are left out. */
@@ -51,7 +54,7 @@ export function arrangeActions(
   order: Order,
   context: Context,
 ): readonly ActionGroup[] {
-  const calendar = { today: context.today, inAWeek: addDays(context.today, 7) };
+  const calendar = { today: context.today, inAWeek: addDays(context.today, 7), listed: context.listed };
   const groups = new Map<string, ActionGroup & { readonly order: string; readonly actions: ActionEntry[] }>();
   for (const entry of sortActions(entries, order)) {
     for (const place of placesOf(entry, groupBy, context.people, calendar)) {
@@ -86,7 +89,7 @@ function placesOf(
         {
           id: entry.of.meeting,
           order: isTaskList(entry.of) ? '' : latestFirst(entry.of.firstDay),
-          title: () => meetingWords(entry.of),
+          title: () => meetingWords(entry.of, calendar),
         },
       ];
     case 'series': {
@@ -134,10 +137,10 @@ function weekWords(week: CalendarDate, today: CalendarDate, inAWeek: CalendarDat
     : t('actions.weekOf', { date: formatDate(week, 'long') });
 }
 
-function meetingWords(of: MeetingRegister): string {
+function meetingWords(of: MeetingRegister, { listed }: Calendar): string {
   return of.firstDay === null || isTaskList(of)
     ? meetingTitle(of)
-    : `${meetingTitle(of)}, ${formatDate(of.firstDay, 'long')}`;
+    : `${meetingTitle(of)}, ${listed(of.meeting, of.firstDay).date('long')}`;
 }
 
 function sortActions(entries: readonly ActionEntry[], { by, descending }: Order): readonly ActionEntry[] {

@@ -2,10 +2,10 @@
 
 import { ListFilter, Search } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import type { ListedDays } from '../../../session/library/meeting-times.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { type Choice, Select } from '../../../ui/controls/select.tsx';
@@ -147,7 +147,7 @@ export function itemPlaces(
 }
 
 /** Series first, then the meetings. */
-export function meetingPlaces(registers: readonly MeetingRegister[]): readonly Choice[] {
+export function meetingPlaces(registers: readonly MeetingRegister[], listed: ListedDays): readonly Choice[] {
   const series = [...new Set(registers.map((of) => of.series).filter(Boolean))].sort();
   return [
     { id: '', label: t('actions.allMeetings') },
@@ -157,7 +157,7 @@ export function meetingPlaces(registers: readonly MeetingRegister[]): readonly C
       label: meetingTitle(of),
       ...(isTaskList(of)
         ? { description: t('actions.outsideMeetings') }
-        : of.firstDay && { description: formatDate(of.firstDay, 'long') }),
+        : of.firstDay && { description: listed(of.meeting, of.firstDay).date('long') }),
     })),
   ];
 }

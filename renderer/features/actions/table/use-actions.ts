@@ -7,6 +7,7 @@ import type { MeetingRegister } from '../../../../shared/domain/registers/regist
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { type Edit, useEditing } from '../editing/use-editing.ts';
 import { type ActionEntry, actionEntries } from '../model/action-entry.ts';
 import { type ActionGroup, arrangeActions } from '../model/arrange-actions.ts';
@@ -54,9 +55,10 @@ export function useActions(options: {
     [entries, show, text, who, place, due, people, me, ownId, ownName, today],
   );
   const shown = useMemo(() => found.filter((entry) => isShown(entry, show, today)), [found, show, today]);
+  const listed = useListedDays();
   const groups = useMemo(
-    () => arrangeActions(shown, group, order, { people, today }),
-    [shown, group, order, people, today],
+    () => arrangeActions(shown, group, order, { people, today, listed }),
+    [shown, group, order, people, today, listed],
   );
   const selected = useMemo(() => {
     const keys = new Set(selection);

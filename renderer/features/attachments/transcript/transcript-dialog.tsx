@@ -1,10 +1,11 @@
 import { useState } from 'react';
 import { editAttachment } from '../../../../shared/doc/commands/attachments.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { transcriptDay } from '../../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
@@ -20,6 +21,7 @@ export function TranscriptDialog({
   readonly id: AttachmentId;
   readonly onClose: () => void;
 }) {
+  const times = useTimeFormat();
   const { doc } = useOpenMeeting();
   const file = useMeeting(({ attachments }) => attachments.find((each) => each.id === id));
   const days = useMeeting((meeting) => meeting.days);
@@ -47,9 +49,9 @@ export function TranscriptDialog({
           <Select
             label={t('attachments.transcript.day')}
             isDisabled={Boolean(readOnly)}
-            items={[...new Set(days.map(({ date }) => date))].map((date) => ({
-              id: date,
-              label: formatDate(date, 'long'),
+            items={[...new Map(days.map((day) => [day.date, day])).values()].map((day) => ({
+              id: day.date,
+              label: plannedDay(times, day).date('long'),
             }))}
             value={transcriptDay(days, file)?.date ?? null}
             onChange={(date) => editAttachment(doc, id, { date })}

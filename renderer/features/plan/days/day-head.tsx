@@ -16,12 +16,11 @@ import { editDay, removeDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
-import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -32,7 +31,7 @@ import { MenuButton, type MenuEntry } from '../../../ui/overlays/menu.tsx';
 import { EditCell } from '../edit-cell.tsx';
 import { clockNotes } from '../logic/clock-notes.ts';
 import { firstStart } from '../logic/first-start.ts';
-import { formatSlot } from '../logic/slot-words.ts';
+import { dayTimes } from '../logic/slot-words.ts';
 import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useStartDay } from '../start-day.tsx';
@@ -45,17 +44,16 @@ import { BREAK_MINUTES } from './rows/block-row.tsx';
 interface DayHeadProps {
   readonly day: Day;
   readonly plan: DayPlan;
-  readonly zone: TimeZone | null;
-  /** The reader's clocks; `null` where they show the same. */
-  readonly toOwn: ((elapsed: number) => number) | null;
+  readonly format: DayFormat;
   readonly tooLong: number;
   readonly onDay: (day: DayId | null) => void;
 }
 
 /** Date, times in both zones, what is too long, and what can be added. */
 export function DayHead(props: DayHeadProps) {
-  const { day, plan, zone, toOwn, tooLong } = props;
-  const { doc, readOnly, ownZone } = usePlan();
+  const { day, plan, format, tooLong } = props;
+  const { meetingZone: zone, ownZone } = format.times;
+  const { doc, readOnly } = usePlan();
   const before = useMeeting((meeting) => meeting.days[meeting.days.findIndex(({ id }) => id === day.id) - 1]);
   const isOnlyDay = useMeeting(({ days }) => days.length === 1);
   const count = day.blocks.reduce((sum, block) => sum + block.items.length, 0);
@@ -69,7 +67,7 @@ export function DayHead(props: DayHeadProps) {
   );
   return (
     <div className={styles.dayHead}>
-      <h2>{isOnlyDay ? t('plan.table.title') : formatDate(day.date, 'weekday')}</h2>
+      <h2>{isOnlyDay ? t('plan.table.title') : format.date('weekday')}</h2>
       {(day.title !== '' || naming) && (
         <EditCell
           key={String(naming)}
@@ -91,7 +89,7 @@ export function DayHead(props: DayHeadProps) {
         </EditCell>
       )}
       <span className={styles.dayTimes}>
-        {dayTimes(plan, letters, toOwn) ?? (count > 0 && !readOnly && t('plan.day.noStart'))}
+        {dayTimes(plan, letters, format) ?? (count > 0 && !readOnly && t('plan.day.noStart'))}
       </span>
       {tooLong > 0 && (
         <Chip tone="warn" icon={<TriangleAlert />}>
@@ -101,7 +99,7 @@ export function DayHead(props: DayHeadProps) {
       {!readOnly && (
         <>
           <AddButtons day={day.id} />
-          <DayMenu day={day.id} date={day.date} title={day.title} count={count} onNaming={setNaming} />
+          <DayMenu day={day.id} format={format} title={day.title} count={count} onNaming={setNaming} />
         </>
       )}
       {notes.length > 0 && (
@@ -144,13 +142,13 @@ const AddButtons = memo(function AddButtons({ day }: { readonly day: DayId }) {
 
 const DayMenu = memo(function DayMenu(props: {
   readonly day: DayId;
-  readonly date: CalendarDate;
+  readonly format: DayFormat;
   readonly title: string;
   /** Its items. */
   readonly count: number;
   readonly onNaming: (naming: boolean) => void;
 }) {
-  const { day, date, count, onNaming } = props;
+  const { day, format, count, onNaming } = props;
   const { doc, newId, undoable, read } = usePlan();
   const paste = usePasteAgenda();
   const startOf = useStartDay();
@@ -191,7 +189,7 @@ const DayMenu = memo(function DayMenu(props: {
         danger: true,
         separated: true,
         onAction: () =>
-          undoable(t('plan.removed', { name: formatDate(date, 'weekday') }), () => removeDay(doc, day)),
+          undoable(t('plan.removed', { name: format.date('weekday') }), () => removeDay(doc, day)),
       },
     ];
     return entries.filter(({ id }) => !isOneDay || (id !== 'name' && id !== 'remove'));
@@ -199,25 +197,17 @@ const DayMenu = memo(function DayMenu(props: {
   return (
     <>
       <MenuButton
-        label={t('plan.actionsFor', { name: formatDate(date, 'weekday') })}
+        label={t('plan.actionsFor', { name: format.date('weekday') })}
         icon={<Ellipsis />}
         size="sm"
         items={items}
       />
       <DateDialog
         isOpen={dating}
-        date={date}
+        date={format.meetingDate}
         onClose={() => setDating(false)}
         onDate={(next) => editDay(doc, day, { date: next })}
       />
     </>
   );
 });
-
-/** "09:00–14:30 MST · 17:00–22:30 your time". */
-function dayTimes(plan: DayPlan, letters: string | null, toOwn: DayHeadProps['toOwn']): string | null {
-  const { from, to } = plan;
-  if (from === null || to === null) return null;
-  const here = `${formatSlot(plan.start, plan.end)}${letters === null ? '' : ` ${letters}`}`;
-  return toOwn ? t('plan.day.times', { meeting: here, own: formatSlot(toOwn(from), toOwn(to)) }) : here;
-}

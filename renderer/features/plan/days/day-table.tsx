@@ -2,16 +2,14 @@
 // together; each row edits its own item.
 
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { clockElsewhere, dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
-import type { Day } from '../../../../shared/domain/meeting.ts';
-import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { askedRound, forgetAskedRound } from '../../../session/meeting/agenda/to-round.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { dayWarnings } from '../logic/day-warnings.ts';
 import { minutesTooLong } from '../logic/warning.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
@@ -35,15 +33,10 @@ import { useFocusOnMove } from './use-focus-on-move.ts';
 import { useItemActs } from './use-item-acts.ts';
 import { useSelection } from './use-selection.ts';
 
-export type TimesShown = 'both' | 'meeting' | 'mine';
-
-export function DayTable(props: {
-  readonly dayId: DayId;
-  readonly shown: TimesShown;
-  readonly onDay: (day: DayId | null) => void;
-}) {
+export function DayTable(props: { readonly dayId: DayId; readonly onDay: (day: DayId | null) => void }) {
   const { dayId, onDay } = props;
-  const { readOnly, ownZone, read } = usePlan();
+  const { readOnly, read } = usePlan();
+  const times = useTimeFormat();
   const { byId } = usePlanPeople();
   const day = useMeeting((meeting) => meeting.days.find(({ id }) => id === dayId) ?? null);
   const zone = useMeeting((meeting) => meeting.meta.timeZone);
@@ -77,7 +70,6 @@ export function DayTable(props: {
   const picking = useMemo(() => ({ picked, pick }), [picked]);
   const drag = useDragItems(day, zone, moves, select.groupOf);
   const plan = day && dayPlan(day, zone);
-  const toOwn = useMemo(() => (day && zone ? ownClock(day, zone, ownZone) : null), [day, zone, ownZone]);
   const warnings = useMemo(
     () => (day && plan ? dayWarnings(day, plan, byId, zone) : []),
     [day, plan, byId, zone],
@@ -85,17 +77,16 @@ export function DayTable(props: {
   const [open, leave] = useIgnoredWarnings(warnings);
   if (!day || !plan) return null;
 
-  const shown = toOwn ? props.shown : 'meeting';
+  const format = plannedDay(times, day);
   const isEmpty = day.blocks.every((block) => block.items.length === 0);
-  const name = formatDate(day.date, 'weekday');
+  const name = format.date('weekday');
   return (
     <DayActsContext value={acts}>
       <section className={styles.day} aria-label={name}>
         <DayHead
           day={day}
           plan={drag.preview?.plan ?? plan}
-          zone={zone}
-          toOwn={toOwn}
+          format={format}
           tooLong={minutesTooLong(open)}
           onDay={onDay}
         />
@@ -103,22 +94,20 @@ export function DayTable(props: {
           ref={table}
           aria-label={t('plan.table.label', { date: name })}
           className={styles.table}
-          data-times={shown}
+          data-times={format.differs ? 'both' : 'one'}
           onKeyDown={(event) => handleRowKey(event, readOnly ? null : { select, step: moves.step, remove })}
           {...(readOnly ? {} : { ...drag.handlers, ...shiftClicks(select) })}
         >
           {!isEmpty && (
             <thead>
-              <TableHead zone={zone} own={ownZone} shown={shown} />
+              <TableHead format={format} />
             </thead>
           )}
           <PickedContext value={picking}>
             <DayRows
               day={day}
               plan={plan}
-              zone={zone}
-              toOwn={toOwn}
-              mine={shown === 'mine'}
+              format={format}
               warnings={open}
               onLeave={leave}
               fresh={fresh}
@@ -138,21 +127,18 @@ export function DayTable(props: {
   );
 }
 
-const TableHead = memo(function TableHead(props: {
-  readonly zone: TimeZone | null;
-  readonly own: TimeZone;
-  readonly shown: TimesShown;
-}) {
-  const { zone, own, shown } = props;
-  const meeting = zone === null ? t('plan.table.time') : zoneCity(zone);
-  const first = shown === 'mine' ? zoneCity(own) : meeting;
+const TableHead = memo(function TableHead({ format }: { readonly format: DayFormat }) {
+  const { meetingZone, ownZone, zone } = format.times;
+  const [first, second] = format.differs
+    ? [zone, zone === ownZone ? meetingZone : ownZone]
+    : [meetingZone, null];
   return (
     <tr className={styles.head}>
       <Head className={styles.grip} hidden>
         {t('plan.move.submit')}
       </Head>
-      <Head className={styles.time}>{first}</Head>
-      <Head className={styles.own}>{shown === 'both' ? zoneCity(own) : ''}</Head>
+      <Head className={styles.time}>{first === null ? t('plan.table.time') : zoneCity(first)}</Head>
+      <Head className={styles.own}>{second && zoneCity(second)}</Head>
       <Head className={styles.minutes}>{t('plan.table.minutes')}</Head>
       <Head className={styles.topic}>{t('plan.topic')}</Head>
       <Head className={styles.who}>{t('plan.table.presenters')}</Head>
@@ -173,11 +159,4 @@ function Head(props: {
       {props.hidden ? <span className="visually-hidden">{props.children}</span> : props.children}
     </th>
   );
-}
-
-/** The reader's clocks on that day; `null` where they show what the meeting's do. */
-function ownClock(day: Day, zone: TimeZone, own: TimeZone): ((elapsed: number) => number) | null {
-  const mine = clockElsewhere(day.date, zone, own);
-  const theirs = dayClock(day.date, zone).shown;
-  return [0, DAY_MINUTES].some((elapsed) => mine(elapsed) !== theirs(elapsed)) ? mine : null;
 }

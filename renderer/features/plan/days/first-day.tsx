@@ -3,10 +3,10 @@
 
 import { CalendarDays, ClipboardPaste } from 'lucide-react';
 import { useState } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
@@ -38,6 +38,7 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
   const [length, setLength] = useState('1');
   const date = asCalendarDate(text);
   const count = Number(length);
+  const calendar = useMeetingCalendar();
   return (
     <form
       className={styles.form}
@@ -65,10 +66,10 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
       <p className={styles.said} aria-live="polite">
         {date &&
           (count === 1
-            ? formatDate(date, 'weekday')
+            ? calendar(date).date('weekday')
             : t('plan.range', {
-                from: formatDate(date, 'weekday'),
-                to: formatDate(addDays(date, count - 1), 'weekday'),
+                from: calendar(date).bare.date('weekday'),
+                to: calendar(addDays(date, count - 1)).date('weekday'),
               }))}
       </p>
       <div className={styles.acts}>

@@ -7,7 +7,9 @@ import { addDays, daysBetween } from '../../../../shared/domain/calendar/zones.t
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDates } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useMeetingCalendar, useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
@@ -21,10 +23,11 @@ import styles from './facts.module.css';
 /** Nothing while the meeting has no day: the page then asks for one. */
 export function DatesFact({ onDay }: { readonly onDay: (day: DayId) => void }): ReactNode {
   const { readOnly } = usePlan();
-  const [first, last] = useMeeting(({ days }) => [days[0]?.date, days.at(-1)?.date]);
-  if (!first || !last) return null;
-  const label = t(first === last ? 'common.date' : 'plan.dates.label');
-  const value = first === last ? formatDate(first, 'weekday') : spell(first, last);
+  const times = useTimeFormat();
+  const value = useMeeting(({ days }) => plannedDates(times, days, spell));
+  const isOneDate = useMeeting(({ days }) => days[0]?.date === days.at(-1)?.date);
+  if (value === null) return null;
+  const label = t(isOneDate ? 'common.date' : 'plan.dates.label');
   if (readOnly) return <LineText icon={<CalendarDays />}>{value}</LineText>;
   return (
     <Popover
@@ -42,6 +45,7 @@ export function DatesFact({ onDay }: { readonly onDay: (day: DayId) => void }): 
 
 /** "Tue 10 – Thu 12 March". */
 function spell(first: CalendarDate, last: CalendarDate): string {
+  if (first === last) return formatDate(first, 'weekday');
   const omitsMonth = dateLocale() === 'en-GB' && first.slice(0, 7) === last.slice(0, 7);
   const start = omitsMonth ? formatDayOfMonth(first) : formatDate(first, 'short');
   return `${start} – ${formatDate(last, 'short')}`;
@@ -52,12 +56,14 @@ function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDon
   const { onDay, onDone } = props;
   const { addFrom, next } = useAddDays();
   const { doc } = usePlan();
+  const calendar = useMeetingCalendar();
   const days = useMeeting((meeting) => meeting.days);
   const repeats = useMeeting(({ meta }) => meta.repeat !== undefined || meta.occurrence !== undefined);
   const first = days[0]?.date ?? null;
   const [text, setText] = useState<string>(first ?? '');
   const date = asCalendarDate(text);
   const shift = first && date ? daysBetween(first, date) : 0;
+  const label = days.length > 1 ? t('plan.dates.firstDay') : t('common.date');
   return (
     <form
       className={styles.form}
@@ -67,12 +73,12 @@ function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDon
         doc.transact(() => {
           for (const day of days) editDay(doc, day.id, { date: addDays(day.date, shift) });
         }, LOCAL);
-        announce(t('plan.move.toDate', { date: formatDate(date, 'weekday') }));
+        announce(t('plan.move.toDate', { date: calendar(date).date('weekday') }));
         onDone();
       }}
     >
       <TextField
-        label={days.length > 1 ? t('plan.dates.firstDay') : t('common.date')}
+        label={first ? calendar(first).labelDate(label) : label}
         type="date"
         value={text}
         onChange={setText}

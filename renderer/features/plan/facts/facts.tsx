@@ -16,6 +16,7 @@ import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import { useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -33,6 +34,8 @@ export function Facts({ onDay }: { readonly onDay: (day: DayId) => void }): Reac
   const [isOpen, setOpen] = useState(false);
   const id = useId();
   const { ownZone } = usePlan();
+  // It stands beside the date, so it names the zone of that date.
+  const isConverted = useZoneOffer()?.value === 'own';
   const first = useMeeting(({ days }) => days[0]?.date);
   const zone = useMeeting(({ meta }) => meta.timeZone);
   return (
@@ -40,7 +43,9 @@ export function Facts({ onDay }: { readonly onDay: (day: DayId) => void }): Reac
       <div className={styles.line}>
         <DatesFact onDay={onDay} />
         {zone !== null && zone !== ownZone && (
-          <LineText icon={<Globe />}>{t('plan.zone.named', { city: zoneCity(zone) })}</LineText>
+          <LineText icon={<Globe />}>
+            {t('plan.zone.named', { city: zoneCity(isConverted ? ownZone : zone) })}
+          </LineText>
         )}
         {first && <RepeatFact date={first} />}
         <SeriesLink />

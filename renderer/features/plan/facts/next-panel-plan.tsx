@@ -2,13 +2,13 @@
 // links the two; a meeting without one gets it here.
 
 import { useState } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
 import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import type { SeriesMeeting } from '../../../session/series/neighbours.ts';
 import { defaultChoices, MAX_DAYS } from '../../../session/series/next-defaults.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -58,6 +58,7 @@ function PlanNextForm({ entry, others, onClose }: PlanNextProps) {
   const first = asCalendarDate(text);
   const days = first ? spreadDays(dates, first, Number(count)) : [];
   const last = days.at(-1);
+  const calendar = useMeetingCalendar();
   return (
     <form
       className={styles.form}
@@ -88,8 +89,11 @@ function PlanNextForm({ entry, others, onClose }: PlanNextProps) {
       <p className={styles.hint} aria-live="polite">
         {first && last
           ? first === last
-            ? formatDate(first, 'weekday')
-            : t('plan.range', { from: formatDate(first, 'weekday'), to: formatDate(last, 'weekday') })
+            ? calendar(first).date('weekday')
+            : t('plan.range', {
+                from: calendar(first).bare.date('weekday'),
+                to: calendar(last).date('weekday'),
+              })
           : t('plan.dates.invalid')}
       </p>
       <div className={styles.agenda}>

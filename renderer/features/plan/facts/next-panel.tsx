@@ -6,9 +6,9 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
-import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import {
@@ -113,14 +113,12 @@ function Entry(props: {
 }) {
   const { doc, readOnly, undoable } = usePlan();
   const { announced, planned } = props.entry;
+  const plannedOn = useDatesOf(planned);
   if (!announced) {
     return <li className={styles.entry}>{planned && <MeetingLink meeting={planned} />}</li>;
   }
   // It may have been moved since it was announced.
-  const dates =
-    planned?.firstDay && planned.lastDay
-      ? formatDateRange(planned.firstDay, planned.lastDay)
-      : datesWords(announced.dates);
+  const dates = plannedOn ?? datesWords(announced.dates);
   const name = announced.title || dates || t('plan.next.untitled');
   const { title, mode, note } = announced;
   // Pages often call a meeting by how it is held.
@@ -169,12 +167,19 @@ function Entry(props: {
 }
 
 function MeetingLink({ meeting }: { readonly meeting: SeriesMeeting }) {
-  const { firstDay, lastDay, title } = meeting;
+  const dates = useDatesOf(meeting);
   return (
     <Link href={pathOf(meeting)} className={styles.link}>
-      {firstDay && lastDay ? formatDateRange(firstDay, lastDay) : title || t('common.untitledMeeting')}
+      {dates ?? (meeting.title || t('common.untitledMeeting'))}
     </Link>
   );
+}
+
+function useDatesOf(meeting: SeriesMeeting | null | undefined): string | null {
+  const listed = useListedDays();
+  if (!meeting?.firstDay || !meeting.lastDay) return null;
+  const first = listed(meeting.id, meeting.firstDay);
+  return first.times.dates(first, listed(meeting.id, meeting.lastDay));
 }
 
 function pathOf({ id }: SeriesMeeting): string {

@@ -1,11 +1,13 @@
 import { UserPlus, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { SatDay } from '../../../../shared/domain/attendance/attendance-days.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useAttendedDays } from '../../../session/meeting/people/use-attended-days.ts';
 import { useIsUnrecorded } from '../../../session/meeting/people/use-is-unrecorded.ts';
+import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import { LineButton } from './fact.tsx';
 import { PeopleEditor } from './people-editor.tsx';
@@ -14,13 +16,14 @@ import { PeopleEditor } from './people-editor.tsx';
 export function PeopleFact(): ReactNode {
   const { readOnly, ownZone } = usePlan();
   const { list } = usePlanPeople();
+  const calendar = useMeetingCalendar();
   const [isOpen, setOpen] = useState(false);
   const days = useAttendedDays(useMeeting(({ meta }) => meta.timeZone) ?? ownZone);
   const words = useIsUnrecorded() ? 'plan.people.attendees' : 'plan.people.attending';
   const isEmpty = list.length === 0;
   if (isEmpty && readOnly) return null;
   const count = list.filter(({ kind }) => kind === 'attendee').length;
-  const counted = presentWords(days) || (count > 0 ? t(words, { count }) : t('common.people'));
+  const counted = presentWords(days, calendar) || (count > 0 ? t(words, { count }) : t('common.people'));
   const label = t(readOnly ? 'plan.people.show' : 'plan.people.edit');
   const value = isEmpty ? t('plan.people.add') : counted;
   return (
@@ -38,13 +41,14 @@ export function PeopleFact(): ReactNode {
 }
 
 /** "Present: Tue 14, Wed 12"; '' while attendance was not taken. */
-function presentWords(days: readonly SatDay[]): string {
+function presentWords(days: readonly SatDay[], calendar: (date: CalendarDate) => DayFormat): string {
   const counts = days.map(({ date, attended }) => {
     const there = [...(attended?.values() ?? [])].filter(({ part }) => part !== 'none').length;
-    return days.length === 1 ? `${there}` : `${formatDate(date, 'day')} ${there}`;
+    return days.length === 1 ? `${there}` : `${calendar(date).bare.date('day')} ${there}`;
   });
-  if (counts.length === 0) return '';
+  const [first] = days;
+  if (!first) return '';
   return days.length === 1
     ? t('plan.people.present', { count: Number(counts[0]) })
-    : t('plan.people.presentByDay', { counts: counts.join(', ') });
+    : calendar(first.date).labelDate(t('plan.people.presentByDay', { counts: counts.join(', ') }));
 }

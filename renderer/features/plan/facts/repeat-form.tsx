@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react';
 import { useLocation } from 'wouter';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { advance, type Recurrence } from '../../../../shared/domain/series/recurrence.ts';
@@ -9,6 +8,7 @@ import { isReviewItem } from '../../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import { skipMeeting } from '../../../session/series/edit-series.ts';
 import { setRepeat } from '../../../session/series/repeat.ts';
 import { todayIn } from '../../../session/series/series-services.ts';
@@ -32,6 +32,7 @@ export function RepeatForm(props: {
   const open = useOpenMeeting();
   const services = useServices();
   const toasts = useToasts();
+  const calendar = useMeetingCalendar();
   const [, go] = useLocation();
   const { timeZone } = useMeeting(({ meta }) => meta);
   const topics = useMeeting(({ days }) =>
@@ -63,7 +64,7 @@ export function RepeatForm(props: {
   const skip = async ({ id }: Series): Promise<void> => {
     await skipMeeting(services, id, regular, true, open.id);
     const undo = (): void => void skipMeeting(services, id, regular, false, open.id).catch(console.error);
-    toasts.show({ text: t('plan.repeat.skipped', { date: formatDate(date, 'short') }), undo });
+    toasts.show({ text: t('plan.repeat.skipped', { date: calendar(date).date('short') }), undo });
     go(`/series/${id}`);
   };
   return (
@@ -75,7 +76,7 @@ export function RepeatForm(props: {
       }}
     >
       {field}
-      <p aria-live="polite">{next && t('plan.repeat.next', { date: formatDate(next, 'weekday') })}</p>
+      <p aria-live="polite">{next && t('plan.repeat.next', { date: calendar(next).date('weekday') })}</p>
       {rule && !current && topics.length > 0 && (
         <fieldset className={styles.standing}>
           <legend>{t('plan.repeat.standing')}</legend>
@@ -100,7 +101,7 @@ export function RepeatForm(props: {
       </Button>
       {current && series?.document && !hasStarted && !own?.isHeld && (
         <Button isDisabled={busy} onPress={() => void run(() => skip(series))}>
-          {t('plan.repeat.skip', { date: formatDate(date, 'short') })}
+          {t('plan.repeat.skip', { date: calendar(date).date('short') })}
         </Button>
       )}
     </form>

@@ -8,13 +8,15 @@ import {
   dayClock,
   momentOf,
 } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { formatClock } from '../../../../shared/domain/calendar/display.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
+import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
-import { type CalendarDate, DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
+import { DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { differenceWords } from './slot-words.ts';
 
 /** Minutes by which the reader's clocks are ahead when the day begins; at noon where nothing says when. */
@@ -26,19 +28,19 @@ function aheadOn(day: Day, zone: TimeZone, own: TimeZone): number {
 /** "8 h later, 9 h later from Sun 29 Mar". */
 export function aheadWords(days: readonly Day[], zone: TimeZone, own: TimeZone): string {
   let last: number | null = null;
-  const changes: { ahead: number; date: CalendarDate }[] = [];
+  const changes: { ahead: number; day: Day }[] = [];
   for (const day of days) {
     const ahead = aheadOn(day, zone, own);
-    if (ahead !== last) changes.push({ ahead, date: day.date });
+    if (ahead !== last) changes.push({ ahead, day });
     last = ahead;
   }
   return changes
-    .map(({ ahead, date }, i) =>
+    .map(({ ahead, day }, i) =>
       i === 0
         ? differenceWords(ahead)
         : t('plan.zone.differenceFrom', {
             difference: differenceWords(ahead),
-            date: formatDate(date, 'short'),
+            date: plannedDay(timeFormat({ ownZone: own, zoneChoice: 'own' }, zone), day).date('short'),
           }),
     )
     .join(', ');
@@ -63,12 +65,16 @@ export function clockNotes(
   if (from === null || to === null) return notes;
   const [start, end] = [momentOf(day.date, from, zone), momentOf(day.date, to, zone)];
   const here = clockChange(zone, start, end);
-  if (here) notes.push(changeWords('plan.zone.clocksChange', here));
+  if (here) notes.push(changeWords('plan.zone.clocksChange', here, zone === own ? '' : ` ${zoneCity(zone)}`));
   const there = zone === own ? null : clockChange(own, start, end);
-  if (there) notes.push(changeWords('plan.zone.ownClocksChange', there));
+  if (there) notes.push(changeWords('plan.zone.ownClocksChange', there, ''));
   return notes;
 }
 
-function changeWords(key: MessageKey, { at, by }: ClockChange): string {
-  return t(key, { forward: by > 0, duration: formatDuration(minutes(Math.abs(by))), time: formatClock(at) });
+function changeWords(key: MessageKey, { at, by }: ClockChange, label: string): string {
+  return t(key, {
+    forward: by > 0,
+    duration: formatDuration(minutes(Math.abs(by))),
+    time: formatClock(at) + label,
+  });
 }

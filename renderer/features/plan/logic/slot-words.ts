@@ -1,17 +1,11 @@
 // The words for a planned slot, in the meeting's zone and in the reader's: what the eye sees and what is read aloud.
 
-import { formatClock, formatClockRange } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import { formatDuration, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
-import { MINUTE, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
+import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
+import { MINUTE, minutes } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-
-/** "09:00–09:10"; one time alone for what has no length; '' for what has no start. */
-export function formatSlot(start: number | null, end: number | null): string {
-  if (start === null) return '';
-  if (end === null || end === start) return formatClock(start);
-  return formatClockRange(start, end);
-}
 
 /** In a column headed Min: "1 hour?" is 60?, "30 mins+" is 30+, "45-60 min" is 45–60. The field keeps what was written. */
 export function shortMinutes(written: string): string {
@@ -24,24 +18,41 @@ export function shortMinutes(written: string): string {
 
 /** The times of a row, as plain values so that rows can be compared cheaply. */
 export interface RowTimes {
-  readonly start: number | null;
-  readonly end: number | null;
-  /** The same by the clocks of the reader; `null` when they show the same or the meeting has no zone. */
-  readonly ownStart: number | null;
-  readonly ownEnd: number | null;
+  /** Real minutes since the meeting's midnight. */
+  readonly from: number | null;
+  readonly to: number | null;
   readonly pinned: boolean;
-  readonly zone: TimeZone | null;
+  readonly format: DayFormat;
 }
 
-/** "09:30–10:30 Phoenix, 17:30 your time, pinned": first what is seen, which is the reader's time where `own`. */
-export function speakSlot({ start, end, ownStart, ownEnd, zone, pinned }: RowTimes, own: boolean): string {
-  if (start === null) return t('plan.time.none');
-  const place = zone === null ? '' : ` ${zoneCity(zone)}`;
-  const yours =
-    ownStart === null ? null : t('plan.time.yours', { time: formatSlot(ownStart, own ? ownEnd : null) });
-  const parts = own && yours ? [yours, formatClock(start) + place] : [formatSlot(start, end) + place, yours];
-  const times = parts.filter(Boolean).join(', ');
+/** The day in the zone that was not chosen, for the second column; `null` where both show the same. */
+export function otherZone(format: DayFormat): DayFormat | null {
+  return format.differs ? format.in(format.times.zoneChoice === 'own' ? 'meeting' : 'own') : null;
+}
+
+/** "09:30–10:30 Phoenix, 17:30 your time, pinned": the first column, then the second. */
+export function speakSlot({ from, to, pinned, format }: RowTimes): string {
+  if (from === null) return t('plan.time.none');
+  const spoken = (day: DayFormat, end: number | null): string => {
+    const { meetingZone, zoneChoice } = day.times;
+    const time = day.bare.slot(from, end);
+    if (day.differs && zoneChoice === 'own') return t('plan.time.yours', { time });
+    return meetingZone === null ? time : `${time} ${zoneCity(meetingZone)}`;
+  };
+  const other = otherZone(format);
+  const times = other ? `${spoken(format, to)}, ${spoken(other, null)}` : spoken(format, to);
   return pinned ? t('plan.time.pinnedAt', { times }) : times;
+}
+
+/** "09:00–14:30 MST · 17:00–22:30 your time", with weekdays where the dates differ. `letters` are the meeting's zone's. */
+export function dayTimes({ from, to }: DayPlan, letters: string | null, format: DayFormat): string | null {
+  if (from === null || to === null) return null;
+  const [meeting, own] = [format.in('meeting').bare, format.in('own')];
+  const words = (day: DayFormat): string =>
+    `${meeting.shownDate === own.shownDate ? '' : `${day.date('day')} `}${day.slot(from, to)}`;
+  const zone = format.times.meetingZone;
+  if (!format.differs || zone === null) return letters ? `${words(meeting)} ${letters}` : words(meeting);
+  return t('plan.day.times', { meeting: `${words(meeting)} ${zoneCity(zone)}`, own: words(own) });
 }
 
 /** "8 h later", "5 h 30 earlier", "same time" for minutes ahead of the meeting's clocks. */

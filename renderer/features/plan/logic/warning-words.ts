@@ -1,12 +1,12 @@
 // What a warning says, in one or two short sentences.
 
-import { formatClock } from '../../../../shared/domain/calendar/display.ts';
+import { formatSlot } from '../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { formatSlot } from './slot-words.ts';
 import type { DayWarning } from './warning.ts';
 
-export function warningWords(warning: DayWarning): string {
+export function warningWords(warning: DayWarning, format: DayFormat): string {
   switch (warning.kind) {
     case 'overlap': {
       const { sure, by, next, together } = warning;
@@ -14,7 +14,7 @@ export function warningWords(warning: DayWarning): string {
         sure,
         minutes: by,
         title: shownTitle(next),
-        time: formatClock(warning.nextStart),
+        time: format.clock(warning.nextStart),
       });
       return together
         ? t('plan.warning.overbooked', {
@@ -39,7 +39,7 @@ export function warningWords(warning: DayWarning): string {
       return t('plan.warning.doubleBooked', {
         name: warning.person.name,
         title: shownTitle(warning.other),
-        time: formatClock(warning.until),
+        time: format.clock(warning.until),
       });
     case 'night':
       return t('plan.warning.night', {

@@ -2,7 +2,6 @@
 
 import { useDeferredValue, useMemo, useState } from 'react';
 import { addAgenda } from '../../../../shared/doc/commands/add-agenda.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
@@ -10,7 +9,9 @@ import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
@@ -46,7 +47,8 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
   const { now, ownZone } = useServices();
   const { list } = usePlanPeople();
   const days = useMeeting((meeting) => meeting.days);
-  const zone = useMeeting((meeting) => meeting.meta.timeZone);
+  // An agenda from elsewhere is written in the meeting's times.
+  const times = useTimeFormat().in('meeting');
   const [text, setText] = useState(given);
   const [into, setInto] = useState(day);
   const [aliases, setAliases] = useState<ReadonlyMap<string, string>>(new Map());
@@ -97,9 +99,9 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
           <Select
             label={t('plan.paste.target')}
             size="sm"
-            items={days.map(({ id, date: each }, i) => ({
-              id,
-              label: t('plan.day.numbered', { number: i + 1, name: formatDate(each, 'short') }),
+            items={days.map((each, i) => ({
+              id: each.id,
+              label: t('plan.day.numbered', { number: i + 1, name: plannedDay(times, each).date('short') }),
             }))}
             value={into}
             onChange={setInto}
@@ -112,7 +114,7 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
     >
       {agenda && (
         <>
-          <PastePreview days={previewOf(placed, days)} zone={zone} people={people} />
+          <PastePreview days={previewOf(placed, days)} times={times} people={people} />
           <PasteFindings
             people={agenda.people}
             findings={agenda.findings}

@@ -1,12 +1,11 @@
 import { CircleCheck } from 'lucide-react';
-import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
-import type { AgendaItem, Block, Day, Person } from '../../../../shared/domain/meeting.ts';
+import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
+import type { Block, Day, Person } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
-import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
+import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { KIND_NAMES } from '../days/rows/item-row.tsx';
@@ -22,33 +21,42 @@ export interface PreviewDay {
 /** The agenda as it would be added, with the times it would have. */
 export function PastePreview(props: {
   readonly days: readonly PreviewDay[];
-  readonly zone: TimeZone | null;
+  readonly times: TimeFormat;
   readonly people: PeopleById;
 }) {
+  const { times } = props;
+  const start = t('plan.paste.start');
+  const differs = props.days.some(({ day }) => plannedDay(times, day).differs);
   return (
     <table className={styles.table}>
       <thead>
         <tr>
-          <th>{t('plan.paste.start')}</th>
+          <th>{differs ? times.labelDate(start) : start}</th>
           <th>{t('plan.table.minutes')}</th>
           <th>{t('plan.topic')}</th>
           <th>{t('plan.table.presenters')}</th>
         </tr>
       </thead>
       {props.days.map(({ day, isNew, blocks }) => {
-        const plan = planDay(day, props.zone);
+        const [plan, format] = [dayPlan(day, times.meetingZone), plannedDay(times, day)];
         return (
           <tbody key={day.id}>
             {(props.days.length > 1 || isNew) && (
               <tr>
                 <th colSpan={4} scope="rowgroup" className={styles.day}>
-                  {formatDate(day.date, 'weekday')}
+                  {format.date('weekday')}
                   {isNew && <Chip>{t('plan.paste.newDate')}</Chip>}
                 </th>
               </tr>
             )}
             {blocks.map((block) => (
-              <BlockLines key={block.id} block={block} plan={plan} people={props.people} />
+              <BlockLines
+                key={block.id}
+                block={block}
+                plan={plan}
+                format={format.bare}
+                people={props.people}
+              />
             ))}
           </tbody>
         );
@@ -57,8 +65,13 @@ export function PastePreview(props: {
   );
 }
 
-function BlockLines(props: { readonly block: Block; readonly plan: DayPlan; readonly people: PeopleById }) {
-  const { block, plan, people } = props;
+function BlockLines(props: {
+  readonly block: Block;
+  readonly plan: DayPlan;
+  readonly format: DayFormat;
+  readonly people: PeopleById;
+}) {
+  const { block, plan, format, people } = props;
   const moderators = namesOf(block.moderators, people).join(', ');
   return (
     <>
@@ -76,7 +89,7 @@ function BlockLines(props: { readonly block: Block; readonly plan: DayPlan; read
       )}
       {block.items.map((item) => (
         <tr key={item.id} className={item.cancelled === null ? undefined : styles.cancelled}>
-          <td className={styles.figures}>{startOf(item, plan)}</td>
+          <td className={styles.figures}>{format.slot(plan.slots.get(item.id)?.from ?? null)}</td>
           <td className={styles.figures}>{item.duration}</td>
           <td dir="auto" className={styles.topic}>
             {item.title}
@@ -87,11 +100,6 @@ function BlockLines(props: { readonly block: Block; readonly plan: DayPlan; read
       ))}
     </>
   );
-}
-
-function startOf(item: AgendaItem, plan: DayPlan): string {
-  const start = plan.slots.get(item.id)?.start ?? null;
-  return start === null ? '' : formatClock(start);
 }
 
 /** Who is new, and what was not understood; a name that looks like somebody's is put right here. */

@@ -3,13 +3,14 @@
 
 import { useMemo, useState } from 'react';
 import { mergeIntoProposal, mergeProposal } from '../../../../shared/doc/commands/proposals.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { canMergeInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ComboBox } from '../../../ui/controls/combo-box.tsx';
 import type { Choice } from '../../../ui/controls/select.tsx';
@@ -66,6 +67,7 @@ export function MergeForm({ proposal, onDone }: FormProps) {
 
 /** Open proposals first, then what is on the agenda. */
 function useTargets(proposal: Proposal): readonly TargetChoice[] {
+  const times = useTimeFormat();
   const { byId } = usePlanPeople();
   const proposals = useMeeting((meeting) => meeting.proposals);
   const days = useMeeting((meeting) => meeting.days);
@@ -91,11 +93,11 @@ function useTargets(proposal: Proposal): readonly TargetChoice[] {
             ({ id, title }): TargetChoice => ({
               id: `item ${id}`,
               label: title || t('common.untitledItem'),
-              description: t('proposals.merge.item', { date: formatDate(day.date, 'short') }),
+              description: t('proposals.merge.item', { date: plannedDay(times, day).date('short') }),
               target: { kind: 'item', id },
             }),
           ),
       ),
     ];
-  }, [byId, days, proposal.id, proposals]);
+  }, [byId, days, proposal.id, proposals, times]);
 }

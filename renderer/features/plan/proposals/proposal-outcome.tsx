@@ -3,15 +3,16 @@
 
 import { ArrowRight, Merge, Split } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { DayId, ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Meeting, Proposal } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { mergedInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useShowProposal } from '../show-proposal.ts';
 import styles from './proposals.module.css';
@@ -58,7 +59,8 @@ function ItemLink(props: {
   readonly isMerged: boolean;
   readonly onDay: (day: DayId) => void;
 }) {
-  const place = useMeeting((meeting) => placeOf(meeting, props.item));
+  const times = useTimeFormat();
+  const place = useMeeting((meeting) => placeOf(meeting, props.item, times));
   if (!place) return null;
   const show = () => {
     props.onDay(place.day);
@@ -124,11 +126,12 @@ interface ItemPlace {
   readonly cancelled: string | null;
 }
 
-export function placeOf(meeting: Meeting, item: ItemId): ItemPlace | null {
+export function placeOf(meeting: Meeting, item: ItemId, times: TimeFormat): ItemPlace | null {
   const found = findItem(meeting.days, item);
   if (!found) return null;
   const { day } = found;
-  const start = dayPlan(day, meeting.meta.timeZone).slots.get(item)?.start ?? null;
-  const when = `${formatDate(day.date, 'short')}${start === null ? '' : ` ${formatClock(start)}`}`;
+  const format = plannedDay(times, day);
+  const time = format.slot(dayPlan(day, times.meetingZone).slots.get(item)?.from ?? null);
+  const when = time ? `${format.bare.date('short')} ${time}` : format.date('short');
   return { day: day.id, title: found.item.title, when, cancelled: found.item.cancelled };
 }

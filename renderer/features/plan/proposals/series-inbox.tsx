@@ -7,6 +7,7 @@ import type { InboxTopic } from '../../../../shared/domain/series/inbox.ts';
 import { isPast, type Series } from '../../../../shared/domain/series/series-registers.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { editOpen } from '../../../session/library/edit-stored.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { scheduleTopic } from '../../../session/series/edit-series.ts';
@@ -40,6 +41,7 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
   const { show } = useToasts();
   const heading = useId();
   const today = useToday(useMeeting(({ meta }) => meta.timeZone));
+  const listed = useListedDays();
   const inbox = useInbox(series, today, useKeptMeetings()?.all ?? []);
   // The registers follow the agenda a moment later.
   const taken = useMeeting(({ days }) =>
@@ -70,7 +72,7 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
               <TicketText text={topic.title || t('common.untitledItem')} />
             </h4>
             <p className={styles.asked}>
-              <TopicFacts topic={topic} today={today} />
+              <TopicFacts topic={topic} today={today} dayOf={listed} />
             </p>
             <div className={styles.acts}>
               <Button

@@ -3,7 +3,6 @@
 import { type ReactNode, useId, useMemo, useState } from 'react';
 import { approveMinutes, withdrawApproval } from '../../../../shared/doc/commands/publish.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
@@ -17,6 +16,7 @@ import { editStored } from '../../../session/library/edit-stored.ts';
 import type { Act } from '../../../session/library/lock.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
 import { useToday } from '../../../session/series/use-today.ts';
@@ -49,6 +49,7 @@ export function ApprovalPanel(props: PanelProps): ReactNode {
 function Minutes(
   props: PanelProps & { readonly review: OpenReview; readonly earlier: MeetingRegister },
 ): ReactNode {
+  const listed = useListedDays();
   const { review, earlier } = props;
   const { own, series } = review;
   const id = earlier.meeting;
@@ -111,7 +112,7 @@ function Minutes(
       <h2 id={heading}>
         <a href={props.minutesHref(id)}>
           {earlier.firstDay
-            ? t('publish.approval.of', { date: formatDate(earlier.firstDay, 'long') })
+            ? t('publish.approval.of', { date: listed(id, earlier.firstDay).date('long') })
             : t('common.minutes')}
         </a>
       </h2>

@@ -1,7 +1,7 @@
 import { History } from 'lucide-react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { earlierPath, useEarlierTalk } from '../../../session/meeting/text/earlier-talk.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Popover } from '../../../ui/overlays/popover.tsx';
@@ -21,24 +21,35 @@ export function DiscussedBefore({ item }: { readonly item: ItemId }) {
           </Button>
         }
       >
-        {(close) => (
-          <ul className={styles.talks}>
-            {talks.map((talk) => (
-              <li key={`${talk.meeting} ${talk.item ?? talk.proposal}`}>
-                <a className={styles.talk} href={`#${earlierPath(talk)}`} onClick={close}>
-                  <span className={styles.title}>{talk.title || t('common.untitledItem')}</span>
-                  {talk.outcome && <span className={styles.outcome}>{talk.outcome}</span>}
-                  <span className={styles.where}>
-                    {[talk.date && formatDate(talk.date, 'long'), talk.meetingTitle]
-                      .filter(Boolean)
-                      .join(', ')}
-                  </span>
-                </a>
-              </li>
-            ))}
-          </ul>
-        )}
+        {(close) => <Talks talks={talks} close={close} />}
       </Popover>
     </li>
+  );
+}
+
+function Talks({
+  talks,
+  close,
+}: {
+  readonly talks: ReturnType<typeof useEarlierTalk>;
+  readonly close: () => void;
+}) {
+  const listed = useListedDays();
+  return (
+    <ul className={styles.talks}>
+      {talks.map((talk) => (
+        <li key={`${talk.meeting} ${talk.item ?? talk.proposal}`}>
+          <a className={styles.talk} href={`#${earlierPath(talk)}`} onClick={close}>
+            <span className={styles.title}>{talk.title || t('common.untitledItem')}</span>
+            {talk.outcome && <span className={styles.outcome}>{talk.outcome}</span>}
+            <span className={styles.where}>
+              {[talk.date && listed(talk.meeting, talk.date).date('long'), talk.meetingTitle]
+                .filter(Boolean)
+                .join(', ')}
+            </span>
+          </a>
+        </li>
+      ))}
+    </ul>
   );
 }

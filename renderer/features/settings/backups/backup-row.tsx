@@ -1,8 +1,10 @@
 import { useState } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type BackupEntry, backupTime } from '../../../session/library/backups.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import styles from './backups.module.css';
@@ -18,10 +20,12 @@ export function BackupRow(props: {
   readonly onDelete: () => void;
 }) {
   const { entry, busy } = props;
+  const listed = useListedDays();
+  const { ownZone } = useServices();
   const [chosen, setChosen] = useState<number | null>(null);
   const [isDeleting, setDeleting] = useState(false);
   const time = entry.times.find((each) => each === chosen) ?? entry.times[0] ?? 0;
-  const date = props.date && formatDate(props.date, 'shortWithYear');
+  const date = props.date && listed(entry.meeting as MeetingId, props.date).date('shortWithYear');
   const title = [backupTitle(entry), date].filter(Boolean).join(', ');
   const isHere = entry.place === 'present' || entry.place === 'trash';
   return (
@@ -42,7 +46,10 @@ export function BackupRow(props: {
           <Select
             label={t('desktop.restore.backupOf', { title })}
             hideLabel
-            items={entry.times.map((each) => ({ id: String(each), label: backupTime(each, entry.times) }))}
+            items={entry.times.map((each) => ({
+              id: String(each),
+              label: backupTime(each, entry.times, ownZone),
+            }))}
             value={String(time)}
             onChange={(id) => setChosen(Number(id))}
           />

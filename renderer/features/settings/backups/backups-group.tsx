@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSettings } from '../../../../shared/ipc/backups.ts';
 import { type Backups, backupTime } from '../../../session/library/backups.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Switch } from '../../../ui/controls/switch.tsx';
 import { Group, Row } from '../settings-rows.tsx';
@@ -34,8 +35,9 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
     await backups.run('export');
     return t('desktop.backup.exported');
   };
+  const { ownZone } = useServices();
   const lastRun = doneAt
-    ? t('desktop.backup.upToDate', { time: backupTime(doneAt) })
+    ? t('desktop.backup.upToDate', { time: backupTime(doneAt, [], ownZone) })
     : t('desktop.backup.notChecked');
   return (
     <Group id="backups" name={t('desktop.backup.title')}>

@@ -4,11 +4,12 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
+import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { mergeWords } from '../../../session/meeting/room/sync-log.ts';
-import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
+import { useTimeFormat, useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import type { Merge, MergedChange } from '../../../session/sync-types.ts';
 import { IconButton } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -38,6 +39,7 @@ export function MergedPanel({ merge: id, itemHref, onClose }: MergedPanelProps) 
 
 function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<MergedPanelProps, 'itemHref'>) {
   const times = useTimeFormat();
+  const offer = useZoneOffer();
   const places = useMemo(() => byPlace(merge.changes), [merge]);
   const count = merge.changes.length;
   const { at, step } = useSteps(count);
@@ -72,6 +74,7 @@ function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<Mer
           onPress={() => step(1)}
         />
       </div>
+      {offer && <p className={styles.words}>{t('common.changesInZone', { city: zoneCity(offer.zone) })}</p>}
       {places.map(({ key, place, item, list }) => (
         <section key={key} aria-label={place} className={styles.place}>
           <div className={styles.head}>

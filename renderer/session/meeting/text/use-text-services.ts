@@ -20,7 +20,7 @@ export function useTextServices() {
       openLink: (url: string) => host.openExternal(url),
       readTitle: host.readTitle,
       addPerson: (name: string) => addPerson(doc, newId, { name, kind: 'named' }),
-      findLater: findLaterIn(library, id),
+      findLater: findLaterIn(library, id, { ownZone, zoneChoice: 'own' }),
       here: () => {
         const { people } = meeting.getState();
         const names = sync.people

@@ -15,9 +15,12 @@ import {
   NOBODY,
   placeOf,
 } from '../../../../renderer/features/actions/model/find-actions.ts';
+import type { ListedDays } from '../../../../renderer/session/library/meeting-times.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { DecisionId, PersonId } from '../../../../shared/domain/ids.ts';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
 import { date, line, person, register, rows } from './action-rows.ts';
 
@@ -25,7 +28,9 @@ import { date, line, person, register, rows } from './action-rows.ts';
 const today = date('2026-03-11');
 
 function grouped(registers: readonly MeetingRegister[], by: GroupBy, order = BY_DUE) {
-  const context = { people: knowPeople(registers), today };
+  const times = timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' });
+  const listed: ListedDays = (_, date) => times.day(date, null);
+  const context = { people: knowPeople(registers), today, listed };
   return arrangeActions(actionEntries(registers), by, order, context).map((group) => [
     group.title,
     ...group.actions.map(({ text }) => text),

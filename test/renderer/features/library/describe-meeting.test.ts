@@ -5,13 +5,14 @@ import {
   templateWords,
 } from '../../../../renderer/features/library/describe-meeting.ts';
 import type { MeetingSummary } from '../../../../renderer/features/library/meeting-summary.ts';
-import { dateMark, otherYear, whenOf } from '../../../../renderer/session/library/meeting-times.ts';
+import { dateMark, pastWhen, whenOf } from '../../../../renderer/session/library/meeting-times.ts';
+import type { Reader } from '../../../../shared/domain/calendar/time-format.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { aSummary, date } from './a-summary.ts';
 
-const berlin = 'Europe/Berlin' as TimeZone;
-const phoenix = 'America/Phoenix' as TimeZone;
+const berlin: Reader = { ownZone: 'Europe/Berlin' as TimeZone, zoneChoice: 'own' };
+const phoenix: Reader = { ownZone: 'America/Phoenix' as TimeZone, zoneChoice: 'own' };
 
 describe('when a meeting is', () => {
   test('stands in one’s own zone, the meeting’s in brackets', () => {
@@ -26,6 +27,9 @@ describe('when a meeting is', () => {
     const evening = aSummary({ startMinutes: 22 * 60, endMinutes: 23 * 60 });
     expect(whenOf(evening, berlin)).toBe('Wed 06:00–07:00 (22:00 Phoenix)');
     expect(dateMark(evening, berlin)).toEqual({ day: '11', month: 'Mar' });
+    const chosen: Reader = { ...berlin, zoneChoice: 'meeting' };
+    expect(whenOf(evening, chosen)).toBe('Tue 22:00–23:00 Phoenix');
+    expect(pastWhen(evening, Date.parse('2026-04-01') as never, chosen)).toBe('10 Mar 2026 (Phoenix)');
     expect(dateMark(evening, phoenix)).toEqual({ day: '10', month: 'Mar' });
   });
 
@@ -35,12 +39,13 @@ describe('when a meeting is', () => {
 
   test('of several days is their range', () => {
     const spring = aSummary({ lastDay: date('2026-03-12'), dayCount: 3 });
-    expect(whenOf(spring, berlin)).toBe('10–12 Mar 2026, 3 days');
+    expect(whenOf(spring, phoenix)).toBe('10–12 Mar 2026, 3 days');
+    expect(whenOf(spring, berlin)).toBe('10–12 Mar 2026 (Phoenix), 3 days');
   });
 
   test('without a day or a start is said in words', () => {
     expect(whenOf(aSummary({ firstDay: null, lastDay: null }), berlin)).toBe('No date yet');
-    expect(whenOf(aSummary({ startMinutes: null }), berlin)).toBe('Tuesday 10 March');
+    expect(whenOf(aSummary({ startMinutes: null }), berlin)).toBe('Tuesday 10 March (Phoenix)');
     expect(dateMark(aSummary({ firstDay: null }), berlin)).toBeNull();
   });
 });
@@ -110,6 +115,6 @@ describe('the state of a meeting', () => {
 
 test('a past meeting names its year once that year is over', () => {
   const yearOn = (day: string) =>
-    otherYear(aSummary({ firstDay: '2011-01-19' as never }), Date.parse(day) as never, berlin);
+    pastWhen(aSummary({ firstDay: '2011-01-19' as never }), Date.parse(day) as never, berlin);
   expect([yearOn('2011-12-30'), yearOn('2012-01-02')]).toEqual(['', '2011']);
 });

@@ -1,4 +1,5 @@
 // What the series page lists, and what deleting does, on a real library.
+
 import { beforeEach, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import {
@@ -32,6 +33,7 @@ import { editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
 import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import { setMembership } from '../../../../shared/doc/series/plan.ts';
+import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ActionId, ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -39,6 +41,7 @@ import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { nextDates } from '../../../../shared/domain/series/series-registers.ts';
 import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { action, decision, remark } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, retype, rewrite, startDesk, weekly } from '../../session/series/desk.ts';
 import { testPage } from '../../session/test-session.ts';
@@ -95,7 +98,14 @@ test('the coming dates mix the rule, added meetings and skipped dates, and follo
     const days = [next, ...later].map(
       (each) => `${each?.firstDay?.slice(5)}${each?.isSkipped ? ' skipped' : ''}`,
     );
-    return [ruleWords(listed.document?.plan ?? { rules: [] }, today), ...days, hasMore];
+    return [
+      ruleWords(
+        listed.document?.plan ?? { rules: [] },
+        timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' }).day(today, null),
+      ),
+      ...days,
+      hasMore,
+    ];
   };
   expect(await shown()).toEqual(['Weekly on Tuesday', '11-03', '11-10', '11-17', '11-24', true]);
   await skipMeeting(services, id, date('2026-11-03'));

@@ -1,4 +1,5 @@
 // Meetings as releases before 0.3 left them: a name, a rule in each, and copies of the open tasks.
+
 import { beforeEach, expect, test } from 'vitest';
 import { TAKEN } from '../../../../renderer/session/access/series-link.ts';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
@@ -16,7 +17,7 @@ import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import { duplicateOf } from '../../../../shared/domain/series/conflicts.ts';
 import { nextMeetingId, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
-import type { Instant } from '../../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { action, ids } from '../../../shared/publish/sample-record.ts';
 import { testPage } from '../test-session.ts';
 import { date, NEWS, retype, startDesk, weekly } from './desk.ts';
@@ -154,7 +155,9 @@ test('the copies of a task are one: the latest edit counts, and other wordings b
   expect(await shown()).toEqual([[FIRST, 'pay $5000', 'open']]);
   await edit(SECOND, (doc) => retype(doc, PAY, 'pay $50'));
   expect(await shown()).toEqual([[SECOND, 'pay $50', 'open', 'Marco: pay $5000']]);
-  expect((await findLaterIn(library, FIRST)('pay'))?.href).toContain(SECOND);
+  expect(
+    (await findLaterIn(library, FIRST, { ownZone: 'UTC' as TimeZone, zoneChoice: 'own' })('pay'))?.href,
+  ).toContain(SECOND);
   await edit(THIRD, (doc) => editAction(doc, NEWS, 'pay' as ActionId, { status: 'done' }));
   expect(await shown()).toEqual([[THIRD, 'pay $500', 'done', 'Marco: pay $5000', 'Marco: pay $50']]);
   await library.remove(FIRST);

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { formatDate } from '../../../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { useMeetingCalendar } from '../../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../../ui/overlays/dialog.tsx';
@@ -30,6 +30,7 @@ function DateForm(props: {
 }) {
   const [text, setText] = useState<string>(props.date);
   const date = asCalendarDate(text);
+  const calendar = useMeetingCalendar();
   return (
     <form
       className={styles.form}
@@ -41,12 +42,12 @@ function DateForm(props: {
       }}
     >
       <TextField
-        label={t('common.date')}
+        label={calendar(props.date).labelDate(t('common.date'))}
         type="date"
         value={text}
         onChange={setText}
         autoFocus
-        description={date ? formatDate(date, 'weekday') : t('plan.date.hint')}
+        description={date ? calendar(date).date('weekday') : t('plan.date.hint')}
       />
       <p>
         <Button type="submit" variant="primary" isDisabled={!date}>

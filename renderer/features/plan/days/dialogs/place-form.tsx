@@ -1,9 +1,10 @@
 import { useState } from 'react';
 import type { BlockPlace } from '../../../../../shared/doc/commands/item-places.ts';
-import { formatDate } from '../../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../../shared/domain/ids.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { Select } from '../../../../ui/controls/select.tsx';
 import styles from '../../plan-view.module.css';
@@ -18,6 +19,7 @@ export function PlaceForm(props: {
   readonly onPlace: (place: BlockPlace, day: DayId | null) => void;
 }) {
   const { moving } = props;
+  const times = useTimeFormat();
   const days = useMeeting((meeting) => meeting.days);
   const [day, setDay] = useState(props.startDay);
   const [chosen, setChosen] = useState<BlockPlace | null>(null);
@@ -34,7 +36,7 @@ export function PlaceForm(props: {
       {days.length > 1 && (
         <Select
           label={t('plan.day.label')}
-          items={days.map(({ id, date }) => ({ id, label: formatDate(date, 'weekday') }))}
+          items={days.map((each) => ({ id: each.id, label: plannedDay(times, each).date('weekday') }))}
           value={day}
           onChange={(id) => {
             setDay(id);

@@ -1,14 +1,15 @@
 import type { BlockPlace } from '../../../../../shared/doc/commands/item-places.ts';
-import { formatClock } from '../../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../../shared/domain/people/person-search.ts';
 import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { type PlaceChoice, placesIn } from '../../../../session/meeting/agenda/move-target.ts';
 import { newItem } from '../../../../session/meeting/agenda/moved-days.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { Select } from '../../../../ui/controls/select.tsx';
 import { previewMove } from '../../logic/drag-preview.ts';
 import { usualPlace } from '../../logic/usual-place.ts';
@@ -38,6 +39,7 @@ export function PlaceSelect(props: {
   const days = useMeeting((meeting) => meeting.days);
   const zone = useMeeting((meeting) => meeting.meta.timeZone);
   const noun = useBlockNoun();
+  const times = useTimeFormat();
   if (!day) return null;
   const choices = placesIn(day, moving);
   const items = moving.flatMap((id) => findItem(days, id)?.item ?? []);
@@ -48,10 +50,10 @@ export function PlaceSelect(props: {
       label={t('plan.position.label')}
       items={choices.map((choice) => {
         const start =
-          previewMove(day, zone, [first, ...others], choice.place).plan.slots.get(first.id)?.start ?? null;
+          previewMove(day, zone, [first, ...others], choice.place).plan.slots.get(first.id)?.from ?? null;
         return {
           id: keyOf(choice.place),
-          label: `${start === null ? '' : `${formatClock(start)}  `}${placeWords(day, choice, byId, noun)}`,
+          label: `${start === null ? '' : `${plannedDay(times, day).slot(start)}  `}${placeWords(day, choice, byId, noun)}`,
         };
       })}
       value={value ? keyOf(value) : null}

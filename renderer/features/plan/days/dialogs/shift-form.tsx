@@ -1,11 +1,10 @@
 import { useState } from 'react';
-import { dayClock } from '../../../../../shared/domain/calendar/day-clock.ts';
-import { formatClock } from '../../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../../session/meeting/agenda/day-plan.ts';
+import { dayPlan, plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
+import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { parseShift } from '../../logic/shift-starts.ts';
@@ -18,13 +17,12 @@ export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly o
   const { shift } = useItemActs();
   const [text, setText] = useState('15');
   const by = parseShift(text);
+  const times = useTimeFormat();
   const start = useMeeting((meeting) => {
     const day = findItem(meeting.days, items[0] ?? null)?.day;
     const zone = meeting.meta.timeZone;
     const from = day && items[0] && (dayPlan(day, zone).slots.get(items[0])?.from ?? null);
-    return day && typeof from === 'number'
-      ? formatClock(dayClock(day.date, zone).shown(from + (by ?? 0)))
-      : '';
+    return day && typeof from === 'number' ? plannedDay(times, day).slot(from + (by ?? 0)) : '';
   });
   return (
     <form

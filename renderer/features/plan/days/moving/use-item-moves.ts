@@ -6,15 +6,15 @@ import type { Place } from '../../../../../shared/doc/commands/item-places.ts';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import { moveItems } from '../../../../../shared/doc/commands/move-items.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
-import { formatClock, formatDate } from '../../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../../shared/i18n/message.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../../session/meeting/agenda/day-plan.ts';
+import { dayPlan, plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { findPlace, itemsAt, type Step, stepTarget } from '../../../../session/meeting/agenda/move-target.ts';
 import { withMove } from '../../../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../../session/meeting/agenda/pins-after-move.ts';
+import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../../plan-context.tsx';
 
@@ -40,6 +40,7 @@ const EDGE: Readonly<Record<Step, MessageKey>> = {
 /** `onDay` is told when items went to another day, so that it can be shown. */
 export function useItemMoves(onDay: (day: number) => void): ItemMoves {
   const { doc, read } = usePlan();
+  const times = useTimeFormat();
 
   const describe = useCallback(
     (item: ItemId) => {
@@ -47,8 +48,8 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const at = findPlace(days, item);
       const day = at && days[at.day];
       if (!day) return '';
-      const start = dayPlan(day, meta.timeZone).slots.get(item)?.start ?? null;
-      const starts = start === null ? 'none' : formatClock(start);
+      const from = dayPlan(day, meta.timeZone).slots.get(item)?.from ?? null;
+      const starts = plannedDay(times, day).slot(from) || 'none';
       if (at.round)
         return t('plan.move.slot', {
           position: at.index + 1,
@@ -60,7 +61,7 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const total = day.blocks.reduce((sum, block) => sum + block.items.length, 0);
       return t('plan.move.position', { position: before + at.index + 1, total, time: starts });
     },
-    [read],
+    [read, times],
   );
 
   const moveTo = useCallback(
@@ -82,12 +83,12 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const day = to && days[to.day];
       if (!day || moved.length === 0) return;
       const where =
-        to.day === from.day ? '' : t('plan.move.toDate', { date: formatDate(day.date, 'weekday') });
+        to.day === from.day ? '' : t('plan.move.toDate', { date: plannedDay(times, day).date('weekday') });
       if (to.day !== from.day) onDay(to.day);
       const count = moved.length > 1 ? t('plan.move.count', { count: moved.length }) : '';
       announce([count, where, describe(first)].filter(Boolean).join(' '));
     },
-    [describe, doc, onDay, read],
+    [describe, doc, onDay, read, times],
   );
 
   return useMemo(

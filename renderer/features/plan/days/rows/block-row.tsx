@@ -3,7 +3,6 @@ import { memo, useContext, useState } from 'react';
 import { editBlock } from '../../../../../shared/doc/commands/blocks.ts';
 import { addItem } from '../../../../../shared/doc/commands/items.ts';
 import { setModerators } from '../../../../../shared/doc/commands/people.ts';
-import { formatClock } from '../../../../../shared/domain/calendar/display.ts';
 import type { BlockId, DayId } from '../../../../../shared/domain/ids.ts';
 import type { Block } from '../../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
@@ -34,7 +33,7 @@ export const BlockRow = memo(function BlockRow(props: {
   readonly index: number;
   readonly isLast: boolean;
   /** By the clocks of the first column. */
-  readonly start: number | null;
+  readonly start: string;
   /** The budget as plain numbers, so that blocks nothing changed in are not drawn again; `null` where there is none. */
   readonly available: number | null;
   readonly used: number;
@@ -46,7 +45,7 @@ export const BlockRow = memo(function BlockRow(props: {
   const [naming, setNaming] = useState(false);
   return (
     <tr data-block={block} className={cx(styles.row, styles.block)}>
-      <td className={styles.blockTime}>{start === null ? '' : formatClock(start)}</td>
+      <td className={styles.blockTime}>{start}</td>
       <th scope="row" className={styles.blockWho}>
         {(title !== '' || naming) && (
           <EditCell

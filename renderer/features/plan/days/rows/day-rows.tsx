@@ -3,10 +3,10 @@
 // the focus and what is being typed in it.
 
 import { memo } from 'react';
+import type { DayFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem, Block, Day } from '../../../../../shared/domain/meeting.ts';
-import type { DayPlan, PlannedStretch } from '../../../../../shared/domain/plan/plan-times.ts';
-import type { TimeZone } from '../../../../../shared/domain/time.ts';
+import type { DayPlan } from '../../../../../shared/domain/plan/plan-times.ts';
 import { blockBudget } from '../../logic/block-budget.ts';
 import type { DragPreview } from '../../logic/drag-preview.ts';
 import { type DayWarning, warningKey } from '../../logic/warning.ts';
@@ -20,10 +20,7 @@ import { WarningRow } from './warning-row.tsx';
 export interface DayRowsProps {
   readonly day: Day;
   readonly plan: DayPlan;
-  readonly zone: TimeZone | null;
-  /** What the reader's clocks show after so many real minutes of the day; `null` where they show the same. */
-  readonly toOwn: ((elapsed: number) => number) | null;
-  readonly mine: boolean;
+  readonly format: DayFormat;
   readonly warnings: readonly DayWarning[];
   readonly onLeave: (warning: DayWarning) => void;
   readonly fresh: ItemId | null;
@@ -33,14 +30,9 @@ export interface DayRowsProps {
 }
 
 export const DayRows = memo(function DayRows(props: DayRowsProps) {
-  const { zone, toOwn, mine, drag, selected } = props;
+  const { format, drag, selected } = props;
   const { day, plan } = drag ?? props;
   const { readOnly } = usePlan();
-  const ownAt = (elapsed: number | null | undefined) =>
-    toOwn && typeof elapsed === 'number' ? toOwn(elapsed) : null;
-  /** The start as the first column shows it. */
-  const startOf = (stretch: PlannedStretch | null | undefined) =>
-    (mine ? ownAt(stretch?.from) : null) ?? stretch?.start ?? null;
 
   const isBlank = isBlankDay(props.day);
   const headOf = (block: Block, index: number) => {
@@ -55,7 +47,7 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         moderators={block.moderators}
         index={index}
         isLast={index === day.blocks.length - 1}
-        start={startOf(plan.blocks.get(block.id))}
+        start={format.bare.slot(plan.blocks.get(block.id)?.from ?? null)}
         available={budget?.available ?? null}
         used={budget?.used ?? 0}
         usedAtMost={budget?.usedAtMost ?? 0}
@@ -73,23 +65,21 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         item={item}
         block={block.id}
         round={round}
-        start={slot?.start ?? null}
-        end={slot?.end ?? null}
-        ownStart={ownAt(slot?.from)}
-        ownEnd={ownAt(slot?.to)}
+        from={slot?.from ?? null}
+        to={slot?.to ?? null}
         pinned={slot?.pinned ?? false}
-        zone={zone}
-        mine={mine}
+        format={format}
         hasWarning={warnings.length > 0}
         isNew={props.fresh === item.id}
         dragged={isDragged}
         together={selected.includes(item.id) ? selected.length : 0}
-        wasStart={startOf(drag?.was.get(item.id))}
+        wasFrom={drag?.was.get(item.id)?.from ?? null}
       />,
       ...warnings.map((warning) => (
         <WarningRow
           key={warningKey(warning)}
           warning={warning}
+          format={format}
           item={item}
           block={block.id}
           onLeave={props.onLeave}
@@ -113,8 +103,7 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         block={block.id}
         round={round}
         isFirst={isBlank}
-        date={day.date}
-        zone={zone}
+        format={format}
         to={endOf(items, plan) ?? (round && plan.slots.get(round)?.from) ?? null}
       />
     ),

@@ -20,10 +20,10 @@ import {
 import { memo, useContext } from 'react';
 import { useLocation } from 'wouter';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
-import { formatDate } from '../../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { useListedDays } from '../../../../session/library/use-listed-days.ts';
 import { plannedStart } from '../../../../session/meeting/agenda/day-plan.ts';
 import { type Step, stepTarget } from '../../../../session/meeting/agenda/move-target.ts';
 import { earlierPath, useEarlierTalk } from '../../../../session/meeting/text/earlier-talk.tsx';
@@ -52,6 +52,7 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
   const [, navigate] = useLocation();
   const entriesOf = useEntries(props);
   const earlier = useEarlierTalk(item.id);
+  const listed = useListedDays();
   const tickets = useTicketEntries(item.title);
   const items = () => {
     const open: MenuEntry = {
@@ -62,7 +63,7 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
     };
     const before = earlier.slice(0, 2).map((talk, index): MenuEntry => {
       const label = talk.date
-        ? t('plan.item.discussedOn', { date: formatDate(talk.date, 'long') })
+        ? t('plan.item.discussedOn', { date: listed(talk.meeting, talk.date).date('long') })
         : t('plan.item.discussedIn', { meeting: talk.meetingTitle });
       return {
         id: `before-${index}`,

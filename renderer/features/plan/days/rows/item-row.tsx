@@ -13,13 +13,12 @@ import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
 import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
-import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
 import { TicketName } from '../../../../ui/text/tickets.tsx';
 import { EditCell } from '../../edit-cell.tsx';
-import { formatSlot, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
+import { otherZone, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { FromProposals } from '../../proposals/from-proposals.tsx';
 import { DayActsContext } from '../day-acts.tsx';
@@ -33,8 +32,6 @@ import { UsualTime } from './usual-time.tsx';
 
 export interface ItemRowProps extends RowTimes {
   readonly item: AgendaItem;
-  /** Which clocks are the first column: the meeting's, or with `mine` the reader's. */
-  readonly mine: boolean;
   readonly hasWarning: boolean;
   readonly isNew: boolean;
   readonly block: BlockId;
@@ -44,8 +41,8 @@ export interface ItemRowProps extends RowTimes {
   readonly dragged: boolean;
   /** Of how many selected rows it is one; 0 when it is not. */
   readonly together: number;
-  /** When it starts now, in the first column, while something is dragged that would change it. */
-  readonly wasStart: number | null;
+  /** When it starts now, while something is dragged that would change it. */
+  readonly wasFrom: number | null;
 }
 
 export const KIND_NAMES = {
@@ -56,10 +53,9 @@ export const KIND_NAMES = {
 } as const;
 
 export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
-  const { item, mine, round, together, isNew } = props;
+  const { item, round, together, isNew } = props;
   const isSlot = round !== null;
   const { doc, newId, readOnly } = usePlan();
-  const times = useTimeFormat();
   const { startTitle } = useContext(DayActsContext);
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
@@ -93,15 +89,9 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         )}
       </td>
       <Cell className={styles.time}>
-        <TimeCell
-          item={item}
-          name={name}
-          times={props}
-          own={mine && props.ownStart !== null}
-          wasStart={props.wasStart}
-        />
+        <TimeCell item={item} name={name} times={props} wasFrom={props.wasFrom} />
       </Cell>
-      <Cell className={styles.own}>{formatSlot(props.ownStart, null)}</Cell>
+      <Cell className={styles.own}>{otherZone(props.format)?.bare.slot(props.from)}</Cell>
       <Cell className={styles.minutes}>
         <MinutesCell item={item} name={name} />
       </Cell>
@@ -115,7 +105,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             startEditing={isNew}
             autosave={item.title !== ''}
             onCommit={(title) => {
-              nameItem(doc, newId, item, title, times);
+              nameItem(doc, newId, item, title, props.format.times);
               return null;
             }}
             readOnly={readOnly}

@@ -7,12 +7,12 @@ import { addItem } from '../../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import { dayClock } from '../../../../../shared/domain/calendar/day-clock.ts';
-import { formatDate } from '../../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
 import { pinnedFrom } from '../../../../../shared/domain/plan/plan-times.ts';
-import { type CalendarDate, MINUTE, type TimeZone } from '../../../../../shared/domain/time.ts';
+import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../../shared/i18n/translate.ts';
 import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
 import { useKeptEntry } from '../../../../session/meeting/saving/use-kept-entry.ts';
@@ -21,7 +21,6 @@ import { Chip } from '../../../../ui/display/chip.tsx';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { firstStart } from '../../logic/first-start.ts';
 import { indexByTime } from '../../logic/index-by-time.ts';
-import { formatSlot } from '../../logic/slot-words.ts';
 import { usePasteAgenda } from '../../paste/paste-host.tsx';
 import { usePlan, usePlanPeople } from '../../plan-context.tsx';
 import { addSlots } from '../add-slots.ts';
@@ -34,8 +33,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   readonly round: ItemId | null;
   /** It stands alone, and asks for the first item. */
   readonly isFirst: boolean;
-  readonly date: CalendarDate;
-  readonly zone: TimeZone | null;
+  readonly format: DayFormat;
   /** Real minutes of the day until the block ends so far: where an entry without a start would begin. */
   readonly to: number | null;
 }) {
@@ -53,7 +51,11 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
   const label = t(isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
   const placeholder = props.isFirst ? t('plan.entry.firstItem') : focused ? hint : label;
-  const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
+  const typed = text.trim() === '' ? null : parseQuickEntry(text, list);
+  const entry = typed && {
+    ...typed,
+    start: typed.start === null ? null : props.format.typed(typed.start, props.to),
+  };
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
@@ -79,10 +81,10 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
     event.preventDefault();
     const day = read().days.find(({ blocks }) => blocks.some(({ id }) => id === props.block));
     if (round !== null) {
-      const typed = pasted.split(/\r?\n/).filter((line) => line.trim() !== '');
-      const left = addSlots(doc, newId, round, typed, list);
+      const slots = pasted.split(/\r?\n/).filter((line) => line.trim() !== '');
+      const left = addSlots(doc, newId, round, slots, list);
       setLines([...lines.filter((line) => line.trim() !== ''), ...left]);
-      announce(t('plan.entry.slotsAdded', { count: typed.length - left.length, left: left.length }));
+      announce(t('plan.entry.slotsAdded', { count: slots.length - left.length, left: left.length }));
     } else if (day) paste(day.id, pasted);
   };
   return (
@@ -113,7 +115,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       </td>
       {entry && (
         <td className={styles.chips} aria-live="polite">
-          <EntryChips entry={entry} date={props.date} zone={props.zone} to={props.to} />
+          <EntryChips entry={entry} format={props.format} to={props.to} />
         </td>
       )}
     </tr>
@@ -122,19 +124,17 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
 
 function EntryChips(props: {
   readonly entry: QuickEntry;
-  readonly date: CalendarDate;
-  readonly zone: TimeZone | null;
+  readonly format: DayFormat;
   readonly to: number | null;
 }) {
-  const { entry, date, zone, to } = props;
+  const { entry, format, to } = props;
   const { byId } = usePlanPeople();
-  const clock = dayClock(date, zone);
+  const clock = dayClock(format.meetingDate, format.times.meetingZone);
   const from = entry.start === null ? to : pinnedFrom(entry.start, to, clock);
   const estimate = parseEstimate(entry.duration);
   const length = estimate ? Math.round(estimate.low / MINUTE) : null;
-  const weekday = formatDate(date, 'day');
-  const range =
-    from === null ? null : `${weekday} ${formatSlot(clock.shown(from), clock.shown(from + (length ?? 0)))}`;
+  const weekday = format.bare.date('day');
+  const range = from === null ? null : `${weekday} ${format.slot(from, from + (length ?? 0))}`;
   return (
     <>
       {range !== null && <Chip tone={entry.start === null ? 'neutral' : 'accent'}>{range}</Chip>}

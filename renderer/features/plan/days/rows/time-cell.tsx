@@ -1,27 +1,25 @@
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
-import { typedElsewhere } from '../../../../../shared/domain/calendar/day-clock.ts';
-import { formatClock, parseTypedClock } from '../../../../../shared/domain/calendar/display.ts';
+import { parseTypedClock } from '../../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
-import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
-import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { EditCell } from '../../edit-cell.tsx';
-import { formatSlot, type RowTimes, speakSlot } from '../../logic/slot-words.ts';
+import { type RowTimes, speakSlot } from '../../logic/slot-words.ts';
 import { usePlan } from '../../plan-context.tsx';
 import styles from '../day-table.module.css';
 
-/** A start that can be typed. Typing pins it, Backspace takes the pin away. `own` shows and reads the reader's zone. */
+/** A start that can be typed. Typing pins it, Backspace takes the pin away. It is read in the zone of its column. */
 export function TimeCell(props: {
   readonly item: AgendaItem;
   readonly name: string;
   readonly times: RowTimes;
-  readonly own: boolean;
-  readonly wasStart: number | null;
+  readonly wasFrom: number | null;
 }) {
-  const { item, name, times, own } = props;
-  const { doc, readOnly, read, ownZone } = usePlan();
-  const [start, end] = own ? [times.ownStart, times.ownEnd] : [times.start, times.end];
+  const { item, name, times } = props;
+  const { doc, readOnly } = usePlan();
+  const { from, to } = times;
+  const format = times.format.bare;
+  const own = format.differs && format.times.zoneChoice === 'own';
   const unpin = () => {
     if (item.start === null) return;
     editItem(doc, item.id, { start: null });
@@ -34,34 +32,28 @@ export function TimeCell(props: {
     }
     const typed = parseTypedClock(text);
     if (typed === null) return t('plan.time.invalid', { text });
-    const { days, meta } = read();
-    const date = findItem(days, item.id)?.day.date;
-    const pinned =
-      own && date !== undefined && meta.timeZone !== null
-        ? typedElsewhere(typed, start ?? 0, date, ownZone, meta.timeZone)
-        : typed;
-    editItem(doc, item.id, { start: pinned });
+    editItem(doc, item.id, { start: format.typed(typed, from) });
     announce(t('plan.time.pinned'));
     return null;
   };
-  const value = start === null ? '' : formatClock(timeOfDay(start));
+  const value = from === null ? '' : format.editable(from);
   return (
     <EditCell
       cell="time"
       autosave={false}
       label={t('plan.time.startOf', { name, own })}
-      spoken={speakSlot(times, own)}
+      spoken={speakSlot(times)}
       value={value}
       onCommit={commit}
       onClear={item.start === null ? undefined : unpin}
       readOnly={readOnly}
       placeholder="9:10"
     >
-      {props.wasStart === null ? (
-        formatSlot(start, end) || '–'
+      {props.wasFrom === null ? (
+        format.slot(from, to) || '–'
       ) : (
         <span className={styles.preview}>
-          <s>{formatSlot(props.wasStart, null)}</s> {formatSlot(start, null)}
+          <s>{format.slot(props.wasFrom)}</s> {format.slot(from)}
         </span>
       )}
     </EditCell>

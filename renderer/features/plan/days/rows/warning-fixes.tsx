@@ -4,7 +4,7 @@ import { type ReactNode, useContext } from 'react';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import { setPresenters } from '../../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
-import { formatClock } from '../../../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
@@ -18,14 +18,16 @@ const USUAL_LENGTHS = ['15', '30', '60'];
 export function WarningFixes({
   warning,
   item,
+  format,
 }: {
   readonly warning: DayWarning;
   readonly item: AgendaItem;
+  readonly format: DayFormat;
 }): ReactNode {
   const { doc } = usePlan();
   switch (warning.kind) {
     case 'overlap':
-      return <OverlapFixes warning={warning} item={item} />;
+      return <OverlapFixes warning={warning} item={item} format={format} />;
     case 'round':
       return <Fix onPress={() => editItem(doc, item.id, { duration: '' })}>{t('plan.fix.fitSlots')}</Fix>;
     case 'unread-length':
@@ -37,7 +39,7 @@ export function WarningFixes({
     case 'absent':
     case 'twice':
     case 'night':
-      return <PresenterFixes warning={warning} item={item} />;
+      return <PresenterFixes warning={warning} item={item} format={format} />;
   }
 }
 
@@ -49,7 +51,15 @@ function Fix(props: { readonly onPress: () => void; readonly children: ReactNode
   );
 }
 
-function OverlapFixes({ warning, item }: { readonly warning: OverlapWarning; readonly item: AgendaItem }) {
+function OverlapFixes({
+  warning,
+  item,
+  format,
+}: {
+  readonly warning: OverlapWarning;
+  readonly item: AgendaItem;
+  readonly format: DayFormat;
+}) {
   const { doc } = usePlan();
   const { fits, next, nextStart, by, together } = warning;
   const lengths = together?.lengths;
@@ -73,7 +83,9 @@ function OverlapFixes({ warning, item }: { readonly warning: OverlapWarning; rea
         </Fix>
       )}
       <Fix onPress={() => editItem(doc, next.id, { start: moved })}>
-        {next.kind === 'break' ? t('plan.fix.moveBreak') : t('plan.fix.moveTo', { time: formatClock(moved) })}
+        {next.kind === 'break'
+          ? t('plan.fix.moveBreak')
+          : t('plan.fix.moveTo', { time: format.clock(nextStart + by) })}
       </Fix>
     </>
   );
@@ -82,9 +94,11 @@ function OverlapFixes({ warning, item }: { readonly warning: OverlapWarning; rea
 function PresenterFixes({
   warning,
   item,
+  format,
 }: {
   readonly warning: PresenterWarning;
   readonly item: AgendaItem;
+  readonly format: DayFormat;
 }) {
   const { doc } = usePlan();
   const { moves, openDialog } = useContext(DayActsContext);
@@ -100,7 +114,7 @@ function PresenterFixes({
             if (place) moves.moveTo([item.id], place);
           }}
         >
-          {t('plan.fix.moveTo', { time: formatClock(better.start) })}
+          {t('plan.fix.moveTo', { time: format.clock(better.start) })}
         </Fix>
       )}
       {(others.length > 0 || warning.kind !== 'night') && (

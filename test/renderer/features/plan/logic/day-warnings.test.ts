@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { dayWarnings } from '../../../../../renderer/features/plan/logic/day-warnings.ts';
+import type { DayWarning } from '../../../../../renderer/features/plan/logic/warning.ts';
 import { minutesTooLong, warningKey } from '../../../../../renderer/features/plan/logic/warning.ts';
 import { warningWords } from '../../../../../renderer/features/plan/logic/warning-words.ts';
+import { plannedDay } from '../../../../../renderer/session/meeting/agenda/day-plan.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { AgendaItem, Person } from '../../../../../shared/domain/meeting.ts';
 import { planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
@@ -14,6 +17,12 @@ function warnings(items: readonly AgendaItem[], people: readonly Person[] = []) 
   const byId = new Map(people.map((each) => [each.id, each]));
   return dayWarnings(subject, planDay(subject, PHOENIX), byId, PHOENIX);
 }
+
+const words = (warning: DayWarning): string =>
+  warningWords(
+    warning,
+    plannedDay(timeFormat({ ownZone: PHOENIX, zoneChoice: 'own' }, PHOENIX), day('d', [])),
+  );
 
 const lunch = item('lunch', { kind: 'break', at: '12:30', duration: '30' });
 
@@ -77,7 +86,7 @@ describe('warnings of a day', () => {
       lunch,
     ]);
     expect(found).toMatchObject({ item: 'b', by: 15, fits: 30, together: { planned: 105, available: 90 } });
-    expect(found && warningWords(found)).toBe(
+    expect(found && words(found)).toBe(
       'Runs 15 min into “lunch”, pinned at 12:30. 105 min planned, 90 min available.',
     );
     const lengths = found?.kind === 'overlap' ? found.together?.lengths : null;
@@ -90,7 +99,7 @@ describe('warnings of a day', () => {
   test('slots that need more time than their round has', () => {
     const slots = [item('s', { duration: '20' }), item('t', { duration: '15' })];
     const found = warnings([item('a', { kind: 'round', duration: '30', slots })]);
-    expect(found.map(warningWords)).toEqual(['The slots add up to 35 min, but the round is only 30 min.']);
+    expect(found.map(words)).toEqual(['The slots add up to 35 min, but the round is only 30 min.']);
     expect(warnings([item('a', { kind: 'round', duration: '30+', slots })])).toEqual([]);
     expect(warnings([item('a', { kind: 'round', slots })])).toEqual([]);
   });
@@ -105,7 +114,7 @@ describe('warnings of a day', () => {
       [wanda],
     );
     expect(found.map(({ item: id }) => id)).toEqual(['b']);
-    expect(found.map(warningWords)).toEqual(['Wanda sent apologies: Tuesday from 13:00 on.']);
+    expect(found.map(words)).toEqual(['Wanda sent apologies: Tuesday from 13:00 on.']);
   });
 
   test('a presenter of two things at once is told under the later one; a round and its slot are one thing', () => {
@@ -124,7 +133,7 @@ describe('warnings of a day', () => {
       ],
       [tomo],
     ).filter(({ kind }) => kind === 'twice');
-    expect(found.map((warning) => [warning.item, warningWords(warning)])).toEqual([
+    expect(found.map((warning) => [warning.item, words(warning)])).toEqual([
       ['late', 'Tomo is also presenting “round” until 10:00.'],
     ]);
   });

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import {
   differenceWords,
-  formatSlot,
   shortMinutes,
   speakSlot,
 } from '../../../../../renderer/features/plan/logic/slot-words.ts';
-import type { TimeZone } from '../../../../../shared/domain/time.ts';
+import type { ZoneChoice } from '../../../../../shared/domain/calendar/time-format.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
+import type { CalendarDate, TimeZone } from '../../../../../shared/domain/time.ts';
 
 const PHOENIX = 'America/Phoenix' as TimeZone;
 
@@ -17,7 +18,8 @@ test.each([
   [1430, 1450, '23:50–00:10 +1'],
   [1450, 1460, '00:10–00:20 +1'],
 ])('%s to %s is %j', (start, end, text) => {
-  expect(formatSlot(start, end)).toBe(text);
+  const day = timeFormat({ ownZone: PHOENIX, zoneChoice: 'own' }).day('2026-03-10' as CalendarDate, null);
+  expect(day.slot(start, end)).toBe(text);
 });
 
 test.each([
@@ -31,12 +33,19 @@ test.each([
 });
 
 test('a slot read aloud begins as it is seen and names the zone, the other time and the pin', () => {
-  const slot = { start: 570, end: 630, zone: PHOENIX, ownStart: 1050, ownEnd: 1110, pinned: true };
-  expect(speakSlot(slot, false)).toBe('09:30–10:30 Phoenix, 17:30 your time, pinned');
-  expect(speakSlot(slot, true)).toBe('17:30–18:30 your time, 09:30 Phoenix, pinned');
-  const floating = { ...slot, zone: null, ownStart: null, ownEnd: null, pinned: false };
-  expect(speakSlot(floating, false)).toBe('09:30–10:30');
-  expect(speakSlot({ ...slot, start: null }, false)).toBe('No start time');
+  const spoken = (
+    zoneChoice: ZoneChoice,
+    zone: TimeZone | null,
+    from: number | null,
+    pinned: boolean,
+  ): string => {
+    const times = timeFormat({ ownZone: 'Europe/Berlin' as TimeZone, zoneChoice }, zone);
+    return speakSlot({ from, to: 630, pinned, format: times.day('2026-03-10' as CalendarDate, 540) });
+  };
+  expect(spoken('meeting', PHOENIX, 570, true)).toBe('09:30–10:30 Phoenix, 17:30 your time, pinned');
+  expect(spoken('own', PHOENIX, 570, true)).toBe('17:30–18:30 your time, 09:30 Phoenix, pinned');
+  expect(spoken('own', null, 570, false)).toBe('09:30–10:30');
+  expect(spoken('own', PHOENIX, null, false)).toBe('No start time');
 });
 
 test('the difference to my zone in words', () => {

@@ -60,7 +60,7 @@ const services = {
   now,
   ownZone: 'Europe/Berlin' as TimeZone,
   suggests: true,
-  zoneChoice: 'meeting' as const,
+  zoneChoice: 'own' as const,
   chooseZone: () => {},
   me: { user: 'me', device: 'here', name: asked.has('unnamed') ? '' : (bare ?? 'Ines Maur') },
 };
