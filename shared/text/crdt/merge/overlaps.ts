@@ -107,7 +107,9 @@ function decide(
   const corrects = (one: Candidate): boolean => correctedWords(sequence, range, one, base, all).size > 0;
   const sideBySide = (): Placed[] | null => {
     const sum = spaced(sequence, range, all);
-    return all.filter(corrects).every((one) => keepsEndings(sum, one, base)) ? show(sum) : null;
+    // An undo brings back words, which must not be cut by what was typed in their place.
+    const changes = all.filter((one) => one.head.isUndo || corrects(one));
+    return changes.every((one) => keepsEndings(sum, one, base)) ? show(sum) : null;
   };
   const free = !mayBeRivals(sequence, range, all, baseOf) && sideBySide();
   if (free) return free;
