@@ -173,7 +173,12 @@ function wholeWords(sequence: Sequence, [from, to]: Range, heads: readonly Head[
   };
   let [left, right] = [from, to];
   const views: View[] = heads.map(({ view }) => view);
-  for (const view of views.length > 1 ? [...views, commonView(views)] : views) {
+  if (views.length > 1) views.push(commonView([...views]));
+  // Letters that an undo brought back belong to the word that they were deleted from.
+  const undone = sumOf(sequence, [from, to], sequence.scope).flatMap(({ edits = [] }) =>
+    edits.filter((edit) => edit.kind === 'delete' && sequence.scope.sees(edit)),
+  );
+  for (const view of new Set([...views, ...undone.map((edit) => history.viewOf(edit))])) {
     if (sumOf(sequence, [from, to], view).length === 0 && heads.length === 1) continue;
     if (splitsWord(sequence, from, view)) left = Math.min(left, next(from - 1, -1, view));
     if (splitsWord(sequence, to, view)) right = Math.max(right, next(to, 1, view) + 1);
