@@ -50,6 +50,8 @@ interface Keeper {
 
 function createKeeper(view: EditorView): Keeper {
   let scroller: HTMLElement | null = null;
+  /** Outlasts the focus: by the time of `dispose`, the text may have left the page. */
+  let padded: HTMLElement | null = null;
   /** Top of the caret's line before the change, in the scrolled content; `null` with nothing to put right. */
   let before: number | null = null;
   let frame = 0;
@@ -100,6 +102,7 @@ function createKeeper(view: EditorView): Keeper {
   const follow = () => {
     scroller = scrollerOf(view.dom);
     if (!scroller) return;
+    padded = scroller;
     look();
     see();
     scroller.addEventListener('scroll', onScroll, { passive: true });
@@ -129,9 +132,8 @@ function createKeeper(view: EditorView): Keeper {
     dispose: () => {
       view.dom.removeEventListener('focus', follow);
       view.dom.removeEventListener('blur', onBlur);
-      const added = scroller ?? scrollerOf(view.dom);
       leave();
-      if (added) added.style.paddingBottom = '';
+      if (padded) padded.style.paddingBottom = '';
     },
   };
 }

@@ -331,6 +331,25 @@ describe('the line one writes in', () => {
     }
   });
 
+  test('leaves no room behind for the next text', async () => {
+    const room = () =>
+      page
+        .locator('aside')
+        .last()
+        .evaluate(({ style }) => style.paddingBottom);
+    await page
+      .locator('aside')
+      .last()
+      .evaluate(({ style }) => style.removeProperty('padding'));
+    await fill('one', 'two', 'three');
+    await ruya().getByText('three').click();
+    await above(7);
+    await expect.poll(room).not.toBe('');
+    await mara().getByText('three').click();
+    await page.evaluate(() => window.pair.show({ other: false }));
+    await expect.poll(room).toBe('');
+  });
+
   test('stays while a strip comes and goes and the preparation grows', async () => {
     await fill(...Array.from({ length: 10 }, (_, index) => `line ${index}`));
     await mara().getByText('line 5', { exact: true }).click();
