@@ -55,7 +55,6 @@ export function RoundNotices(): ReactNode {
       )}
       {edited.length > 0 && (
         <Notice kind="edited-apart">
-          {' '}
           <Strip
             tone="warn"
             role="status"
