@@ -170,7 +170,7 @@ async function expectContent(page: Page): Promise<void> {
   await openView(page, 'Run');
   const agenda = page.getByRole('navigation', { name: 'Agenda' });
   await agenda.getByRole('radio', { name: 'Phoenix time' }).click();
-  await agenda.getByRole('radio', { name: /^Tue/ }).click();
+  await agenda.getByRole('radio', { name: /\d/ }).first().click();
   await agenda.getByRole('link', { name: /Welcome and code of conduct/ }).click();
   const minutes = minutesOf(page);
   for (const shown of [

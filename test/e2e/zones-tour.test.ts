@@ -18,7 +18,7 @@ test.each([
   ['own', 'Your time'],
   ['meeting', 'Phoenix time'],
 ])('no screen has an unlabelled foreign time or date: %s', async (choice, option) => {
-  const { host, guest, guestApp } = await meetFarApart(repeatWeekly);
+  const { host, guest } = await meetFarApart(repeatWeekly);
   const check = async (screen: string, sign: Locator, page = guest): Promise<void> => {
     await sign.filter({ visible: true }).first().waitFor();
     await checkZones(page, `${choice}-${screen}`);
@@ -30,6 +30,11 @@ test.each([
     await guest.locator(OVERLAYS).first().waitFor({ state: 'detached' });
   };
   const menuItem = (name: string | RegExp): Locator => guest.getByRole('menuitem', { name });
+  /** Two presses in a row would count as one double click. */
+  const pressLater = async (name: RegExp): Promise<void> => {
+    await Promise.all([host, guest].map((page) => page.clock.fastForward(2000)));
+    await button(host, name).first().click();
+  };
   const base = new URL(guest.url()).hash.replace(/\/plan$/, '');
 
   await guest.getByRole('radio', { name: option }).click();
@@ -49,28 +54,30 @@ test.each([
   await write(host, 'd: Go ahead\na: @Ben order the sandwiches\nq: Who pays?\n');
   await minutesOf(guest).getByText('Who pays?').waitFor();
   await check('run', guest.getByText(/^Started /));
-  await button(guest, 'Take attendance').first().click();
+  await button(guest, /^Take attendance/)
+    .first()
+    .click();
   await guest.getByRole('textbox', { name: /^Find or add/ }).fill('Cy');
   await guest.keyboard.press('Enter');
   await check('attendance', guest.getByRole('checkbox', { name: /Cy/ }));
   await checkOverlay('connection', guest.locator('[data-connection-chip]'));
   await checkOverlay('share', button(guest, 'Share'));
-  await button(host, /^Next: /).click();
-  await button(host, /^Next: Break/).click();
+  await pressLater(/^Next: /);
+  await pressLater(/^Next: Break/);
   await check('run-break', guest.getByText(/^Break until/));
-  const timer = await guestApp.open(base.replace('/m/', '/timer/'));
+  const popup = guest.waitForEvent('popup');
+  await button(guest, 'Timer on a second screen').first().click();
+  const timer = await popup;
   await check('timer', timer.getByText(/Break until/), timer);
   await timer.close();
   await guest.setViewportSize({ width: 455, height: 768 });
-  await check('run-narrow', button(guest, /^Next/));
+  await check('run-narrow', guest.getByRole('timer'));
   await guest.setViewportSize({ width: 1440, height: 900 });
   await go(guest, '#/');
   await check('home-live', guest.getByText('Night shift'));
 
-  await button(host, /^Next: Hiring/).click();
-  await button(host, /^End meeting/)
-    .first()
-    .click();
+  await pressLater(/^Next: Hiring/);
+  await pressLater(/^End meeting/);
   await go(guest, `${base}/run`);
   await check('run-ended', guest.getByText(/^Ended/));
   await guest.getByRole('link', { name: 'Planned vs. actual' }).first().click();
@@ -99,7 +106,8 @@ test.each([
   await go(guest, '#/actions');
   await guest.getByRole('radio', { name: 'Everyone' }).click();
   await check('report', guest.getByText('order the sandwiches'));
-  await go(guest, '#/search/sandwiches');
+  await go(guest, '#/search');
+  await guest.getByRole('main').locator('input').first().fill('sandwiches');
   await check('search', guest.locator('[data-hit]'));
   await guest
     .getByRole('navigation')

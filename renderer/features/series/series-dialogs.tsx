@@ -53,7 +53,7 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
   });
   const [text, setText] = useState<string>(suggested);
   const from = text >= today ? dateOf(text) : null;
-  const { field, rule: chosen } = useRuleField(from ?? suggested, currentRule(plan));
+  const { field, rule: chosen } = useRuleField(dayOn(from ?? suggested), currentRule(plan));
   // The same rule from another week on: that week has a meeting.
   const rule =
     from && chosen?.kind === 'weekly' && daysBetween(chosen.anchor, from) % 7 === 0

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { dateLocale } from '../../../shared/domain/calendar/display.ts';
+import type { DayFormat } from '../../../shared/domain/calendar/time-format.ts';
 import {
   describeRecurrence,
   formatRecurrence,
@@ -8,7 +9,6 @@ import {
   parseRecurrence,
   type Recurrence,
 } from '../../../shared/domain/series/recurrence.ts';
-import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t, translate } from '../../../shared/i18n/translate.ts';
 import { Select } from './select.tsx';
 import { TextField } from './text-field.tsx';
@@ -20,9 +20,11 @@ export interface RuleField {
 }
 
 /** How often a meeting on `date` repeats. */
-export function useRuleField(date: CalendarDate, current: Recurrence | null): RuleField {
+export function useRuleField(day: DayFormat, current: Recurrence | null): RuleField {
+  const date = day.meetingDate;
   const weekly: Recurrence = { anchor: date, kind: 'weekly', n: 1 };
-  const words = (each: Recurrence): string => translate(describeRecurrence(each, dateLocale()));
+  const words = (each: Recurrence): string =>
+    day.in('meeting').labelDate(translate(describeRecurrence(each, dateLocale())));
   const rules = new Map<string, Recurrence>();
   for (const each of [weekly, { ...weekly, n: 2 }, ...monthlyRules(date), ...(current ? [current] : [])])
     rules.set(words(each), each);

@@ -25,7 +25,6 @@ Time zone: America/Phoenix
 export interface FarMeeting {
   readonly host: Page;
   readonly guest: Page;
-  readonly guestApp: App;
 }
 
 /** Both are in Plan, at the planned start. `prepare` is what the host does before sharing. */
@@ -63,7 +62,7 @@ export async function meetFarApart(prepare?: (host: Page) => Promise<void>): Pro
   const guest = await guestApp.open(new URL(link).hash);
   await join(guest, 'Ben');
   await showPlan(guest);
-  return { host, guest, guestApp };
+  return { host, guest };
 }
 
 /** Wait for the screen's content first. QUORUM_SHOTS=folder saves a picture of it. */
@@ -75,7 +74,9 @@ export async function checkZones(page: Page, screen: string): Promise<void> {
 
 /** Phoenix's evening hours and Tuesdays, seen or read aloud, without "Phoenix" beside or above them. Runs in the page. */
 export function unlabelledTimes(): string[] {
-  const foreign = /\b2[0-3]:\d\d\b|\bTue(sday)?s?\b|\b(3|10|17|24|31) Mar|\b(7|14|21|28) Apr|2026-03-10/;
+  // A task's reference, "10 Mar A1", is its name and the same for everybody.
+  const foreign =
+    /\b2[0-3]:\d\d\b|\bTue(sday)?s?\b|\b(3|10|17|24|31) Mar(?! A\d)|\b(7|14|21|28) Apr|2026-03-10/;
   const names = (text: string | null | undefined): boolean => text?.includes('Phoenix') ?? false;
   const blockOf = (element: Element): Element =>
     element.parentElement && getComputedStyle(element).display === 'inline'
@@ -91,7 +92,10 @@ export function unlabelledTimes(): string[] {
     const heads = [...(table?.querySelectorAll('thead th') ?? [])].filter(isAbove);
     const chosen = element.closest('nav')?.querySelector('[aria-checked=true]');
     const labels = element instanceof HTMLInputElement ? [...(element.labels ?? [])] : [];
-    return [table?.caption, chosen, ...heads, ...labels].some((heading) => names(heading?.textContent));
+    const title = element.closest('aside section')?.querySelector('h2, h3');
+    return [table?.caption, chosen, title, ...heads, ...labels].some((heading) =>
+      names(heading?.textContent),
+    );
   };
   const found = new Set<string>();
   for (const element of document.body.querySelectorAll('*')) {

@@ -6,11 +6,14 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
+import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import {
   datesWords,
   type NextEntry,
@@ -177,9 +180,16 @@ function MeetingLink({ meeting }: { readonly meeting: SeriesMeeting }) {
 
 function useDatesOf(meeting: SeriesMeeting | null | undefined): string | null {
   const listed = useListedDays();
+  const calendar = useMeetingCalendar();
+  const { zoneChoice } = useServices();
   if (!meeting?.firstDay || !meeting.lastDay) return null;
-  const first = listed(meeting.id, meeting.firstDay);
-  return first.times.dates(first, listed(meeting.id, meeting.lastDay));
+  const dayOf = (date: CalendarDate): DayFormat => {
+    const day = listed(meeting.id, date);
+    // A date of the rule that nobody has opened is not in the library yet. It starts when this meeting does.
+    return day.times.meetingZone === null && meeting.seriesId ? calendar(date).in(zoneChoice) : day;
+  };
+  const first = dayOf(meeting.firstDay);
+  return first.times.dates(first, dayOf(meeting.lastDay));
 }
 
 function pathOf({ id }: SeriesMeeting): string {

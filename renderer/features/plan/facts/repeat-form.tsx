@@ -42,7 +42,7 @@ export function RepeatForm(props: {
   );
   const [once, setOnce] = useState<readonly ItemId[]>([]);
   const { busy, problem, submit } = useSubmit();
-  const { field, rule } = useRuleField(date, current);
+  const { field, rule } = useRuleField(calendar(date), current);
   const { offer, bring } = useBringAlong();
   const own = series?.all.find(({ meeting }) => meeting === open.id);
   const hasStarted = useMeeting(({ run }) => run.length > 0);
