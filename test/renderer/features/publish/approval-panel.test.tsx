@@ -17,6 +17,7 @@ import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-co
 import { defaultChoices } from '../../../../renderer/session/series/next-defaults.ts';
 import { planNext } from '../../../../renderer/session/series/plan-next.ts';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
+import { NoticeArea } from '../../../../renderer/ui/notices/notice.tsx';
 import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { commentOnPassage } from '../../../../shared/doc/commands/comments.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
@@ -131,7 +132,12 @@ test('two approvals that were made apart are both named, and the button says tha
   const { open, services, show, showState, publish } = await nextMeeting();
   for (const by of ['Ana', 'Ben'])
     approveMinutes(open.doc, await publish(), { at: services.now(), by, date: TODAY, meeting: null });
-  show(<ApprovedStrip />);
+  show(
+    <>
+      <NoticeArea placement="top" />
+      <ApprovedStrip />
+    </>,
+  );
   await says(/Version 2 was approved.*Version 1 is also marked as approved/);
   await showState();
   await press(/^Take back 2 approvals$/);
