@@ -3,8 +3,6 @@
 import { createContext, use, useCallback, useEffect, useEffectEvent, useRef } from 'react';
 
 export type MayTakeFocus = () => boolean;
-/** How the user moved on: by going to another control, or by typing where the focus was. */
-export type Move = 'focus' | 'typing';
 
 export const LateFocusContext = createContext<MayTakeFocus>(() => true);
 
@@ -12,11 +10,11 @@ export const LateFocusContext = createContext<MayTakeFocus>(() => true);
 export const useMayTakeFocus = (): MayTakeFocus => use(LateFocusContext);
 
 /** Notes where the user goes while `isLoading`. That place keeps the focus until the next press or shortcut asks for more. */
-export function useLateFocusGuard(isLoading: boolean, onMove?: (move: Move) => void): MayTakeFocus {
+export function useLateFocusGuard(isLoading: boolean, onMove?: () => void): MayTakeFocus {
   const chosen = useRef<Element | null>(null);
-  const note = useEffectEvent((move: Move): void => {
+  const note = useEffectEvent((): void => {
     chosen.current = document.activeElement;
-    onMove?.(move);
+    onMove?.();
   });
   useEffect(() => {
     if (isLoading) chosen.current = null;
@@ -35,8 +33,8 @@ export function useLateFocusGuard(isLoading: boolean, onMove?: (move: Move) => v
     window.addEventListener('pointerdown', onCommand, options);
     window.addEventListener('keydown', onKeyDown, options);
     if (isLoading) {
-      window.addEventListener('focusin', () => isUserMoving && note('focus'), options);
-      window.addEventListener('beforeinput', () => note('typing'), options);
+      window.addEventListener('focusin', () => isUserMoving && note(), options);
+      window.addEventListener('beforeinput', () => note(), options);
     }
     return () => listening.abort();
   }, [isLoading]);

@@ -80,3 +80,24 @@ test('a late find bar leaves the focus until it is asked for again', async () =>
   await page.keyboard.press(shortcut('find'));
   await expect.poll(() => hasFocus(page.getByRole('search'))).toBe(true);
 });
+
+test.each([
+  ['the find bar', 'find-bar', 'find'],
+  ['the palette', 'command-palette', 'palette'],
+  ['a comment', 'text-comments', 'comment'],
+] as const)('keys that follow the shortcut for %s wait for its field', async (_, chunk, keys) => {
+  const deliver = await openWithout(chunk);
+  await appendToMinutes(page, ' 40000');
+  const before = await minutesOf(page).textContent();
+  await page.keyboard.press('Shift+ArrowLeft');
+  await page.keyboard.press(shortcut(keys));
+  await page.keyboard.type('Is thix');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('s');
+  await deliver();
+  const typed = () => page.evaluate(() => (document.activeElement as HTMLInputElement).value);
+  await expect.poll(typed).toBe('Is this');
+  await page.keyboard.type(' right?');
+  await expect.poll(typed).toBe('Is this right?');
+  expect(await page.locator('main [contenteditable="true"]').last().textContent()).toBe(before);
+});

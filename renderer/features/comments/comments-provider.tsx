@@ -1,6 +1,9 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { createContext, type ReactNode, use, useEffect, useState } from 'react';
 import { CommentsContext, type TextCommentsProps } from '../../editor/comments-slot.tsx';
 import { useHasComments } from '../../session/meeting/comments/use-has-comments.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
+import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
+import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 
 // Together, so that the notice has arrived whenever a comment can be written.
@@ -10,14 +13,43 @@ const NOTICE = lazyCode(async () => (await load())[1].StrandedNotice);
 
 export const preloadComments = COMMENTS.preload;
 
+const AskedContext = createContext(false);
+
 function LazyComments(props: TextCommentsProps): ReactNode {
-  return <LazyView code={COMMENTS} props={props} waiting={null} />;
+  return <LazyView code={COMMENTS} props={{ ...props, isAsked: use(AskedContext) }} waiting={null} />;
+}
+
+/** Whether the shortcut for a comment was pressed on the present selection before the code for comments was here. */
+function useEarlyShortcut(): boolean {
+  const [isAsked, setAsked] = useState(false);
+  useEffect(() => {
+    const ask = (event: KeyboardEvent): void => {
+      const selection = getSelection();
+      const text = selection?.anchorNode?.parentElement?.closest('[data-findable]');
+      if (COMMENTS.loaded || selection?.type !== 'Range' || !text) return;
+      event.preventDefault();
+      // Or else the comment would replace the selected words.
+      holdTyping(COMMENTS.fetch());
+      setAsked(true);
+    };
+    return bindKeys({ [toBinding(KEYS.comment)]: ask }, { capture: true });
+  }, []);
+  useEffect(() => {
+    if (!isAsked) return;
+    const forget = (): void => setAsked(false);
+    const listening = new AbortController();
+    for (const type of ['pointerdown', 'focusin'])
+      window.addEventListener(type, forget, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  }, [isAsked]);
+  return isAsked;
 }
 
 /** Gives texts their comments, once there are any or somebody selects words. */
 export function CommentsProvider({ children }: { readonly children: ReactNode }): ReactNode {
   const [hasSelected, setHasSelected] = useState(false);
   const hasComments = useHasComments();
+  const isAsked = useEarlyShortcut();
   const isNeeded = hasComments || hasSelected;
   useEffect(() => {
     if (isNeeded) return;
@@ -34,7 +66,7 @@ export function CommentsProvider({ children }: { readonly children: ReactNode })
   }, [isNeeded]);
   return (
     <CommentsContext value={isNeeded ? LazyComments : null}>
-      {children}
+      <AskedContext value={isAsked}>{children}</AskedContext>
       {hasComments && <LazyView code={NOTICE} props={{}} waiting={null} />}
     </CommentsContext>
   );

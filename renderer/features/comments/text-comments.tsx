@@ -26,13 +26,18 @@ const REST = 150;
 /** Pixels between the end of a selection and the button: room for a phone's handle. */
 const CLEARANCE = 20;
 
+interface Props extends TextCommentsProps {
+  /** The shortcut for a new comment was pressed before this was on screen. */
+  readonly isAsked: boolean;
+}
+
 /** Nothing for a text that is not an item's. */
-export function TextComments(props: TextCommentsProps): ReactNode {
+export function TextComments(props: Props): ReactNode {
   const place = placeOfText(props.text);
   return place && <ItemComments key={`${place.item} ${place.field}`} {...props} {...place} />;
 }
 
-function ItemComments(props: TextCommentsProps & Pick<Passage, 'item' | 'field'>): ReactNode {
+function ItemComments(props: Props & Pick<Passage, 'item' | 'field'>): ReactNode {
   const { text, frame, item, field } = props;
   const commenting = useCommenting();
   const { readOnly } = commenting;
@@ -62,6 +67,8 @@ function ItemComments(props: TextCommentsProps & Pick<Passage, 'item' | 'field'>
     return true;
   };
   const onShortcut = useEffectEvent((event: KeyboardEvent) => start() && event.preventDefault());
+  const onAsked = useEffectEvent(start);
+  useEffect(() => void (props.isAsked && onAsked()), [props.isAsked]);
   const follow = useEffectEvent(() => {
     const range = selectionIn(fieldIn(frame.current));
     const thread = range?.collapsed

@@ -47,7 +47,7 @@ export function FindInRun(props: {
       event.preventDefault();
       const words = isInBar ? '' : (getSelection()?.toString() ?? '');
       if (words !== '' && !words.includes('\n')) setQuery((last) => ({ ...last, words }));
-      // What is typed until the bar is here must not end up in the text.
+      // So that a click back into the text counts as moving on.
       if (!BAR.loaded && document.activeElement instanceof HTMLElement) document.activeElement.blur();
       setFinding((now) => ({ replacing, asked: (now?.asked ?? 0) + 1 }));
     };
@@ -68,7 +68,7 @@ export function FindInRun(props: {
   };
   return (
     <>
-      {bar && <LazyView code={BAR} props={bar} waiting={null} />}
+      {bar && <LazyView code={BAR} props={bar} waiting={null} expectsTyping />}
       <IsFinding value={finding !== null}>{props.children}</IsFinding>
     </>
   );
