@@ -1,16 +1,14 @@
 // The priorities of a meeting's notices.
 
+/** Work is at risk, or cannot go on. */
+const URGENT = ['save-failed', 'damaged', 'read-only', 'split', 'repaired'] as const;
+/** These leave after a few seconds, so they would be missed behind one that waits for an answer. */
+const PASSING = ['moved-on', 'sync'] as const;
+
 /** Most urgent first. */
 export const NOTICE_ORDER = [
-  // Work is at risk, or cannot go on.
-  'save-failed',
-  'damaged',
-  'read-only',
-  'split',
-  'repaired',
-  // These leave after a few seconds, so they would be missed behind one that waits for an answer.
-  'moved-on',
-  'sync',
+  ...URGENT,
+  ...PASSING,
   // These stay until somebody acts.
   'approved',
   'who-are-you',
@@ -33,4 +31,17 @@ export function shownNotices(pending: readonly NoticeKind[], isInMeeting: boolea
   if (isInMeeting) return sorted.slice(0, 1);
   const first = sorted.find((kind) => !OWN_ROW.includes(kind));
   return sorted.filter((kind) => kind === first || OWN_ROW.includes(kind));
+}
+
+export type Turn = 'notice' | 'toast' | 'both';
+
+/**
+ * Whether a meeting shows its notice or its toast. `beforeToast` has the notices that were there when the latest toast
+ * came, and is `null` without a toast. An urgent notice can neither wait nor hold back an Undo for as long as it lasts.
+ */
+export function whoseTurn(pending: readonly NoticeKind[], beforeToast: readonly NoticeKind[] | null): Turn {
+  if (beforeToast === null) return 'notice';
+  const [first] = shownNotices(pending, true);
+  if (URGENT.some((kind) => kind === first)) return 'both';
+  return PASSING.some((kind) => kind === first && !beforeToast.includes(kind)) ? 'notice' : 'toast';
 }

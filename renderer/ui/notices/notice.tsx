@@ -2,33 +2,27 @@
 
 import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { createStore, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import styles from './notice.module.css';
 import { NOTICE_ORDER, type NoticeKind, shownNotices } from './notice-order.ts';
+import { currentTurn, notices } from './notice-store.ts';
 import { useFloating } from './use-floating.ts';
 
 /** `top` pushes the view down. The other two are for a meeting in progress, and show one notice at a time. */
 export type NoticePlacement = 'top' | 'bottom' | 'floating';
 
-interface Notices {
-  readonly pending: readonly NoticeKind[];
-  readonly area: HTMLElement | null;
-  readonly isInMeeting: boolean;
-}
-
-const notices = createStore<Notices>(() => ({ pending: [], area: null, isInMeeting: false }));
-
 /** Once per window, as a row of the meeting's grid. */
 export function NoticeArea({ placement }: { readonly placement: NoticePlacement }): ReactNode {
   const [area, setArea] = useState<HTMLElement | null>(null);
   const hasNotice = useStore(notices, ({ pending }) => pending.length > 0);
+  const waits = useStore(notices, currentTurn) === 'toast';
   useLayoutEffect(() => {
     notices.setState({ area, isInMeeting: placement !== 'top' });
-    return () => notices.setState({ area: null });
+    return () => notices.setState({ area: null, isInMeeting: false });
   }, [area, placement]);
   useFloating(hasNotice && placement !== 'top' ? area : null, placement === 'floating');
-  return <div ref={setArea} className={styles.area} data-notices={placement} />;
+  return <div ref={setArea} className={styles.area} data-notices={placement} data-waits={waits} />;
 }
 
 /** Keep state in the component that renders this: `children` are unmounted while a more urgent notice shows. */
@@ -41,7 +35,12 @@ export function Notice(props: {
   const { kind, label = t('app.notice') } = props;
   useLayoutEffect(() => {
     notices.setState(({ pending }) => ({ pending: [...pending, kind] }));
-    return () => notices.setState(({ pending }) => ({ pending: pending.filter((each) => each !== kind) }));
+    const isOther = (each: NoticeKind): boolean => each !== kind;
+    return () =>
+      notices.setState(({ pending, beforeToast }) => ({
+        pending: pending.filter(isOther),
+        beforeToast: beforeToast?.filter(isOther) ?? null,
+      }));
   }, [kind]);
   const area = useStore(notices, ({ area, pending, isInMeeting }) =>
     shownNotices(pending, isInMeeting).includes(kind) ? area : null,

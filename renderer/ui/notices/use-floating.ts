@@ -1,49 +1,79 @@
-// Keeps a notice at the bottom of the window clear of the caret, the focused control, toasts and an on-screen keyboard.
+// Keeps notices and toasts at the bottom of the window clear of the caret, the focused control, each other and an
+// on-screen keyboard.
 
 import { useLayoutEffect } from 'react';
 
-/** The gap that notice.module.css leaves below a floating notice. */
-const GAP = 8;
+/** The gaps that notice.module.css and toast.module.css leave below. */
+const NOTICE_GAP = 8;
+const TOAST_GAP = 20;
 
 /** Publishes the notice's height as `--notice-h`. If it `floats`, it goes to the top while it would cover the focus. */
 export function useFloating(area: HTMLElement | null, floats: boolean): void {
   useLayoutEffect(() => {
     if (!area) return;
     const root = document.documentElement.style;
-    const place = (): void => {
-      // It must not jump away from somebody who is about to press its button.
-      if (!floats || area.matches(':hover, :focus-within, :has([aria-expanded="true"])')) return;
-      const keyboard = keyboardHeight();
-      area.style.setProperty('--keyboard-h', `${keyboard}px`);
-      const { left, right, height } = area.getBoundingClientRect();
-      const bottom = innerHeight - keyboard;
-      const focus = focusRect();
-      const covers =
-        focus !== null &&
-        focus.right >= left &&
-        focus.left <= right &&
-        focus.bottom > bottom - GAP - height &&
-        focus.top < bottom &&
-        focus.top > bottom / 2;
-      area.toggleAttribute('data-raised', covers);
-    };
-    const resized = new ResizeObserver(() => {
-      root.setProperty('--notice-h', `${area.offsetHeight}px`);
-      place();
+    const stop = watchPlace([area], (event) => {
+      if (!event) root.setProperty('--notice-h', `${area.offsetHeight}px`);
+      if (floats) avoidFocus(area, NOTICE_GAP, event);
     });
-    resized.observe(area);
-    const listening = new AbortController();
-    const options = { capture: true, passive: true, signal: listening.signal };
-    for (const event of ['selectionchange', 'keyup', 'scroll'])
-      document.addEventListener(event, place, options);
-    for (const event of ['resize', 'scroll']) window.visualViewport?.addEventListener(event, place, options);
     return () => {
-      resized.disconnect();
-      listening.abort();
+      stop();
       root.removeProperty('--notice-h');
       area.removeAttribute('data-raised');
     };
   }, [area, floats]);
+}
+
+/** Toasts stand above a notice in `area`, and go to the top of the view while they would cover the focus. */
+export function useFloatingToasts(region: HTMLElement | null, area: HTMLElement | null): void {
+  useLayoutEffect(() => {
+    if (!region || !area) return;
+    const stop = watchPlace([region, area], (event) => {
+      const top = document.querySelector('main')?.getBoundingClientRect().top ?? 0;
+      region.style.setProperty('--view-top', `${Math.max(0, top)}px`);
+      avoidFocus(region, TOAST_GAP + area.offsetHeight, event);
+    });
+    return () => {
+      stop();
+      region.removeAttribute('data-raised');
+      region.style.removeProperty('--keyboard-h');
+    };
+  }, [region, area]);
+}
+
+/** Calls `place` when the focus may have moved, and without an event when one of `parts` has a new size. */
+function watchPlace(parts: readonly HTMLElement[], place: (event?: Event) => void): () => void {
+  const resized = new ResizeObserver(() => place());
+  for (const part of parts) resized.observe(part);
+  const listening = new AbortController();
+  const options = { capture: true, passive: true, signal: listening.signal };
+  for (const event of ['selectionchange', 'keyup', 'scroll'])
+    document.addEventListener(event, place, options);
+  for (const event of ['resize', 'scroll']) window.visualViewport?.addEventListener(event, place, options);
+  return () => {
+    resized.disconnect();
+    listening.abort();
+  };
+}
+
+/** Sets `data-raised` while `box`, `gap` pixels above the bottom, would cover the focus. */
+function avoidFocus(box: HTMLElement, gap: number, event: Event | undefined): void {
+  // It must not jump away from somebody who is about to press its button. A typist's pointer only rests there.
+  if (box.matches(':focus-within, :has([aria-expanded="true"])')) return;
+  if (box.matches(':hover') && event?.type !== 'keyup') return;
+  const keyboard = keyboardHeight();
+  box.style.setProperty('--keyboard-h', `${keyboard}px`);
+  const { left, right, height } = box.getBoundingClientRect();
+  const bottom = innerHeight - keyboard;
+  const focus = focusRect();
+  const covers =
+    focus !== null &&
+    focus.right >= left &&
+    focus.left <= right &&
+    focus.bottom > bottom - gap - height &&
+    focus.top < bottom &&
+    focus.top > bottom / 2;
+  box.toggleAttribute('data-raised', covers);
 }
 
 /** Phones lay their keyboard over the page without resizing it. */

@@ -1,17 +1,21 @@
 // Short messages at the foot of the window: what was done, and its undo for ten seconds. The time stands still while a
 // toast is hovered or holds the focus. Nothing that must be acted on is a toast.
+// During a meeting they show one at a time, the newest first, and the time of those that wait stands still too.
 
 import { Check, TriangleAlert, X } from 'lucide-react';
-import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
 import { Button, IconButton } from '../controls/button.tsx';
+import { currentTurn, notices } from '../notices/notice-store.ts';
+import { useFloatingToasts } from '../notices/use-floating.ts';
 import { announce } from './live-region.tsx';
 import styles from './toast.module.css';
+import { afterTime, visibleToasts, withToast } from './toast-queue.ts';
 
 const SHOWN_FOR = 10_000;
 const TICK = 250;
-const MOST = 3;
 
 export interface ToastMessage {
   readonly text: string;
@@ -36,16 +40,18 @@ export const [ToastContext, useToasts] = createRequiredContext<Toasts>('ToastCon
 
 export function ToastProvider(props: { readonly children: ReactNode }) {
   const [shown, setShown] = useState<readonly Shown[]>([]);
+  const [latest, setLatest] = useState<number | null>(null);
+  const [region, setRegion] = useState<HTMLElement | null>(null);
+  const meetingArea = useStore(notices, ({ area, isInMeeting }) => (isInMeeting ? area : null));
+  const turn = useStore(notices, currentTurn);
+  const hasNotice = useStore(notices, ({ pending }) => pending.length > 0);
   const held = useRef(false);
   const nextKey = useRef(0);
 
   const show = useCallback((message: ToastMessage) => {
     const key = nextKey.current++;
-    const { subject } = message;
-    setShown((list) => {
-      const others = list.filter((other) => subject === undefined || other.subject !== subject);
-      return [...others, { ...message, key, left: SHOWN_FOR }].slice(-MOST);
-    });
+    setShown((list) => withToast(list, { ...message, key, left: SHOWN_FOR }));
+    setLatest(key);
     announce(
       message.undo ? t('common.toast.undoHint', { text: message.text.replace(/\.$/, '') }) : message.text,
     );
@@ -58,17 +64,24 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
   const drop = useCallback((subject: string) => remove((toast) => toast.subject === subject), [remove]);
 
   const waiting = shown.length > 0;
+  const isInMeeting = meetingArea !== null;
+  useFloatingToasts(region, meetingArea);
+  useLayoutEffect(() => {
+    if (!waiting || latest === null) return;
+    notices.setState(({ pending }) => ({ beforeToast: pending }));
+    return () => notices.setState({ beforeToast: null });
+  }, [waiting, latest]);
+  const counts = waiting && turn !== 'notice';
   useEffect(() => {
-    if (!waiting) return;
+    if (!counts) return;
     const timer = setInterval(() => {
-      if (held.current) return;
-      setShown((list) =>
-        list.map((toast) => ({ ...toast, left: toast.left - TICK })).filter((toast) => toast.left > 0),
-      );
+      if (!held.current) setShown((list) => afterTime(list, TICK, isInMeeting));
     }, TICK);
     return () => clearInterval(timer);
-  }, [waiting]);
+  }, [counts, isInMeeting]);
 
+  const visible = visibleToasts(shown, isInMeeting);
+  const holdsBack = visible.length < shown.length || (turn === 'toast' && hasNotice);
   const value = useMemo(() => ({ show, drop }), [show, drop]);
   const hold = () => {
     held.current = true;
@@ -81,16 +94,23 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
       {props.children}
       {waiting && (
         <section
+          ref={setRegion}
           aria-label={t('common.toast.region')}
           className={styles.region}
           data-toasts
+          data-waits={turn === 'notice'}
           onPointerEnter={hold}
           onPointerLeave={release}
           onFocus={hold}
           onBlur={release}
         >
-          {shown.map((toast) => (
-            <ToastLine key={toast.key} toast={toast} onClose={() => remove(({ key }) => key === toast.key)} />
+          {visible.map((toast) => (
+            <ToastLine
+              key={toast.key}
+              toast={toast}
+              holdsBack={holdsBack}
+              onClose={() => remove(({ key }) => key === toast.key)}
+            />
           ))}
         </section>
       )}
@@ -98,14 +118,20 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
   );
 }
 
-function ToastLine({ toast, onClose }: { readonly toast: Shown; readonly onClose: () => void }) {
+function ToastLine(props: {
+  readonly toast: Shown;
+  /** Something waits for its turn, so even an Undo can be closed. */
+  readonly holdsBack: boolean;
+  readonly onClose: () => void;
+}): ReactNode {
+  const { toast, holdsBack, onClose } = props;
   const { undo } = toast;
   return (
     <div className={styles.toast}>
       {toast.tone === 'ok' && <Check />}
       {toast.tone === 'warn' && <TriangleAlert />}
       <span className={styles.text}>{toast.text}</span>
-      {undo ? (
+      {undo && (
         <>
           <span className={styles.left} aria-hidden>
             {Math.ceil(toast.left / 1000)} s
@@ -121,7 +147,8 @@ function ToastLine({ toast, onClose }: { readonly toast: Shown; readonly onClose
             {t('common.undo')}
           </Button>
         </>
-      ) : (
+      )}
+      {(!undo || holdsBack) && (
         <IconButton
           size="sm"
           label={t('common.toast.close')}

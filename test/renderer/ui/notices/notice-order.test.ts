@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { NOTICE_ORDER, type NoticeKind, shownNotices } from '../../../../renderer/ui/notices/notice-order.ts';
+import {
+  NOTICE_ORDER,
+  type NoticeKind,
+  shownNotices,
+  type Turn,
+  whoseTurn,
+} from '../../../../renderer/ui/notices/notice-order.ts';
 
 test('during a meeting, a failure to save hides every other notice, whichever came first', () => {
   expect(shownNotices(NOTICE_ORDER, true)).toEqual(['save-failed']);
@@ -28,4 +34,16 @@ test('outside a meeting, the approval and the question of who one is stay beside
     'who-are-you',
   ]);
   expect(shownNotices(['pdf-offer', 'twin-slots', 'approved'], false)).toEqual(['approved', 'twin-slots']);
+});
+
+test.each<[NoticeKind[], NoticeKind[] | null, Turn]>([
+  [['off-plan'], null, 'notice'],
+  [[], [], 'toast'],
+  [['off-plan'], [], 'toast'],
+  [['off-plan', 'sync'], ['off-plan'], 'notice'],
+  [['sync'], ['sync'], 'toast'],
+  [['sync', 'moved-on'], ['sync'], 'notice'],
+  [['sync', 'save-failed'], ['save-failed'], 'both'],
+])('with %j, of which %j came before the toast, the turn goes to: %s', (pending, beforeToast, turn) => {
+  expect(whoseTurn(pending, beforeToast)).toBe(turn);
 });
