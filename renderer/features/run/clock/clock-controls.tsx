@@ -102,12 +102,13 @@ export function MainPress(props: { readonly short?: boolean }) {
     : next
       ? ([<StepForward key="next" {...ICON} />, t('run.next')] as const)
       : ([<Square key="end" {...ICON} />, t('run.endShort')] as const);
+  const yieldsToResume = props.short && state.phase === 'paused';
   const named = next
     ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })
     : t('run.end', { unit: runUnit(days) });
   return (
     <Button
-      variant={leads ? 'primary' : 'quiet'}
+      variant={!leads ? 'quiet' : yieldsToResume ? 'secondary' : 'primary'}
       size={props.short || !leads ? 'md' : 'lg'}
       isDisabled={readOnly}
       icon={icon}

@@ -78,8 +78,8 @@ function LengthWord({ length }: { readonly length: Duration }) {
   );
 }
 
-/** The clock in the bar of a narrow window. `children` follow the phase, on the line below. */
-export function ClockLine({ children }: { readonly children: ReactNode }) {
+/** The clock in the bar of a narrow window. The line below it has `lead`, the phase and `children`. */
+export function ClockLine({ lead, children }: { readonly lead: ReactNode; readonly children: ReactNode }) {
   const run = useRun();
   const clock = useClock(run);
   const phase = useChip(clock);
@@ -92,6 +92,7 @@ export function ClockLine({ children }: { readonly children: ReactNode }) {
         <span aria-hidden>{numerals(clock, counting)}</span>
       </div>
       <div className={styles.status}>
+        {lead}
         {phase && <span data-tone={clockTone(clock)}>{phase}</span>}
         {children}
       </div>

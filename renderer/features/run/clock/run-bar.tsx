@@ -2,9 +2,11 @@
 
 import { ListTree, LocateFixed, PanelRight, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { isOver } from '../../../session/meeting/run/moment-words.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
 import { useLeadsMeeting } from '../controls/use-leads-meeting.ts';
@@ -16,10 +18,16 @@ import { Pace } from './pace.tsx';
 import styles from './run-bar.module.css';
 
 export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
-  const { state, live, shown } = useRun();
+  const run = useRun();
+  const { state, days, live, next, shown } = run;
   const leads = useLeadsMeeting();
   const isElsewhere = !columns.rail && live !== null && live.item.id !== shown?.item.id;
-  const title = shown && shownTitle(shown.item);
+  // The title belongs to the timer beside it, whichever item is on screen.
+  const timed = isOver(run) ? shown : state.item === null ? next : findItem(days, state.item);
+  const title = timed && shownTitle(timed.item);
+  const viewing =
+    shown && shown.item.id !== timed?.item.id && t('run.viewing', { title: shownTitle(shown.item) });
+  const isPaused = state.phase === 'paused';
   return (
     <section aria-label={t('run.clock')} className={styles.bar} data-clock-region>
       {columns.width === 'small' && (
@@ -27,25 +35,35 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
           label={t('common.agenda')}
           icon={<ListTree size={16} />}
           aria-expanded={columns.rail}
+          data-opens="nav"
           onPress={() => columns.toggle('rail')}
         />
       )}
       <div className={styles.now}>
         <span className={styles.title} title={title ?? undefined}>
-          {shown && shown.item.cancelled !== null ? <s>{title}</s> : title}
+          {timed && timed.item.cancelled !== null ? <s>{title}</s> : title}
         </span>
-        <ClockLine>
+        <ClockLine
+          lead={
+            viewing && (
+              <span className={styles.viewing} title={viewing}>
+                {viewing}
+              </span>
+            )
+          }
+        >
           <Pace only="late" brief />
         </ClockLine>
       </div>
       {isElsewhere && <CatchUp isMain={!leads} />}
-      {leads && state.item !== null && !isElsewhere && <TimeControls />}
+      {leads && state.item !== null && (!isElsewhere || isPaused) && <TimeControls />}
       {leads && <MainPress short />}
       <IconButton
         label={t('run.toggleSidebar')}
         shortcut={KEYS.rightColumn}
         icon={<PanelRight size={16} />}
         aria-expanded={columns.side}
+        data-opens="aside"
         onPress={() => columns.toggle('side')}
       />
       {leads && <Pace only="off-plan" />}
@@ -53,18 +71,18 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
   );
 }
 
-/** Each is hidden where the bar has no room for it. The sidebar always has both. */
+/** Pause and +5 are hidden where the bar has no room for them, but never Resume. The sidebar has them all. */
 function TimeControls(): ReactNode {
   const { state, live, readOnly, controls } = useRun();
   const isPaused = state.phase === 'paused';
   return (
     <>
       <IconButton
-        variant="secondary"
+        variant={isPaused ? 'primary' : 'secondary'}
         label={t(isPaused ? 'run.resume' : 'run.pause')}
         shortcut={KEYS.pause}
         icon={isPaused ? <Play size={16} /> : <Pause size={16} />}
-        className={styles.pause}
+        className={isPaused ? undefined : styles.pause}
         isDisabled={readOnly}
         onPress={controls.pauseOrResume}
       />
