@@ -9,6 +9,7 @@ import { useOffered } from '../../ui/keyboard/view-commands.tsx';
 import { ClockColumn } from './clock/clock-column.tsx';
 import { RunBar } from './clock/run-bar.tsx';
 import { RunDialogs } from './controls/run-dialogs.tsx';
+import { useCloseDrawers } from './controls/use-close-drawers.ts';
 import { useRunCommands } from './controls/use-run-commands.ts';
 import { useRunKeys } from './controls/use-run-keys.ts';
 import { useRunMenu } from './controls/use-run-menu.ts';
@@ -46,6 +47,7 @@ function RunLayout() {
     if (width === 'small' && shownId) closeDrawers();
   }, [width, shownId, closeDrawers]);
   useRunKeys(columns);
+  useCloseDrawers(columns);
   useRunMenu();
   useOffered(useRunCommands());
   if (!shown && !gone && state.item === null) return <NoAgenda />;

@@ -31,7 +31,14 @@ export function useColumns(): Columns {
     (column: 'rail' | 'side') => setOpen((now) => ({ ...now, [column]: !now[column] })),
     [],
   );
-  const closeDrawers = useCallback(() => setOpen(initially(readWidth())), []);
+  const closeDrawers = useCallback(() => {
+    const at = readWidth();
+    setOpen((now) => {
+      const [rail, side] = [now.rail && at !== 'small', now.side && at === 'wide'];
+      // Called for every letter that is typed.
+      return rail === now.rail && side === now.side ? now : { rail, side };
+    });
+  }, []);
   return useMemo(() => ({ width, ...open, toggle, closeDrawers }), [width, open, toggle, closeDrawers]);
 }
 

@@ -73,14 +73,4 @@ export function useRunKeys(columns: Columns): void {
       { capture: true },
     );
   }, [run, columns, meeting, now]);
-
-  const { closeDrawers, width } = columns;
-  useEffect(() => {
-    if (width === 'wide') return;
-    const close = (event: KeyboardEvent) => {
-      if (event.key === 'Escape' && !event.defaultPrevented) closeDrawers();
-    };
-    window.addEventListener('keydown', close);
-    return () => window.removeEventListener('keydown', close);
-  }, [closeDrawers, width]);
 }
