@@ -1,21 +1,31 @@
-// Knows whether others have a meeting open on this computer's own relay, so that quitting can ask first. It goes by their
-// heartbeats, which also reach a meeting that is closed here. A device that only syncs in the background sends none.
+// Knows whether others have a meeting open on this computer's own relay, so that quitting can ask first. It goes by what
+// the sync status goes by (relay-transport.ts): their heartbeats, until they say goodbye or the relay says that they left.
+// Both also reach a meeting that is closed here. A device that only syncs in the background sends no heartbeats.
 
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { LanHost } from '../../platform/host.ts';
 import type { Ephemeral } from '../../sync/relay/payloads.ts';
 import { GONE_MS } from '../../sync/transport.ts';
 
+/** `peer` is a connection to the relay with this `storeId`. It can be in several meetings. */
+export interface Sender {
+  readonly storeId: string;
+  readonly meeting: string;
+  readonly peer: string;
+}
+
 export interface GuestWatch {
-  /** `peer` is the sender's connection to the relay with this `storeId`, and `self` is this device. */
-  hear(message: Ephemeral, from: { readonly storeId: string; readonly peer: string }, self: string): void;
+  /** `self` is this device. */
+  hear(message: Ephemeral, from: Sender, self: string): void;
+  /** The relay says so: a window that is closed says no goodbye. */
+  left(who: Sender): void;
 }
 
 /** Connection ids come from other people's devices, so their number is bounded. */
 const MAX_GUESTS = 500;
 
 export function watchGuests(lan: Pick<LanHost, 'state' | 'onChange' | 'setGuests'> | null): GuestWatch {
-  if (!lan) return { hear: () => {} };
+  if (!lan) return { hear: () => {}, left: () => {} };
   /** Each with the timer that forgets it. */
   const guests = new Map<string, ReturnType<typeof debounce>>();
   let ownStore: string | undefined;
@@ -42,11 +52,16 @@ export function watchGuests(lan: Pick<LanHost, 'state' | 'onChange' | 'setGuests
     guests.get(peer)?.();
   }
 
+  function left({ storeId, meeting, peer }: Sender): void {
+    if (storeId === ownStore) remove(`${meeting} ${peer}`);
+  }
+
   return {
-    hear: (message, { storeId, peer }, self) => {
-      if (storeId !== ownStore) return;
-      if (message.type === 'goodbye') remove(peer);
-      else if (message.type === 'heartbeat' && message.hello.device !== self) renew(peer);
+    left,
+    hear: (message, from, self) => {
+      if (message.type === 'goodbye') left(from);
+      else if (from.storeId === ownStore && message.type === 'heartbeat' && message.hello.device !== self)
+        renew(`${from.meeting} ${from.peer}`);
     },
   };
 }

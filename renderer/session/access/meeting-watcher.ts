@@ -81,7 +81,7 @@ export function watchClosedMeeting(
         if (needsReceipt) send({ type: 'receiptRequest' });
       };
       const receive = async (message: Ephemeral, peer: string): Promise<void> => {
-        hub.guests.hear(message, { storeId: relay.info.storeId, peer }, device);
+        hub.guests.hear(message, { storeId: relay.info.storeId, meeting, peer }, device);
         if (message.type === 'receiptRequest') return sendReceipt(peer);
         if (!needsReceipt || savedElsewhere(message, device) < checkpoint.cursor.seq) return;
         if (message.type === 'receipt')
@@ -97,6 +97,7 @@ export function watchClosedMeeting(
         onRecords: wake,
         onPolicy: wake,
         onReset: wake,
+        onPeerLeft: (peer) => hub.guests.left({ storeId: relay.info.storeId, meeting, peer }),
         onLive: () => void Promise.all([check(), sendReceipt()]).catch(console.warn),
         onEphemeral: (body, { peer }) => {
           const plain = decrypt(contentKey, 'ephemeral', body);

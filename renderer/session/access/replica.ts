@@ -148,12 +148,13 @@ export async function openReplica(
         updateRoom(library, room.invite, () => ({ logRelay: relay.address })).catch(console.warn);
     },
     onEphemeral: (message, peer) => {
-      hub.guests.hear(message, { storeId: relay.info.storeId, peer }, me().device);
+      hub.guests.hear(message, { storeId: relay.info.storeId, meeting: id, peer }, me().device);
       const seq = savedElsewhere(message, me().device);
       copiedSeq = Math.max(copiedSeq, seq);
       if (seq >= 0 && message.type === 'receipt' && !isOtherDisk)
         keepCopies(library, id, message, filesOf(meeting.getState())).catch(console.warn);
     },
+    onPeerLeft: (peer) => hub.guests.left({ storeId: relay.info.storeId, meeting: id, peer }),
     onInterrupted: (reason) => {
       refusal = reason;
     },

@@ -19,8 +19,12 @@ async function host() {
   });
   await vi.advanceTimersByTimeAsync(0);
   const hear = (type: 'heartbeat' | 'goodbye', device: string, storeId = 'own'): void =>
-    watch.hear({ type, hello: { device } } as Ephemeral, { storeId, peer: device }, 'here');
-  return { told, hear, change };
+    watch.hear(
+      { type, hello: { device } } as Ephemeral,
+      { storeId, meeting: 'weekly', peer: device },
+      'here',
+    );
+  return { told, hear, change, left: watch.left };
 }
 
 beforeEach(() => void vi.useFakeTimers());
@@ -36,6 +40,16 @@ test('there are guests until the last one has left or fallen silent', async () =
   vi.advanceTimersByTime(GONE_MS - 1);
   expect(told).toEqual([true]);
   vi.advanceTimersByTime(1);
+  expect(told).toEqual([true, false]);
+});
+
+test('a guest is gone as soon as the relay says that they left this meeting', async () => {
+  const { told, hear, left } = await host();
+  hear('heartbeat', 'ben');
+  left({ storeId: 'own', meeting: 'synced in the background', peer: 'ben' });
+  left({ storeId: 'office', meeting: 'weekly', peer: 'ben' });
+  expect(told).toEqual([true]);
+  left({ storeId: 'own', meeting: 'weekly', peer: 'ben' });
   expect(told).toEqual([true, false]);
 });
 
