@@ -25,9 +25,13 @@ export function isOnLocalNetwork(url: string): boolean {
   return PRIVATE_IP.test(host) || LOCAL_NAME.test(host);
 }
 
-/** The kinds of address that the desktop app hosts at. A team's server without TLS on a local network looks the same. */
-export function isHostsComputer(url: string): boolean {
-  return isPeerAddress(url) || (/^ws:/i.test(url) && !isLoopback(url) && isOnLocalNetwork(url));
+/**
+ * What runs the relay of an invite. The desktop app hosts without TLS, at whatever addresses its computer has, and at a peer
+ * address. A team's server without TLS looks the same: on a local network that is unlikely, elsewhere it may be `either`.
+ */
+export function relayKind(urls: readonly string[]): 'host' | 'server' | 'either' {
+  if (!urls.every((url) => isPeerAddress(url) || (/^ws:/i.test(url) && !isLoopback(url)))) return 'server';
+  return urls.some((url) => isPeerAddress(url) || isOnLocalNetwork(url)) ? 'host' : 'either';
 }
 
 /** A desktop app hosts at several addresses: plain ones with the same port, and one over the internet. */

@@ -102,8 +102,8 @@ export interface SyncStatus {
   readonly hint: SyncHint | null;
   /** A relay is connected. */
   readonly relayUp: boolean;
-  /** What does not answer although this computer has a network and tries to connect. */
-  readonly unreachable: 'host' | 'server' | null;
+  /** What does not answer although this computer has a network and tries to connect; `either`: the invite does not tell. */
+  readonly unreachable: 'host' | 'server' | 'either' | null;
   /** A relay says that this computer is the only one in the room: looking is over until somebody comes. */
   readonly nobodyElse: boolean;
   /** Waiting for the first copy of a meeting that was joined: there is nothing to show yet. */

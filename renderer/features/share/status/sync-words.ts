@@ -68,6 +68,12 @@ export function chipWords(status: SyncStatus, { shared, onTheWay, ended, isWaiti
   }
 }
 
+const WITHOUT = {
+  host: 'share.state.withoutHost',
+  server: 'share.state.withoutServer',
+  either: 'share.state.withoutEither',
+} as const;
+
 function offlineLabel({ unreachable }: SyncStatus): string {
   return t(unreachable ? `share.status.unreachable.${unreachable}` : 'share.status.offline');
 }
@@ -106,7 +112,7 @@ export function stateSentence(
     case 'live': {
       const online = t('share.state.live', { count: status.peers });
       if (status.relayUp) return online;
-      return `${online} ${t(status.unreachable === 'host' ? 'share.state.withoutHost' : 'share.state.withoutServer')}`;
+      return `${online} ${t(WITHOUT[status.unreachable ?? 'server'])}`;
     }
     case 'degraded':
       return t('share.state.degraded');

@@ -2,7 +2,7 @@
 // nobody is called live before something was exchanged, nor after nothing was heard for a few seconds.
 
 import type { Instant } from '../../../../shared/domain/time.ts';
-import { isHostsComputer, isSameHost } from '../../../platform/relay-places.ts';
+import { isSameHost, relayKind } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
 import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../../sync-types.ts';
@@ -178,7 +178,7 @@ function relayUp(mesh: TransportState | null): boolean {
 
 function whoIsUnreachable(room: Room, { mesh, online, paused }: StatusFacts): SyncStatus['unreachable'] {
   if (!mesh || relayUp(mesh) || !online || paused || room.offline || room.ended) return null;
-  return room.guest && room.invite.relays.every(isHostsComputer) ? 'host' : 'server';
+  return room.guest ? relayKind(room.invite.relays) : 'server';
 }
 
 /** Not counting the windows of this computer. */

@@ -93,6 +93,9 @@ describe('the sentence', () => {
     const say = (status: Partial<SyncStatus>) =>
       stateSentence({ ...ALONE, ...status }, { shared: true, byChoice: false });
     expect(say({ state: 'offline', unreachable: 'host' })).toMatch(/^The host’s computer can’t be reached\./);
+    expect(say({ state: 'offline', unreachable: 'either' })).toMatch(
+      /^The host’s computer or the sync server/,
+    );
     expect(say({ state: 'offline', unreachable: 'server' })).toMatch(/^The sync server can’t be reached\./);
     expect(say({ state: 'live', peers: 1, unreachable: 'host' })).toMatch(
       /The host’s computer can’t be reached/,

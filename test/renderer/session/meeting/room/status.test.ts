@@ -110,6 +110,7 @@ describe('the status', () => {
     ['a guest of a desktop app on the network', { guest: true }, 'ws://192.168.1.20:4718/signal', {}, 'host'],
     ['a guest of one that is known by name', { guest: true }, 'ws://mara.local:4718/signal', {}, 'host'],
     ['a guest of a sync server', { guest: true }, 'wss://sync.example.org/signal', {}, 'server'],
+    ['a guest of a plain public address', { guest: true }, 'ws://192.0.2.7:4718/signal', {}, 'either'],
     ['an owner', {}, 'ws://192.168.1.20:4718/signal', {}, 'server'],
     ['a guest without a network', { guest: true }, 'ws://192.168.1.20:4718/signal', { online: false }, null],
     ['a guest who works offline', { guest: true, offline: true }, 'ws://192.168.1.20:4718/signal', {}, null],
