@@ -126,10 +126,16 @@ export function meetingTimes(context: Context): string {
   if (zone === null || first === undefined) return times && `${times} (${t('noZone')})`;
   const planned = momentOf(first.date, context.days.get(first.id)?.plan.from ?? DAY_MINUTES / 2, zone);
   const at = context.held.get(first.id)?.start ?? planned;
-  const label = zoneLabel(zone, at);
+  const last = record.days.at(-1) ?? first;
+  const end =
+    context.held.get(last.id)?.sittings.at(-1)?.end ??
+    momentOf(last.date, context.days.get(last.id)?.plan.to ?? DAY_MINUTES / 2, zone);
+  // Letters and an offset are true only until the clocks change.
+  const label = zoneLabel(zone, at) === zoneLabel(zone, end) ? zoneLabel(zone, at) : zoneCity(zone);
   if (times === '') return t('timesIn', label);
   const own = options.ownZone;
-  if (own === undefined || record.run.length > 0 || zoneLabel(own, at) === label) return `${times} ${label}`;
+  if (own === undefined || record.run.length > 0 || own === zone || zoneLabel(own, at) === label)
+    return `${times} ${label}`;
   // Where summer time begins between two days, no one line is true of both.
   const there = common(record.days.map((day) => ownSpan(day, zone, own, context)));
   return words(', ', `${times} ${label}`, there && t('inCity', there, zoneCity(own)));

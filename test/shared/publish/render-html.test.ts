@@ -289,6 +289,13 @@ describe('times', () => {
     expect(wordsOf(render(record))).toContain('Draft minutes, 11 March 2026 Small');
   });
 
+  test('hours in which the clocks change name the city without an offset', () => {
+    const night = item('i', { start: 1410 as never, duration: '210' });
+    const record = emptyRecord({ days: [day('d', '2027-03-13', [night])] });
+    const meta = { ...record.meta, timeZone: 'America/Los_Angeles' as TimeZone };
+    expect(wordsOf(render({ ...record, meta }))).toMatch(/23:30–04:00 \+1 Los Angeles(?!, P)/);
+  });
+
   test("the reader's zone stands beside the meeting's", () => {
     const record = sampleRecord();
     const [, second] = record.days;
