@@ -30,3 +30,28 @@ test('a guest 17 hours away reads and types their own times, or the meeting’s 
   await guest.reload();
   await button(guest, 'Date: Tuesday 10 March (Phoenix)').waitFor();
 });
+
+test('a start typed past the meeting’s midnight stays on the guest’s date, and narrow rows name their zones', async () => {
+  const { host, guest } = await meetFarApart();
+  const starts = guest.locator('button[data-cell=time]');
+  for (const row of [3, 2, 1]) await starts.nth(row).press('Backspace');
+  await starts.first().click();
+  await guest.locator('input[data-cell=time]').fill('17:30');
+  await guest.keyboard.press('Enter');
+  await button(host, /^00:30–00:35 Phoenix, pinned/).waitFor();
+  await button(host, 'Date: Wednesday 11 March').waitFor();
+  await button(guest, /^17:30–17:35 your time/).waitFor();
+  await button(guest, 'Date: Wednesday 11 March').waitFor();
+
+  const named = (): Promise<(string | null)[]> =>
+    guest
+      .locator('tr[data-item]')
+      .first()
+      .locator('[data-zone]:visible')
+      .evaluateAll((names) => names.map((name) => name.getAttribute('data-zone')));
+  expect(await named(), 'the headings name them').toEqual([]);
+  await guest.setViewportSize({ width: 390, height: 800 });
+  await expect.poll(named).toEqual(['Phoenix']);
+  await guest.getByRole('radio', { name: 'Phoenix time' }).click();
+  await expect.poll(named).toEqual(['Phoenix', 'Brisbane']);
+});

@@ -17,6 +17,9 @@ export interface TypedTimes {
   readonly note: string;
 }
 
+/** How long before the start somebody may have come. */
+const EARLY_MINUTES = 180;
+
 const RANGE = /^(?:from\s|since\s)?\s*(.*?)\s*(?:(?:[–—-]|\b(?:to|until|till)\b)\s*(.*))?$/iu;
 
 /**
@@ -41,10 +44,16 @@ export function readTimes(text: string, sitting: Stretch, zone: TimeZone): Typed
   return { times: times.sort((a, b) => a.from - b.from), note: notes.join(', ') };
 }
 
-/** After midnight it is the day after: nobody came half a day before the start. */
+/**
+ * After midnight it is the day after: nobody came half a day before the start. Shortly before a start after midnight
+ * it is the day before.
+ */
 function atClock(minutes: number, sitting: Stretch, zone: TimeZone): Instant {
   const { date } = wallTime(sitting.from, zone);
   const at = instantOf(date, minutes, zone);
+  const isAfterEnd = sitting.to === null || at > sitting.to;
+  if (isAfterEnd && at - sitting.from > (DAY_MINUTES - EARLY_MINUTES) * MINUTE)
+    return instantOf(date, minutes - DAY_MINUTES, zone);
   const isNextDay = sitting.from - at > (DAY_MINUTES / 2) * MINUTE;
   return isNextDay ? instantOf(date, minutes + DAY_MINUTES, zone) : at;
 }

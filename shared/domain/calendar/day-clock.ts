@@ -62,18 +62,34 @@ function makeClockElsewhere(
 }
 
 /**
- * What the clocks of `zone` show when those of `other` show `typed`. `near` tells on which day, in minutes of `date`: when
- * summer time begins, the answer is another on the day before.
+ * Real minutes of a day of `zone` at which the clocks of `other` show `shown`, in minutes of that same date. None where they
+ * skip it; where it comes twice, the one nearest to `near` is first.
  */
-export function typedElsewhere(
-  typed: TimeOfDay,
+export function elapsedAt(
+  shown: number,
   near: number,
   date: CalendarDate,
   other: TimeZone,
   zone: TimeZone,
-): TimeOfDay {
-  const midnight = Math.floor(near / DAY_MINUTES) * DAY_MINUTES;
-  return wallTime(instantOf(date, midnight + typed, other), zone).minutes as TimeOfDay;
+): readonly number[] {
+  return momentsShowing(date, shown, other)
+    .map((at) => Math.round((at - midnightOf(date, zone)) / MINUTE))
+    .filter((elapsed) => clockElsewhere(date, zone, other)(elapsed) === shown)
+    .reverse()
+    .sort((a, b) => Math.abs(a - near) - Math.abs(b - near));
+}
+
+/** The same for a time of day on whichever date of `other` puts it within that day of `zone`. */
+export function elapsedWithin(
+  time: TimeOfDay,
+  date: CalendarDate,
+  other: TimeZone,
+  zone: TimeZone,
+): readonly number[] {
+  const end = clockOf(date, zone).elapsed(DAY_MINUTES, 0);
+  return [-2, -1, 0, 1, 2]
+    .flatMap((days) => elapsedAt(time + days * DAY_MINUTES, 0, date, other, zone))
+    .filter((elapsed) => elapsed >= 0 && elapsed < end);
 }
 
 export interface ClockChange {

@@ -1,15 +1,9 @@
 // The one formatter of times and dates on screen. What it returns is the reader's own, or names its zone: "10:21 Berlin",
 // "Tue 10 Mar (Berlin)". Exports have their own formats (shared/publish/layout/times.ts).
 
-import {
-  type CalendarDate,
-  DAY_MINUTES,
-  type Instant,
-  type TimeOfDay,
-  type TimeZone,
-  timeOfDay,
-} from '../time.ts';
-import { clockElsewhere, dayClock, momentOf, typedElsewhere } from './day-clock.ts';
+import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../time.ts';
+import { DAY_MINUTES, timeOfDay } from '../time.ts';
+import { clockElsewhere, dayClock, elapsedAt, elapsedWithin, momentOf } from './day-clock.ts';
 import { type DateStyle, formatClock, formatDateAs, formatDateRange, formatSlot } from './display.ts';
 import { daysBetween, instantOf, wallTime, zoneCity, zoneDifference } from './zones.ts';
 
@@ -234,13 +228,16 @@ class DayFormat {
     return formatClock(timeOfDay(this.minutes(elapsed)));
   }
 
-  /** What the meeting's clocks show at a time that the user typed. Of the days it could be on, the nearest to `near` counts. */
-  typed(time: TimeOfDay, near: number | null): TimeOfDay {
+  /** When a typed time is, in real minutes: on the date that is shown, or later if that is nearer to `near`. None if skipped. */
+  typed(time: TimeOfDay, near: number | null): readonly number[] {
     const { meetingZone, zone } = this.times;
-    if (meetingZone === null || meetingZone === zone) return time;
-    const shown = this.minutes(near ?? DAY_MINUTES / 2) + this.#shift;
-    const days = Math.round((shown - time) / DAY_MINUTES);
-    return typedElsewhere(time, days * DAY_MINUTES, this.meetingDate, zone, meetingZone);
+    const days = near === null ? 0 : Math.max(0, Math.round((this.minutes(near) - time) / DAY_MINUTES));
+    const shown = time + days * DAY_MINUTES + this.#shift;
+    if (meetingZone === null) return [shown];
+    // Without a start, the date that is shown is the meeting's.
+    if (this.#start === null && zone !== meetingZone)
+      return elapsedWithin(time, this.meetingDate, zone, meetingZone);
+    return elapsedAt(shown, near ?? 0, this.meetingDate, zone, meetingZone);
   }
 }
 

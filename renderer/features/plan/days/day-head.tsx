@@ -15,9 +15,7 @@ import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { editDay, removeDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
-import { zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
@@ -59,12 +57,8 @@ export function DayHead(props: DayHeadProps) {
   const count = day.blocks.reduce((sum, block) => sum + block.items.length, 0);
   const notes = zone === null ? [] : clockNotes(day, before, zone, ownZone);
   const [naming, setNaming] = useState(false);
-  const { date } = day;
-  const { from } = plan;
-  const letters = useMemo(
-    () => (zone === null || from === null ? null : zoneLetters(zone, momentOf(date, from, zone))),
-    [date, from, zone],
-  );
+  const { from, to } = plan;
+  const times = useMemo(() => dayTimes({ from, to }, format), [from, to, format]);
   return (
     <div className={styles.dayHead}>
       <h2>{isOnlyDay ? t('plan.table.title') : format.date('weekday')}</h2>
@@ -88,9 +82,7 @@ export function DayHead(props: DayHeadProps) {
           {day.title}
         </EditCell>
       )}
-      <span className={styles.dayTimes}>
-        {dayTimes(plan, letters, format) ?? (count > 0 && !readOnly && t('plan.day.noStart'))}
-      </span>
+      <span className={styles.dayTimes}>{times ?? (count > 0 && !readOnly && t('plan.day.noStart'))}</span>
       {tooLong > 0 && (
         <Chip tone="warn" icon={<TriangleAlert />}>
           {t('plan.day.tooLong', { minutes: tooLong })}

@@ -14,6 +14,7 @@ import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { findPlace } from '../../../session/meeting/agenda/move-target.ts';
 import { withCancelled, withoutItems } from '../../../session/meeting/agenda/moved-days.ts';
 import { type PinChange, pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
+import { dateForStarts, moveDay } from '../../../session/meeting/agenda/typed-start.ts';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { shiftStarts } from '../logic/shift-starts.ts';
 import { usePlan } from '../plan-context.tsx';
@@ -24,8 +25,8 @@ export interface ItemActs {
   readonly cancel: (items: readonly ItemId[], reason: string) => void;
   readonly restore: (items: readonly ItemId[]) => void;
   readonly remove: (items: readonly ItemId[]) => void;
-  /** Minutes; negative is earlier. */
-  readonly shift: (items: readonly ItemId[], by: number) => void;
+  /** Minutes; negative is earlier. Returns why nothing was moved. */
+  readonly shift: (items: readonly ItemId[], by: number) => string | null;
 }
 
 export function useItemActs(): ItemActs {
@@ -82,9 +83,18 @@ export function useItemActs(): ItemActs {
         const lines = items.filter((item) => !findPlace(days, item)?.round);
         const [first] = lines;
         const day = first && findItem(days, first)?.day;
-        if (!day) return;
-        each(shiftStarts(day, dayPlan(day, meta.timeZone), meta.timeZone, lines, by), [], () => true);
+        if (!day) return null;
+        const plan = dayPlan(day, meta.timeZone);
+        const pins = shiftStarts(day, plan, meta.timeZone, lines, by);
+        const wanted = new Map(pins.map(({ item }) => [item, (plan.slots.get(item)?.from ?? 0) + by]));
+        const date = dateForStarts({ days, meta }, day, wanted);
+        if (!date.ok) return date.error;
+        doc.transact(() => {
+          moveDay(doc, day, date.value);
+          for (const { item, start } of pins) editItem(doc, item, { start });
+        }, LOCAL);
         announce(t('plan.status.shifted', { name: nameOf(lines), minutes: Math.abs(by), earlier: by < 0 }));
+        return null;
       },
     };
   }, [doc, newId, read, undoable]);

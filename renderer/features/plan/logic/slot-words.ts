@@ -1,7 +1,8 @@
 // The words for a planned slot, in the meeting's zone and in the reader's: what the eye sees and what is read aloud.
 
+import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
-import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
+import { zoneCity, zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
 import { formatDuration, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE, minutes } from '../../../../shared/domain/time.ts';
@@ -30,6 +31,11 @@ export function otherZone(format: DayFormat): DayFormat | null {
   return format.differs ? format.in(format.times.zoneChoice === 'own' ? 'meeting' : 'own') : null;
 }
 
+/** The zone of a time in the first column, unless that is the reader's own or there is no time. */
+export function foreignCity({ differs, times }: DayFormat, from: number | null): string | null {
+  return from !== null && differs && times.zone !== times.ownZone ? zoneCity(times.zone) : null;
+}
+
 /** "09:30–10:30 Phoenix, 17:30 your time, pinned": the first column, then the second. */
 export function speakSlot({ from, to, pinned, format }: RowTimes): string {
   if (from === null) return t('plan.time.none');
@@ -44,14 +50,20 @@ export function speakSlot({ from, to, pinned, format }: RowTimes): string {
   return pinned ? t('plan.time.pinnedAt', { times }) : times;
 }
 
-/** "09:00–14:30 MST · 17:00–22:30 your time", with weekdays where the dates differ. `letters` are the meeting's zone's. */
-export function dayTimes({ from, to }: DayPlan, letters: string | null, format: DayFormat): string | null {
+/** "09:00–14:30 MST · 17:00–22:30 your time", with weekdays where the dates differ. */
+export function dayTimes({ from, to }: Pick<DayPlan, 'from' | 'to'>, format: DayFormat): string | null {
   if (from === null || to === null) return null;
   const [meeting, own] = [format.in('meeting').bare, format.in('own')];
   const words = (day: DayFormat): string =>
     `${meeting.shownDate === own.shownDate ? '' : `${day.date('day')} `}${day.slot(from, to)}`;
   const zone = format.times.meetingZone;
-  if (!format.differs || zone === null) return letters ? `${words(meeting)} ${letters}` : words(meeting);
+  if (zone === null) return words(meeting);
+  if (!format.differs) {
+    const [first, last] = [from, to].map((at) => zoneLetters(zone, momentOf(format.meetingDate, at, zone)));
+    // Letters name one offset, and the clocks may change on the way.
+    const name = first === last ? first : zoneCity(zone);
+    return name ? `${words(meeting)} ${name}` : words(meeting);
+  }
   return t('plan.day.times', { meeting: `${words(meeting)} ${zoneCity(zone)}`, own: words(own) });
 }
 

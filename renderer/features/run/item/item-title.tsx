@@ -6,6 +6,7 @@ import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { useIsFinding } from './find-in-run.tsx';
 
 /** The heading of an item, renamed in place. */
@@ -17,6 +18,7 @@ export function ItemTitle(props: {
   const { item, as: Heading = 'h1' } = props;
   const { doc } = useOpenMeeting();
   const services = useServices();
+  const toasts = useToasts();
   const readOnly = useLocked();
   const isFinding = useIsFinding();
   const title = shownTitle(item);
@@ -31,7 +33,10 @@ export function ItemTitle(props: {
       value={item.title}
       placeholder={shownTitle({ ...item, title: '' })}
       autosave={item.title !== ''}
-      onCommit={(text) => nameItem(doc, services.newId, item, text, services)}
+      onCommit={(text) => {
+        const problem = nameItem(doc, services.newId, item, text, services);
+        if (problem !== null) toasts.show({ text: t('plan.notSaved', { problem }), tone: 'warn' });
+      }}
       onKeyExit={props.onRenamed}
     />
   );

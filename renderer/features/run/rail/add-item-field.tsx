@@ -1,4 +1,4 @@
-import { memo, type ReactNode } from 'react';
+import { memo, type ReactNode, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
@@ -10,13 +10,15 @@ import { useAgendaEdits } from './use-agenda-edits.ts';
 export const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
   const { add } = useAgendaEdits();
   const [[text = ''], setLines] = useKeptEntry(day);
+  const [problem, setProblem] = useState('');
   return (
     <form
       className={styles.add}
       onSubmit={(event) => {
         event.preventDefault();
-        if (text.trim() !== '') add(day, text);
-        setLines([]);
+        const refusal = text.trim() === '' ? null : add(day, text);
+        setProblem(refusal ?? '');
+        if (refusal === null) setLines([]);
       }}
     >
       <TextField
@@ -24,7 +26,11 @@ export const AddItemField = memo(function AddItemField({ day }: { readonly day: 
         hideLabel
         placeholder={t('run.newItemHint')}
         value={text}
-        onChange={(typed) => setLines([typed])}
+        error={problem}
+        onChange={(typed) => {
+          setLines([typed]);
+          setProblem('');
+        }}
       />
     </form>
   );

@@ -8,19 +8,19 @@ import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
-import { typedStart } from '../../../session/meeting/agenda/day-plan.ts';
 import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
 import { withMove } from '../../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
+import { moveDay, typedStart } from '../../../session/meeting/agenda/typed-start.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 
 export interface AgendaEdits {
-  /** `text` as in Plan: "Budget 10m @sam". */
-  readonly add: (day: DayId, text: string) => void;
+  /** `text` as in Plan: "Budget 10m @sam". Returns why it was not added. */
+  readonly add: (day: DayId, text: string) => string | null;
   readonly canMove: (item: ItemId, step: 'up' | 'down') => boolean;
   readonly move: (item: ItemId, step: 'up' | 'down') => void;
 }
@@ -33,16 +33,23 @@ export function useAgendaEdits(): AgendaEdits {
     add: (dayId, text) => {
       const { days, people } = meeting.getState();
       const day = days.find(({ id }) => id === dayId);
-      if (!day) return;
+      if (!day) return null;
       const { kind, duration, title, tickets, ...named } = parseQuickEntry(text, people);
-      const start = typedStart(times, day, named.start);
+      const last = day.blocks.at(-1);
+      const place = { block: last?.id, index: beforeClose(last?.items ?? []), duration };
+      const typed =
+        named.start === null ? null : typedStart(meeting.getState(), times, day, place, named.start);
+      if (typed && !typed.ok) return typed.error;
+      const start = typed?.value.start ?? null;
       command(doc, () => {
+        if (typed) moveDay(doc, day, typed.value.date);
         const block = lastBlockOf(doc, newId, day);
         const added = named.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'named' }));
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
-        if (block) addItem(doc, newId, block, fields, beforeClose(day.blocks.at(-1)?.items ?? []));
+        if (block) addItem(doc, newId, block, fields, place.index);
       });
       announce(t('run.agenda.added', { title }));
+      return null;
     },
     canMove: (item, step) => stepTarget(meeting.getState().days, [item], step) !== null,
     move: (item, step) => {

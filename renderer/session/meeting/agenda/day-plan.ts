@@ -2,7 +2,7 @@ import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/t
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { type DayPlan, planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 
 const plans = new WeakMap<Day, Map<TimeZone | null, DayPlan>>();
 
@@ -28,11 +28,6 @@ export function plannedDates(
 ): string | null {
   const [first, last] = [days[0], days.at(-1)];
   return first && last ? times.dates(plannedDay(times, first), plannedDay(times, last), spell) : null;
-}
-
-/** The start to store for a time that was typed in the zone that is shown. */
-export function typedStart(times: TimeFormat, day: Day, typed: TimeOfDay | null): TimeOfDay | null {
-  return typed === null ? null : plannedDay(times, day).typed(typed, dayPlan(day, times.meetingZone).from);
 }
 
 /** When an item starts by the clocks of the meeting; `null` where nothing says so yet. */

@@ -8,37 +8,49 @@ import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { NewId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { typedStart } from './day-plan.ts';
 import { parseQuickEntry, splitLength } from './quick-entry.ts';
+import { moveDay, typedStart } from './typed-start.ts';
 
 /**
  * The first title of an item is read as the line that adds one: "10m Loans @tomo". A later one is taken as it stands. So a
- * field must not autosave the first, or half a name would become a person.
+ * field must not autosave the first, or half a name would become a person. Returns why its start cannot be stored, and
+ * then changes nothing.
  */
-export function nameItem(doc: Y.Doc, newId: NewId, item: AgendaItem, line: string, reader: Reader): void {
+export function nameItem(
+  doc: Y.Doc,
+  newId: NewId,
+  item: AgendaItem,
+  line: string,
+  reader: Reader,
+): string | null {
   if (item.title !== '') {
     editItem(doc, item.id, { title: line });
-    return;
+    return null;
   }
-  const { people, days, meta } = readMeeting(doc);
+  const meeting = readMeeting(doc);
+  const { people, days, meta } = meeting;
   const entry = parseQuickEntry(line, people);
   if (entry.unclear.length > 0) {
     // The names stay in the title, where they can be seen and corrected.
     const { title, duration } = splitLength(line);
     editItem(doc, item.id, { title, duration: duration || item.duration });
-    return;
+    return null;
   }
   const day = findItem(days, item.id)?.day;
-  const start = day && typedStart(timeFormat(reader, meta.timeZone), day, entry.start);
+  const times = timeFormat(reader, meta.timeZone);
+  const typed = day && entry.start !== null ? typedStart(meeting, times, day, item.id, entry.start) : null;
+  if (typed && !typed.ok) return typed.error;
   doc.transact(() => {
+    if (day && typed) moveDay(doc, day, typed.value.date);
     const added = entry.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'attendee' }));
     editItem(doc, item.id, {
       title: entry.title,
       kind: item.kind === 'topic' ? entry.kind : item.kind,
-      start: start ?? item.start,
+      start: typed?.value.start ?? item.start,
       duration: entry.duration || item.duration,
       tickets: [...item.tickets, ...entry.tickets],
     });
     setPresenters(doc, item.id, [...item.presenters, ...entry.presenters, ...added]);
   }, LOCAL);
+  return null;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatTimes, readTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { at, clock, stretch } from '../attendance-builders.ts';
 
 const UTC = 'UTC' as TimeZone;
@@ -51,4 +51,11 @@ describe('typed times', () => {
       }),
     );
   });
+});
+
+test('who came shortly before a start after midnight came the day before', () => {
+  const sitting = { from: Date.UTC(2027, 2, 14, 0, 10) as Instant, to: null };
+  expect(readTimes('23:55–0:40', sitting, UTC)?.times).toEqual([
+    { from: Date.UTC(2027, 2, 13, 23, 55), to: Date.UTC(2027, 2, 14, 0, 40) },
+  ]);
 });

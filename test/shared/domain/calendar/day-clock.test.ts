@@ -4,10 +4,10 @@ import {
   clockChange,
   clockElsewhere,
   dayClock,
+  elapsedAt,
   momentOf,
-  typedElsewhere,
 } from '../../../../shared/domain/calendar/day-clock.ts';
-import type { CalendarDate, TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
 import { anyMeetingDate, anyMeetingZone, clocksAt } from '../clock-changes.ts';
 
 const BERLIN = 'Europe/Berlin' as TimeZone;
@@ -56,8 +56,8 @@ describe('a day by the clocks', () => {
 });
 
 test('a start typed by my clocks is the same moment by those of the meeting, on either side of a change', () => {
-  const at = (near: number) => typedElsewhere(540 as TimeOfDay, near, SPRING, BERLIN, PHOENIX);
-  expect([at(600), at(-600)]).toEqual([0, 60]);
+  const at = (shown: number) => elapsedAt(shown, 0, SPRING, BERLIN, PHOENIX);
+  expect([at(540), at(540 - 1440)]).toEqual([[0], [60 - 1440]]);
 });
 
 test('a change of the clocks is known by the time it comes at and by how much', () => {

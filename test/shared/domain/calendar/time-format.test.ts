@@ -47,8 +47,8 @@ describe('17 hours from the meeting', () => {
   });
 
   test('a typed time is read in the zone that is shown', () => {
-    expect(own.day(TUESDAY, 600).typed((18 * 60) as TimeOfDay, 600)).toBe(11 * 60);
-    expect(meeting.day(TUESDAY, 600).typed((18 * 60) as TimeOfDay, 600)).toBe(18 * 60);
+    expect(own.day(TUESDAY, 600).typed((18 * 60) as TimeOfDay, 600)).toEqual([11 * 60]);
+    expect(meeting.day(TUESDAY, 600).typed((18 * 60) as TimeOfDay, 600)).toEqual([18 * 60]);
   });
 });
 
@@ -79,7 +79,7 @@ describe('daylight saving', () => {
     // At 11:00 in Berlin, Los Angeles goes from 02:00 to 03:00.
     const day = own.day('2027-03-14' as CalendarDate, 600);
     expect(day.slot(630, 690)).toBe('01:30–03:30');
-    expect([90, 210].map((typed) => day.typed(typed as TimeOfDay, 600))).toEqual([630, 690]);
+    expect([90, 150, 210].map((typed) => day.typed(typed as TimeOfDay, 600))).toEqual([[630], [], [690]]);
   });
 
   test('labels a zone only while its clocks differ', () => {

@@ -16,6 +16,7 @@ export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly o
   const { items, onDone } = props;
   const { shift } = useItemActs();
   const [text, setText] = useState('15');
+  const [problem, setProblem] = useState('');
   const by = parseShift(text);
   const times = useTimeFormat();
   const start = useMeeting((meeting) => {
@@ -30,14 +31,19 @@ export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly o
       onSubmit={(event) => {
         event.preventDefault();
         if (by === null) return;
-        onDone();
-        shift(items, by);
+        const refusal = shift(items, by);
+        if (refusal === null) onDone();
+        else setProblem(refusal);
       }}
     >
       <TextField
         label={t('plan.shift.minutes')}
         value={text}
-        onChange={setText}
+        onChange={(next) => {
+          setText(next);
+          setProblem('');
+        }}
+        error={problem}
         autoFocus
         description={by === null ? t('plan.shift.hint') : t('plan.shift.preview', { time: start })}
       />

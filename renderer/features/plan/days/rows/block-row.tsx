@@ -21,6 +21,7 @@ import { useTicketEntries } from '../../use-ticket-entries.tsx';
 import { DayActsContext } from '../day-acts.tsx';
 import styles from '../day-table.module.css';
 import { useBlockActs } from '../use-block-acts.ts';
+import { ZoneName } from './zone-name.tsx';
 
 export const BREAK_MINUTES = '15';
 
@@ -34,6 +35,8 @@ export const BlockRow = memo(function BlockRow(props: {
   readonly isLast: boolean;
   /** By the clocks of the first column. */
   readonly start: string;
+  /** Their zone, unless they are the reader's. */
+  readonly city: string | null;
   /** The budget as plain numbers, so that blocks nothing changed in are not drawn again; `null` where there is none. */
   readonly available: number | null;
   readonly used: number;
@@ -45,7 +48,10 @@ export const BlockRow = memo(function BlockRow(props: {
   const [naming, setNaming] = useState(false);
   return (
     <tr data-block={block} className={cx(styles.row, styles.block)}>
-      <td className={styles.blockTime}>{start}</td>
+      <td className={styles.blockTime}>
+        {start}
+        <ZoneName city={props.city} />
+      </td>
       <th scope="row" className={styles.blockWho}>
         {(title !== '' || naming) && (
           <EditCell

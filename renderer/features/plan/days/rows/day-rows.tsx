@@ -9,6 +9,7 @@ import type { AgendaItem, Block, Day } from '../../../../../shared/domain/meetin
 import type { DayPlan } from '../../../../../shared/domain/plan/plan-times.ts';
 import { blockBudget } from '../../logic/block-budget.ts';
 import type { DragPreview } from '../../logic/drag-preview.ts';
+import { foreignCity } from '../../logic/slot-words.ts';
 import { type DayWarning, warningKey } from '../../logic/warning.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { moveInPlace } from '../moving/move-in-place.ts';
@@ -37,6 +38,7 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
   const isBlank = isBlankDay(props.day);
   const headOf = (block: Block, index: number) => {
     if (isBlank) return null;
+    const from = plan.blocks.get(block.id)?.from ?? null;
     const budget = blockBudget(day, index, plan);
     return (
       <BlockRow
@@ -47,7 +49,8 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         moderators={block.moderators}
         index={index}
         isLast={index === day.blocks.length - 1}
-        start={format.bare.slot(plan.blocks.get(block.id)?.from ?? null)}
+        start={format.bare.slot(from)}
+        city={foreignCity(format, from)}
         available={budget?.available ?? null}
         used={budget?.used ?? 0}
         usedAtMost={budget?.usedAtMost ?? 0}

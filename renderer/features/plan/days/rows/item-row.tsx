@@ -4,6 +4,7 @@
 import { Lock, Pin } from 'lucide-react';
 import { memo, useContext, useEffect } from 'react';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
+import { zoneCity } from '../../../../../shared/domain/calendar/zones.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
@@ -18,7 +19,7 @@ import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
 import { TicketName } from '../../../../ui/text/tickets.tsx';
 import { EditCell } from '../../edit-cell.tsx';
-import { otherZone, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
+import { foreignCity, otherZone, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { FromProposals } from '../../proposals/from-proposals.tsx';
 import { DayActsContext } from '../day-acts.tsx';
@@ -29,6 +30,7 @@ import { PresentersCell } from './presenters-cell.tsx';
 import { ReviewCount } from './review-count.tsx';
 import { TimeCell } from './time-cell.tsx';
 import { UsualTime } from './usual-time.tsx';
+import { ZoneName } from './zone-name.tsx';
 
 export interface ItemRowProps extends RowTimes {
   readonly item: AgendaItem;
@@ -61,6 +63,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   useEffect(() => {
     if (isNew) startTitle(null);
   }, [isNew, startTitle]);
+  const other = otherZone(props.format);
   const isCut = item.cancelled !== null;
   const name = item.title || (item.kind === 'topic' ? t('common.untitledItem') : t(KIND_NAMES[item.kind]));
   return (
@@ -90,8 +93,12 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
       </td>
       <Cell className={styles.time}>
         <TimeCell item={item} name={name} times={props} wasFrom={props.wasFrom} />
+        <ZoneName city={foreignCity(props.format, props.from)} />
       </Cell>
-      <Cell className={styles.own}>{otherZone(props.format)?.bare.slot(props.from)}</Cell>
+      <Cell className={styles.own}>
+        {other?.bare.slot(props.from)}
+        <ZoneName city={other && props.from !== null ? zoneCity(other.times.zone) : null} />
+      </Cell>
       <Cell className={styles.minutes}>
         <MinutesCell item={item} name={name} />
       </Cell>
@@ -104,10 +111,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             value={item.title}
             startEditing={isNew}
             autosave={item.title !== ''}
-            onCommit={(title) => {
-              nameItem(doc, newId, item, title, props.format.times);
-              return null;
-            }}
+            onCommit={(title) => nameItem(doc, newId, item, title, props.format.times)}
             readOnly={readOnly}
             placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
           >

@@ -3,18 +3,19 @@
 
 import { Plus } from 'lucide-react';
 import { type ClipboardEvent, type KeyboardEvent, memo, useId, useState } from 'react';
+import type { Result } from '../../../../../shared/base/result.ts';
 import { addItem } from '../../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
-import { dayClock } from '../../../../../shared/domain/calendar/day-clock.ts';
-import type { DayFormat } from '../../../../../shared/domain/calendar/time-format.ts';
+import type { DayFormat, TimeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
+import type { Day, Meeting } from '../../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
-import { pinnedFrom } from '../../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../../shared/i18n/translate.ts';
 import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
+import { moveDay, type TypedStart, typedStart } from '../../../../session/meeting/agenda/typed-start.ts';
 import { useKeptEntry } from '../../../../session/meeting/saving/use-kept-entry.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
@@ -40,7 +41,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const { list } = usePlanPeople();
   const { doc, newId, read } = usePlan();
   const { round } = props;
-  const addEntry = useAddEntry(props.block);
+  const addEntry = useAddEntry(props.block, props.format.times);
   const paste = usePasteAgenda();
   // Of several pasted lines those that are not clear yet wait behind the one in the field.
   const [lines, setLines] = useKeptEntry(round ?? props.block);
@@ -51,11 +52,10 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
   const label = t(isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
   const placeholder = props.isFirst ? t('plan.entry.firstItem') : focused ? hint : label;
-  const typed = text.trim() === '' ? null : parseQuickEntry(text, list);
-  const entry = typed && {
-    ...typed,
-    start: typed.start === null ? null : props.format.typed(typed.start, props.to),
-  };
+  const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
+  const { times } = props.format;
+  // A slot follows the one before it, whatever start is typed.
+  const start = entry && !isSlot ? placeEntry(read(), times, props.block, entry).start : null;
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
@@ -70,8 +70,12 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       announce(t('plan.entry.ambiguous', { typed: doubt.typed, names: eitherName(doubt.candidates) }));
       return;
     }
-    if (round === null) addEntry(entry);
-    else addSlots(doc, newId, round, [text], list);
+    const problem = round === null ? addEntry(entry) : null;
+    if (problem !== null) {
+      announce(problem);
+      return;
+    }
+    if (round !== null) addSlots(doc, newId, round, [text], list);
     announce(t('plan.entry.added', { title: entry.title || t('plan.item.label') }));
     setLines(waiting);
   };
@@ -115,7 +119,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       </td>
       {entry && (
         <td className={styles.chips} aria-live="polite">
-          <EntryChips entry={entry} format={props.format} to={props.to} />
+          <EntryChips entry={entry} start={start} format={props.format} to={props.to} />
         </td>
       )}
     </tr>
@@ -124,20 +128,21 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
 
 function EntryChips(props: {
   readonly entry: QuickEntry;
+  readonly start: Result<TypedStart, string> | null;
   readonly format: DayFormat;
   readonly to: number | null;
 }) {
-  const { entry, format, to } = props;
+  const { entry, start, format, to } = props;
   const { byId } = usePlanPeople();
-  const clock = dayClock(format.meetingDate, format.times.meetingZone);
-  const from = entry.start === null ? to : pinnedFrom(entry.start, to, clock);
+  const from = start === null ? to : start.ok ? start.value.from : null;
   const estimate = parseEstimate(entry.duration);
   const length = estimate ? Math.round(estimate.low / MINUTE) : null;
   const weekday = format.bare.date('day');
   const range = from === null ? null : `${weekday} ${format.slot(from, from + (length ?? 0))}`;
   return (
     <>
-      {range !== null && <Chip tone={entry.start === null ? 'neutral' : 'accent'}>{range}</Chip>}
+      {range !== null && <Chip tone={start === null ? 'neutral' : 'accent'}>{range}</Chip>}
+      {start?.ok === false && <span className={styles.problem}>{start.error}</span>}
       {length !== null && (from === null || !estimate?.sure) && <Chip>{entry.duration}</Chip>}
       {entry.kind !== 'topic' && <Chip>{t(KIND_NAMES[entry.kind])}</Chip>}
       {entry.title !== '' && <Chip>{entry.title}</Chip>}
@@ -164,16 +169,38 @@ function eitherName(people: readonly { readonly name: string }[]): string {
   return formatList(names, 'disjunction');
 }
 
-function useAddEntry(block: BlockId): (entry: QuickEntry) => void {
+interface Placed {
+  readonly day: Day | undefined;
+  readonly index: number | undefined;
+  /** `null` if none was typed. */
+  readonly start: Result<TypedStart, string> | null;
+}
+
+function placeEntry(
+  meeting: Meeting,
+  times: TimeFormat,
+  block: BlockId,
+  { start, duration }: Pick<QuickEntry, 'start' | 'duration'>,
+): Placed {
+  const day = meeting.days.find(({ blocks }) => blocks.some(({ id }) => id === block));
+  const index = day && indexByTime(day, times, block, start);
+  if (!day || start === null) return { day, index, start: null };
+  return { day, index, start: typedStart(meeting, times, day, { block, index, duration }, start) };
+}
+
+/** The function returns why an entry was not added. */
+function useAddEntry(block: BlockId, times: TimeFormat): (entry: QuickEntry) => string | null {
   const { doc, newId, read } = usePlan();
   return ({ newPeople, unclear: _, ...entry }) => {
     const { days, meta } = read();
-    const day = days.find(({ blocks }) => blocks.some(({ id }) => id === block));
-    const start = entry.start ?? (day ? firstStart(days, day, meta.timeZone) : null);
+    const { day, index, start: typed } = placeEntry(read(), times, block, entry);
+    if (typed && !typed.ok) return typed.error;
+    const start = typed?.value.start ?? (day ? firstStart(days, day, meta.timeZone) : null);
     doc.transact(() => {
+      if (day && typed) moveDay(doc, day, typed.value.date);
       const added = newPeople.map((name) => addPerson(doc, newId, { name, kind: 'attendee' }));
-      const fields = { ...entry, start, presenters: [...entry.presenters, ...added] };
-      addItem(doc, newId, block, fields, day && indexByTime(day, meta.timeZone, block, entry.start));
+      addItem(doc, newId, block, { ...entry, start, presenters: [...entry.presenters, ...added] }, index);
     }, LOCAL);
+    return null;
   };
 }

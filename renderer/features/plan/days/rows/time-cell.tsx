@@ -1,7 +1,10 @@
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
+import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import { parseTypedClock } from '../../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { moveDay, typedStart } from '../../../../session/meeting/agenda/typed-start.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { EditCell } from '../../edit-cell.tsx';
 import { type RowTimes, speakSlot } from '../../logic/slot-words.ts';
@@ -16,7 +19,7 @@ export function TimeCell(props: {
   readonly wasFrom: number | null;
 }) {
   const { item, name, times } = props;
-  const { doc, readOnly } = usePlan();
+  const { doc, readOnly, read } = usePlan();
   const { from, to } = times;
   const format = times.format.bare;
   const own = format.differs && format.times.zoneChoice === 'own';
@@ -32,7 +35,15 @@ export function TimeCell(props: {
     }
     const typed = parseTypedClock(text);
     if (typed === null) return t('plan.time.invalid', { text });
-    editItem(doc, item.id, { start: format.typed(typed, from) });
+    const meeting = read();
+    const day = findItem(meeting.days, item.id)?.day;
+    if (!day) return null;
+    const placed = typedStart(meeting, format.times, day, item.id, typed);
+    if (!placed.ok) return placed.error;
+    doc.transact(() => {
+      moveDay(doc, day, placed.value.date);
+      editItem(doc, item.id, { start: placed.value.start });
+    }, LOCAL);
     announce(t('plan.time.pinned'));
     return null;
   };

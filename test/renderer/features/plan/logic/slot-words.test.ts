@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import {
+  dayTimes,
   differenceWords,
+  foreignCity,
   shortMinutes,
   speakSlot,
 } from '../../../../../renderer/features/plan/logic/slot-words.ts';
@@ -46,6 +48,23 @@ test('a slot read aloud begins as it is seen and names the zone, the other time 
   expect(spoken('own', PHOENIX, 570, true)).toBe('17:30–18:30 your time, 09:30 Phoenix, pinned');
   expect(spoken('own', null, 570, false)).toBe('09:30–10:30');
   expect(spoken('own', PHOENIX, null, false)).toBe('No start time');
+});
+
+test('letters name the zone of a day only if they are true of both ends', () => {
+  const zone = 'America/Los_Angeles' as TimeZone;
+  const day = timeFormat({ ownZone: zone, zoneChoice: 'own' }, zone).day('2027-03-13' as CalendarDate, 1410);
+  expect(dayTimes({ from: 1410, to: 1470 }, day)).toBe('23:30–00:30 +1 PST');
+  expect(dayTimes({ from: 1410, to: 1620 }, day)).toBe('23:30–04:00 +1 Los Angeles');
+});
+
+test('the first column needs the name of its zone only for a time that is not the reader’s', () => {
+  const times = timeFormat({ ownZone: 'Europe/Berlin' as TimeZone, zoneChoice: 'meeting' }, PHOENIX);
+  const day = times.day('2026-03-10' as CalendarDate, 540);
+  expect([foreignCity(day, 540), foreignCity(day, null), foreignCity(day.in('own'), 540)]).toEqual([
+    'Phoenix',
+    null,
+    null,
+  ]);
 });
 
 test('the difference to my zone in words', () => {
