@@ -122,7 +122,9 @@ start(root).catch(async (error: unknown) => {
       setLibraryName(name);
       location.reload();
     };
-    return root.render(<SafeMode detail={detail} backups={backups} onRestored={openRestored} />);
+    return root.render(
+      <SafeMode detail={detail} backups={backups} ownZone={computerZone()} onRestored={openRestored} />,
+    );
   }
   root.render(
     <Failure

@@ -1,6 +1,8 @@
 import { useState } from 'react';
+import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { RestoreDialog } from '../../features/settings/backups/restore-dialog.tsx';
+import { StandaloneRestoreDialog } from '../../features/settings/backups/restore-dialog.tsx';
 import type { Backups } from '../../session/library/backups.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Failure } from './failure.tsx';
@@ -9,9 +11,11 @@ import { Failure } from './failure.tsx';
 export function SafeMode(props: {
   readonly detail: string;
   readonly backups: Backups;
+  readonly ownZone: TimeZone;
   readonly onRestored: () => void;
 }) {
   const [isRestoring, setRestoring] = useState(false);
+  const times = timeFormat({ ownZone: props.ownZone, zoneChoice: 'own' });
   return (
     <>
       <Failure
@@ -23,7 +27,9 @@ export function SafeMode(props: {
         actions={<Button onPress={() => setRestoring(true)}>{t('desktop.restore.open')}</Button>}
       />
       {isRestoring && (
-        <RestoreDialog
+        <StandaloneRestoreDialog
+          listed={(_, date) => times.day(date, null)}
+          ownZone={props.ownZone}
           backups={props.backups}
           onClose={(restored) => (restored ? props.onRestored() : setRestoring(false))}
         />

@@ -1,10 +1,7 @@
 import { useState } from 'react';
-import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type BackupEntry, backupTime } from '../../../session/library/backups.ts';
-import { useListedDays } from '../../../session/library/use-listed-days.ts';
-import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import styles from './backups.module.css';
@@ -14,18 +11,16 @@ export const backupTitle = ({ label }: BackupEntry): string =>
 
 export function BackupRow(props: {
   readonly entry: BackupEntry;
-  readonly date: CalendarDate | null;
+  readonly date: string | null;
+  readonly ownZone: TimeZone;
   readonly busy: boolean;
   readonly onRestore: (time: number) => void;
   readonly onDelete: () => void;
 }) {
-  const { entry, busy } = props;
-  const listed = useListedDays();
-  const { ownZone } = useServices();
+  const { entry, busy, date, ownZone } = props;
   const [chosen, setChosen] = useState<number | null>(null);
   const [isDeleting, setDeleting] = useState(false);
   const time = entry.times.find((each) => each === chosen) ?? entry.times[0] ?? 0;
-  const date = props.date && listed(entry.meeting as MeetingId, props.date).date('shortWithYear');
   const title = [backupTitle(entry), date].filter(Boolean).join(', ');
   const isHere = entry.place === 'present' || entry.place === 'trash';
   return (

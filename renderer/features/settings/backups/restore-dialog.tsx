@@ -1,8 +1,13 @@
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSource } from '../../../../shared/ipc/backups.ts';
 import { type BackupEntry, type Backups, isMissing } from '../../../session/library/backups.ts';
+import type { ListedDays } from '../../../session/library/meeting-times.ts';
 import { beginRestoring } from '../../../session/library/restoring.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { BackupRow, backupTitle } from './backup-row.tsx';
@@ -12,10 +17,19 @@ import { useTask } from './use-task.ts';
 
 const HOSTING_NOTES = ['resumesHosting', 'wasPeerHosted'] as const;
 
-export function RestoreDialog(props: {
+interface RestoreProps {
   readonly backups: Backups;
   readonly onClose: (restored: boolean) => void;
-}) {
+}
+
+export function RestoreDialog(props: RestoreProps): ReactNode {
+  return <StandaloneRestoreDialog {...props} listed={useListedDays()} ownZone={useServices().ownZone} />;
+}
+
+/** Uses none of the app's services, which safe mode does not have. */
+export function StandaloneRestoreDialog(
+  props: RestoreProps & { readonly listed: ListedDays; readonly ownZone: TimeZone },
+): ReactNode {
   const { backups } = props;
   const [entries, setEntries] = useState<readonly BackupEntry[]>([]);
   const hasRestored = useRef(false);
@@ -61,6 +75,10 @@ export function RestoreDialog(props: {
     await refresh();
     return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
   };
+  const dateOf = ({ meeting }: BackupEntry): string | null => {
+    const date = dates[meeting];
+    return date ? props.listed(meeting as MeetingId, date).date('shortWithYear') : null;
+  };
   const missing = entries.filter(isMissing);
   return (
     <Dialog
@@ -92,7 +110,8 @@ export function RestoreDialog(props: {
           <BackupRow
             key={entry.meeting}
             entry={entry}
-            date={dates[entry.meeting] ?? null}
+            date={dateOf(entry)}
+            ownZone={props.ownZone}
             busy={busy}
             onRestore={(time) => void run(() => restore([entry], time))}
             onDelete={() => void run(() => backups.folder.remove(entry.meeting).then(refresh))}
