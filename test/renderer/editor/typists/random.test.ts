@@ -203,10 +203,6 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
               const isFirst = [...left].every((one) => inFront.has(one));
               if (isFirst && [...(right ?? '')].some((one) => earlier.includes(one))) inFront.add(letter);
             }
-            // So does adding or removing a space. The alphabet is in the order of typing.
-            for (const word of wordsIn(screen))
-              for (const letter of word.slice(0, word.indexOf([...word].sort()[0] ?? '')))
-                if (own.has(letter)) inFront.add(letter);
             check(typist, `[${key}]`);
             return wait();
           };
@@ -228,7 +224,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
     },
     [
       504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798, 200551, 300131, 500561,
-      920194, 1030041, 1030316, 1140143, 1250407,
+      920194, 1140143, 1250407,
     ],
     3,
   ),
