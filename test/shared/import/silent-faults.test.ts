@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import { importDocument, summaryOf } from './documents.ts';
 
+import { allItems, importText } from './import-fixture.ts';
+
 const HEAD = '# Club minutes\n\nDate: 5 May 2025\n\n';
 const read = async (text: string, name = 'a.md') => summaryOf(await importDocument(name, text));
 
@@ -63,3 +65,9 @@ test.each(['# Exported: 2025-06-01', 'Generated: 2025-06-01 by Planner', '# Sour
     expect(JSON.stringify(opened.record.logistics)).toContain(remark.slice(2));
   },
 );
+
+test("a no-break space after the marks of a heading or an entry in Quorum's Markdown is a space", () => {
+  const head = '<!-- quorum.meeting 2 -->\n# Club\n\n- Date: 2025-05-05\n\n## Agenda\n\n### Morning\n\n';
+  const { record } = importText('a.md', `${head}####\u00a01 Roof\n\n-\u00a0Confidential: yes`);
+  expect(allItems(record)).toMatchObject([{ title: 'Roof', confidential: true }]);
+});

@@ -62,8 +62,9 @@ export function parseMarkdownTree(text: string): MarkdownBlock[] {
   markdown.set({ maxNesting: 2 * MAX_RICH_DEPTH });
   // Joined texts would no longer show which of their characters were escaped.
   markdown.core.ruler.disable('text_join');
-  const tokens = markdown.parse(text.replace(/[\ufdd0-\ufdef]/g, ''), {});
-  return nest(tokens).map(readBlock);
+  // Editors and mail programs turn spaces into no-break ones, after which Markdown sees no heading or entry.
+  const spaced = text.replace(/^( *(?:#{1,6}|-))\u00a0/gm, '$1 ');
+  return nest(markdown.parse(spaced.replace(/[\ufdd0-\ufdef]/g, ''), {})).map(readBlock);
 }
 
 /** An opening token with all that stands before its closing one. */
