@@ -2,6 +2,7 @@ import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { agendaItems } from '../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../shared/domain/registers/registers.ts';
 import {
+  countQuestions,
   type FidelityReport,
   type Finding,
   type FindingKind,
@@ -36,7 +37,7 @@ export function describeImport(record: MeetingRecord, report: FidelityReport | n
   const remarks = findings.filter((finding) => !isQuestion(finding) && !isLeftOut(finding));
   const left = findings.filter(isLeftOut);
   const sections = [
-    [`Please check: ${count(questions.length, 'warning')}.`, questions],
+    [`Please check: ${count(countQuestions(questions), 'warning')}.`, questions],
     [`For information: ${count(remarks.length, 'remark')}.`, remarks],
     [`${count(left.length, 'passage')} not imported.`, left],
   ] as const;

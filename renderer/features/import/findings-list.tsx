@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import type { CorrectedLine } from '../../../shared/import/corrections/line-roles.ts';
 import { suggestionOf } from '../../../shared/import/corrections/typed/apply-suggestion.ts';
-import { type Finding, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
+import { countQuestions, type Finding, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { excerpt, suggestionLabel } from './correction-words.ts';
 import styles from './import-view.module.css';
@@ -44,7 +44,7 @@ export function FindingsList(props: FindingsListProps) {
   const asksZone = onZone !== undefined;
   const groups = sorted.groups.filter(({ id }) => !(asksZone && id === 'zone'));
   const zoneFinding = sorted.groups.find(({ id }) => id === 'zone')?.findings[0];
-  const count = groups.reduce((sum, group) => sum + group.findings.length, 0);
+  const count = countQuestions(groups.flatMap(({ findings }) => findings));
   return (
     <>
       <h2>
@@ -62,7 +62,7 @@ export function FindingsList(props: FindingsListProps) {
       {groups.map((group) => (
         <section key={group.id} className={styles.group}>
           <h3>
-            {t(`import.group.${group.id}`)} · {group.findings.length}
+            {t(`import.group.${group.id}`)} · {countQuestions(group.findings)}
           </h3>
           <Findings findings={group.findings} {...props} />
         </section>

@@ -2,7 +2,7 @@
 
 import type { CalendarDate } from '../../domain/time.ts';
 import { markerOf } from '../../grammar/markers.ts';
-import { zoneOf } from '../recognise/vocabulary.ts';
+import { columnOf, zoneOf } from '../recognise/vocabulary.ts';
 import type { Role } from '../tree/corrected.ts';
 import type { SourceLine } from './source-lines.ts';
 
@@ -90,7 +90,20 @@ export function selectLines({ role, by, values }: Correction, lines: readonly So
     return worded.filter(({ cell }, i) => cell?.row !== worded[i - 1]?.cell?.row);
   }
   if (by === 'table' || role === 'text') return found;
-  return role === 'topic' ? body : [...new Set(body.flatMap((line) => withList(line, lines, role)))];
+  const whole = (line: SourceLine): SourceLine[] =>
+    isPeople(role) && isNameCell(line) ? withSurname(line, lines) : withList(line, lines, role);
+  return role === 'topic' ? body : [...new Set(body.flatMap(whole))];
+}
+
+export const isNameCell = ({ cell, column = '' }: SourceLine): boolean =>
+  cell?.isHead === false && /name/.test(columnOf(column) ?? '');
+
+/** A first name and a surname in two cells are one person. */
+function withSurname(line: SourceLine, lines: readonly SourceLine[]): SourceLine[] {
+  const near = lines.slice(Math.max(Number(line.id) - 10, 0), Number(line.id) + 10);
+  const isOther = ({ cell }: SourceLine): boolean =>
+    cell?.row === line.cell?.row && cell?.column !== line.cell?.column;
+  return near.filter((one) => one === line || (isOther(one) && isNameCell(one)));
 }
 
 /** A line that ends with a colon brings the list or the names below it, else the next line. */

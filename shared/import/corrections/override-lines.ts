@@ -16,9 +16,18 @@ import type { HtmlNode } from '../tree/html-tree.ts';
 import type { LineRoles } from '../tree/line-ids.ts';
 import { withoutHead } from '../tree/lines.ts';
 import { correctionsByLine, GUESSED_TOPIC, listOf, wrappedLines } from './by-line.ts';
-import { type Correction, isLeadIn, isOutcome, isPeople, selectLines, typedLabel } from './corrections.ts';
+import {
+  type Correction,
+  isLeadIn,
+  isNameCell,
+  isOutcome,
+  isPeople,
+  selectLines,
+  typedLabel,
+} from './corrections.ts';
 import { marked } from './lift-lines.ts';
 import { type MarkedPart, markParts } from './line-parts.ts';
+import type { Repeats } from './repeats.ts';
 import type { Source, SourceLine } from './source-lines.ts';
 import { endingAt, sharedLabel, topicOf } from './topic-name.ts';
 
@@ -49,6 +58,7 @@ export function overrideLines(
   { pages, lines: all, nodesOf }: Source,
   corrections: readonly Correction[],
   guessed: LineRoles,
+  repeats?: Repeats,
 ): Overrides {
   const { held, parts, dates, typedDate } = correctionsByLine(corrections, all, guessed);
   const lines: MarkedLine[] = [];
@@ -72,6 +82,8 @@ export function overrideLines(
     if (dates.has(id) && !isDate) refuse('import.finding.correctedNoDate');
     if (isDate) own.date = typedDate || first.text;
     const made = held.get(id) ?? [];
+    const repeated = repeats?.get(id)?.find((one) => held.has(one));
+    if (repeated && !held.has(id)) joined.set(id, held.get(repeated)?.map(({ role }) => role) ?? []);
     const correction = made.find(({ role }) => role === 'topic') ?? made[0];
     const outcomes = made.map(({ role }) => role).filter(isOutcome);
     const pieces = parts.get(id) ?? [];
@@ -136,6 +148,9 @@ export function overrideLines(
         label && text.slice(0, pieces[0]?.from).endsWith(label) ? undefined : label,
         outcomes[0] && { ...around, role: outcomes[0] },
       );
+    // A name in a roll call stays in its row, which has the rest of the person.
+    if (isPeople(mark.role) && isNameCell(first) && kinds.some(isPeople))
+      return [marked(nodes, line, { ...mark, by: 'id', inPlace: true })];
     return [isPeople(mark.role) ? marked(nodes.map(unbroken), line, mark) : placed(nodes, mark)];
   };
   const nodes = new Map<string, readonly HtmlNode[]>();

@@ -11,6 +11,7 @@ import type { Page } from '../tree/page.ts';
 import { type Correction, selectLines } from './corrections.ts';
 import { type CorrectedLine, linesWithKinds, rolesOf } from './line-roles.ts';
 import { type MarkedLine, overrideLines } from './override-lines.ts';
+import { onFirstLines, repeatsIn } from './repeats.ts';
 import { numberLines } from './source-lines.ts';
 import { withTypedChanges } from './typed/typed-changes.ts';
 
@@ -43,7 +44,13 @@ export function readWithCorrections(
   // Where the meetings of a file begin is the one guess that a correction changes for other lines too.
   const guessed = read({ overrides: overrideLines(source, corrections, new Map()) });
   const roles = rolesOf(guessed.origins);
-  const overrides = overrideLines(source, corrections, roles);
+  const repeats = repeatsIn(guessed.origins, source.lines);
+  const overrides = overrideLines(
+    source,
+    corrections.map((one) => onFirstLines(one, repeats)),
+    roles,
+    repeats,
+  );
   const keptDate = dateToKeep(guessed.meetings, overrides.lines, corrections, roles);
   return finish(read({ overrides, roles, keptDate }), overrides.lines);
 }

@@ -7,6 +7,7 @@ import { collectRegisters, plainText } from '../../domain/registers/registers.ts
 import type { MessageKey } from '../../i18n/message.ts';
 import type { DefaultTitles } from '../default-titles.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
+import type { TextContext } from '../rich-text/action-node.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { contains, isList, textOf } from '../tree/html-text.ts';
 import type { NodeLine } from '../tree/lines.ts';
@@ -57,15 +58,21 @@ const numberOf = ({ label, text }: Line): number =>
 export function reportDoubts(
   record: MeetingRecord,
   placed: PlacedPage,
-  { titles, isMinutes, isPast }: { readonly titles: DefaultTitles } & Record<'isMinutes' | 'isPast', boolean>,
+  {
+    titles,
+    doubt,
+    isPast,
+  }: { readonly titles: DefaultTitles; readonly isPast: boolean } & Pick<TextContext, 'doubt'>,
   report: ReportDraft,
 ): void {
   const { page, parts } = placed;
   if (page.isInvitation || page.isOwn) return;
   const said = new Set(report.finish().findings.map(({ reason, line }) => reason.key + line));
+  const isMinutes = doubt !== undefined;
+  let tell = report.find;
   const warn: Warn = (key, text = '', line) => {
     const kind = /Action|Decision/.test(key) ? 'action' : 'structure';
-    if (!said.has(key + line) && !said.has(key + line + text)) report.find(kind, line ?? null, text, { key });
+    if (!said.has(key + line) && !said.has(key + line + text)) tell(kind, line ?? null, text, { key });
     said.add(key + line + text);
   };
   const items = agendaItems(record.days).filter(
@@ -107,10 +114,12 @@ export function reportDoubts(
     !isDeclared
   )
     warn('import.finding.listedTopics', topics[0]);
-  if (!isMinutes) return;
+  if (!doubt) return;
+  tell = doubt;
 
   const named = new Map(lines.map((line) => [keyOf(line.text), line]));
   const bare = new Set(items.flatMap(({ kind, title }, i) => (kind === 'topic' && !sizes[i] ? title : [])));
+  const pauses = new Set(items.flatMap(({ kind, title }) => (kind === 'topic' ? [] : title)));
   // The only topic above the attendees is more likely a subtitle.
   const above = lines.slice(0, lines.findIndex(({ zone }) => zone === 'attendees') + 1);
   const [subtitle, second] = above.filter(({ role }) => role === 'item').map(({ text }) => keyOf(text));
@@ -120,7 +129,7 @@ export function reportDoubts(
         (key === subtitle && !second && namesMeeting(key))) &&
       !words.FORMALITY.test(key);
     const isOdd = isBare || again || words.DETAIL.test(key) || /^.{50,}[.…]$|^.{140}/.test(topic);
-    if (isOdd && !named.get(key)?.part.corrected)
+    if (isOdd && !pauses.has(topic) && !named.get(key)?.part.corrected)
       warn('import.finding.oddTopic', topic, named.get(key)?.line);
   }
   // An agenda that lists the same words confirms a guess.

@@ -90,7 +90,9 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const today = wallTime(now, timeZone ?? ('UTC' as TimeZone)).date;
   const from = firstDay ?? today;
   const isRecord = isMinutes(placed, from <= today);
-  const text = { newId, report, people, from, resolve, isMinutes: isRecord, isOwn: page.isOwn };
+  const isByName = !isMinutes({ ...placed, fileName: '' }, from <= today);
+  const doubt = !isRecord || page.isOwn ? undefined : isByName ? report.hint : report.find;
+  const text = { newId, report, people, from, resolve, isMinutes: isRecord, doubt };
   const moderators = pageModerators(parts, report).map(people.fullName);
   if (page.isInvitation && dates.opening !== null) spanAgenda(agenda, placed.title, page.minutes);
   const planned = buildDays(agenda, { ...text, firstDay, today, opening: dates.opening, moderators });
@@ -136,7 +138,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
     publications: [],
   };
-  reportDoubts(record, placed, { titles, isMinutes: text.isMinutes, isPast: from < today }, report);
+  reportDoubts(record, placed, { titles, doubt, isPast: from < today }, report);
   return record;
 }
 

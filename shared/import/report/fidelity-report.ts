@@ -62,6 +62,8 @@ export interface Finding {
   readonly message: string;
   /** What to take instead, ready to be applied. */
   readonly suggestion?: string;
+  /** A doubt that rests on the file's name alone. It is told, not asked. */
+  readonly isHint?: true;
 }
 
 /** Words that became structure (a time, a heading, a label) and therefore stand nowhere in the record as written. */
@@ -131,7 +133,12 @@ const TOLD: readonly MessageKey[] = [
 export function isQuestion(finding: Finding): boolean {
   const { kind, reason } = finding;
   if (reason.key === 'import.finding.linkDropped') return true;
-  return !isLeftOut(finding) && !TOLD_KINDS.includes(kind) && !TOLD.includes(reason.key);
+  return !finding.isHint && !isLeftOut(finding) && !TOLD_KINDS.includes(kind) && !TOLD.includes(reason.key);
+}
+
+/** Findings that say the same are asked once, over their lines. */
+export function countQuestions(findings: readonly Finding[]): number {
+  return new Set(findings.filter(isQuestion).map(({ message }) => message)).size;
 }
 
 export function explainFinding(
@@ -162,14 +169,19 @@ export interface Origin {
   readonly lines: readonly string[];
   /** The id of the item, action, decision or motion. */
   readonly made?: string | undefined;
+  /** The id of an earlier one, for which `made` was left out. */
+  readonly repeats?: string;
 }
 
 /** Collects findings and readings while a page is read. */
 export interface ReportDraft {
   find(kind: FindingKind, line: number | null, text: string, reason: Message, suggestion?: string): void;
+  /** Like `find`, for what `isHint`. */
+  hint(kind: FindingKind, line: number | null, text: string, reason: Message): void;
   read(line: number, text: string, as: string): void;
   /** Gives lines their role. */
   assign(kind: LineKind, lines: readonly string[], made?: string): void;
+  repeat(made: string, earlier: string): void;
   /** Turns the leftovers so far into `unplaced` findings, and gives their texts for the caller to keep. */
   keepLeftovers(): string[];
   finish(): { findings: readonly Finding[]; readings: readonly Reading[] };
@@ -184,11 +196,17 @@ export function draftReport(origins: Origin[] = []): ReportDraft {
       const finding = createFinding(kind, line, text.trim(), reason);
       findings.push(suggestion === undefined ? finding : { ...finding, suggestion });
     },
+    hint(kind, line, text, reason) {
+      findings.push({ ...createFinding(kind, line, text.trim(), reason), isHint: true });
+    },
     read(line, text, as) {
       if (text.trim() !== '') readings.push({ line, text: text.trim(), as });
     },
     assign(kind, lines, made) {
       if (lines.length > 0) origins.push({ kind, lines, made });
+    },
+    repeat(made, repeats) {
+      origins.push({ kind: 'skipped', lines: [], made, repeats });
     },
     keepLeftovers: () =>
       findings.flatMap((finding, index) => {

@@ -20,7 +20,8 @@ export interface TextContext {
   readonly resolve?: ResolveDate;
   /** The document is a record of what was said: its unlabelled text is minutes. */
   readonly isMinutes?: boolean;
-  readonly isOwn?: boolean | undefined;
+  /** Reports prose that may be a task or a decision. Given for minutes that Quorum did not write. */
+  readonly doubt?: ReportDraft['hint'] | undefined;
   /** Inside a quotation, whose check boxes belong to another document. */
   readonly isQuoted?: boolean;
   /** The title of the text's item, and the item's lines after this text: either may say that a motion failed. */

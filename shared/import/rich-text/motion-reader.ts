@@ -115,8 +115,9 @@ export function createMotionReader(context: TextContext): MotionReader {
       const verdict =
         draft && verdictOf(sentence, said?.hasWording ? 'own' : draft.distance > NEAR ? 'far' : 'near');
       if (!draft || (!said && !verdict && draft.blocks.length > 0)) {
-        if (context.isMinutes && !context.isOwn)
-          for (const key of unreadOutcomes(sentence, isPerson)) warn(at, sentence, key);
+        if (context.doubt)
+          for (const key of unreadOutcomes(sentence, isPerson))
+            context.doubt('action', at, sentence, { key });
         return;
       }
       const isOwn = !draft.hasRival || /\b(?:motion|resolution|antrag|moción)/i.test(sentence);

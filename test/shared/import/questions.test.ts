@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { isQuestion } from '../../../shared/import/report/fidelity-report.ts';
+import { countQuestions, isQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import { importText, WIKI_PAGE } from './import-fixture.ts';
 
 const questionsOf = (text: string, name = 'minutes.md'): string[] =>
@@ -15,4 +15,15 @@ test('minutes that were read right ask only for their time zone', () => {
 
 test('a three-day page of a wiki asks at most five questions', () => {
   expect(questionsOf(readFileSync(WIKI_PAGE, 'utf8'), 'page.md').length).toBeLessThanOrEqual(5);
+});
+
+test('the name of a file adds no question', () => {
+  const text = readFileSync(WIKI_PAGE, 'utf8');
+  expect(questionsOf(text, 'minutes.md')).toEqual(questionsOf(text, 'page.md'));
+});
+
+test('lines with the same doubt are one question', () => {
+  const text = '# Club minutes\n\nDate: 5 May 2025\n\n## Roof\n\nAnn will call.\n\nBo will write.';
+  expect(questionsOf(text)).toEqual(['time-zone', 'action', 'action']);
+  expect(countQuestions(importText('a.md', text).report.findings)).toBe(2);
 });

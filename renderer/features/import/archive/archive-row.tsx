@@ -1,6 +1,10 @@
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { isDateQuestion, isQuestion } from '../../../../shared/import/report/fidelity-report.ts';
+import {
+  countQuestions,
+  isDateQuestion,
+  isQuestion,
+} from '../../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { DateField } from '../../../ui/controls/date-field.tsx';
@@ -43,7 +47,9 @@ export function ArchiveRow(props: ArchiveRowProps) {
         </div>
       </div>
       {doubts.length > 0 && (
-        <Chip tone={isDoubtful ? 'warn' : 'neutral'}>{t('import.toCheck', { count: doubts.length })}</Chip>
+        <Chip tone={isDoubtful ? 'warn' : 'neutral'}>
+          {t('import.toCheck', { count: countQuestions(doubts) })}
+        </Chip>
       )}
       {(isDuplicate || entry.isRepeat) && (
         <Chip>{isDuplicate ? t('import.alreadyImported') : t('import.duplicate')}</Chip>

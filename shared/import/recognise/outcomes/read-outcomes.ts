@@ -8,7 +8,7 @@ import { agendaItems } from '../../../domain/plan/find-item.ts';
 import { linesIn, plainText } from '../../../domain/registers/registers.ts';
 import { IMPLIED_DECISION, isDecisionLabel, markerOf } from '../../../grammar/markers.ts';
 import { message } from '../../../i18n/message.ts';
-import { EMPTY_RICH_DOC, type RichBlock } from '../../../text/rich-text.ts';
+import { EMPTY_RICH_DOC, type LineNode, type RichBlock } from '../../../text/rich-text.ts';
 import type { DefaultTitles } from '../../default-titles.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
@@ -43,7 +43,7 @@ export function readOutcomes(
   roles?: LineRoles,
 ): RecordItem[] {
   const texts = agendaItems(days).flatMap(({ prep, minutes }) => [prep, minutes]);
-  const known = new Set(texts.flatMap((text) => linesIn(text)).map(outcomeKey));
+  const known = new Map(texts.flatMap((text) => linesIn(text)).map((one) => [outcomeKey(one), one.attrs.id]));
   return (['decisions', 'actions'] as const).flatMap((zone) => {
     const own = parts.flatMap((placed) => (placed.zone === zone && 'under' in placed ? placed : []));
     const sections = [...groupBy(own, ({ under }) => under).values()].map((one) =>
@@ -55,9 +55,11 @@ export function readOutcomes(
     const line = first.part.line;
     const blocks = richBlocks(cleanText(nodes, line, context.report).nodes, line, context).filter((block) => {
       const key = outcomeKey(block);
-      const isKnown = key && known.has(key);
-      if (isKnown) context.report.read(line, plainText([block]), 'repeated outcome');
-      return !isKnown;
+      const earlier = key && known.get(key);
+      if (!earlier) return true;
+      context.report.read(line, plainText([block]), 'repeated outcome');
+      context.report.repeat((block as LineNode).attrs.id, earlier);
+      return false;
     });
     if (blocks.length === 0) return [];
     const title = titles[zone];

@@ -5,6 +5,7 @@ import { CODE, looksLikeName, splitNames } from '../../../grammar/names.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { cleanNodes } from '../../tree/clean-nodes.ts';
+import type { Corrected } from '../../tree/corrected.ts';
 import { contains, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { hasRole, idsOf, type LineRoles } from '../../tree/line-ids.ts';
@@ -153,8 +154,11 @@ function add(entry: PersonEntry, isAway: boolean, more: PersonFields, line: numb
 
 /** By the role of their line, which stays when a tick beside it or in another line is corrected. */
 function wasAbsent({ roles, nodes }: Reading): boolean | undefined {
-  if (!roles || nodes.some((node) => contains(node, ({ corrected }) => corrected !== undefined)))
-    return undefined;
+  const isMarked = (test: (mark: Corrected) => boolean): boolean =>
+    nodes.some((node) => contains(node, ({ corrected }) => corrected !== undefined && test(corrected)));
+  if (isMarked(({ inPlace, by }) => inPlace === true && by === 'id'))
+    return isMarked(({ role }) => role === 'absent');
+  if (!roles || isMarked(() => true)) return undefined;
   const isAbsent = hasRole(roles, nodes, ['absent']);
   return isAbsent === hasRole(roles, nodes, ['attendees']) ? undefined : isAbsent;
 }
@@ -219,9 +223,10 @@ function readTable(table: PageTable, reading: Reading): void {
       if (text !== '') reading.report.find('leftover', line, text, message('import.finding.noName'));
       continue;
     }
+    const [surname = '', note] = own('surname').split(/ \(([^()]+)\)$/);
     for (const entry of entries) {
-      const remark = [entry.remark, ...others].filter(Boolean).join('; ');
-      const name = `${entry.name} ${at === columns.indexOf('surname') ? '' : own('surname')}`.trim();
+      const remark = [entry.remark, note, ...others].filter(Boolean).join('; ');
+      const name = `${entry.name} ${at === columns.indexOf('surname') ? '' : surname}`.trim();
       const more = { organisation: own('organisation'), role: own('role') };
       add({ ...entry, name, remark, email: own('email') || entry.email }, isAway, more, line, {
         ...reading,
