@@ -1,7 +1,9 @@
 // Adds an action item to a meeting's minutes from anywhere: the menu, the tray or the global shortcut.
+
 import { type FormEvent, useId, useState } from 'react';
 import { appendAction } from '../../../shared/doc/commands/append-action.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { timedId } from '../../../shared/domain/run/line-time.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isRunning, meetingLabel } from '../../session/desktop/report-page.ts';
@@ -78,7 +80,11 @@ function ActionForm({
         ? editOpen(open.doc)
         : editStored(services);
     const added = await edit(meeting, (doc) =>
-      appendAction(doc, services.newId, item.id, { text: text.trim(), assignees, due }),
+      appendAction(doc, () => timedId(services.newId(), services.now()), item.id, {
+        text: text.trim(),
+        assignees,
+        due,
+      }),
     );
     setBusy(false);
     if (!added.ok) return setRefusal(added.error);

@@ -1,8 +1,12 @@
 // Who was in the room for an item, in a line; who was not is said of decisions only.
 
-import type { AgendaItem, Person } from '../meeting.ts';
+import type { DecisionNode, MotionNode } from '../../text/rich-text.ts';
+import type { AgendaItem, Meeting } from '../meeting.ts';
+import { sittingOfLine } from '../run/line-time.ts';
+import { reportedSittings } from '../run/sittings.ts';
+import { numberKnown } from '../voting/quorum.ts';
 import type { Attendance, Stretch } from './attendance.ts';
-import { type AttendancePhrases, ENGLISH_PHRASES } from './attendance-phrases.ts';
+import type { AttendancePhrases } from './attendance-phrases.ts';
 import { type ClockOf, timesWords } from './attendance-words.ts';
 import { type Attended, attendedIn } from './attended.ts';
 
@@ -20,34 +24,23 @@ export interface ItemAttendance {
   readonly partly: readonly (Omit<Attended, 'person'> & { readonly name: string })[];
 }
 
-/**
- * "14 in the room, without Wanda Ferro; Jonas Lindqvist from 10:40": of those who came that day. '' where attendance was
- * not taken.
- */
-export function decisionWords(
+/** In the sitting in which a decision was taken. `null` if attendance was not taken. */
+export function roomOfDecision(
+  { meta, people }: Pick<Meeting, 'meta' | 'people'>,
   attendance: Attendance,
-  people: readonly Person[],
   item: AgendaItem,
-  clock: ClockOf,
-  phrases: AttendancePhrases = ENGLISH_PHRASES,
-  entered: number | null = null,
-): string {
-  const room = entered === null ? itemAttendance(attendance, people, item) : countedRoom(entered);
-  return room ? describeAttendance(room, clock, phrases) : '';
-}
-
-/** Where the number present was entered. It says nothing of who they were. */
-export function countedRoom(present: number): ItemAttendance {
-  return { within: [], present, absent: [], partly: [] };
-}
-
-/** `null` if attendance was not taken. */
-export function itemAttendance(
-  attendance: Attendance,
-  people: readonly Person[],
-  item: AgendaItem,
+  decision: DecisionNode | MotionNode,
 ): ItemAttendance | null {
-  const within = timesOfItem(attendance, item);
+  if (meta.voting && typeof meta.membersPresent === 'number') {
+    // The ticks do not have everybody, and the number that was entered may have changed since. Only a vote kept its own.
+    const conditions = decision.type === 'motion' ? decision.attrs.result : null;
+    const known = conditions && numberKnown({ conditions });
+    if (known === null) return null;
+    return { within: [], present: known - (conditions?.proxies ?? 0), absent: [], partly: [] };
+  }
+  const stays = timesOfItem(attendance, item).map(({ from, to }) => ({ start: from, end: to }));
+  const own = sittingOfLine(reportedSittings(stays), decision.attrs.id)?.stays ?? stays;
+  const within = own.map(({ start, end }) => ({ from: start, to: end }));
   const attended = attendedIn(attendance, people, within);
   if (!attended) return null;
   const there = attended.filter(({ part }) => part !== 'none');
@@ -67,6 +60,7 @@ export function itemAttendance(
   };
 }
 
+/** "14 in the room, without Wanda Ferro; Jonas Lindqvist from 10:40": of those who came that day. */
 export function describeAttendance(
   { within, present, absent, partly }: ItemAttendance,
   clock: ClockOf,

@@ -3,9 +3,15 @@
 
 import { LINE_KINDS, type SimpleKind } from '../../text/line-kinds.ts';
 import { isSettled, kindOf } from '../../text/line-nodes.ts';
-import type { ActionItemNode, ActionStatus, MotionNode, RichInline } from '../../text/rich-text.ts';
+import type {
+  ActionItemNode,
+  ActionStatus,
+  DecisionNode,
+  MotionNode,
+  RichInline,
+} from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
-import { countedRoom, type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
+import { type ItemAttendance, roomOfDecision } from '../attendance/room-words.ts';
 import type { CommentLine } from '../comments/notifications.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
@@ -19,7 +25,6 @@ import type { SeriesFacts } from '../series/series-plan.ts';
 import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, Duration, TimeZone } from '../time.ts';
 import type { Approval } from '../versions/version-facts.ts';
-import { enteredInRoom } from '../voting/quorum.ts';
 import type { VotingRules } from '../voting/rules.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, lineText, progressNotes } from './registers.ts';
@@ -39,7 +44,7 @@ interface ItemOfLine {
   /** "2.3"; '' for a break and the close. */
   readonly itemNumber: string;
   readonly itemTitle: string;
-  /** The day on which the item was held, else its planned one. */
+  /** The day on which it was taken up, else the item's planned one. */
   readonly day: CalendarDate;
   /** Exports leave the line out. */
   readonly confidential?: boolean;
@@ -162,8 +167,8 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
 export function registerLines(record: MeetingRecord): RegisterLines {
   const { meta, people } = record;
   const { actions, decisions, motions, remarks } = collectRegisters(record);
-  const places = placesOf(record);
-  const rooms = decisions.length === 0 ? null : roomsOf(record);
+  const placeOf = placesIn(record);
+  const roomOf = decisions.length === 0 ? null : roomsIn(record);
   return {
     title: meta.title,
     series: meta.series,
@@ -173,7 +178,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     ...datesOfMeeting(record),
     people: people.map(({ id, name, email }) => ({ id, name, email })),
     actions: actions.flatMap(({ action, item, text, ...number }) => {
-      const place = places.get(item);
+      const place = placeOf(item, action.attrs.id);
       if (!place) return [];
       const progress = progressNotes(action).map((note) => ({
         ...note.attrs,
@@ -183,11 +188,10 @@ export function registerLines(record: MeetingRecord): RegisterLines {
       return [{ ...action.attrs, ...place, ...number, text, links, progress }];
     }),
     decisions: decisions.flatMap(({ decision, item, text, ...number }) => {
-      const place = places.get(item);
+      const place = placeOf(item, decision.attrs.id);
       const own = decision.type === 'motion' ? { replaces: null, motion: decision.attrs } : decision.attrs;
-      const entered = enteredInRoom(meta, decision.type === 'motion' ? decision.attrs.result : null);
-      const room = entered === null ? rooms?.get(item) : { ...countedRoom(entered), zone: meta.timeZone };
-      return place ? [{ id: decision.attrs.id, ...own, ...place, ...number, text, room: room ?? null }] : [];
+      const room = roomOf?.(item, decision) ?? null;
+      return place ? [{ id: decision.attrs.id, ...own, ...place, ...number, text, room }] : [];
     }),
     ...(motions.length > 0 && {
       motions: motions.map(({ motion, amends, isApart, worded, isDecision, item, text, ...number }) => ({
@@ -196,7 +200,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
       })),
     }),
     remarks: remarks.flatMap(({ remark, item, text, ...number }) => {
-      const place = places.get(item);
+      const place = placeOf(item, remark.attrs.id);
       const line = { id: remark.attrs.id, kind: kindOf(remark), settled: isSettled(remark) };
       return place ? [{ ...line, ...place, ...number, text }] : [];
     }),
@@ -208,35 +212,28 @@ export function decisionLabel(line: DecisionLine): string {
   return LINE_KINDS[line.motion ? 'motion' : 'decision'].letter + numberText(line);
 }
 
-function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {
+function placesIn(record: MeetingRecord): (item: ItemId, line: string) => ItemOfLine | undefined {
   const numbers = itemNumbers(record);
   const hidden = confidentialItems(record.days);
   const dates = datesOfItems(record);
-  return new Map(
-    record.days.flatMap((day) =>
-      agendaItems([day]).map(({ id, title }) => {
-        const place = {
-          item: id,
-          itemNumber: numbers.get(id) ?? '',
-          itemTitle: title,
-          day: dates.get(id) ?? day.date,
-        };
-        return [id, hidden.has(id) ? { ...place, confidential: true } : place] as const;
-      }),
-    ),
-  );
+  const titles = new Map(agendaItems(record.days).map(({ id, title }) => [id, title]));
+  return (item, line) => {
+    const day = dates.get(item)?.(line);
+    const named = { item, itemNumber: numbers.get(item) ?? '', itemTitle: titles.get(item) ?? '' };
+    return day && { ...named, day, ...(hidden.has(item) && { confidential: true }) };
+  };
 }
 
-/** Who was in the room for each item. */
-function roomsOf(record: MeetingRecord): ReadonlyMap<ItemId, DecisionLine['room']> {
+function roomsIn(
+  record: MeetingRecord,
+): (item: ItemId, line: DecisionNode | MotionNode) => DecisionLine['room'] {
   const attendance = readAttendance(record, deriveRun(record.run).stays);
-  const zone = record.meta.timeZone;
-  return new Map(
-    agendaItems(record.days).map((item) => {
-      const room = itemAttendance(attendance, record.people, item);
-      return [item.id, room && { ...room, zone }];
-    }),
-  );
+  const items = new Map(agendaItems(record.days).map((item) => [item.id, item]));
+  return (id, line) => {
+    const item = items.get(id);
+    const room = item && roomOfDecision(record, attendance, item, line);
+    return room ? { ...room, zone: record.meta.timeZone } : null;
+  };
 }
 
 function linksIn(content: readonly RichInline[]): readonly string[] {

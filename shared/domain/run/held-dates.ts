@@ -6,6 +6,7 @@ import type { AgendaItem, Day, Meeting } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import { heldTimes, sittingDate } from './held-times.ts';
+import { sittingOfLine } from './line-time.ts';
 import { isMeetingOver } from './meeting-over.ts';
 import { deriveRun } from './run-state.ts';
 
@@ -18,19 +19,20 @@ export interface MeetingDates {
   readonly plannedDay?: CalendarDate;
 }
 
-/** The real date of a day, or of some of its items: that of the day if they had time then, or had none. */
+/** The real date of a day, of some of its items, or of a line in them. Items have that of the day if they had time then, or had none. */
 function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone) {
   const known = meta.timeZone ?? ownZone;
   const zone = known ?? ('UTC' as TimeZone);
   const held = run.length === 0 ? null : heldTimes(days, deriveRun(run), zone);
   // The date in UTC may be one off the local one.
   const tolerance = known ? 0 : 1;
-  return (day: Day, items: readonly AgendaItem[] = []): CalendarDate => {
+  return (day: Day, items: readonly AgendaItem[] = [], line = ''): CalendarDate => {
     const { date: ofDay = day.date, sittings = [] } = held?.get(day.id) ?? {};
     const own = sittings
       .filter(({ stays }) => items.some(({ id }) => stays.some(({ item }) => item === id)))
-      .map(({ start }) => sittingDate(day, start, zone));
-    const date = own.includes(ofDay) ? ofDay : (own[0] ?? ofDay);
+      .map(({ start }) => ({ start, date: sittingDate(day, start, zone) }));
+    const sitting = sittingOfLine(own, line) ?? own.find(({ date }) => date === ofDay) ?? own[0];
+    const date = sitting?.date ?? ofDay;
     return Math.abs(daysBetween(day.date, date)) > tolerance ? date : day.date;
   };
 }
@@ -47,12 +49,17 @@ export function listedZone({ meta }: Pick<Meeting, 'meta'>): TimeZone {
   return meta.timeZone ?? computerZone();
 }
 
-/** A day may have been continued on another date. */
-export function datesOfItems(meeting: Timed<Day>): ReadonlyMap<ItemId, CalendarDate> {
+/** The date of an item or, given its id, of a line in it. */
+export type DateIn = (line?: string) => CalendarDate;
+
+/** A day, and an item too, may have been continued on another date. */
+export function datesOfItems(meeting: Timed<Day>): ReadonlyMap<ItemId, DateIn> {
   const dateOf = readDates(meeting, listedZone(meeting));
   return new Map(
     meeting.days.flatMap((day) =>
-      agendaItems([day]).map((item) => [item.id, dateOf(day, [item, ...item.slots])] as const),
+      agendaItems([day]).map(
+        (item) => [item.id, (line?: string) => dateOf(day, [item, ...item.slots], line)] as const,
+      ),
     ),
   );
 }

@@ -111,7 +111,8 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
 
   const ofItem = (item: RecordItem): readonly Part[] => {
     const { id, title, tickets, cancelled } = item;
-    const at = { item: id, title, date: dates.get(id) ?? null, people: namesOf(item.presenters) };
+    const dateIn = (line?: string) => dates.get(id)?.(line) ?? null;
+    const at = { item: id, title, date: dateIn(), people: namesOf(item.presenters) };
     const outcome = cancelled === null ? '' : 'cancelled';
     const text = [...tickets, item.presenterNote, cancelled ?? ''].filter(Boolean).join('\n');
     return [
@@ -124,6 +125,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
           (entry): Part => ({
             kind: 'decision',
             ...at,
+            date: dateIn(entry.decision.attrs.id),
             text: entry.text + voteOf(entry.decision, entry.text),
           }),
         ),
@@ -134,6 +136,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
           return {
             kind: 'action',
             ...at,
+            date: dateIn(action.attrs.id),
             people,
             text: actionWords(action, language),
             ...actionState(action),

@@ -151,16 +151,6 @@ export function quorumChanges(
   });
 }
 
-/** How many were there in person, where a number takes the place of the ticks. A vote has its own. */
-export function enteredInRoom(
-  { voting, membersPresent = null }: VotingMeta,
-  vote?: Conditions | null,
-): number | null {
-  if (!voting || membersPresent === null) return null;
-  const known = vote ? numberKnown({ conditions: vote }) : null;
-  return known === null ? membersPresent : known - (vote?.proxies ?? 0);
-}
-
 /** `null` where nobody was counted. */
 export function numberKnown({ conditions }: Pick<Quorum, 'conditions'>): number | null {
   return conditions.present ?? (conditions.atLeast || null);

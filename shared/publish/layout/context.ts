@@ -7,7 +7,7 @@ import {
   daysOf,
   type SatDay,
 } from '../../domain/attendance/attendance-days.ts';
-import { decisionWords } from '../../domain/attendance/room-words.ts';
+import { describeAttendance, roomOfDecision } from '../../domain/attendance/room-words.ts';
 import { formatClockAs } from '../../domain/calendar/display.ts';
 import { wallTime } from '../../domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
@@ -16,7 +16,7 @@ import { namesakeHint } from '../../domain/people/namesakes.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
-import { enteredInRoom } from '../../domain/voting/quorum.ts';
+import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
 import type { Copy } from '../redact.ts';
 
@@ -44,7 +44,7 @@ export interface Context extends Copy {
   /** `null` where attendance was not taken. */
   attendanceOf(person: Person): DaysOfPerson | null;
   /** Who was in the room; '' where attendance was not taken. */
-  roomOf(item: RecordItem): string;
+  roomOf(item: RecordItem, decision: DecisionNode): string;
 }
 
 /** An email address is not printed to tell namesakes apart. */
@@ -109,7 +109,9 @@ export function createContext(copy: Copy): Context {
       // Apologies may be for a day that is yet to come.
       return { ...own, missed: own.missed || sittings.length < record.days.length };
     },
-    roomOf: (item) =>
-      zone ? decisionWords(attendance, record.people, item, clock, phrases, enteredInRoom(record.meta)) : '',
+    roomOf: (item, decision) => {
+      const room = zone && roomOfDecision(record, attendance, item, decision);
+      return room ? describeAttendance(room, clock, phrases) : '';
+    },
   };
 }

@@ -17,7 +17,7 @@ import { restateDates } from './stored-dates.ts';
 export interface LineSource {
   readonly context: Context;
   /** Who was in the room. */
-  room(): string;
+  room(decision: DecisionNode): string;
   /** Of the line's text. */
   readonly motions?: readonly Standing<MotionNode>[];
   inline(nodes: readonly RichInline[] | undefined): readonly Span[];
@@ -88,7 +88,7 @@ function describeDecision(node: DecisionNode, { context, inline, room }: LineSou
   const earlier = replaces && context.decisionNumber(replaces);
   const replacing = replaces === null ? '' : t('replaces', earlier || t('earlierDecision'));
   const text = joined(' ', [inline(node.content), dim(replacing && `· ${replacing}`)]);
-  const withRoom = joined('\n', [text, dim(room())]);
+  const withRoom = joined('\n', [text, dim(room(node))]);
   return {
     number: `${LINE_KINDS.decision.letter}${context.lineNumber(node)}`,
     slug: 'decision',

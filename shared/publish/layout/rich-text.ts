@@ -45,7 +45,7 @@ export function createTextLayout(
     const described = describeLine(node, {
       context,
       inline,
-      room: () => (item && isMinutes ? context.roomOf(item) : ''),
+      room: (decision) => (item && isMinutes ? context.roomOf(item, decision) : ''),
       motions,
     });
     const { number, slug, style, lead, content, details, register } = described;

@@ -25,7 +25,7 @@ import { defaultPublishOptions } from '../../../shared/publish/publish-options.t
 import { redact } from '../../../shared/publish/redact.ts';
 import { linesWithId, setLineAttrs } from '../../../shared/text/crdt/lines.ts';
 import { minuted, withMeta } from '../publish/export-samples.ts';
-import { motion, NOW, person } from '../publish/sample-record.ts';
+import { decision, motion, NOW, person } from '../publish/sample-record.ts';
 import { fork, meet, present } from './peers.ts';
 
 const minute = (n: number): Instant => (NOW + n * MINUTE) as Instant;
@@ -193,12 +193,12 @@ describe('D155: a number', () => {
     expect([outcomes(later), outcomes(next)]).toEqual([['Carried'], ['Carried', 'Carried']]);
   });
 
-  test('takes the place of the ticks beside a decision', () => {
+  test('takes the place of the ticks beside a vote, and a plain decision states neither', () => {
     const doc = meeting(7, { members: 20 });
     tick(doc, [0, 1, 2, 3, 4, 5, 6]);
     enter(doc, 12, 1);
-    const room = () => contextOf(doc).roomOf(present(readRecord(doc).days[0]?.blocks[0]?.items[0]));
-    expect(room()).toBe('12 in the room');
+    const item = present(readRecord(doc).days[0]?.blocks[0]?.items[0]);
+    expect(contextOf(doc).roomOf(item, decision('d', 'Without a vote'))).toBe('');
     vote(doc, '8-3-1', 10);
     enter(doc, 15, 20);
     vote(doc, '9-3-3', 21, 1);

@@ -4,6 +4,7 @@ import { listedName } from '../../../../shared/doc/people/read-claims.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
+import { timedId } from '../../../../shared/domain/run/line-time.ts';
 import { findLaterIn } from '../../series/later-action.ts';
 import { useServices } from '../../services.tsx';
 import { useOpenMeeting } from '../meeting-context.tsx';
@@ -15,7 +16,7 @@ export function useTextServices() {
   const { library, newId, host, now, ownZone, suggests } = useServices();
   return useMemo(
     () => ({
-      newId,
+      newId: () => timedId(newId(), sync.clock.now()),
       suggests,
       openLink: (url: string) => host.openExternal(url),
       readTitle: host.readTitle,
