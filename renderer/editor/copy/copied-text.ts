@@ -3,13 +3,16 @@
 
 import type { Fragment, Node, Slice } from '@tiptap/pm/model';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
+import { shownLanguage } from '../../../shared/i18n/translate.ts';
 import type { RichInline } from '../../../shared/text/rich-text.ts';
+import { isStruck, labelStruck, struckIn } from '../../../shared/text/struck.ts';
 import { onlyWords } from '../line-nodes.ts';
 import { enteredNodes, labelOf } from './labels.ts';
 
 export function copiedText(slice: Slice): string {
   const words = slice.openStart > 0 ? onlyWords(slice.content) : null;
-  if (words) return textOf(words);
+  // Who copies nothing but struck words wants those words.
+  if (words) return textOf(words, inlineOf(words).every(isStruck) ? (text) => text : undefined);
   const entered = enteredNodes(slice);
 
   const linesOf = (node: Node): readonly string[] => {
@@ -35,8 +38,11 @@ export function copiedText(slice: Slice): string {
   return slice.content.content.flatMap(linesOf).join('\n');
 }
 
-function textOf(words: Fragment): string {
-  return plainText((words.toJSON() ?? []) as RichInline[]);
+const inlineOf = (words: Fragment): readonly RichInline[] => words.toJSON() ?? [];
+
+function textOf(words: Fragment, label = struckIn(shownLanguage())): string {
+  const runs = inlineOf(words).map((node) => ({ text: plainText(node), strike: isStruck(node) }));
+  return labelStruck(runs, label);
 }
 
 /** What follows the first line stands below its words. */

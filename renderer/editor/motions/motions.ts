@@ -3,10 +3,12 @@
 import type { Node } from '@tiptap/pm/model';
 import { TextSelection, type Transaction } from '@tiptap/pm/state';
 import { withoutAnyLabels } from '../../../shared/domain/disputes.ts';
+import { lineText } from '../../../shared/domain/registers/registers.ts';
 import { type Standing, standingsOf } from '../../../shared/domain/voting/motions.ts';
 import type { Floor } from '../../../shared/domain/voting/quorum.ts';
 import { changeResult, conditionsFor, type ResultChange } from '../../../shared/domain/voting/record-vote.ts';
 import { isVote } from '../../../shared/domain/voting/result.ts';
+import { shownLanguage } from '../../../shared/i18n/translate.ts';
 import type { MotionNode } from '../../../shared/text/rich-text.ts';
 
 export interface VotingHost {
@@ -52,7 +54,7 @@ export function wordingOf({ worded }: Standing<Motion>): string {
 }
 
 export function wordsOf({ node }: Motion): string {
-  return withoutAnyLabels(node.textBetween(0, node.content.size, ' ', ' '));
+  return withoutAnyLabels(lineText(node.toJSON(), shownLanguage()));
 }
 
 export function recordResult(tr: Transaction, pos: number, change: ResultChange, floor: Floor): Transaction {

@@ -1,8 +1,9 @@
 import { Vote } from 'lucide-react';
 import { createContext, type ReactNode, use } from 'react';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { motionsIn, plainText } from '../../../shared/domain/registers/registers.ts';
+import { lineText, motionsIn } from '../../../shared/domain/registers/registers.ts';
 import { standingIn } from '../../../shared/domain/voting/motions.ts';
+import { shownLanguage } from '../../../shared/i18n/translate.ts';
 import { EMPTY_RICH_DOC, type MotionNode, type RichDoc } from '../../../shared/text/rich-text.ts';
 import { cx } from '../cx.ts';
 import own from './motion.module.css';
@@ -20,7 +21,7 @@ export function MotionLine(props: {
 }): ReactNode {
   const { motion, people } = props;
   const standing = standingIn(motionsIn(use(ShownText)), motion);
-  const facts = factsOfMotion(standing, plainText, people);
+  const facts = factsOfMotion(standing, (line) => lineText(line, shownLanguage()), people);
   return (
     <div className={cx(styles.line, standing.isDecision ? styles.decision : styles.remark)} dir="auto">
       <Vote size={16} />
