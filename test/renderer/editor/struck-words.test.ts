@@ -24,5 +24,5 @@ test('in the wording that a vote keeps', () => {
     .selectRange(peer.find(' fees') + 5)
     .type(' 3-0-0')
     .press('Enter');
-  expect(peer.editor.state.doc.firstChild.attrs.result.wording).toBe('Raise [struck out: all] fees');
+  expect(peer.editor.state.doc.firstChild?.attrs.result.wording).toBe('Raise [struck out: all] fees');
 });
