@@ -3,9 +3,9 @@ import { fileURLToPath } from 'node:url';
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { BROWSER_TARGETS, browserCheck } from './browser-check.ts';
 import { CHUNK_GROUPS } from './chunk-groups.ts';
 import { compiledAhead } from './compiled-ahead.ts';
+import { BROWSER_TARGETS, firstScript } from './first-script.ts';
 import { readManual } from './manual.ts';
 import { offlineFiles } from './offline-files.ts';
 import { pdfData } from './pdf-data.ts';
@@ -38,7 +38,7 @@ export default defineConfig({
       ...offlineFiles(),
       apply: (config) => config.root === `${root}renderer` && !config.build?.rolldownOptions?.input,
     },
-    browserCheck(),
+    firstScript(),
     webManifest(),
   ],
   // Bundled ahead of time it would not pass through the plugin above.

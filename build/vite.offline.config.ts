@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { findAppFile } from '../electron/security/app-files.ts';
 import { ON_DEMAND_ASSET } from '../renderer/platform/offline/on-demand-assets.ts';
-import { BROWSER_TARGETS } from './browser-check.ts';
+import { BROWSER_TARGETS } from './first-script.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const page = join(root, 'dist', 'renderer');

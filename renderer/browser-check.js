@@ -24,6 +24,8 @@
   /** Leaves a running app alone. If the app starts after all, React replaces the message. */
   function show(title, advice, detail) {
     const root = document.getElementById('root');
+    const form = document.getElementById('first-form');
+    if (form) form.remove();
     if (root.firstChild) return;
     const box = root.appendChild(document.createElement('div'));
     box.setAttribute('role', 'alert');

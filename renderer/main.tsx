@@ -16,7 +16,7 @@ import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/errors/failure.tsx';
 import { isOpenedByInvite } from './app/routes/guest-code.ts';
 import { readMeetingPath } from './app/routes/paths.ts';
-import { preloadMeeting } from './app/routes/places.tsx';
+import { JOINING, preloadMeeting } from './app/routes/places.tsx';
 import { applyLook, loadPreferences } from './features/settings/preferences.ts';
 import { now } from './platform/clock.ts';
 import { createHost } from './platform/create-host.ts';
@@ -91,6 +91,8 @@ async function start(root: Root): Promise<void> {
   };
   const services = { library, relays, host, newId, now, ...zones, me, suggests: true };
   if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);
+  // A guest may be typing a name already, and the first render takes that field away.
+  if (isOpenedByInvite) await JOINING.fetch().catch(console.warn);
   root.render(
     <StrictMode>
       <App services={{ ...services, backups: backupsOf(db) }} preferences={preferences} />

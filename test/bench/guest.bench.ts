@@ -1,5 +1,5 @@
 // A first-time guest's time to typing, beside the release: from opening the link in a new profile until a typed word is in
-// the minutes. Each build serves and hosts its own meeting, and their guests take turns.
+// the minutes, with a second for typing the name. Each build serves and hosts its own meeting, and their guests take turns.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
@@ -12,7 +12,7 @@ import { quantile } from '../net/app/key-times.ts';
 import { releaseCheckout } from './release.ts';
 import { type LinkShape, openLink } from './slow-link.ts';
 
-const RELEASE = 'c126677e';
+const RELEASE = '881e2861';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 const HOST = 'relay.test';
 const FLAGS = ['--no-proxy-server', ...PEER_FLAGS];
@@ -23,8 +23,6 @@ const WORDS = 'From the host';
 interface Conditions extends LinkShape {
   readonly name: string;
   readonly cpuSlowdown: number;
-  /** For the time, as a ratio to the release. */
-  readonly goal: number;
 }
 
 const FAST: Conditions = {
@@ -33,7 +31,6 @@ const FAST: Conditions = {
   up: Infinity,
   roundTripMs: 0,
   cpuSlowdown: 1,
-  goal: 0.6,
 };
 const SLOW: Conditions = {
   name: 'slow link',
@@ -41,10 +38,10 @@ const SLOW: Conditions = {
   up: 750_000,
   roundTripMs: 150,
   cpuSlowdown: 4,
-  goal: 0.5,
 };
 
 interface Visit {
+  readonly fieldMs: number;
   readonly ms: number;
   readonly bytes: number;
 }
@@ -84,10 +81,14 @@ async function compare(
       ),
     );
   const [[msBefore = 0, ms = 0], [bytesBefore = 0, bytes = 0]] = [medians('ms'), medians('bytes')];
+  const [fieldBefore = 0, field = 0] = medians('fieldMs');
   return [
+    figure(`${name}: link to the name field, ${RELEASE}`, fieldBefore, 'ms'),
+    figure(`${name}: link to the name field`, field, 'ms'),
+    figure(`${name}: link to the name field, ratio`, field / fieldBefore, 'x', 0.33),
     figure(`${name}: link to typing, ${RELEASE}`, msBefore, 'ms'),
     figure(`${name}: link to typing`, ms, 'ms'),
-    figure(`${name}: link to typing, ratio`, ms / msBefore, 'x', conditions.goal),
+    figure(`${name}: link to typing, ratio`, ms / msBefore, 'x', 0.7),
     figure(`${name}: received until then, ${RELEASE}`, bytesBefore / 1_000, 'kB'),
     figure(`${name}: received until then`, bytes / 1_000, 'kB'),
     figure(`${name}: received until then, ratio`, bytes / bytesBefore, 'x'),
@@ -137,7 +138,7 @@ async function visit({ served, route }: Subject, conditions: Conditions): Promis
     const session = await app.context.newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: conditions.cpuSlowdown });
     await page.goto(served.url + route, { waitUntil: 'commit' });
-    const { ms, typedAt } = await page.evaluate(async (words) => {
+    const { typedAt, ...times } = await page.evaluate(async (words) => {
       const until = async (selector: string, text = ''): Promise<HTMLElement> => {
         while (performance.now() < 120_000) {
           await new Promise(requestAnimationFrame);
@@ -149,15 +150,17 @@ async function visit({ served, route }: Subject, conditions: Conditions): Promis
         throw new Error(`No ${selector} with "${text}"`);
       };
       (await until('form input')).focus();
+      const fieldMs = performance.now();
       document.execCommand('insertText', false, 'Guest');
+      await new Promise((resolve) => setTimeout(resolve, 1_000));
       (await until('form button:enabled', 'Join')).click();
       (await until('[contenteditable="true"]', words)).focus();
       const word = ` ${Date.now()} `;
       document.execCommand('insertText', false, word);
       await until('[contenteditable="true"]', word.trim());
-      return { ms: performance.now(), typedAt: Date.now() };
+      return { fieldMs, ms: performance.now(), typedAt: Date.now() };
     }, WORDS);
-    return { ms, bytes: link.receivedBy(typedAt) };
+    return { ...times, bytes: link.receivedBy(typedAt) };
   } finally {
     await app.close().finally(link.close);
   }

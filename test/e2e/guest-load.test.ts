@@ -1,8 +1,51 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
+import { encodeInvite } from '../../shared/invite/invite-code.ts';
 import { startApp } from './support/app.ts';
 import { PEER_FLAGS } from './support/bundled-page.ts';
 import { appendToMinutes, inviteLink, minutesOf } from './support/meeting.ts';
+
+test('a guest can enter a name and press Join before the app has arrived', async () => {
+  const app = await startApp({ locale: 'de-DE' });
+  onTestFinished(() => app.close());
+  const relays = [`${app.url.replace('http', 'ws')}signal`];
+  const invite = {
+    secret: new Uint8Array(32).fill(7),
+    meeting: 'meeting-1' as never,
+    title: 'Spring review',
+    relays,
+  };
+  const link = `${app.url}#/join/${encodeInvite(invite)}`;
+  const arrive = async () => {
+    const page = await app.context.newPage();
+    let sendApp = (): void => {};
+    const sent = new Promise<void>((resolve) => {
+      sendApp = resolve;
+    });
+    await page.route('**/assets/index-*.js', (route) => sent.then(() => route.continue()));
+    await page.goto(link, { waitUntil: 'commit' });
+    const name = page.getByLabel('Ihr Name');
+    await name.waitFor();
+    return { page, name, sendApp };
+  };
+
+  const typing = await arrive();
+  await typing.page.keyboard.type('Ins');
+  await typing.page.keyboard.press('ArrowLeft');
+  const top = () => typing.name.evaluate((field) => field.getBoundingClientRect().top);
+  const before = await top();
+  typing.sendApp();
+  await typing.page.getByText(invite.title).waitFor();
+  await typing.page.keyboard.type('e');
+  expect(await typing.name.inputValue()).toBe('Ines');
+  expect(Math.abs((await top()) - before)).toBeLessThan(16);
+
+  const quick = await arrive();
+  await quick.page.keyboard.type('Ines');
+  await quick.page.keyboard.press('Enter');
+  quick.sendApp();
+  await quick.page.waitForURL(/#\/m\//);
+});
 
 test('a guest loads the editor before joining, the meeting after it, and everything else last', async () => {
   const served = await serveApp(0);

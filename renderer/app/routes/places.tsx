@@ -45,7 +45,7 @@ import { usePageTitle } from './use-page-title.ts';
 const MEETING = lazyCode(async () => (await import('../meeting/meeting-frame.tsx')).MeetingFrame);
 const IMPORTING = lazyCode(async () => (await import('../../features/import/import-view.tsx')).ImportView);
 const LINKING = lazyCode(async () => (await import('./devices-place.tsx')).DevicesPlace);
-const JOINING = lazyCode(async () => (await import('../../features/join/join-view.tsx')).JoinView);
+export const JOINING = lazyCode(async () => (await import('../../features/join/join-view.tsx')).JoinView);
 const REPORTING = lazyCode(async () => (await import('../../features/actions/report-view.tsx')).ReportView);
 const SEARCHING = lazyCode(async () => (await import('./search-place.tsx')).SearchPlace);
 const SERIES = lazyCode(async () => (await import('./series-place.tsx')).SeriesPlace);

@@ -16,8 +16,11 @@ type Go = (path: string, options?: { readonly replace?: boolean }) => void;
 
 /** Takes a code out of the address before anything else sees it: it is a secret, and the history keeps addresses. */
 export function useGivenInvite(path: string, go: Go): GivenInvite {
-  const [given, setGiven] = useState({ text: '', key: 0, to: JOIN as Place });
   const place = PLACES.find((each) => path === each || path.startsWith(`${each}/`));
+  const inPath = place ? path.slice(place.length + 1) : '';
+  const [given, setGiven] = useState({ text: inPath, key: 0, to: place ?? JOIN });
+  // The page that the app opens on has its code from the start, and is not made anew.
+  const isShown = given.key === 0 && given.text === inPath;
   const give = useCallback(
     (text: string, to: Place = JOIN) => {
       go(to, { replace: place !== undefined });
@@ -26,12 +29,13 @@ export function useGivenInvite(path: string, go: Go): GivenInvite {
     [go, place],
   );
   useEffect(() => {
-    if (place && path !== place) give(path.slice(place.length + 1), place);
-  }, [path, place, give]);
+    if (!place || path === place) return;
+    if (isShown) go(place, { replace: true });
+    else give(inPath, place);
+  }, [path, place, inPath, isShown, go, give]);
   useEffect(() => {
     // On leaving: the secret is not kept for the next visit.
-    return () =>
-      setGiven((old) => (old.text && old.to === place ? { ...old, text: '', key: old.key + 1 } : old));
+    setGiven((old) => (old.text && old.to !== place ? { ...old, text: '', key: old.key + 1 } : old));
   }, [place]);
   return { text: given.to === place ? given.text : '', key: given.key, give };
 }

@@ -17,7 +17,8 @@ import { useSubmit } from '../../ui/use-submit.ts';
 import { InvitedMeeting } from './invited-meeting.tsx';
 import styles from './join-view.module.css';
 import { OpenInApp } from './open-in-app.tsx';
-import { useCopyHere } from './use-copy-here.ts';
+import { type CopyHere, useCopyHere } from './use-copy-here.ts';
+import { useFirstForm } from './use-first-form.ts';
 
 export interface JoinViewProps {
   /** What the address or the clipboard held; '' for an empty field. */
@@ -28,6 +29,9 @@ export interface JoinViewProps {
   /** The field holds a recovery code or a device link. */
   readonly onPersonalCode: (text: string) => void;
 }
+
+/** Joining does nothing here that the page would warn of. */
+const PLAIN: ReadonlySet<CopyHere> = new Set(['none', 'awaited', 'same-room']);
 
 export function JoinView(props: JoinViewProps) {
   useEffect(prefetchConnection, []);
@@ -48,8 +52,8 @@ export function JoinView(props: JoinViewProps) {
   const copy = useCopyHere(invite);
   const noName = name.trim() === '';
 
-  const enter = async (event: FormEvent) => {
-    event.preventDefault();
+  const enter = async (event?: FormEvent) => {
+    event?.preventDefault();
     if (busy) return;
     setPressed(true);
     if (!invite) return inviteField.current?.focus();
@@ -61,6 +65,12 @@ export function JoinView(props: JoinViewProps) {
       props.onJoined(invite.meeting);
     });
   };
+
+  const isJoinDue = useFirstForm(nameField, setName) && text === props.given && copy !== 'asking';
+  const joinNow = useEffectEvent(() => !pressed && PLAIN.has(copy) && enter());
+  useEffect(() => {
+    if (isJoinDue) void joinNow();
+  }, [isJoinDue]);
 
   return (
     <main className={styles.page}>
