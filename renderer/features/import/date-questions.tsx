@@ -95,7 +95,7 @@ export function DateOrderQuestion({
   );
 }
 
-function Question(props: {
+export function Question(props: {
   readonly title: string;
   readonly isAnswered: boolean;
   readonly children: ReactNode;

@@ -1,5 +1,4 @@
 import { CircleCheck, X } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
@@ -8,12 +7,21 @@ import { t } from '../../../shared/i18n/translate.ts';
 import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import type { CorrectedLine } from '../../../shared/import/corrections/line-roles.ts';
 import { suggestionOf } from '../../../shared/import/corrections/typed/apply-suggestion.ts';
-import { countQuestions, type Finding, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
+import {
+  countQuestions,
+  type Finding,
+  isDateQuestion,
+  isLeftOut,
+} from '../../../shared/import/report/fidelity-report.ts';
+import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { excerpt, suggestionLabel } from './correction-words.ts';
+import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
 import styles from './import-view.module.css';
-import { type SortedFindings, sameMessage } from './sort-findings.ts';
+import { SkippedFiles } from './skipped-files.tsx';
+import { sameMessage, sortFindings } from './sort-findings.ts';
 import { suggestedMark } from './source/suggested-marks.ts';
+import type { ReadFile } from './use-reading.ts';
 import { ZoneQuestion } from './zone-question.tsx';
 
 export interface SourceActions {
@@ -22,38 +30,42 @@ export interface SourceActions {
   show(finding: Finding): void;
   correct(correction: Correction, example: string): void;
   dismiss(finding: Finding): void;
-  /** The warnings on screen are about to change. */
-  readonly isBusy: boolean;
 }
 
 export interface FindingsListProps {
-  readonly sorted: SortedFindings;
+  readonly file: OpenedFile;
+  readonly findings: readonly Finding[];
   readonly record: MeetingRecord;
-  readonly zone?: TimeZone | null;
-  /** Questions that come before all else, and how many of them are open. */
-  readonly children: ReactNode;
-  readonly questions: number;
+  readonly asking: Asking;
+  readonly zone?: TimeZone | null | undefined;
   /** Given where the time zone is to be asked for. */
   readonly onZone?: ((zone: TimeZone | null) => void) | undefined;
+  /** The files of its archive, of which some may have been skipped. */
+  readonly files?: readonly ReadFile[] | undefined;
   readonly onApply: (finding: Finding) => void;
+  /** Missing where the file has no lines to show. */
   readonly source: SourceActions | undefined;
 }
 
 export function FindingsList(props: FindingsListProps) {
-  const { sorted, zone = null, onZone } = props;
+  const { findings, asking, zone = null, onZone } = props;
+  const sorted = sortFindings(findings);
   const asksZone = onZone !== undefined;
   const groups = sorted.groups.filter(({ id }) => !(asksZone && id === 'zone'));
-  const zoneFinding = sorted.groups.find(({ id }) => id === 'zone')?.findings[0];
-  const count = countQuestions(groups.flatMap(({ findings }) => findings));
+  const zoneFinding = findings.find(({ kind }) => kind === 'time-zone');
+  const count = countQuestions(groups.flatMap((group) => group.findings));
+  const open = count + findings.filter(isDateQuestion).length;
   return (
     <>
       <h2>
-        {t('import.needsReview')} <span>{count + props.questions + (asksZone && zone === null ? 1 : 0)}</span>
+        {t('import.needsReview')} <span>{open + (asksZone && zone === null ? 1 : 0)}</span>
       </h2>
-      {props.children}
+      <DateQuestion asking={asking} source={props.file} findings={findings} />
+      <DateOrderQuestion asking={asking} findings={findings} />
+      <SkippedFiles files={props.files ?? []} />
       {asksZone && <ZoneQuestion finding={zoneFinding} zone={zone} onZone={onZone} />}
       {count > 0 && <p className={styles.how}>{t('import.fixHint')}</p>}
-      {count + props.questions === 0 && !asksZone && (
+      {open === 0 && !asksZone && (
         <p className={styles.none}>
           <CircleCheck /> {t('import.noIssues')}
         </p>
@@ -64,20 +76,20 @@ export function FindingsList(props: FindingsListProps) {
           <h3>
             {t(`import.group.${group.id}`)} · {countQuestions(group.findings)}
           </h3>
-          <Findings findings={group.findings} {...props} />
+          <Findings {...props} findings={group.findings} />
         </section>
       ))}
       {sorted.remarks.length > 0 && (
         <details className={styles.leftovers}>
           <summary>{t('import.remarks', { count: sorted.remarks.length })}</summary>
-          <Findings findings={sorted.remarks} {...props} />
+          <Findings {...props} findings={sorted.remarks} />
         </details>
       )}
       {sorted.leftOut.length > 0 && (
         <details className={styles.leftovers}>
           <summary>{t('import.skipped', { count: sorted.leftOut.length })}</summary>
           <p className={styles.message}>{t('import.skippedHint')}</p>
-          <Findings findings={sorted.leftOut} {...props} />
+          <Findings {...props} findings={sorted.leftOut} />
         </details>
       )}
     </>
@@ -87,7 +99,7 @@ export function FindingsList(props: FindingsListProps) {
 const FIRST_LINES = 3;
 
 /** Findings that say the same say it once, over their lines. */
-function Findings(props: FindingsListProps & { readonly findings: readonly Finding[] }) {
+function Findings(props: FindingsListProps) {
   return sameMessage(props.findings).map(({ message, findings }) => {
     const quoted = findings.filter(({ text, suggestion }) => text !== '' || suggestion !== undefined);
     const lines = [...new Map(quoted.map((one) => [`${one.line}/${one.text}`, one]))].map(
@@ -96,7 +108,7 @@ function Findings(props: FindingsListProps & { readonly findings: readonly Findi
     const more = lines.length > FIRST_LINES + 1 ? lines.splice(FIRST_LINES) : [];
     // Below the last line, so that nothing unseen is marked.
     const all = props.source && lines.length > 1 && (
-      <MarkButton findings={quoted} source={props.source} isAll />
+      <MarkButton findings={quoted} source={props.source} isAll isBusy={props.asking.isBusy} />
     );
     return (
       <div key={message} className={styles.cluster}>
@@ -166,6 +178,8 @@ function MarkButton(props: {
   readonly findings: readonly Finding[];
   readonly source: SourceActions;
   readonly isAll?: boolean;
+  /** The warnings on screen are about to change. */
+  readonly isBusy?: boolean;
 }) {
   const { findings, source, isAll } = props;
   const marks = findings.flatMap((one) => suggestedMark(one, source.lines) ?? []);
@@ -177,7 +191,7 @@ function MarkButton(props: {
   return (
     <Button
       size="sm"
-      isDisabled={isAll === true && source.isBusy}
+      isDisabled={props.isBusy === true}
       className={isAll ? styles.markAll : undefined}
       {...(!isAll && {
         'aria-label': `${t('import.markOne', { role })}: ${t('import.quoted', { text: example })}`,

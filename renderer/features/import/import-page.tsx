@@ -3,6 +3,7 @@ import { type Context, createContext, type ReactNode, useContext } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { Meter } from '../../ui/display/meter.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import styles from './import-view.module.css';
 
 /** Stands below the bar of a step. */
@@ -34,6 +35,24 @@ export function ImportPage(props: {
       {useContext(PageNotice)}
       {props.children}
     </div>
+  );
+}
+
+/** A warning above the result, with the button that answers it. */
+export function Notice(props: {
+  readonly children: ReactNode;
+  readonly action?: string;
+  readonly onAction?: () => void;
+}) {
+  const actions = props.action && (
+    <Button size="sm" onPress={() => props.onAction?.()}>
+      {props.action}
+    </Button>
+  );
+  return (
+    <Strip tone="warn" boxed role="status" className={styles.notice} actions={actions}>
+      {props.children}
+    </Strip>
   );
 }
 

@@ -20,13 +20,10 @@ import { Strip } from '../../ui/display/strip.tsx';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { EarlierNotice } from './archive/earlier-notice.tsx';
 import { importArchive } from './archive/import-archive.ts';
-import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
-import { FindingsList } from './findings-list.tsx';
-import { ImportPage } from './import-page.tsx';
-import styles from './import-view.module.css';
+import type { Asking } from './date-questions.tsx';
+import { ImportPage, Notice } from './import-page.tsx';
 import { MeetingPreview } from './meeting-preview.tsx';
 import { ReviewPanes } from './review-panes.tsx';
-import { SkippedFiles } from './skipped-files.tsx';
 import { sortFindings } from './sort-findings.ts';
 import { useDuplicates } from './use-duplicates.ts';
 import type { ReadFile } from './use-reading.ts';
@@ -56,10 +53,8 @@ export function ImportReview(props: {
   const duplicate = opened.history ? undefined : duplicates?.[0];
   // On another day, it may be an agenda that is used again.
   const isRepeat = duplicate !== undefined && isSameDay(duplicate, datesOfMeeting(record));
-  const { findings } = opened.report;
-  const questions = findings.filter(isDateQuestion).length;
-  const sorted = sortFindings(opened.report.findings);
-  const lines = sorted.groups.reduce((sum, group) => sum + group.findings.length, 0);
+  const questions = opened.report.findings.filter(isDateQuestion).length;
+  const lines = sortFindings(opened.report.findings).groups.flatMap(({ findings }) => findings).length;
 
   const importIt = () =>
     submit(async () => {
@@ -94,25 +89,9 @@ export function ImportReview(props: {
         source={source}
         opened={opened}
         asking={asking}
-        findings={(actions, apply) => (
-          <FindingsList
-            sorted={sorted}
-            record={opened.record}
-            zone={timeZone}
-            onZone={
-              !opened.history && opened.record.meta.timeZone === null && record.days.length > 0
-                ? setZone
-                : undefined
-            }
-            onApply={apply}
-            source={actions}
-            questions={questions}
-          >
-            <DateQuestion asking={asking} source={source} findings={findings} />
-            <DateOrderQuestion asking={asking} findings={findings} />
-            <SkippedFiles files={props.files} />
-          </FindingsList>
-        )}
+        files={props.files}
+        zone={timeZone}
+        onZone={!opened.history && base.meta.timeZone === null && base.days.length > 0 ? setZone : undefined}
       >
         {problem && (
           <Strip tone="over" boxed role="status">
@@ -120,27 +99,15 @@ export function ImportReview(props: {
           </Strip>
         )}
         {duplicate && (
-          <Strip
-            tone="warn"
-            boxed
-            role="status"
-            className={styles.notice}
-            actions={
-              <Button size="sm" onPress={() => props.onImported(duplicate.id)}>
-                {t('import.openExisting')}
-              </Button>
-            }
-          >
+          <Notice action={t('import.openExisting')} onAction={() => props.onImported(duplicate.id)}>
             {t(isRepeat ? 'import.alreadyHave' : 'import.importedBefore')}
-          </Strip>
+          </Notice>
         )}
         {opened.kind === 'page' && (
           <EarlierNotice series={record.meta.series} siblings={props.siblings} records={[record]} />
         )}
         {disputedTitles(record).length > 0 && (
-          <Strip tone="warn" boxed role="status" className={styles.notice}>
-            {t('import.disputed', { titles: disputedTitles(record).join(', ') })}
-          </Strip>
+          <Notice>{t('import.disputed', { titles: disputedTitles(record).join(', ') })}</Notice>
         )}
         <MeetingPreview record={record} isDated={questions === 0}>
           {questions > 0 ? t('import.confirmDate') : lines > 0 && t('import.linesToReview', { count: lines })}{' '}

@@ -1,19 +1,15 @@
 // Reads what is to be imported away from the page: a file may be hundreds of megabytes, each of them unpacked and hashed.
 
-import * as v from 'valibot';
 import { fail, ok, type Result } from '../../../shared/base/result.ts';
-import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { message } from '../../../shared/i18n/message.ts';
-import { type Correction, PLACE_KINDS, SELECTORS } from '../../../shared/import/corrections/corrections.ts';
+import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import { type Unpacked, unpackDocuments } from '../../../shared/import/formats/zip-documents.ts';
 import { importFile } from '../../../shared/import/import-file.ts';
 import { type ImportProblem, importProblem } from '../../../shared/import/import-problem.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { ImportOptions } from '../../../shared/import/recognise/read-record.ts';
 import { createFinding } from '../../../shared/import/report/fidelity-report.ts';
-import { ROLES } from '../../../shared/import/tree/corrected.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { newId } from '../../platform/ids.ts';
 import { loadPdfJs, startPdf } from '../../ui/pdf/start-pdf.ts';
 
@@ -30,29 +26,6 @@ export type ReadingResult = Result<OpenedMeeting, ImportProblem>;
 
 /** A zip archive is answered with its documents, which the page then sends one by one. */
 export type ReadingAnswer = ReadingResult | Unpacked;
-
-const WORDS = {
-  place: v.object({ kind: v.picklist(PLACE_KINDS), line: v.string(), words: v.string(), index: v.number() }),
-  text: v.string(),
-};
-const CORRECTIONS = v.array(
-  v.object({
-    role: v.picklist(ROLES),
-    by: v.picklist([...SELECTORS, 'part', 'typed']),
-    values: v.array(v.string()),
-    meeting: v.optional(v.string()),
-    dismissed: v.optional(v.string()),
-    accepted: v.optional(v.object({ kind: v.string(), text: v.string(), suggestion: v.string() })),
-    words: v.optional(v.object(WORDS)),
-    task: v.optional(
-      v.object({
-        ...WORDS,
-        assignees: v.optional(v.array(v.string())),
-        due: v.nullable(v.custom<CalendarDate>(isCalendarDate)),
-      }),
-    ),
-  }),
-);
 
 /** Unpacked files, by key. An archive is read in order, so the newest gives way: it is the first ones that come again. */
 const unpacked = new Map<number, NonNullable<ImportOptions['cache']>>();
@@ -73,7 +46,7 @@ async function read({ key, source, base, corrections, ...rest }: ReadingJob): Pr
       { ...rest, newId, timeZone: null, corrections: made, cache },
       async (parameters) => startPdf(await loadPdfJs(), base, parameters),
     );
-  const result = await readWith(v.parse(CORRECTIONS, corrections));
+  const result = await readWith(corrections);
   if (result.ok || corrections.length === 0) return result;
   // The review stays open, so that the correction which took the file over a limit can be undone.
   const plain = await readWith([]);

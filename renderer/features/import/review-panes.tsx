@@ -3,12 +3,11 @@
 import { type ReactNode, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { Correction, Place, TypedTask } from '../../../shared/import/corrections/corrections.ts';
+import type { Correction, TypedTask } from '../../../shared/import/corrections/corrections.ts';
 import { lineOfFinding } from '../../../shared/import/corrections/line-roles.ts';
-import { placeOf } from '../../../shared/import/corrections/typed/places.ts';
+import { formOf } from '../../../shared/import/corrections/typed/places.ts';
 import { findingKey, meetingKeys } from '../../../shared/import/corrections/typed/typed-changes.ts';
 import { detailsOf, typedCorrections } from '../../../shared/import/corrections/typed/typed-details.ts';
-import { taskOf } from '../../../shared/import/corrections/typed/typed-task.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import { type Finding, isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
@@ -16,29 +15,25 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { describe, elsewhere } from './correction-words.ts';
-import type { Asking } from './date-questions.tsx';
 import { DetailsDialog } from './edits/details-dialog.tsx';
 import { type EditForm, OpenForm } from './edits/edit-button.tsx';
 import { TaskDialog } from './edits/task-dialog.tsx';
 import { WordsDialog } from './edits/words-dialog.tsx';
-import type { SourceActions } from './findings-list.tsx';
+import { FindingsList, type FindingsListProps } from './findings-list.tsx';
 import styles from './import-view.module.css';
 import { NO_SELECTION, selectOnly } from './source/selection.ts';
 import { SourcePane } from './source/source-pane.tsx';
 import { suggestedMark } from './source/suggested-marks.ts';
 import { correctionsOf, type MadeCorrection, type ReadFile } from './use-reading.ts';
 
-export interface ReviewPanesProps {
+export interface ReviewPanesProps extends Pick<FindingsListProps, 'asking' | 'zone' | 'onZone' | 'files'> {
   readonly source: OpenedFile;
   readonly opened: OpenedMeeting;
   /** Which of the file's meetings is shown. */
   readonly index?: number;
-  readonly asking: Asking;
   /** The other files of its archive. */
   readonly others?: readonly ReadFile[];
   readonly children: ReactNode;
-  /** `source` is missing where the file has none to show. */
-  readonly findings: (source: SourceActions | undefined, apply: (finding: Finding) => void) => ReactNode;
 }
 
 export function ReviewPanes(props: ReviewPanesProps) {
@@ -48,9 +43,8 @@ export function ReviewPanes(props: ReviewPanesProps) {
   const meetings = useMemo(() => [opened, ...(opened.earlier ?? [])], [opened]);
   const [selection, setSelection] = useState(NO_SELECTION);
   const [pane, setPane] = useState<'result' | 'source'>('result');
-  const [isEditing, setEditing] = useState(false);
-  const [task, setTask] = useState<TypedTask>();
-  const [place, setPlace] = useState<Place>();
+  const [form, setForm] = useState<{ kind: EditForm | 'details'; task?: TypedTask } | null>(null);
+  const task = form?.task;
   const shown = meetings[props.index ?? 0] ?? opened;
   const { record, report } = shown;
   const list = useRef<HTMLDivElement>(null);
@@ -112,10 +106,11 @@ export function ReviewPanes(props: ReviewPanesProps) {
   };
   const dismiss = (finding: Finding): void => answer(finding, { dismissed: findingKey(finding) });
   const apply = (finding: Finding): void => answer(finding, { accepted: finding });
-  const openForm = (form: EditForm, id: string): void =>
-    form === 'editWords'
-      ? setPlace(placeOf(record, lines ?? [], id))
-      : setTask(taskOf(record, lines ?? [], id));
+  const onClose = (): void => setForm(null);
+  const openForm = (kind: EditForm, id: string): void => {
+    const task = formOf(record, lines ?? [], id);
+    if (task) setForm({ kind, task });
+  };
   const details = detailsOf(record, !report.findings.some(isDateQuestion));
 
   return (
@@ -155,18 +150,18 @@ export function ReviewPanes(props: ReviewPanesProps) {
         <div className={styles.column}>
           {lines && (
             <div className={styles.editDetails}>
-              <Button size="sm" onPress={() => setEditing(true)}>
+              <Button size="sm" onPress={() => setForm({ kind: 'details' })}>
                 {t(opened.earlier ? 'import.editNames' : 'import.editDetails')}
               </Button>
             </div>
           )}
           <OpenForm value={lines && openForm}>{props.children}</OpenForm>
         </div>
-        {isEditing && (
+        {form?.kind === 'details' && (
           <DetailsDialog
             details={details}
             hasDate={!opened.earlier}
-            onClose={() => setEditing(false)}
+            onClose={onClose}
             onSave={(typed) =>
               add(
                 typedCorrections(details, typed).map((one) => ({
@@ -177,18 +172,18 @@ export function ReviewPanes(props: ReviewPanesProps) {
             }
           />
         )}
-        {place && (
+        {task && form.kind === 'editWords' && (
           <WordsDialog
-            place={place}
-            onClose={() => setPlace(undefined)}
+            place={task.place}
+            onClose={onClose}
             onSave={(words) => add([edit({ role: 'text', by: 'typed', values: [], words }, words.text)])}
           />
         )}
-        {task && (
+        {task && form.kind !== 'editWords' && (
           <TaskDialog
             task={task}
             people={record.people}
-            onClose={() => setTask(undefined)}
+            onClose={onClose}
             onSave={(typed) =>
               add([edit({ role: 'action', by: 'typed', values: [], task: typed }, typed.text)])
             }
@@ -218,7 +213,15 @@ export function ReviewPanes(props: ReviewPanesProps) {
             </ul>
           </section>
         )}
-        {props.findings(lines && { lines, show, correct, dismiss, isBusy: asking.isBusy }, apply)}
+        <FindingsList
+          {...props}
+          file={source}
+          record={record}
+          // For an archive, the time zone is asked for once, in its list.
+          findings={report.findings.filter(({ kind }) => !props.others || kind !== 'time-zone')}
+          source={lines && { lines, show, correct, dismiss }}
+          onApply={apply}
+        />
       </aside>
     </div>
   );

@@ -1,4 +1,3 @@
-import { CircleCheck, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -6,6 +5,7 @@ import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { ZoneBox } from '../../ui/controls/zone-box.tsx';
+import { Question } from './date-questions.tsx';
 import { findingText } from './finding-text.ts';
 import styles from './import-view.module.css';
 
@@ -19,11 +19,7 @@ export function ZoneQuestion(props: {
   const { now } = useServices();
   const [later, setLater] = useState(false);
   return (
-    <div className={styles.ask} data-answered={zone !== null}>
-      <div className={styles.askHead}>
-        {zone === null ? <TriangleAlert /> : <CircleCheck />}
-        <span>{t('import.askZone')}</span>
-      </div>
+    <Question title={t('import.askZone')} isAnswered={zone !== null}>
       <p className={styles.message}>{finding ? findingText(finding) : t('import.finding.noZone')}</p>
       <ZoneBox
         label={t('import.meetingZone')}
@@ -46,6 +42,6 @@ export function ZoneQuestion(props: {
           </div>
         )
       )}
-    </div>
+    </Question>
   );
 }

@@ -26,11 +26,9 @@ export interface Correction {
   readonly dismissed?: string | undefined;
 }
 
-export const PLACE_KINDS = ['topic', 'action', 'decision', 'motion'] as const;
-
 /** Something in the result, by the line that it was made of: its own id does not outlast a reading. */
 export interface Place {
-  readonly kind: (typeof PLACE_KINDS)[number];
+  readonly kind: 'topic' | 'action' | 'decision' | 'motion';
   /** '' for what no line holds. */
   readonly line: string;
   readonly words: string;

@@ -12,10 +12,9 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { ZoneBox } from '../../../ui/controls/zone-box.tsx';
-import { Strip } from '../../../ui/display/strip.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { type Asking, DateOrderQuestion } from '../date-questions.tsx';
-import { ImportPage, Progress } from '../import-page.tsx';
+import { ImportPage, Notice, Progress } from '../import-page.tsx';
 import styles from '../import-view.module.css';
 import { SkippedFiles } from '../skipped-files.tsx';
 import { useDuplicates } from '../use-duplicates.ts';
@@ -154,9 +153,9 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
         <main className={styles.understood} aria-label={t('import.meetingsFound')}>
           <div className={styles.column}>
             {problem && (
-              <Strip tone="warn" boxed role="status" className={styles.notice}>
+              <Notice>
                 <strong>{t('import.nothingImported')}</strong> {problem}
-              </Strip>
+              </Notice>
             )}
             <h2>{t('import.foundCount', { count: entries.length })}</h2>
             <p className={styles.kept}>
@@ -169,19 +168,9 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
               records={chosen.flatMap(({ opened }) => (opened.kind === 'page' ? opened.record : []))}
             />
             {undated.length > 0 && (
-              <Strip
-                tone="warn"
-                boxed
-                role="status"
-                className={styles.notice}
-                actions={
-                  <Button size="sm" onPress={skipUndated}>
-                    {t('import.skipUndated')}
-                  </Button>
-                }
-              >
+              <Notice action={t('import.skipUndated')} onAction={skipUndated}>
                 {t('import.confirmDates', { count: undated.length })}
-              </Strip>
+              </Notice>
             )}
             <ul className={styles.day}>
               {entries.map((entry, index) => (

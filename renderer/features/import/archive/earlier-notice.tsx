@@ -2,8 +2,7 @@ import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
-import { Strip } from '../../../ui/display/strip.tsx';
-import styles from '../import-view.module.css';
+import { Notice } from '../import-page.tsx';
 
 /** A task cannot be linked to one that arose in a later meeting without changing those minutes (link-tasks.ts). */
 export function EarlierNotice(props: {
@@ -25,11 +24,5 @@ export function EarlierNotice(props: {
     props.records.some(
       (one) => (one.days[0]?.date ?? last) < last && collectRegisters(one).actions.length > 0,
     );
-  return (
-    isEarlier && (
-      <Strip tone="warn" boxed role="status" className={styles.notice}>
-        {t('import.earlierTasks')}
-      </Strip>
-    )
-  );
+  return isEarlier && <Notice>{t('import.earlierTasks')}</Notice>;
 }

@@ -68,13 +68,10 @@ const seriesOf = ({ opened: { record } }: ArchiveEntry): string =>
 
 /** The most common title without its date, if at least a third of the meetings share it. */
 export function suggestSeries(entries: readonly ArchiveEntry[]): string {
-  const counts = new Map<string, number>();
-  for (const name of entries.map(seriesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return (
-    [...counts]
-      .filter(([, count]) => count > 1 && count * 3 >= entries.length)
-      .sort((a, b) => b[1] - a[1])[0]?.[0] ?? ''
+  const [[name = '', own = []] = []] = [...groupBy(entries, seriesOf)].sort(
+    (a, b) => b[1].length - a[1].length,
   );
+  return own.length > 1 && own.length * 3 >= entries.length ? name : '';
 }
 
 /** Those whose titles do not fit the suggested series. */

@@ -2,10 +2,11 @@
 
 import type { MeetingRecord, RecordItem } from '../../../domain/meeting.ts';
 import { agendaItems } from '../../../domain/plan/find-item.ts';
+import { mapItems } from '../../../domain/versions/said.ts';
 import { EMPTY_RICH_DOC } from '../../../text/rich-text.ts';
 import type { ImportedMeeting } from '../../read-meetings.ts';
 import type { Suggested } from '../corrections.ts';
-import { mergePeople } from './merge-people.ts';
+import { mergePeople } from './mentions.ts';
 
 /** The change a finding suggests, or `null` where it is only a hint. */
 export function suggestionOf(
@@ -39,20 +40,12 @@ export function withSuggested(
 
 /** Takes the text of an item, all of it, for minutes or for preparation. */
 function moveText(record: MeetingRecord, title: string, to: 'minutes' | 'preparation'): MeetingRecord {
-  const move = (item: RecordItem): RecordItem => {
-    const slots = item.slots.map(move);
-    if (item.title !== title) return { ...item, slots };
+  return mapItems(record, (item) => {
     const content = [...withText(item.prep), ...withText(item.minutes)];
-    const whole = content.length > 0 ? { type: 'doc' as const, content } : EMPTY_RICH_DOC;
-    return to === 'minutes'
-      ? { ...item, slots, prep: EMPTY_RICH_DOC, minutes: whole }
-      : { ...item, slots, prep: whole, minutes: EMPTY_RICH_DOC };
-  };
-  const days = record.days.map((day) => ({
-    ...day,
-    blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(move) })),
-  }));
-  return { ...record, days };
+    if (item.title !== title || content.length === 0) return item;
+    const field = to === 'minutes' ? to : 'prep';
+    return { ...item, prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC, [field]: { type: 'doc', content } };
+  });
 }
 
 /** The blocks of a text; an empty one has none. */

@@ -1,48 +1,38 @@
 // Finds the topic or outcome that something was typed for.
 
-import type { MeetingRecord, RecordItem } from '../../../domain/meeting.ts';
+import type { MeetingRecord } from '../../../domain/meeting.ts';
 import { agendaItems } from '../../../domain/plan/find-item.ts';
 import { linesIn, plainText } from '../../../domain/registers/registers.ts';
 import type { LineNode } from '../../../text/rich-text.ts';
-import type { Place } from '../corrections.ts';
+import type { Place, TypedTask } from '../corrections.ts';
 import type { CorrectedLine } from '../line-roles.ts';
 
-export interface Target extends Pick<Place, 'kind' | 'words'> {
+interface Target {
   readonly id: string;
-  readonly line?: LineNode;
+  readonly place: Place;
+  /** Missing for a topic. */
+  readonly node?: LineNode | undefined;
 }
 
-function targetsIn({ id, title, prep, minutes }: RecordItem): Target[] {
-  const lines = [...linesIn(prep), ...linesIn(minutes)].map(
-    (line): Target =>
-      line.type === 'actionItem'
-        ? { id: line.attrs.id, line, kind: 'action', words: plainText(line.content.slice(0, 1)) }
-        : {
-            id: line.attrs.id,
-            line,
-            kind: line.type === 'motion' ? 'motion' : 'decision',
-            words: plainText([line]),
-          },
-  );
-  return [{ id, kind: 'topic', words: title }, ...lines];
-}
+const keyOf = ({ kind, line, words }: Omit<Place, 'index'>): string => `${kind}/${line}/${words}`;
 
-function placesOf({ days }: MeetingRecord, lines: readonly CorrectedLine[]): (Target & { at: string })[] {
+function targetsIn({ days }: MeetingRecord, lines: readonly CorrectedLine[]): Target[] {
   const madeOf = new Map(lines.flatMap(({ id, made }) => made.map((one) => [one, id])));
-  return agendaItems(days)
-    .flatMap(targetsIn)
-    .map((target) => ({ ...target, at: madeOf.get(target.id) ?? '' }));
-}
-
-export function placeOf(
-  record: MeetingRecord,
-  lines: readonly CorrectedLine[],
-  id: string,
-): Place | undefined {
-  const target = placesOf(record, lines).find((one) => one.id === id);
-  if (!target) return undefined;
-  const place = { kind: target.kind, line: target.at, words: target.words };
-  return { ...place, index: alike(record, lines, place).findIndex((one) => one.id === id) };
+  const counts = new Map<string, number>();
+  const target = (id: string, kind: Place['kind'], words: string, node?: LineNode): Target => {
+    const place = { kind, line: madeOf.get(id) ?? '', words };
+    const index = counts.get(keyOf(place)) ?? 0;
+    counts.set(keyOf(place), index + 1);
+    return { id, place: { ...place, index }, node };
+  };
+  return agendaItems(days).flatMap(({ id, title, prep, minutes }) => [
+    target(id, 'topic', title),
+    ...[...linesIn(prep), ...linesIn(minutes)].map((node) =>
+      node.type === 'actionItem'
+        ? target(node.attrs.id, 'action', plainText(node.content.slice(0, 1)), node)
+        : target(node.attrs.id, node.type === 'motion' ? 'motion' : 'decision', plainText([node]), node),
+    ),
+  ]);
 }
 
 /** Nothing where other corrections have changed it. */
@@ -51,15 +41,17 @@ export function targetAt(
   lines: readonly CorrectedLine[],
   place: Place,
 ): Target | undefined {
-  return alike(record, lines, place)[place.index];
+  return targetsIn(record, lines).filter((one) => keyOf(one.place) === keyOf(place))[place.index];
 }
 
-function alike(
+/** What the form for the topic or outcome with this id starts with. */
+export function formOf(
   record: MeetingRecord,
   lines: readonly CorrectedLine[],
-  place: Omit<Place, 'index'>,
-): Target[] {
-  return placesOf(record, lines).filter(
-    ({ kind, at, words }) => kind === place.kind && at === place.line && words === place.words,
-  );
+  id: string,
+): TypedTask | undefined {
+  const { place, node } = targetsIn(record, lines).find((one) => one.id === id) ?? {};
+  const { assignees = [], due = null } = node?.type === 'actionItem' ? node.attrs : {};
+  const names = record.people.flatMap((one) => (assignees.includes(one.id) ? one.name : []));
+  return place && { place, text: place.words, assignees: names, due };
 }

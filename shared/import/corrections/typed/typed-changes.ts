@@ -3,11 +3,13 @@
 import { groupBy } from '../../../base/group-by.ts';
 import type { ImportedMeeting } from '../../read-meetings.ts';
 import type { ImportOptions } from '../../recognise/read-record.ts';
+import { countRecord } from '../../report/count-record.ts';
 import { createFinding, type Finding } from '../../report/fidelity-report.ts';
 import { runsOf } from '../../tree/hoist.ts';
 import type { Correction } from '../corrections.ts';
 import type { CorrectedLine } from '../line-roles.ts';
 import { withSuggested } from './apply-suggestion.ts';
+import { namedIn } from './mentions.ts';
 import { withTyped } from './typed-details.ts';
 import { withTask } from './typed-task.ts';
 import { withWords } from './typed-words.ts';
@@ -59,7 +61,7 @@ export function withTypedChanges(
       ),
       ...report.findings.filter((one) => !dismissed.has(findingKey(one))),
     ];
-    return { record, report: { ...report, findings } };
+    return { record, report: { ...report, findings, counts: countRecord(record) } };
   });
 }
 
@@ -88,10 +90,10 @@ function withRun(
 /** The reader lists every typed name in each meeting of the file. */
 function withoutStrays({ record, report }: ImportedMeeting, others: readonly Correction[]): ImportedMeeting {
   const names = new Set(others.flatMap(({ values }) => values));
-  const mentions = names.size > 0 ? JSON.stringify({ ...record, people: [] }) : '';
+  if (names.size === 0) return { record, report };
+  const isNamed = namedIn(record);
   const people = record.people.filter(
-    ({ id, kind, name, role }) =>
-      kind !== 'named' || role || !names.has(name) || mentions.includes(JSON.stringify(id)),
+    ({ id, kind, name, role }) => kind !== 'named' || role || !names.has(name) || isNamed(id),
   );
   return { record: { ...record, people }, report };
 }

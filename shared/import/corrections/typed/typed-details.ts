@@ -4,7 +4,6 @@ import type { MeetingRecord, Person } from '../../../domain/meeting.ts';
 import { ENGLISH_TITLES } from '../../default-titles.ts';
 import type { ImportedMeeting } from '../../read-meetings.ts';
 import type { ImportOptions } from '../../recognise/read-record.ts';
-import { countRecord } from '../../report/count-record.ts';
 import { createFinding, type Finding } from '../../report/fidelity-report.ts';
 import { type Correction, isPeople } from '../corrections.ts';
 import { withTypedPeople } from './typed-people.ts';
@@ -109,7 +108,7 @@ export function withTyped(
         ...createFinding('person', null, name, { key: 'import.finding.stillNamed' }),
         ...typedFor(name, typed),
       });
-  return { record, report: { ...report, findings, counts: countRecord(record) } };
+  return { record, report: { ...report, findings } };
 }
 
 /** A name that was typed in the place of another may be the same person, or somebody else. */

@@ -3,18 +3,15 @@
 import type { JoinWayId, NewId, PersonId } from '../../../domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../domain/meeting.ts';
 import { BLANK_PERSON } from '../../../domain/people/blank-person.ts';
-import { plainText } from '../../../domain/registers/registers.ts';
 import { HONORIFIC, nameKey } from '../../../grammar/names.ts';
-import type { ActionItemNode } from '../../../text/rich-text.ts';
 import type { Correction } from '../corrections.ts';
+import { asText, namedIn } from './mentions.ts';
 
 const KINDS: Partial<Record<Correction['role'], Person['kind']>> = {
   attendees: 'attendee',
   absent: 'absent',
   action: 'named',
 };
-/** Where the name goes of somebody who is no person after all. */
-const NOTES = { presenters: 'presenterNote', requestedBy: 'requestNote', moderators: 'title' };
 
 const wordsOf = (text: string): string[] =>
   text.split(/[\s,;:()]+/).filter((word) => /[\p{L}\p{N}]/u.test(word));
@@ -40,8 +37,8 @@ export function withTypedPeople(
 ): MeetingRecord {
   /** Taken off a list, or deleted from the other people. */
   const removed = new Map<PersonId, Person['kind']>();
-  const texts = JSON.stringify({ ...read, people: [] });
-  const isNamed = ({ id }: Person): boolean => texts.includes(JSON.stringify(id));
+  const hasId = namedIn(read);
+  const isNamed = ({ id }: Person): boolean => hasId(id);
   const names = new Set(typed.flatMap(({ role, values }) => (KINDS[role] ? values : [])));
   // The reader lists each new typed name, which may prove to be another spelling.
   let people: readonly Person[] = read.people.filter(
@@ -84,12 +81,10 @@ export function withTypedPeople(
     value,
     details: details.join('\n'),
   };
-  const { logistics } = read;
-  return gone.filter(isNamed).reduce<MeetingRecord>((record, one) => asText(record, one), {
-    ...read,
-    people: kept,
-    logistics: note ? [...logistics, note] : logistics,
-  });
+  const listed = { ...read, people: kept, logistics: note ? [...read.logistics, note] : read.logistics };
+  return gone
+    .filter(isNamed)
+    .reduce<MeetingRecord>((all, one) => asText(all, one, (words) => holds(words, one.name)), listed);
 }
 
 function withNames(
@@ -110,28 +105,4 @@ function withNames(
     const person: Person = { ...(old ?? { ...BLANK_PERSON, id: newId() as PersonId }), name, kind, apology };
     return old ? all.map((one) => (one === old ? person : one)) : all.concat(person);
   }, people);
-}
-
-/** Takes every mention of a person out of `value`, and leaves the name as text there. */
-function asText<T>(value: T, person: Person): T;
-function asText(value: unknown, person: Person): unknown {
-  const { id, name } = person;
-  if (value === id) return null;
-  if (Array.isArray(value))
-    return value.filter((one) => one !== id && one?.person !== id).map((one) => asText(one, person));
-  if (typeof value !== 'object' || value === null) return value;
-  const old = new Map(Object.entries(value));
-  const own = Object.fromEntries([...old].map(([key, one]) => [key, asText(one, person)]));
-  for (const [list, note] of Object.entries(NOTES))
-    if (old.get(list)?.includes(id)) own[note] = joined(own[note], name);
-  if (own.type !== 'actionItem' || !JSON.stringify(old.get('attrs')).includes(JSON.stringify(id))) return own;
-  const [first, ...notes] = (own as ActionItemNode).content;
-  if (holds(plainText(first ? [first] : []), name)) return own;
-  return {
-    ...own,
-    content: [
-      { ...first, content: [{ type: 'text', text: `${name}: ` }, ...(first?.content ?? [])] },
-      ...notes,
-    ],
-  };
 }

@@ -1,7 +1,7 @@
 // A task as the user typed it in the review: a change to one that was read, or a new one below a decision. Pure.
 
 import type { ActionId, NewId, PersonId } from '../../../domain/ids.ts';
-import type { MeetingRecord, Person } from '../../../domain/meeting.ts';
+import type { Person } from '../../../domain/meeting.ts';
 import { BLANK_PERSON } from '../../../domain/people/blank-person.ts';
 import { linesIn } from '../../../domain/registers/registers.ts';
 import { mapItems } from '../../../domain/versions/said.ts';
@@ -9,31 +9,13 @@ import { nameKey } from '../../../grammar/names.ts';
 import { mapBlocks } from '../../../text/map-blocks.ts';
 import type { ActionItemNode, RichDoc } from '../../../text/rich-text.ts';
 import type { ImportedMeeting } from '../../read-meetings.ts';
-import { countRecord } from '../../report/count-record.ts';
 import type { Finding } from '../../report/fidelity-report.ts';
 import type { TypedTask } from '../corrections.ts';
 import type { CorrectedLine } from '../line-roles.ts';
-import { placeOf, targetAt } from './places.ts';
+import { namedIn } from './mentions.ts';
+import { formOf, targetAt } from './places.ts';
 import { holds } from './typed-people.ts';
 import { reworded } from './typed-words.ts';
-
-/** What the form for the line with this id starts with. */
-export function taskOf(
-  record: MeetingRecord,
-  lines: readonly CorrectedLine[],
-  id: string,
-): TypedTask | undefined {
-  const place = placeOf(record, lines, id);
-  if (!place) return undefined;
-  const line = targetAt(record, lines, place)?.line;
-  const task = line?.type === 'actionItem' ? line.attrs : undefined;
-  return {
-    place,
-    text: place.words,
-    assignees: record.people.flatMap(({ id, name }) => (task?.assignees.includes(id) ? name : [])),
-    due: task?.due ?? null,
-  };
-}
 
 /** `null` where other corrections have changed its line. */
 export function withTask(
@@ -42,9 +24,9 @@ export function withTask(
   task: TypedTask,
   newId: NewId,
 ): ImportedMeeting | null {
-  const line = targetAt(record, lines, task.place)?.line;
+  const line = targetAt(record, lines, task.place)?.node;
   if (!line) return null;
-  const chosen = (task.assignees ?? taskOf(record, lines, line.attrs.id)?.assignees ?? []).map(
+  const chosen = (task.assignees ?? formOf(record, lines, line.attrs.id)?.assignees ?? []).map(
     (name): Person => {
       const [fuller, second] = record.people.filter((one) => holds(one.name, name));
       const known =
@@ -67,13 +49,9 @@ export function withTask(
     minutes: change(item.minutes),
   }));
   // Somebody whom only this task named was misread.
-  const mentions = JSON.stringify({ ...changed, people: [] });
+  const isNamed = namedIn(changed);
   const misread = record.people.filter(
-    ({ id, kind, role }) =>
-      kind === 'named' &&
-      !role &&
-      old?.attrs.assignees.includes(id) &&
-      !mentions.includes(JSON.stringify(id)),
+    ({ id, kind, role }) => kind === 'named' && !role && old?.attrs.assignees.includes(id) && !isNamed(id),
   );
   const people = [...new Set([...record.people, ...chosen])].filter((one) => !misread.includes(one));
   const isAnswered = ({ reason: { key }, text }: Finding): boolean =>
@@ -94,8 +72,7 @@ export function withTask(
         .sort((a, b) => a.text.length - b.text.length)[0],
   );
   const findings = report.findings.filter((one) => !isAnswered(one) && !own.includes(one));
-  const edited = { ...changed, people };
-  return { record: edited, report: { ...report, findings, counts: countRecord(edited) } };
+  return { record: { ...changed, people }, report: { ...report, findings } };
 }
 
 /** Unchanged words keep their links and emphasis. */

@@ -20,7 +20,7 @@ export function withWords(
   const target = targetAt(record, lines, place);
   if (!target) return null;
   const reword = (block: RichBlock): RichBlock => {
-    if (block !== target.line || block.type === 'actionItem') return block;
+    if (block !== target.node || block.type === 'actionItem') return block;
     const content = reworded(block.content, text);
     if (block.type !== 'motion') return block.type === 'decision' ? { ...block, content } : block;
     // These are the words that were voted on, and no later change of them.

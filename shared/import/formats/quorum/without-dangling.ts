@@ -1,5 +1,6 @@
 import type { ItemId, PersonId, ProposalId } from '../../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../../domain/meeting.ts';
+import { mapItems } from '../../../domain/versions/said.ts';
 
 /** Leaves out references whose person or item is not in the meeting, as everything else of Quorum does. */
 export function withoutDangling(record: MeetingRecord): MeetingRecord {
@@ -8,11 +9,6 @@ export function withoutDangling(record: MeetingRecord): MeetingRecord {
   const blocks = record.days.flatMap((day) => day.blocks);
   const items = new Set(blocks.flatMap((block) => block.items.flatMap(idsOf)));
   const known = (list: readonly PersonId[]): PersonId[] => list.filter((id) => people.has(id));
-  const item = (entry: RecordItem): RecordItem => ({
-    ...entry,
-    presenters: known(entry.presenters),
-    slots: entry.slots.map(item),
-  });
   const itemOrNull = (id: ItemId | null): ItemId | null => (id !== null && items.has(id) ? id : null);
   const proposals = new Set(record.proposals.map(({ id }) => id));
   const proposalOrNull = (id: ProposalId | null) => (id !== null && proposals.has(id) ? id : null);
@@ -27,13 +23,9 @@ export function withoutDangling(record: MeetingRecord): MeetingRecord {
       ...person,
       guestOf: person.guestOf.filter((id) => items.has(id)),
     })),
-    days: record.days.map((day) => ({
+    days: mapItems(record, (item) => ({ ...item, presenters: known(item.presenters) })).days.map((day) => ({
       ...day,
-      blocks: day.blocks.map((block) => ({
-        ...block,
-        moderators: known(block.moderators),
-        items: block.items.map(item),
-      })),
+      blocks: day.blocks.map((block) => ({ ...block, moderators: known(block.moderators) })),
     })),
     proposals: record.proposals.map((proposal) => ({
       ...proposal,

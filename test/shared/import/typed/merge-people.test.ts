@@ -3,7 +3,7 @@ import { countWords } from '../../../../renderer/features/import/count-words.ts'
 import { sortFindings } from '../../../../renderer/features/import/sort-findings.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
-import { mergePeople } from '../../../../shared/import/corrections/typed/merge-people.ts';
+import { mergePeople } from '../../../../shared/import/corrections/typed/mentions.ts';
 import {
   createFinding,
   type Finding,

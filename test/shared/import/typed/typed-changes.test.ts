@@ -2,10 +2,9 @@ import { expect, test } from 'vitest';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import { changedFrom } from '../../../../shared/domain/voting/motions.ts';
 import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
-import { placeOf } from '../../../../shared/import/corrections/typed/places.ts';
+import { formOf } from '../../../../shared/import/corrections/typed/places.ts';
 import { findingKey, meetingKeys } from '../../../../shared/import/corrections/typed/typed-changes.ts';
 import { detailsOf, typedCorrections } from '../../../../shared/import/corrections/typed/typed-details.ts';
-import { taskOf } from '../../../../shared/import/corrections/typed/typed-task.ts';
 import type { ImportResult } from '../../../../shared/import/import-page.ts';
 import { importDocument, summaryOf } from '../documents.ts';
 
@@ -25,7 +24,7 @@ const warnings = ({ report }: ImportResult, key: string) =>
 function change({ record, lines: source = [] }: ImportResult, nth: number, fields: object) {
   const { actions, decisions } = collectRegisters(record);
   const lines = [...actions.map(({ action }) => action), ...decisions.map(({ decision }) => decision)];
-  return typed('action', [], { task: { ...taskOf(record, source, lines[nth]?.attrs.id ?? ''), ...fields } });
+  return typed('action', [], { task: { ...formOf(record, source, lines[nth]?.attrs.id ?? ''), ...fields } });
 }
 
 test('of two equal tasks, one is assigned, and keeps its link, state and notes', async () => {
@@ -131,7 +130,7 @@ test('a topic is renamed, and a reworded motion keeps its vote and its mover', a
   const first = await read(text);
   const [old] = collectRegisters(first.record).motions;
   const reword = (id = '', words = '') =>
-    typed('text', [], { words: { place: placeOf(first.record, first.lines ?? [], id), text: words } });
+    typed('text', [], { words: { place: formOf(first.record, first.lines ?? [], id)?.place, text: words } });
   const edits = [reword(old?.item, 'Tiles'), reword(old?.motion.attrs.id, 'Buy tiles')];
   const result = await read(text, ...edits);
   expect(result.lines).toEqual(first.lines);
@@ -189,11 +188,11 @@ test.each([
 test('new wording keeps the links of words that stay', async () => {
   const text = `${HEAD}Decision: Pay [Acme](https://example.org/d) 300\n\nAction: Ring [Acme](https://example.org/a)`;
   const before = await read(text);
-  const place = placeOf(
+  const place = formOf(
     before.record,
     before.lines ?? [],
     collectRegisters(before.record).decisions[0]?.decision.attrs.id ?? '',
-  );
+  )?.place;
   const result = await read(
     text,
     typed('text', [], { words: { place, text: 'Offer Acme 350' } }),
