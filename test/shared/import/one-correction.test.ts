@@ -45,3 +45,10 @@ test.each([
   ]);
   expect(logistics).toEqual([]);
 });
+
+test('the same words for somebody else are another task', () => {
+  expect(actionLines(importText('a.md', `${NOTES}- Bo Ek to buy tiles`).record)).toEqual([
+    'open Ann Lee: buy tiles | null',
+    'open Bo Ek: buy tiles | null',
+  ]);
+});

@@ -43,7 +43,10 @@ export function readOutcomes(
   roles?: LineRoles,
 ): RecordItem[] {
   const texts = agendaItems(days).flatMap(({ prep, minutes }) => [prep, minutes]);
-  const known = new Map(texts.flatMap((text) => linesIn(text)).map((one) => [outcomeKey(one), one.attrs.id]));
+  const known = groupBy(
+    texts.flatMap((text) => linesIn(text)),
+    outcomeKey,
+  );
   return (['decisions', 'actions'] as const).flatMap((zone) => {
     const own = parts.flatMap((placed) => (placed.zone === zone && 'under' in placed ? placed : []));
     const sections = [...groupBy(own, ({ under }) => under).values()].map((one) =>
@@ -55,10 +58,10 @@ export function readOutcomes(
     const line = first.part.line;
     const blocks = richBlocks(cleanText(nodes, line, context.report).nodes, line, context).filter((block) => {
       const key = outcomeKey(block);
-      const earlier = key && known.get(key);
+      const earlier = key && known.get(key)?.find((one) => !isForOthers(one, block));
       if (!earlier) return true;
       context.report.read(line, plainText([block]), 'repeated outcome');
-      context.report.repeat((block as LineNode).attrs.id, earlier);
+      context.report.repeat((block as LineNode).attrs.id, earlier.attrs.id);
       return false;
     });
     if (blocks.length === 0) return [];
@@ -89,6 +92,11 @@ export function outcomeItem(
     prep: EMPTY_RICH_DOC,
     minutes: { type: 'doc', content: blocks },
   };
+}
+
+function isForOthers(...both: RichBlock[]): boolean {
+  const [these = [], those = []] = both.map((one) => (one.type === 'actionItem' ? one.attrs.assignees : []));
+  return these.length > 0 && those.length > 0 && !these.some((id) => those.includes(id));
 }
 
 function outcomeKey(block: RichBlock): string | null {
