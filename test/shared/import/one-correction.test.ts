@@ -52,3 +52,13 @@ test('the same words for somebody else are another task', () => {
     'open Bo Ek: buy tiles | null',
   ]);
 });
+
+test.each(['text', 'title', 'topic'] as const)(
+  'a surname keeps its row when the first name becomes %s',
+  (role) => {
+    expect(marked(ROLL, 'Ann', role).people).toMatchObject([
+      { name: 'Lee', role: 'Chair', remark: 'interim', kind: 'attendee' },
+      { name: 'Bo Ek', kind: 'absent' },
+    ]);
+  },
+);

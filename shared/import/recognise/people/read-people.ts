@@ -217,16 +217,18 @@ function readTable(table: PageTable, reading: Reading): void {
         .filter((_, i) => columns[i] === column)
         .map(({ text }) => text)
         .join(' ');
-    const entries = entriesIn(at);
+    const last = columns.indexOf('surname');
+    const first = cells[at]?.text || last < 0 ? at : last;
+    const entries = entriesIn(first);
     if (entries.every(({ name }) => name === '')) {
       const text = rowWords(row);
       if (text !== '') reading.report.find('leftover', line, text, message('import.finding.noName'));
       continue;
     }
-    const [surname = '', note] = own('surname').split(/ \(([^()]+)\)$/);
+    const [surname = '', note] = (first === last ? '' : own('surname')).split(/ \(([^()]+)\)$/);
     for (const entry of entries) {
       const remark = [entry.remark, note, ...others].filter(Boolean).join('; ');
-      const name = `${entry.name} ${at === columns.indexOf('surname') ? '' : surname}`.trim();
+      const name = `${entry.name} ${surname}`.trim();
       const more = { organisation: own('organisation'), role: own('role') };
       add({ ...entry, name, remark, email: own('email') || entry.email }, isAway, more, line, {
         ...reading,
