@@ -41,15 +41,16 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
       },
     }),
     Heading.extend({
-      // An item's title is an h3 on screen: what is inside of its text comes below it.
-      renderHTML: ({ node, HTMLAttributes }) => [`h${3 + Number(node.attrs.level)}`, HTMLAttributes, 0],
+      // The tags tell pasted headings of ours from others. On screen, a text stands below an h2.
+      renderHTML: ({ node: { attrs } }) => [`h${3 + attrs.level}`, { 'aria-level': 2 + attrs.level }, 0],
       parseHTML: () =>
         [1, 2, 3, 4, 5, 6].map((level) => ({ tag: `h${level}`, attrs: { level: fromHtml(level) } })),
     }).configure({ levels: [1, 2, 3] }),
     Bullets,
     Numbers,
     // Each line runs the way of its own words, and its bullet or bar stands where they begin.
-    ListItem.configure({ HTMLAttributes: { dir: 'auto' } }),
+    // Without its own Delete, which lifts a nested list: see ListKeys.
+    ListItem.extend({ addExtensions: () => [] }).configure({ HTMLAttributes: { dir: 'auto' } }),
     ListKeys,
     Quote,
     CodeBlock.extend({ marks: DisputedMark.name }),

@@ -115,9 +115,16 @@ function addItem<L>(parent: TreeNode<L>, fields: Fields): TreeNode<L> {
   const above = parent.children.at(-1);
   const continues =
     above && (follows ? above.type in LIST_STYLES : above.type === type && fields.apart !== level);
-  const item = append(continues ? above : append(parent, type, fields), 'listItem');
+  const start = !continues && (follows || fields.continues === true) ? nextNumber(parent) : null;
+  const list = continues ? above : append(parent, type, { start: start ?? fields.start });
+  const item = append(list, 'listItem');
   item.level = level;
   return item;
+}
+
+function nextNumber<L>({ children }: TreeNode<L>): number | null {
+  const above = children.findLast(({ type }) => type === 'orderedList');
+  return above ? Number(above.attrs?.start) + above.children.length : null;
 }
 
 /** A table stands where its first line does, and gathers its other lines from anywhere. */

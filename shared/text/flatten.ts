@@ -11,10 +11,11 @@ export type Container = 'item' | 'quote' | Cell;
 
 /**
  * `type`: the node's name (default: paragraph). `in`: the containers around the line, outermost first. `list`: the line
- * starts a list item. `start`: a numbered list's first number. `apart`: the level at which a container begins although one
- * of its kind ends just above. `of`: the action that a progress note belongs to.
+ * starts a list item. `start`: a numbered list's first number. `continues`: its numbers go on from the numbered list above,
+ * however long that becomes. `apart`: the level at which a container begins although one of its kind ends just above. `of`:
+ * the action that a progress note belongs to.
  */
-export const LAYOUT_FIELDS: readonly string[] = ['type', 'in', 'list', 'start', 'apart', 'of'];
+export const LAYOUT_FIELDS: readonly string[] = ['type', 'in', 'list', 'start', 'continues', 'apart', 'of'];
 
 /** Values of `list`. Later items follow the list above them, so that bullets added to a list being numbered get numbers. */
 export const LIST_STYLES = {
@@ -110,16 +111,10 @@ export function flatten<N>(blocks: readonly N[], tree: TreeReader<N>): FlatLine<
     lines.push({ node: holder, fields });
   };
 
-  const addList = (list: N, style: { first: string; later: string }, around: readonly Container[]): void => {
-    const { start = 1 } = tree.attrs(list);
+  const addList = (list: N, head: Fields, later: string, around: readonly Container[]): void => {
     for (const [i, item] of tree.children(list).entries()) {
       const [first, ...rest] = tree.children(item);
-      if (first)
-        addLine(
-          first,
-          around,
-          i > 0 ? { list: style.later } : { list: style.first, ...(start !== 1 && { start }) },
-        );
+      if (first) addLine(first, around, i > 0 ? { list: later } : head);
       if (rest.length > 0) addBlocks(rest, [...around, 'item']);
     }
   };
@@ -139,12 +134,23 @@ export function flatten<N>(blocks: readonly N[], tree: TreeReader<N>): FlatLine<
 
   const addBlocks = (nodes: readonly N[], around: readonly Container[]): void => {
     let above = '';
+    let nextNumber: number | null = null;
     for (const node of nodes) {
       const type = tree.type(node);
       if (type === above && type !== 'table' && !LINE_TYPES.has(type)) apart = around.length;
       above = type;
-      if (type === 'bulletList' || type === 'orderedList') addList(node, LIST_STYLES[type], around);
-      else if (type === 'blockquote') addBlocks(tree.children(node), [...around, 'quote']);
+      if (type === 'bulletList' || type === 'orderedList') {
+        const { first: list, later } = LIST_STYLES[type];
+        const { start = 1 } = tree.attrs(node);
+        const continues = type === 'orderedList' && start === nextNumber;
+        addList(
+          node,
+          { list, ...(start !== 1 && { start }), ...(continues && { continues }) },
+          later,
+          around,
+        );
+        if (type === 'orderedList') nextNumber = Number(start) + tree.children(node).length;
+      } else if (type === 'blockquote') addBlocks(tree.children(node), [...around, 'quote']);
       else if (type === 'table') addTable(node, around);
       else if (type === 'actionItem') {
         const [first, ...notes] = tree.children(node);

@@ -4,6 +4,7 @@
 import type { Editor } from '@tiptap/core';
 import { Fragment } from '@tiptap/pm/model';
 import type { EditorState, Transaction } from '@tiptap/pm/state';
+import { takeOut } from './take-out.ts';
 
 export function liftBullet(editor: Editor): boolean {
   const ready = takeAlong(editor.state);
@@ -11,12 +12,10 @@ export function liftBullet(editor: Editor): boolean {
   return editor.commands.liftListItem('listItem');
 }
 
-/** Enter in an empty nested bullet is the way out of its list. */
+/** Enter in an empty bullet is the way out of its list, also where lines are nested below or behind it. */
 export function leaveEmptyBullet(editor: Editor): boolean {
   const { $from, empty } = editor.state.selection;
-  const isEmpty =
-    empty && $from.depth > 0 && $from.node(-1).childCount === 1 && $from.parent.content.size === 0;
-  return isEmpty && takeAlong(editor.state) !== null && liftBullet(editor);
+  return empty && $from.parent.content.size === 0 && takeOut($from) !== null && liftBullet(editor);
 }
 
 /** Nests what follows below the item above under the last bullet of the selection; `null`: no other lines follow. */

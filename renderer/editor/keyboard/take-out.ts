@@ -33,8 +33,7 @@ function follow(below: readonly Node[], list: Node, index: number): readonly Nod
   if (items.length === 0) return below;
   if (last?.type === list.type)
     return [...below.slice(0, -1), last.copy(last.content.append(Fragment.from(items)))];
-  const attrs = 'start' in list.attrs ? { start: Number(list.attrs.start) + index } : null;
-  return [...below, list.type.create(attrs, items)];
+  return [...below, list.copy(Fragment.from(items))];
 }
 
 export function isList(node: Node): boolean {

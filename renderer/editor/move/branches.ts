@@ -14,8 +14,6 @@ import {
   listOf,
   remove,
   type Side,
-  setStart,
-  startOf,
 } from './tree.ts';
 
 /** Lines beside each other, in their order: items of one list, or other blocks. At least one. */
@@ -132,23 +130,10 @@ function passItems(items: Branch, line: Block | undefined, side: Side): void {
   const list = holderOf(first);
   const far = beside(line, side);
   const end = far?.node.type === list.node.type ? edgeOf(far, side < 0 ? 1 : -1) : null;
-  // Numbers go on behind the line that stands among them.
-  if (end) {
-    shiftStart(side < 0 ? list : (far as Block), side < 0 ? items.length : -items.length);
-    carry(items, end, side < 0 ? 1 : -1);
-    return;
-  }
-  const start = startOf(list);
-  const next = start + (side < 0 ? items.length : childrenOf(list).length - items.length);
-  if (side < 0) setStart(list, next);
-  carryTo(items, (carried) => insertBeside(line, side, [listOf(list, carried, side < 0 ? start : next)]));
+  if (end) carry(items, end, side < 0 ? 1 : -1);
+  else carryTo(items, (carried) => insertBeside(line, side, [listOf(list, carried)]));
 }
 
 function listAround([first]: Branch): Block {
   return holderOf(first as Block);
-}
-
-/** Of a list that goes on from the one above. */
-function shiftStart(list: Block, by: number): void {
-  if (startOf(list) > 1) setStart(list, Math.max(1, startOf(list) + by));
 }

@@ -79,20 +79,9 @@ export function copies(blocks: readonly Block[]): readonly Block[] {
   return blocks.map((block) => toBlock(toNode(block)));
 }
 
-/** A list like `like` that holds `items`, its numbers going on from `start`. */
-export function listOf(like: Block, items: readonly Block[], start = 1): Block {
+/** A list like `like` that holds `items`. */
+export function listOf(like: Block, items: readonly Block[]): Block {
   const list: Block = { node: like.node, parent: null, children: [...items] };
   for (const item of items) item.parent = list;
-  setStart(list, start);
   return list;
-}
-
-/** The number of a list's first item; 1 for bullets. */
-export function startOf(list: Block): number {
-  return Number(list.node.attrs.start ?? 1);
-}
-
-export function setStart(list: Block, start: number): void {
-  const { type, content } = list.node;
-  if (type.name === 'orderedList') list.node = type.create({ start }, content);
 }

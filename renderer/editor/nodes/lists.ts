@@ -6,15 +6,14 @@ import { BulletList, OrderedList } from '@tiptap/extension-list';
 import type { Node, NodeType } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
 import { isDayBefore } from '../../../shared/text/list-numbers.ts';
+import { nextNumber, renumber } from './renumber.ts';
 
 /** Not "+": in "+ 3 guests" it says something. */
 export const Bullets: AnyExtension = BulletList.extend({
   addInputRules() {
-    return [wrappingInputRule({ find: /^\s*[-*]\s$/, type: this.type })];
+    return [wrappingInputRule({ find: /^\s*[-*•]\s$/, type: this.type })];
   },
 });
-
-const nextNumber = (list: Node): number => Number(list.attrs.start) + list.childCount;
 
 export const Numbers: AnyExtension = OrderedList.extend({
   addAttributes: () => ({
@@ -24,26 +23,22 @@ export const Numbers: AnyExtension = OrderedList.extend({
     },
   }),
   renderHTML: ({ HTMLAttributes }) => ['ol', HTMLAttributes.start === 1 ? {} : HTMLAttributes, 0],
-  // Tiptap's own paste handler renumbers plain text.
-  addProseMirrorPlugins: () => [],
+  // Without Tiptap's own paste handler, which renumbers plain text.
+  addProseMirrorPlugins: () => [renumber()],
   addInputRules() {
     const { find, handler } = wrappingInputRule({
-      find: /^([1-9]\d{0,8})\.\s$/,
+      find: /^([1-9]\d{0,8})[.)]\s$/,
       type: this.type,
       getAttributes: ([, number]) => ({ start: Number(number) }),
-      joinPredicate: ([, number], list) => nextNumber(list) === Number(number),
+      joinPredicate: ([, number], list) => list.attrs.start + list.childCount === Number(number),
     });
     // Any other number than 1, or the next of a list above, may be a date or a year.
     const begin = new InputRule({
       find,
       handler: (props) => {
         const $at = props.state.doc.resolve(props.range.from);
-        const above = $at
-          .node(-1)
-          .children.slice(0, $at.index(-1))
-          .findLast(({ type }) => type === this.type);
         const number = Number(props.match[1]);
-        return number === 1 || (above && nextNumber(above) === number) ? handler(props) : null;
+        return number === 1 || number === nextNumber($at.node(-1), $at.index(-1)) ? handler(props) : null;
       },
     });
     return [

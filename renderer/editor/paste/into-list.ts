@@ -1,6 +1,15 @@
-import type { Slice } from '@tiptap/pm/model';
+import { Fragment, Slice } from '@tiptap/pm/model';
 import { Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { takeOut } from '../keyboard/take-out.ts';
+
+/** Several plain lines that are pasted into a list become an item each. */
+export function asItems(slice: Slice, { state: { selection, schema } }: EditorView): Slice {
+  const lines = slice.content.content;
+  const isPlain = lines.length > 1 && lines.every(({ type }) => type.name === 'paragraph');
+  if (!isPlain || !takeOut(selection.$from)) return slice;
+  return new Slice(Fragment.from(lines.map((line) => schema.node('listItem', null, line))), 2, 2);
+}
 
 /** A numbered list from elsewhere takes the place of an empty numbered item. Both lists keep their numbers. */
 export function pasteIntoList(view: EditorView, { content, openStart }: Slice): boolean {

@@ -17,7 +17,7 @@ import { imagesIn, pastedImages } from '../nodes/image.ts';
 import { pasteCells } from '../table/paste-cells.ts';
 import type { PeopleHost } from '../typed/people-choices.ts';
 import { fresh } from './fresh.ts';
-import { pasteIntoList } from './into-list.ts';
+import { asItems, pasteIntoList } from './into-list.ts';
 import { isMoved, noteCut, wholeLines } from './moved-lines.ts';
 import { storeThenPaste, warnOfMissing } from './paste-pictures.ts';
 import type { Pictures } from './pictures.ts';
@@ -107,7 +107,7 @@ export const PasteAsText = Extension.create<PasteHost>({
             arriving = null;
             clearLines(view);
             if (pasteCells(view, slice) || (isForeign && pasteIntoList(view, slice))) return true;
-            const placed = withLineBelow(slice);
+            const placed = withLineBelow(asItems(slice, view));
             return pasteAtLine(view, placed) || (placed !== slice && put(view, placed));
           },
           handleDrop: (view, event) => {

@@ -63,11 +63,6 @@ describe('moving a line', () => {
     expect(moved(lines, 'd', -1)).toEqual(['- a', '  - b', '  - d', '  ! c', '- e']);
   });
 
-  test('numbers go on after the line that stands among them', () => {
-    expect(moved(['1 a', '1 b', '! c'], 'c', -1)).toEqual(['1 a', '! c', '2 b']);
-    expect(moved(['! c', '1 a', '1 b'], 'c', 1)).toEqual(['1 a', '! c', '2 b']);
-  });
-
   test('an item leaves its list over the line beside it, into the next one', () => {
     expect(moved(['- a', '! b', '- c', '- d'], 'c', -1)).toEqual(['- a', '- c', '! b', '- d']);
     expect(moved(['! b', '- c', '- d'], 'c', -1)).toEqual(['- c', '! b', '- d']);
