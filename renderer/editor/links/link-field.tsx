@@ -3,11 +3,11 @@ import { useRef, useState } from 'react';
 import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
 import { t } from '../../../shared/i18n/translate.ts';
-import { safeHref } from '../../../shared/text/safe-href.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { useUnsubmitted } from '../../ui/editing/use-draft.ts';
 import styles from '../editor.module.css';
+import { setLink } from './set-link.ts';
 
 /** Asks, below the caret, for the address of a link: of the selected text, of the link at the caret, or of a new one. */
 export function LinkField(props: { readonly editor: Editor; readonly onClose: () => void }) {
@@ -23,20 +23,8 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
     editor.commands.focus();
   };
   const set = () => {
-    const href = readAddress(address);
-    if (!href) {
-      setError(t('editor.link.invalid'));
-      return;
-    }
-    const chain = editor.chain().focus();
-    const { empty, to } = editor.state.selection;
-    if (current) chain.extendMarkRange('link').setLink({ href }).run();
-    else if (!empty) chain.setLink({ href }).setTextSelection(to).unsetMark('link').run();
-    else
-      chain
-        .insertContent([{ type: 'text', text: address.trim(), marks: [{ type: 'link', attrs: { href } }] }])
-        .run();
-    props.onClose();
+    if (setLink(editor, address)) props.onClose();
+    else setError(t('editor.link.invalid'));
   };
 
   return (
@@ -85,15 +73,5 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
         )}
       </Dialog>
     </Popover>
-  );
-}
-
-/** What people type for an address: "example.org" and "mara@example.org" are understood. */
-export function readAddress(text: string): string | null {
-  const address = text.trim();
-  if (/^[^\s@/:]+@[^\s@/:]+\.[^\s@/:]+$/.test(address)) return safeHref(`mailto:${address}`);
-  return (
-    safeHref(address) ??
-    (/^[\w-]+(\.[\w-]+)+(?:[/?#:]|$)/.test(address) ? safeHref(`https://${address}`) : null)
   );
 }

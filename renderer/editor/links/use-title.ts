@@ -25,6 +25,7 @@ export function useTitle(editor: Editor, readTitle: ((url: string) => Promise<st
       const at = editor.view.posAtDOM(element, 0) + 1;
       editor
         .chain()
+        .setMeta('preventAutolink', true)
         .setTextSelection(at)
         .extendMarkRange('link')
         .insertContent([{ type: 'text', text, marks }])

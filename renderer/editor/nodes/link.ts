@@ -5,6 +5,8 @@ import { Link } from '@tiptap/extension-link';
 import { Plugin } from '@tiptap/pm/state';
 import { safeHref } from '../../../shared/text/safe-href.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
+import { followText } from '../links/follow-text.ts';
+import { selectsAddress } from '../links/set-link.ts';
 
 const isSafe = (url: string): boolean => safeHref(url) !== null;
 
@@ -23,7 +25,9 @@ export function safeLink(open: (url: string) => void) {
       return ['a', href ? { href, rel: 'noopener noreferrer', target: '_blank' } : {}, 0];
     },
     addProseMirrorPlugins() {
-      return [...(this.parent?.() ?? []).map(ownEditsOnly), clicks(open)];
+      return [followText(this.type), ...(this.parent?.() ?? []), clicks(open)]
+        .map(ownEditsOnly)
+        .map(notOverAddress);
     },
   }).configure({
     openOnClick: false,
@@ -46,6 +50,17 @@ function ownEditsOnly(plugin: Plugin): Plugin {
       transactions.some((tr) => isFromDocument(tr))
         ? null
         : appendTransaction.call(plugin, transactions, before, after),
+  });
+}
+
+/** An address that is pasted over words links them; over another address, it replaces that. */
+function notOverAddress(plugin: Plugin): Plugin {
+  const { handlePaste } = plugin.props;
+  if (!handlePaste) return plugin;
+  return new Plugin({
+    props: {
+      handlePaste: (view, ...rest) => !selectsAddress(view.state) && handlePaste.call(plugin, view, ...rest),
+    },
   });
 }
 

@@ -1,4 +1,5 @@
 import type { Fields } from '../../flatten.ts';
+import { withShownAddresses } from '../../link-address.ts';
 import type { RichDoc, RichInline } from '../../rich-text.ts';
 import { DISPUTED, textOf, toInline } from '../../runs.ts';
 import { isDeleted, type Layout, type Line, type Segment, type SharedText } from '../model.ts';
@@ -20,7 +21,7 @@ export function inlineOf({ spans, fields, segments, copies }: Line): RichInline[
   const runs = spans.map((span) =>
     isWhole || span.isDisputed ? { ...span, formats: { ...span.formats, [DISPUTED]: {} } } : span,
   );
-  return toInline(runs, fields.type === 'codeBlock');
+  return toInline(withShownAddresses(runs), fields.type === 'codeBlock');
 }
 
 function isDisputedWhole(segment: Segment, i: number): boolean {
