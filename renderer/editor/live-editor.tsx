@@ -3,6 +3,7 @@
 
 import type { Editor } from '@tiptap/core';
 import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { useMayTakeFocus } from '../ui/late-focus.ts';
@@ -23,8 +24,10 @@ import { LineHandle } from './move/line-handle.tsx';
 import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
+import { TableButton } from './table/table-button.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
 import { Toolbar } from './toolbar.tsx';
+import { ToolbarSlot } from './toolbar-slot.ts';
 
 const MOTION_DETAILS = lazyCode(async () => (await import('./motions/motion-details.tsx')).MotionDetails);
 
@@ -38,6 +41,7 @@ export function LiveEditor(props: TextEditorProps) {
   const frame = useRef<HTMLDivElement>(null);
   const mayTakeFocus = useMayTakeFocus();
   const images = useTextImages();
+  const slot = use(ToolbarSlot);
   const place = useRef<HTMLDivElement>(null);
   const [source] = useState(() => createPeopleSource(people));
   const [editor, setEditor] = useState<Editor | null>(null);
@@ -117,16 +121,20 @@ export function LiveEditor(props: TextEditorProps) {
     );
   }
   const isMotion = details?.anchor.parentElement?.dataset.kind === 'motion';
+  const toolbar = props.toolbar && <Toolbar editor={editor} label={t('editor.toolbar.title', { label })} />;
+  const isInSlot = props.toolbar === 'slot';
   return (
     <div ref={frame} className={styles.editor}>
-      {(props.heading || props.toolbar) && (
+      {isInSlot && slot && createPortal(toolbar, slot)}
+      {!isInSlot && (props.heading || toolbar) && (
         <div className={styles.head}>
           {props.heading}
-          {props.toolbar && <Toolbar editor={editor} label={t('editor.toolbar.title', { label })} />}
+          {toolbar}
         </div>
       )}
       {editor && props.toolbar && <LineHandle editor={editor} frame={frame} newId={props.newId} />}
       <div ref={place} className={styles.place} />
+      {editor && <TableButton editor={editor} frame={frame} />}
       {editor && <Review editor={editor} text={text} />}
       {editor && <CommentsSlot text={text} label={label} frame={frame} />}
       {editor && (

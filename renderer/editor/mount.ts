@@ -25,6 +25,9 @@ export type Mounted =
   | { readonly ok: true; readonly editor: Editor; readonly dispose: Dispose }
   | { readonly ok: false; readonly obstacle: Obstacle };
 
+/** Keeps the caret clear of the toolbar, which sticks to the top. */
+const CLEAR = { top: 72, right: 5, bottom: 5, left: 5 };
+
 export function mountEditor(options: MountOptions): Mounted {
   const { text, element } = options;
   const { doc } = text;
@@ -35,7 +38,7 @@ export function mountEditor(options: MountOptions): Mounted {
     element: null,
     injectCSS: false,
     extensions: [...options.extensions, syncWith(text)],
-    editorProps: { attributes: { ...options.attributes } },
+    editorProps: { attributes: { ...options.attributes }, scrollThreshold: CLEAR, scrollMargin: CLEAR },
   });
   const dispose = (): void => {
     doc.off('afterTransaction', guard);

@@ -30,7 +30,8 @@ export interface TextEditorProps {
   readonly carets?: CaretSource | null | undefined;
   /** Stands before the toolbar. */
   readonly heading?: ReactNode;
-  readonly toolbar?: boolean | undefined;
+  /** Above the text, or in the page's `ToolbarSlot`. */
+  readonly toolbar?: boolean | 'slot' | undefined;
   readonly readOnly?: boolean | undefined;
   readonly autoFocus?: boolean | undefined;
   /** Called once the text can be typed into. */

@@ -1,16 +1,26 @@
 // The editor's toolbar: one stop of the Tab key, arrows within. Presses never take the caret out of the text.
 
 import type { Editor } from '@tiptap/core';
-import { Bold, Diamond, Italic, Link, List, Plus, SquareCheck, Strikethrough } from 'lucide-react';
+import {
+  Bold,
+  Diamond,
+  Heading,
+  Italic,
+  Link,
+  List,
+  ListOrdered,
+  Plus,
+  SquareCheck,
+  Strikethrough,
+} from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { cx } from '../ui/cx.ts';
-import { shortcutKey } from '../ui/keyboard/bind-keys.ts';
 import { keyNames } from '../ui/keyboard/kbd.tsx';
-import styles from './editor.module.css';
-import { InsertMenu } from './insert-menu.tsx';
 import { LinkField } from './links/link-field.tsx';
+import { ToolMenu } from './tool-menu.tsx';
+import styles from './toolbar.module.css';
 import { useEditorState } from './use-editor-state.ts';
 
 interface Tool {
@@ -48,10 +58,11 @@ const TOOLS: readonly Tool[] = [
     icon: <Strikethrough {...ICON} />,
     run: (e) => e.chain().focus().toggleStrike().run(),
   },
+  { id: 'format', label: 'editor.toolbar.format', keys: '', icon: <Heading {...ICON} />, opens: 'menu' },
   {
     id: 'link',
     label: 'editor.link.title',
-    keys: 'Ctrl Shift K',
+    keys: 'Ctrl K',
     icon: <Link {...ICON} />,
     opens: 'dialog',
     run: showCaret,
@@ -62,6 +73,13 @@ const TOOLS: readonly Tool[] = [
     keys: 'Ctrl Shift 8',
     icon: <List {...ICON} />,
     run: (e) => e.chain().focus().toggleBulletList().run(),
+  },
+  {
+    id: 'orderedList',
+    label: 'editor.insert.numbers',
+    keys: 'Ctrl Shift 7',
+    icon: <ListOrdered {...ICON} />,
+    run: (e) => e.chain().focus().toggleOrderedList().run(),
   },
   {
     id: 'decision',
@@ -86,7 +104,8 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
   const { editor } = props;
   const bar = useRef<HTMLDivElement>(null);
   const [stop, setStop] = useState(0);
-  const [opened, setOpened] = useState<Tool['opens']>();
+  const [opened, setOpened] = useState<Tool>();
+  const anchor = useRef<Element>(null);
   const active = useEditorState(
     editor,
     (e) =>
@@ -98,28 +117,26 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
 
   useEffect(() => {
     const dom = editor && !editor.isDestroyed ? editor.view.dom : null;
-    const open = (event: globalThis.KeyboardEvent) => {
-      if (shortcutKey(event) !== 'k' || !event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
+    const enter = (event: globalThis.KeyboardEvent) => {
+      if (event.key !== 'F10' || !event.altKey) return;
       event.preventDefault();
-      event.stopPropagation();
-      // The browser tells of a moved selection only after the key; the field must not take the focus before that.
-      requestAnimationFrame(() => {
-        if (editor) showCaret(editor);
-        setOpened('dialog');
-      });
+      bar.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
     };
-    dom?.addEventListener('keydown', open);
-    return () => dom?.removeEventListener('keydown', open);
+    dom?.addEventListener('keydown', enter);
+    return () => dom?.removeEventListener('keydown', enter);
   }, [editor]);
 
   const move = (event: KeyboardEvent) => {
+    // Keys in a popover come by here too.
+    if (opened) return;
+    if (event.key === 'Escape') editor?.view.focus();
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     const edge = { Home: 0, End: TOOLS.length - 1 }[event.key];
     if (step === undefined && edge === undefined) return;
     event.preventDefault();
     const next = edge ?? (stop + (step ?? 0) + TOOLS.length) % TOOLS.length;
     setStop(next);
-    bar.current?.querySelectorAll('button')[next]?.focus();
+    bar.current?.querySelectorAll('button')[next]?.focus({ preventScroll: true });
   };
 
   return (
@@ -137,18 +154,27 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
           className={cx(styles.tool, tool.wide && styles.wide)}
           onMouseDown={(event) => event.preventDefault()}
           onFocus={() => setStop(index)}
-          onClick={() => {
+          onClick={(event) => {
+            anchor.current = event.currentTarget;
             if (editor) tool.run?.(editor);
-            setOpened(tool.opens);
+            setOpened(tool.opens && tool);
           }}
         >
           {tool.icon}
           {tool.wide && <span className={styles.toolName}>{t(tool.label)}</span>}
         </button>
       ))}
-      {editor && opened === 'dialog' && <LinkField editor={editor} onClose={() => setOpened(undefined)} />}
-      {editor && opened === 'menu' && (
-        <InsertMenu editor={editor} anchor={bar} onClose={() => setOpened(undefined)} />
+      {editor && opened?.opens === 'dialog' && (
+        <LinkField editor={editor} onClose={() => setOpened(undefined)} />
+      )}
+      {editor && opened?.opens === 'menu' && (
+        <ToolMenu
+          editor={editor}
+          label={t(opened.label)}
+          isFormat={opened.id === 'format'}
+          anchor={anchor}
+          onClose={() => setOpened(undefined)}
+        />
       )}
     </div>
   );

@@ -398,7 +398,7 @@ describe('the meaning stays', () => {
       await page.keyboard.press(`ControlOrMeta+${key}`);
       await type('x');
     }
-    await page.getByRole('button', { name: 'Insert' }).click();
+    await page.getByRole('button', { name: 'Headings and formatting' }).click();
     await page.getByRole('menuitemcheckbox', { name: 'Subscript', checked: true }).click();
     await expect.poll(() => field().evaluate((element) => element === document.activeElement)).toBe(true);
     await type('y');

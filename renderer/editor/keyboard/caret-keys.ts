@@ -1,12 +1,12 @@
 // Where keys take the caret when the browser cannot be left to it: lines with a tick or a button of their own stand in a frame,
-// at whose edges it stops, jumps over all that follows, or goes nowhere.
+// at whose edges it stops, jumps over all that follows, or goes nowhere. In a table it takes Down to the next cell of the row.
 
 import { Extension } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { lineAt } from '../line-nodes.ts';
-import { cellAt } from '../table/place.ts';
+import { overCell } from '../table/over-cell.ts';
 import { isChoosing } from '../typed/choice-list.ts';
 
 export const CaretKeys = Extension.create({
@@ -40,7 +40,7 @@ function goToEdge(view: EditorView, edge: 'first' | 'last', extend: boolean): bo
   return found !== null && goTo(view, found.$head, extend);
 }
 
-/** Over the edge of a framed line, to the line above or below, staying in the column in which the first step began. */
+/** Over the edge of a framed line or a cell, to the line above or below, staying in the column in which the first step began. */
 function createStep() {
   let column = { at: -1, left: 0 };
   return (view: EditorView, way: 'up' | 'down', extend: boolean): boolean => {
@@ -48,15 +48,19 @@ function createStep() {
     const { $head } = selection;
     if (!(selection instanceof TextSelection) || isChoosing(view.dom) || !view.endOfTextblock(way))
       return false;
-    const near = overFrame($head, way === 'up' ? -1 : 1);
-    if (!near) return false;
-    // Between the rows of a table the browser finds its way.
-    if (cellAt($head)?.pos !== cellAt(near.$head)?.pos) return false;
     const left = column.at === $head.pos ? column.left : view.coordsAtPos($head.pos).left;
+    const side = way === 'up' ? -1 : 1;
+    const near = overCell(view, side, left) ?? overFrame($head, side);
+    if (!near) return false;
+    if (!(near instanceof TextSelection)) {
+      if (!extend) view.dispatch(view.state.tr.setSelection(near).scrollIntoView());
+      return true;
+    }
     const { top, bottom } = view.coordsAtPos(near.head);
     // Nothing is found where nothing is seen.
     const found = view.posAtCoords({ left, top: (top + bottom) / 2 });
-    const $to = found ? TextSelection.near(doc.resolve(found.pos)).$head : near.$head;
+    const $found = found && TextSelection.near(doc.resolve(found.pos)).$head;
+    const $to = $found?.sameParent(near.$head) ? $found : near.$head;
     column = { at: $to.pos, left };
     return goTo(view, $to, extend);
   };

@@ -5,6 +5,7 @@ import { type EditorState, Plugin, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
 import { lineAt } from '../line-nodes.ts';
+import { clearFormatting } from '../nodes/marks.ts';
 import { cellAt } from '../table/place.ts';
 import { isChoosing } from '../typed/choice-list.ts';
 import { leaveEmptyBullet, liftBullet } from './lift-bullet.ts';
@@ -15,6 +16,7 @@ export const Keys = Extension.create({
   addKeyboardShortcuts() {
     return {
       'Mod-Shift-x': () => this.editor.commands.toggleStrike(),
+      'Ctrl-Space': () => clearFormatting(this.editor),
       Tab: () =>
         this.editor.commands.sinkListItem('listItem') ||
         insertTab(this.editor.view) ||

@@ -7,6 +7,8 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { safeHref } from '../../../shared/text/safe-href.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { IconButton } from '../../ui/controls/button.tsx';
+import { shortcutKey } from '../../ui/keyboard/bind-keys.ts';
+import { IS_MAC } from '../../ui/keyboard/shortcuts.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import styles from './link-card.module.css';
 import { LinkField } from './link-field.tsx';
@@ -40,6 +42,19 @@ export function LinkCard(props: {
     if (!around) return;
     return watchLinks(editor, around, card, setLink);
   }, [editor, frame]);
+
+  useEffect(() => {
+    if (editor.isDestroyed) return;
+    const { dom } = editor.view;
+    const open = (event: KeyboardEvent) => {
+      if (!asksForLink(editor, event)) return;
+      event.preventDefault();
+      editor.commands.scrollIntoView();
+      setEditing(true);
+    };
+    dom.addEventListener('keydown', open);
+    return () => dom.removeEventListener('keydown', open);
+  }, [editor]);
 
   if (editing) return <LinkField editor={editor} onClose={() => setEditing(false)} />;
   if (!link) return null;
@@ -113,6 +128,12 @@ export function LinkCard(props: {
       )}
     </section>
   );
+}
+
+/** Without selected words, Ctrl K is the app's search. */
+function asksForLink({ state: { doc, selection } }: Editor, event: KeyboardEvent): boolean {
+  if (shortcutKey(event) !== 'k' || !(IS_MAC ? event.metaKey : event.ctrlKey) || event.altKey) return false;
+  return event.shiftKey || doc.textBetween(selection.from, selection.to) !== '';
 }
 
 /** "example.org" and "/plans/2026": the host is what says whether to trust it. */

@@ -5,7 +5,7 @@ import { Bold } from '@tiptap/extension-bold';
 import { Code } from '@tiptap/extension-code';
 import { Italic } from '@tiptap/extension-italic';
 import { Strike } from '@tiptap/extension-strike';
-import { STYLE_TAGS } from '../../../shared/text/marks.ts';
+import { STYLE_MARKS, STYLE_TAGS } from '../../../shared/text/marks.ts';
 import type { StyleMark } from '../../../shared/text/rich-text.ts';
 
 const OPPOSITES: Readonly<Partial<Record<StyleMark, StyleMark>>> = {
@@ -18,6 +18,11 @@ export function toggleStyle(editor: Editor, mark: StyleMark): boolean {
   const opposite = OPPOSITES[mark];
   const chain = editor.chain().focus();
   return (opposite ? chain.unsetMark(opposite) : chain).toggleMark(mark).run();
+}
+
+/** Links stay. With nothing selected, it is what is typed next that is plain. */
+export function clearFormatting(editor: Editor): boolean {
+  return STYLE_MARKS.reduce((chain, mark) => chain.unsetMark(mark), editor.chain().focus()).run();
 }
 
 /** A new line does not begin raised or lowered. */

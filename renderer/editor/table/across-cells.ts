@@ -8,11 +8,7 @@ import { cellAt } from './place.ts';
 export function acrossCells(): Plugin {
   return new Plugin({
     props: {
-      handleKeyDown: (view, event) => {
-        if (event.key !== 'Backspace' && event.key !== 'Delete') return false;
-        catchUp(view);
-        return clear(view);
-      },
+      handleKeyDown: (view, { key }) => (key === 'Backspace' || key === 'Delete') && clear(view),
       handleTextInput: (view, _from, _to, text) => {
         if (!clear(view)) return false;
         view.dispatch(view.state.tr.insertText(text));
@@ -38,22 +34,6 @@ export function acrossCells(): Plugin {
       },
     },
   });
-}
-
-/**
- * The browser tells of a selection in a task of its own, and a quick key comes before it: the editor would take the selection
- * for the caret that it was, and leave the deleting to the browser, which takes the cells away.
- */
-function catchUp(view: EditorView): void {
-  const { selection, doc, tr } = view.state;
-  const chosen = view.dom.ownerDocument.getSelection();
-  const [from, to] = [chosen?.anchorNode ?? null, chosen?.focusNode ?? null];
-  if (!chosen || !from || !to || !view.dom.contains(from) || !view.dom.contains(to)) return;
-  if (chosen.isCollapsed || !(selection instanceof TextSelection)) return;
-  const anchor = view.posAtDOM(from, chosen.anchorOffset);
-  const head = view.posAtDOM(to, chosen.focusOffset);
-  if (anchor === selection.anchor && head === selection.head) return;
-  view.dispatch(tr.setSelection(TextSelection.between(doc.resolve(anchor), doc.resolve(head))));
 }
 
 function clear(view: EditorView): boolean {

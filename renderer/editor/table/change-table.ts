@@ -65,7 +65,7 @@ export function removeTable(tr: Transaction, { table, pos }: CellPlace): void {
   tr.setSelection(TextSelection.create(tr.doc, pos + 1));
 }
 
-/** To the next cell (1) or the one before (-1); after the last one there is a new row. `false`: there is none before. */
+/** Selects what the next cell (1) or the one before (-1) says; after the last one there is a new row. `false`: there is none before. */
 export function stepCell(tr: Transaction, step: 1 | -1): boolean {
   const place = cellAt(tr.selection.$head);
   if (!place) return false;
@@ -81,6 +81,10 @@ export function stepCell(tr: Transaction, step: 1 | -1): boolean {
     enterCell(tr, pos, row, column + 1);
   } else if (row + 1 < table.childCount) enterCell(tr, pos, row + 1, 0);
   else addRow(tr, { ...place, column: 0 }, row + 1);
+  const { $head } = tr.selection;
+  const entered = cellAt($head) ?? place;
+  const $start = tr.doc.resolve(cellPos(entered, entered.row, entered.column) + 1);
+  if ($head.parent.isTextblock) tr.setSelection(TextSelection.between($start, $head));
   return true;
 }
 

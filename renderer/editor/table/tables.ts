@@ -1,9 +1,10 @@
 // Tables in the editor: made by `/table` and the toolbar, walked through by Tab, changed by `/` and the toolbar's menu.
 
-import { type Editor, Extension } from '@tiptap/core';
-import { TextSelection, type Transaction } from '@tiptap/pm/state';
+import { type Command, type Editor, Extension } from '@tiptap/core';
+import { Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { takeOut } from '../keyboard/take-out.ts';
+import { lineAt } from '../line-nodes.ts';
 import { acrossCells } from './across-cells.ts';
 import * as change from './change-table.ts';
 import { type CellPlace, cellAt } from './place.ts';
@@ -57,10 +58,29 @@ export const Tables = Extension.create({
       Tab: () =>
         !(isAtBullet() && this.editor.can().sinkListItem('listItem')) && this.editor.commands.stepCell(1),
       'Shift-Tab': () => !isAtBullet() && this.editor.commands.stepCell(-1),
+      Backspace: () => this.editor.commands.command(stopAtTable(-1)),
+      Delete: () => this.editor.commands.command(stopAtTable(1)),
     };
   },
   addProseMirrorPlugins: () => [acrossCells()],
 });
+
+/** Backspace below a table goes into it, and Delete above it stops. ProseMirror would select it, for the next key to delete. */
+const stopAtTable =
+  (way: -1 | 1): Command =>
+  ({ tr, state }) => {
+    const { $from, empty } = tr.selection;
+    const isText = empty && $from.parent.isTextblock;
+    if (!isText || $from.pos !== (way < 0 ? $from.start() : $from.end())) return false;
+    // There Backspace first takes away a bullet, a quotation or the kind of the line.
+    if (way < 0 && (lineAt($from) || $from.index(-1) === 0)) return false;
+    const near = Selection.findFrom(tr.doc.resolve(way < 0 ? $from.before() : $from.after()), way);
+    if (!near || cellAt($from) || !cellAt(near.$from)) return false;
+    const isBlank = $from.parent.content.size === 0 && $from.depth === 1;
+    if (way < 0 || isBlank) tr.setSelection(near).scrollIntoView();
+    if (isBlank && $from.after() < state.doc.content.size) tr.delete($from.before(), $from.after());
+    return true;
+  };
 
 export interface TableAct {
   readonly id: string;

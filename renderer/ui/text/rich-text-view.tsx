@@ -72,7 +72,7 @@ function BlockView({
       return <p>{inline(block.content)}</p>;
     case 'heading': {
       const Tag = (['h4', 'h5', 'h6'] as const)[block.attrs.level - 1] ?? 'h6';
-      return <Tag>{inline(block.content)}</Tag>;
+      return <Tag aria-level={2 + block.attrs.level}>{inline(block.content)}</Tag>;
     }
     case 'bulletList':
       return <ul>{listItems(block.content, people)}</ul>;

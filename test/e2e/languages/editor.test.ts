@@ -47,6 +47,8 @@ test('the editor: line kinds, menus, links and find', async () => {
   await checkScreen(page, 'editor-link-card');
   await byRole(page, 'button', 'editor.link.remove').click();
 
+  await byRole(toolbar, 'button', 'editor.toolbar.format').click();
+  await checkPopup(page, 'menu', 'editor-format');
   await byRole(toolbar, 'button', 'editor.insert.title').click();
   await page.getByRole('menu').waitFor();
   await checkScreen(page, 'editor-insert');

@@ -73,6 +73,7 @@ export function Preparation(props: {
             placeholder={t('run.prep.hint')}
             people={people}
             {...services}
+            toolbar
             readOnly={!writing}
             autoFocus={writing}
           />

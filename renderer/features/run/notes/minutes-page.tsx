@@ -2,6 +2,7 @@ import { type ReactNode, type RefObject, useEffect, useEffectEvent, useState } f
 import { flushSync } from 'react-dom';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { ToolbarSlot } from '../../../editor/toolbar-slot.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { useIsFinding } from '../item/find-in-run.tsx';
@@ -22,6 +23,7 @@ export function MinutesPage(props: {
   const { settings } = useServices().library;
   const { focusMinutes, isReading, stopReading } = useRun();
   const [chosen, setLayout] = useState<Layout>('item');
+  const [slot, setSlot] = useState<HTMLElement | null>(null);
   const layout = isReading ? 'all' : chosen;
   // It may arrive after the user has begun to type, and replaces their editor.
   const onStored = useEffectEvent((kept: unknown): void => {
@@ -40,9 +42,10 @@ export function MinutesPage(props: {
   const isFinding = useIsFinding();
   const isAll = layout === 'all' && !isFinding;
   return (
-    <>
+    <ToolbarSlot value={slot}>
       {!isFinding && (
         <div className={styles.layout} data-sticky={isAll}>
+          {isAll && <div ref={setSlot} className={styles.tools} />}
           <Segmented
             label={t('run.notesLayout')}
             size="sm"
@@ -53,6 +56,6 @@ export function MinutesPage(props: {
         </div>
       )}
       {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}
-    </>
+    </ToolbarSlot>
   );
 }

@@ -102,6 +102,7 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
             placeholder={t('run.addNotes')}
             people={people}
             {...services}
+            toolbar={isSelected && 'slot'}
             readOnly={readOnly}
           />
         </div>

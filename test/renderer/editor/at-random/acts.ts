@@ -7,6 +7,8 @@ import { replaceHits } from '../../../../renderer/editor/find/replace-hits.ts';
 import { deleteLines, duplicateLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { putLines, selectedBranch } from '../../../../renderer/editor/move/move-lines.ts';
 import { type Block, isItem, isList, rootOf } from '../../../../renderer/editor/move/tree.ts';
+import { clearFormatting } from '../../../../renderer/editor/nodes/marks.ts';
+import { toggleNumbering } from '../../../../renderer/editor/nodes/renumber.ts';
 import { TABLE_ACTS } from '../../../../renderer/editor/table/tables.ts';
 import { LINE_FORMS } from '../../../../renderer/editor/typed/line-forms.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
@@ -83,6 +85,14 @@ export const ACTS: Readonly<Record<string, Act>> = {
   },
   edit: { weight: 4, aim: 'caret', takes: 'nothing', keepsWords: true, run: edit },
   bold: { weight: 2, aim: 'words', takes: 'nothing', keepsWords: true, run: key('Ctrl-b') },
+  clear: { weight: 1, aim: 'words', takes: 'nothing', keepsWords: true, run: clearFormatting },
+  numbering: {
+    weight: 1,
+    aim: 'caret',
+    takes: 'nothing',
+    keepsWords: true,
+    run: (editor) => editor.commands.command(toggleNumbering),
+  },
   link: {
     weight: 1,
     aim: 'words',

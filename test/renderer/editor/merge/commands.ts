@@ -1,12 +1,15 @@
 // The editing commands of the merge tests. Each starts with the caret before a word, or at the end of a line.
 
+import { setLink } from '../../../../renderer/editor/links/set-link.ts';
 import { recordResult } from '../../../../renderer/editor/motions/motions.ts';
 import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
+import { clearFormatting } from '../../../../renderer/editor/nodes/marks.ts';
+import { toggleNumbering } from '../../../../renderer/editor/nodes/renumber.ts';
 import { TABLE_ACTS } from '../../../../renderer/editor/table/tables.ts';
 import { LINE_FORMS } from '../../../../renderer/editor/typed/line-forms.ts';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { UNKNOWN_FLOOR } from '../../../../shared/domain/voting/quorum.ts';
-import type { Pick } from '../at-random/hands.ts';
+import { type Pick, send } from '../at-random/hands.ts';
 import type { Peer } from './peer.ts';
 
 export interface Command {
@@ -80,6 +83,12 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     run: (peer, word) => selectWord(peer)?.type(word()),
   },
   bold: { weight: 2, inline: true, run: (peer) => selectWord(peer)?.editor.commands.toggleBold() },
+  clearFormatting: { weight: 1, inline: true, run: (peer) => clearFormatting(selectLine(peer).editor) },
+  link: {
+    weight: 1,
+    inline: true,
+    run: (peer, _, pick) => selectWord(peer) && setLink(peer.editor, `example.org/${pick(3)}`),
+  },
   tick: { weight: 3, inline: true, run: (peer) => setOnAction(peer, 'status', 'done') },
   due: { weight: 3, inline: true, run: (peer, _, pick) => setOnAction(peer, 'due', `2027-01-1${pick(9)}`) },
   vote: {
@@ -110,6 +119,16 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   newLine: { weight: 5, run: (peer, word) => toEnd(peer).press('Enter').type(word()) },
   backspaceAtStart: { weight: 4, run: (peer) => toStart(peer).press('Backspace') },
   joinNext: { weight: 4, run: (peer) => toEnd(peer).press('Delete') },
+  leaveList: { weight: 2, run: (peer) => toEnd(peer).press('Enter', 'Enter') },
+  restartNumbers: { weight: 2, run: (peer) => peer.editor.commands.command(toggleNumbering) },
+  pasteLines: {
+    weight: 1,
+    run: (peer, word) => {
+      const lines = new DataTransfer();
+      lines.setData('text/html', `<p data-pm-slice="1 1 []">${word()}</p><p>${word()}</p>`);
+      send(toEnd(peer).editor, 'paste', lines);
+    },
+  },
   indent: key(5, 'Tab'),
   outdent: key(3, 'Shift-Tab'),
   moveUp: key(3, 'Alt-Shift-ArrowUp'),

@@ -26,7 +26,10 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
   let [words, clients, merges] = [0, 0, 0];
   const word = () => `w${++words} `;
   const newClient = () => 1000 * (1 + pick(1000)) + ++clients;
-  const lines = ['', '- ', '- ', '  - ', '- ', '@ ', '! ', ''].map((sign) => sign + word() + word() + word());
+  const item = seed % 2 === 0 ? '- ' : '1 ';
+  const lines = ['', item, item, `  ${item}`, item, '@ ', '! ', ''].map(
+    (sign) => sign + word() + word() + word(),
+  );
   // Schema 1 has no motions.
   const start = seed % 3 === 0 ? startWith(lines, 1) : startWith([...lines, `M ${word()}${word()}`, word()]);
   const peers = Array.from({ length: 3 + pick(3) }, () => new Peer(start, newClient()));
