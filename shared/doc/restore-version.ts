@@ -10,6 +10,7 @@ import { deriveRun } from '../domain/run/run-state.ts';
 import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { VALUE_FIELDS } from './check-document.ts';
+import { restoreAnchors } from './comments/restore-anchors.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
 import { findItem, itemsOf } from './locate.ts';
@@ -28,6 +29,7 @@ import {
   TEXT_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
+import { clocksOf } from './written-since.ts';
 
 const RESTORED = [
   ...['logistics', 'people', 'days', 'blocks', 'items', 'proposals', 'attachments', 'next'],
@@ -45,6 +47,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
   for (const day of shown.days) for (const { id } of [day, ...day.blocks]) there.add(id);
   const joined = Object.values(readClaims(doc)).map(({ person }) => person);
   const stays = new Set([...spokenOf(readRecord(doc)), ...joined]);
+  const clocks = clocksOf(doc);
   keepingConfidential(doc, () => {
     restoreValues(metaOf(doc), metaOf(version), META);
     const texts = roots.flatMap((root) => {
@@ -69,6 +72,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
       });
     });
     renewIds(doc, texts, newId);
+    restoreAnchors(doc, version, texts, clocks);
   });
 }
 
@@ -76,12 +80,14 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
 export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: NewId): boolean {
   const found = findItem(readMeeting(version), item);
   if (!found) return false;
+  const clocks = clocksOf(doc);
   keepingConfidential(doc, () => {
     const texts = [found, ...found.slots].flatMap(({ id }) => {
       const source = entityOf(version, 'items', id);
       return source ? restoreEntity(doc, 'items', id, source, PLACE) : [];
     });
     renewIds(doc, texts, newId);
+    restoreAnchors(doc, version, texts, clocks);
   });
   return true;
 }

@@ -113,15 +113,14 @@ export class EditWriter {
       afterPaste.set(index.doc, (into, since) => {
         if (into !== index) notePaste(into, since, index.text, removed);
         moveComments();
+        // This paste may be undone, and made elsewhere.
+        afterPaste.set(index.doc, moveComments);
       });
     }
     this.#last = null;
     const since = nextId(index);
     reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
-    if (edits.some(isPaste)) {
-      afterPaste.get(index.doc)?.(index, since);
-      afterPaste.delete(index.doc);
-    }
+    if (edits.some(isPaste)) afterPaste.get(index.doc)?.(index, since);
     return { isAsTyped: false, caret: null };
   }
 

@@ -9,15 +9,15 @@ import { textOf } from '../../text/runs.ts';
 import { findSecrets } from '../confidential.ts';
 import { isRemoved } from '../removal.ts';
 import { readRows } from '../rows.ts';
-import { entityOf } from '../schema.ts';
+import { type Entity, entityOf } from '../schema.ts';
 import { allTexts, itemText } from '../texts.ts';
 import { clocksOf } from '../written-since.ts';
-import { addAnchor, placeOfText } from './anchors.ts';
+import { addAnchor, anchorsOf, placeOfText } from './anchors.ts';
 import { readThreads } from './read-threads.ts';
 
 /**
- * To be called before words are taken out. The result is to be called in a transaction, once they stand elsewhere. A comment
- * does not follow from a confidential item to a public one.
+ * To be called before words are taken out. The result is to be called in a transaction, once they stand elsewhere, and again
+ * after each further paste. A comment does not follow from a confidential item to a public one.
  */
 export function followWords(doc: Y.Doc): () => void {
   const known = clocksOf(doc);
@@ -30,9 +30,10 @@ export function followWords(doc: Y.Doc): () => void {
       ({ client, clock }) => clock >= (known.get(client) ?? 0),
     );
   return () => {
-    const lost = before.filter(
-      ({ text, layout, passage }) => findIds(layoutOf(text), idsIn(layout, passage.ranges)).length === 0,
-    );
+    const lost = before.filter(({ id }) => {
+      const comment = entityOf(doc, 'comments', id);
+      return comment && !isStanding(doc, comment);
+    });
     if (lost.length === 0) return;
     const secrets = findSecrets(readRows(doc)).items;
     for (const { id, passage, isConfidential, text, layout } of lost) {
@@ -49,6 +50,13 @@ export function followWords(doc: Y.Doc): () => void {
       if (comment && found && !isRemoved(comment)) addAnchor(doc, comment, found);
     }
   };
+}
+
+function isStanding(doc: Y.Doc, comment: Entity): boolean {
+  return anchorsOf(comment).some(([item, field, ids]) => {
+    const text = itemText(doc, item, field);
+    return text?.length && findIds(layoutOf(text), ids).length > 0;
+  });
 }
 
 interface Piece {

@@ -102,11 +102,16 @@ export function findIds(layout: Layout, ids: readonly IdRange[]): LineRange[] {
   return ranges;
 }
 
+/** Where the first of the characters stands, or stood. `null` once its line is gone. */
+export function findPlace(text: SharedText, ids: readonly IdRange[]): Place | null {
+  const [client, clock = 0] = ids[0] ?? [];
+  if (client === undefined) return null;
+  return fromRelative(indexOf(text), new Y.RelativePosition(null, null, Y.createID(client, clock), 0));
+}
+
 /** The same words in the place of characters that are gone: typed again, or by somebody who made the same correction. */
 export function findRetyped(text: SharedText, ids: readonly IdRange[], words: string): LineRange[] {
-  const [client, clock = 0] = ids[0] ?? [];
-  if (client === undefined || words === '') return [];
-  const place = fromRelative(indexOf(text), new Y.RelativePosition(null, null, Y.createID(client, clock), 0));
+  const place = words === '' ? null : findPlace(text, ids);
   if (!place) return [];
   const said = textOf(layoutOf(text).lines[place.line]?.spans ?? []);
   const from = [place.offset, place.offset - words.length].find(
