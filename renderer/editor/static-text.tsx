@@ -5,6 +5,7 @@ import { readRichText } from '../../shared/text/crdt/read/read-rich-text.ts';
 import { RichTextView } from '../ui/text/rich-text-view.tsx';
 import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
+import { anchorScroll } from './scroll-anchor.ts';
 import { createSpeakerMarks } from './speakers/speaker-marks.ts';
 
 /** A text as it is, following its changes, never changing it. `reason` says why it cannot be edited. */
@@ -25,6 +26,7 @@ export function StaticText(props: {
     text.observeDeep(read);
     return () => text.unobserveDeep(read);
   }, [text]);
+  useEffect(() => void (frame.current && anchorScroll(frame.current)), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lines are made anew with the content
   useEffect(() => {
     const mark = createSpeakerMarks();
@@ -39,7 +41,7 @@ export function StaticText(props: {
           {props.reason}
         </p>
       )}
-      <div ref={shown} data-findable>
+      <div ref={shown} tabIndex={-1} className={styles.shown} data-findable>
         <RichTextView doc={content} people={people} />
       </div>
       <CommentsSlot text={text} label={props.label} frame={frame} />

@@ -377,6 +377,40 @@ describe('the line one writes in', () => {
   });
 });
 
+describe('the line one reads', () => {
+  test.each(['writer', 'viewer'])('stays for a %s, whatever happens above it', async (role) => {
+    await fill(...Array.from({ length: 120 }, (_, index) => `line ${index}`));
+    await mara().getByText('line 118', { exact: true }).click();
+    await page.evaluate((readOnly) => window.pair.show({ readOnly }), role === 'viewer');
+    const line = page.locator('main').getByText('line 50', { exact: true });
+    await line.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    await settled();
+    const top = async () => (await line.boundingBox())?.y ?? 0;
+    const before = await top();
+    const changes = [
+      () => remotely((text) => text.delete(100, 5)),
+      () => remotely((text) => text.delete(1, 5)),
+      // Above and below at once, so that the text is as long as before.
+      () =>
+        remotely((text) => [
+          text.delete(90, 3),
+          text.insert(
+            1,
+            text.slice(2, 5).map((each) => each.clone() as never),
+          ),
+        ]),
+      () => remotely((text) => text.delete(50, text.length - 50)),
+      // As an image does when it has loaded.
+      () => page.evaluate(() => window.pair.show({ above: 300 })),
+    ];
+    for (const change of changes) {
+      await change();
+      await settled();
+      expect(Math.abs((await top()) - before), String(change)).toBeLessThanOrEqual(1);
+    }
+  });
+});
+
 describe('a composition', () => {
   const compose = async (text: string) => {
     const client = await page.context().newCDPSession(page);

@@ -113,6 +113,13 @@ function position(line: number, index: number): Uint8Array {
   );
 }
 
+interface Parts {
+  readonly strip?: boolean;
+  readonly above?: number;
+  readonly other?: boolean;
+  readonly readOnly?: boolean;
+}
+
 const pair = {
   Y,
   toXml,
@@ -128,7 +135,7 @@ const pair = {
     joined = true;
     exchange();
   },
-  show: (_parts: { readonly strip?: boolean; readonly above?: number; readonly other?: boolean }) => {},
+  show: (_parts: Parts) => {},
 };
 declare global {
   interface Window {
@@ -139,7 +146,7 @@ window.pair = pair;
 fill(['']);
 
 function Page() {
-  const [parts, setParts] = useState<{ strip?: boolean; above?: number; other?: boolean }>({});
+  const [parts, setParts] = useState<Parts>({});
   pair.show = (next) => setParts((now) => ({ ...now, ...next }));
   const editor = (side: Side) => (
     <TextEditor
@@ -149,6 +156,7 @@ function Page() {
       people={PEOPLE}
       suggests
       toolbar
+      readOnly={parts.readOnly}
       newId={() => crypto.randomUUID()}
       addPerson={(name) => name as PersonId}
       now={() => ({ date: '2026-12-17' as CalendarDate, time: '11:31' })}

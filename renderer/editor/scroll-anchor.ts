@@ -1,0 +1,137 @@
+// Scroll anchoring: what one writes or reads stays where it is on screen when others write above it, when something above it
+// grows or is wrapped anew, and when a strip pushes the whole view down. Safari has none, and that of the other browsers
+// knows neither the caret nor that a line's element may be given another line's words.
+
+import { bisect } from '../../shared/base/sorted.ts';
+import { scrollerOf } from './scroller.ts';
+
+// i18n-ignore: a selector
+const LINES = 'h1, h2, li:not([data-findable] *, [data-id] *), [data-findable] :is(p, h4, h5, h6, pre, div[dir])';
+/** Most of these lines decide, so one that is moved away does not take the view along. */
+const VOTERS = 5;
+
+/** A top edge in the window; `null` once it is gone. */
+type Measure = () => number | null;
+
+/** What is being written in. It goes before what is read, as long as it is in view. */
+export interface Holder {
+  readonly hasFocus: () => boolean;
+  readonly top: Measure;
+}
+
+export interface ScrollAnchor {
+  readonly scroller: HTMLElement;
+  /** Returns what lets go. */
+  hold(holder: Holder): () => void;
+  /** Makes up for what has moved since the last look. */
+  settle(): void;
+  /** Accepts what has moved: the user did it. */
+  look(): void;
+}
+
+const anchors = new WeakMap<HTMLElement, ScrollAnchor>();
+
+/** Anchors what scrolls `element` from now on; `null` where nothing does. */
+export function anchorScroll(element: Element): ScrollAnchor | null {
+  const scroller = scrollerOf(element);
+  if (scroller && !anchors.has(scroller)) anchors.set(scroller, createAnchor(scroller));
+  return (scroller && anchors.get(scroller)) ?? null;
+}
+
+function createAnchor(scroller: HTMLElement): ScrollAnchor {
+  const holders = new Set<Holder>();
+  let seen: readonly { readonly measure: Measure; readonly top: number | null }[] = [];
+  let scrolled = 0;
+  /** The fraction of a pixel that the browser has not scrolled. */
+  let owed = 0;
+  let frame = 0;
+
+  const look = (): void => {
+    scrolled = scroller.scrollTop;
+    const { top, bottom } = scroller.getBoundingClientRect();
+    const measure = [...holders].find((holder) => holder.hasFocus())?.top;
+    const held = measure?.() ?? Number.NaN;
+    if (measure && held >= top && held < bottom) seen = [{ measure, top: held }];
+    else seen = scrolled > 0 ? linesFrom(scroller, top).map((line) => ({ measure: line, top: line() })) : [];
+  };
+  const settle = (): void => {
+    cancelAnimationFrame(frame);
+    const { scrollTop, scrollHeight, clientHeight } = scroller;
+    // Content that shrinks pulls the scroll back to its new end.
+    const end = scrollHeight - clientHeight;
+    const isPulled = scrolled > end + 1 && Math.abs(scrollTop - end) <= 1;
+    const byHand = isPulled ? 0 : scrollTop - scrolled;
+    const moves = seen.flatMap(({ measure, top }) => {
+      const now = measure();
+      return now === null || top === null ? [] : now - top + scrollTop - scrolled;
+    });
+    const moved = moves.sort((a, b) => a - b)[moves.length >> 1] ?? 0;
+    const hasMoved = isPulled ? moves.length > 0 : Math.abs(moved) >= 1;
+    // After a jump, what was in view no longer counts.
+    if (hasMoved && Math.abs(byHand) < clientHeight) {
+      const to = Math.max(0, scrolled + byHand + moved + owed);
+      scrollTo(scroller, to);
+      owed = (to - scroller.scrollTop) % 1;
+    }
+    look();
+  };
+  const soon = (): void => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(settle);
+  };
+  const resized = new ResizeObserver(settle);
+  const observe = (): void => {
+    resized.disconnect();
+    for (const box of [scroller, ...scroller.children]) resized.observe(box, { box: 'border-box' });
+  };
+  observe();
+  new MutationObserver(observe).observe(scroller, { childList: true });
+  new MutationObserver(soon).observe(scroller, { childList: true, characterData: true, subtree: true });
+  scroller.style.overflowAnchor = 'none';
+  // What one does oneself may move the line; so what others moved is put right before.
+  for (const type of ['scroll', 'keydown', 'beforeinput', 'compositionstart', 'mousedown', 'focusin'])
+    scroller.addEventListener(type, settle, { capture: true, passive: true });
+  scroller.addEventListener('focusout', soon);
+  const hold = (holder: Holder): (() => void) => {
+    holders.add(holder);
+    return () => {
+      holders.delete(holder);
+      if (holders.size === 0) scroller.style.paddingBottom = '';
+    };
+  };
+  return { scroller, hold, settle, look };
+}
+
+/** The first lines with words that reach below `edge`. */
+function linesFrom(scroller: HTMLElement, edge: number): Measure[] {
+  const lines = [...scroller.querySelectorAll(LINES)];
+  const first = bisect(lines, (line) => line.getBoundingClientRect().bottom <= edge);
+  const bottom = edge + scroller.clientHeight;
+  return lines
+    .slice(first, first + 4 * VOTERS)
+    .filter((line) => line.textContent !== '' && line.getBoundingClientRect().top < bottom)
+    .slice(0, VOTERS)
+    .map((line) => follow(line));
+}
+
+/** A line is known by its words: in its own element, or else in the nearest one of its text. */
+function follow(line: Element): Measure {
+  const [words, text] = [line.textContent, line.closest('[data-findable]')];
+  const topOf = (element: Element): number => element.getBoundingClientRect().top;
+  const was = topOf(line);
+  return () => {
+    if (line.isConnected && line.textContent === words) return topOf(line);
+    const others = text?.isConnected ? [...text.querySelectorAll(line.localName)] : [];
+    const tops = others.filter(({ textContent }) => textContent === words).map(topOf);
+    return tops.sort((a, b) => Math.abs(a - was) - Math.abs(b - was))[0] ?? null;
+  };
+}
+
+/** Where the content ends too soon to be scrolled that far, room is added below it, and taken away on the way back. */
+function scrollTo(scroller: HTMLElement, to: number): void {
+  const { top } = scroller.getBoundingClientRect();
+  const end = scroller.lastElementChild?.getBoundingClientRect().bottom ?? top;
+  const room = to === 0 ? 0 : to + scroller.clientHeight - (end - top + scroller.scrollTop);
+  scroller.style.paddingBottom = room > 0 ? `${room}px` : '';
+  scroller.scrollTop = to;
+}
