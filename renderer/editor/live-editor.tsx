@@ -135,7 +135,7 @@ export function LiveEditor(props: TextEditorProps) {
       {editor && props.toolbar && <LineHandle editor={editor} frame={frame} newId={props.newId} />}
       <div ref={place} className={styles.place} />
       {editor && <TableButton editor={editor} frame={frame} />}
-      {editor && <Review editor={editor} text={text} />}
+      {editor && frame.current && <Review editor={editor} text={text} frame={frame.current} />}
       {editor && <CommentsSlot text={text} label={label} frame={frame} />}
       {editor && (
         <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />

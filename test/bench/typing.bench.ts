@@ -59,7 +59,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
     await putMeeting(page, COMMENTED, Y.encodeStateAsUpdateV2(doc));
     await page.goto(`${app.url}#/m/${COMMENTED}/run/${item}`);
     await page.reload();
-    await page.getByText(`Comment ${COMMENTS}`, { exact: true }).waitFor();
+    await page.getByText('Comment 1', { exact: true }).waitFor();
     await paragraph.click();
     const commented = await press(page);
     return [

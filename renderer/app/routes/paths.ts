@@ -84,7 +84,7 @@ export function lineHref(meeting: MeetingId, item: ItemId, line: string): string
   return `#${meetingPath(meeting, 'run', item)}/${line}`;
 }
 
-/** A thread below an item's text is found as a line is. */
+/** A thread on an item's text is named as a line is, and opens when the address ends with its id. */
 export function commentHref(meeting: MeetingId, { on, thread }: CommentLine): string {
   return 'item' in on
     ? lineHref(meeting, on.item, thread)

@@ -104,7 +104,7 @@ export class Binding {
     this.#writer.endTyping();
     const now = saveSelection(this.#shown, this.#view.state.selection);
     const last = (which: typeof way) => this.#undo[`${which}Stack`].at(-1);
-    // A conflict in a line without words shows only below the text.
+    // A conflict in a line without words shows only in the margin.
     const countConflicts = (): number =>
       layoutOf(this.#text).lines.reduce((sum, { segments }) => sum + (segments[0]?.conflicts.length ?? 0), 0);
     const conflicts = countConflicts();

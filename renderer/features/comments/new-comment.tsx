@@ -17,7 +17,6 @@ import { announce } from '../../ui/overlays/live-region.tsx';
 export function NewComment(props: {
   readonly selected: Selected;
   readonly field: string;
-  readonly autoFocus: boolean;
   readonly onClose: () => void;
 }): ReactNode {
   const { selected, field } = props;
@@ -56,7 +55,7 @@ export function NewComment(props: {
         verb={t(isSuggestion ? 'comments.suggestSubmit' : 'comments.submit')}
         field={field}
         mayBeEmpty={isSuggestion}
-        autoFocus={props.autoFocus}
+        autoFocus={false}
         head={
           replacement !== undefined && (
             <TextField

@@ -1,28 +1,40 @@
-// The comments of one text: marks on the words, a button beside a selection, and the threads below, where nothing moves
-// under the caret when one arrives.
+// The comments of one text: marks on the words, a button beside a selection, and the open threads in the margin.
 
+import type { TiptapEditorHTMLElement } from '@tiptap/core';
 import { MessageSquare, MessageSquarePlus } from 'lucide-react';
-import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import {
+  type CSSProperties,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { useLocation } from 'wouter';
+import { useStore } from 'zustand';
 import { debounce } from '../../../shared/base/debounce.ts';
 import { parseSelected, placeOfText, selectWords } from '../../../shared/doc/comments/anchors.ts';
 import type { Passage } from '../../../shared/domain/comments/comment.ts';
-import type { CommentId } from '../../../shared/domain/ids.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { TextCommentsProps } from '../../editor/comments-slot.tsx';
+import { marginOf, REST } from '../../editor/margin/margin.ts';
+import { MarginNote } from '../../editor/margin/margin-note.tsx';
 import { useCommenting } from '../../session/meeting/comments/use-commenting.ts';
-import { useThreads } from '../../session/meeting/comments/use-threads.ts';
-import { useKeptEntry } from '../../session/meeting/saving/use-kept-entry.ts';
-import { ThreadList } from '../../ui/comments/thread-list.tsx';
+import { threadsIn, useThreads } from '../../session/meeting/comments/use-threads.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useKeptEntry, useKeptFields } from '../../session/meeting/saving/use-kept-entry.ts';
+import { isInUse } from '../../ui/comments/thread-list.tsx';
+import { ThreadView } from '../../ui/comments/thread-view.tsx';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { keyNames } from '../../ui/keyboard/kbd.tsx';
 import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 import { NewComment } from './new-comment.tsx';
 import { fieldIn, selectionIn, shownLines, toLineRanges } from './shown-lines.ts';
 import styles from './text-comments.module.css';
-import { useHighlights } from './use-highlights.ts';
+import { DRAFT, useMarks } from './use-marks.ts';
 
-/** Milliseconds for which the selection rests before the button follows it. */
-const REST = 150;
 /** Pixels between the end of a selection and the button: room for a phone's handle. */
 const CLEARANCE = 20;
 
@@ -41,25 +53,25 @@ function ItemComments(props: Props & Pick<Passage, 'item' | 'field'>): ReactNode
   const { text, frame, item, field } = props;
   const commenting = useCommenting();
   const { readOnly } = commenting;
-  const threads = useThreads(({ passage }) => passage?.item === item && passage.field === field);
+  const drafts = useKeptFields();
+  const threads = useThreads(
+    (thread) => thread.passage?.item === item && thread.passage.field === field && isInUse(thread, drafts),
+  );
   const draft = `comment-${item}-${field}`;
   const [[kept = ''], keep] = useKeptEntry(`${draft}-words`);
   const selected = kept === '' || readOnly ? null : parseSelected(kept);
   const [starts, setStarts] = useState(0);
-  /** With the thread that the caret is in, or else for a new comment. */
-  const [offer, setOffer] = useState<{ readonly place: CSSProperties; readonly thread?: CommentId } | null>(
-    null,
-  );
-  const [focused, setFocused] = useState<CommentId>();
-  const active = offer?.thread ?? focused;
-  const marks = useHighlights(props, threads, active);
+  const [offer, setOffer] = useState<CSSProperties | null>(null);
+  const marks = useMarks(text, frame, threads.map(({ id }) => id).join(' '), selected ? kept : '');
   const root = useRef<HTMLDivElement>(null);
+  const [path] = useLocation();
+  useRoomInAllNotes(frame);
 
+  const selection = (): Range | null =>
+    readOnly || root.current?.querySelector('section:focus-within') ? null : selectionIn(fieldIn(frame));
   const start = (): boolean => {
-    const shown = fieldIn(frame.current);
-    const range = selectionIn(shown);
-    const words =
-      shown && range && !readOnly && selectWords(text, toLineRanges(shownLines(text, shown), range));
+    const [shown, range] = [fieldIn(frame), selection()];
+    const words = shown && range && selectWords(text, toLineRanges(shownLines(text, shown), range));
     if (!words) return false;
     keep([JSON.stringify(words)]);
     setStarts(starts + 1);
@@ -70,16 +82,11 @@ function ItemComments(props: Props & Pick<Passage, 'item' | 'field'>): ReactNode
   const onAsked = useEffectEvent(start);
   useEffect(() => void (props.isAsked && onAsked()), [props.isAsked]);
   const follow = useEffectEvent(() => {
-    const range = selectionIn(fieldIn(frame.current));
-    const thread = range?.collapsed
-      ? marks.current.find((mark) => mark.range.isPointInRange(range.startContainer, range.startOffset))?.id
-      : undefined;
-    const isOffered = range && (thread || (!readOnly && range.toString().trim() !== ''));
-    if (!isOffered || !root.current) return setOffer(null);
+    const range = selection();
+    if (!range?.toString().trim() || !root.current) return setOffer(null);
     const [words, box] = [range.getBoundingClientRect(), root.current.getBoundingClientRect()];
     const room = Math.max(0, box.right - words.right - CLEARANCE);
-    const place = { top: words.bottom - box.top, '--room': `${room}px` };
-    setOffer({ place, ...(thread && { thread }) });
+    setOffer({ top: words.bottom - box.top, '--room': `${room}px` } as CSSProperties);
   });
   useEffect(() => {
     const soon = debounce(() => follow(), REST);
@@ -93,49 +100,85 @@ function ItemComments(props: Props & Pick<Passage, 'item' | 'field'>): ReactNode
     };
   }, []);
 
-  const showThread = (id: CommentId): void => {
-    root.current?.querySelector<HTMLElement>(`[data-id="${CSS.escape(id)}"]`)?.focus();
-    setOffer(null);
-  };
+  const noteOf = (id: string) => ({
+    frame,
+    words: () => marks.wordsOf(id),
+    mark: (isActive: boolean) => marks.mark(id, isActive),
+    onLeave: () => focusAfter(fieldIn(frame), marks.wordsOf(id).at(-1)),
+  });
   return (
     <div ref={root} className={styles.root}>
       {offer && (
         <button
           type="button"
           className={styles.offer}
-          style={offer.place}
-          title={offer.thread ? undefined : keyNames(KEYS.comment)}
+          style={offer}
+          title={keyNames(KEYS.comment)}
           onMouseDown={(event) => event.preventDefault()}
-          onClick={() => (offer.thread ? showThread(offer.thread) : start())}
+          onClick={start}
         >
-          {offer.thread ? <MessageSquare size={14} /> : <MessageSquarePlus size={14} />}
-          {t(offer.thread ? 'comments.show' : 'comments.submit')}
+          <MessageSquarePlus size={14} />
+          {t('comments.submit')}
         </button>
       )}
       {(selected || threads.length > 0) && (
-        <section
-          aria-label={t('comments.on', { title: props.label })}
-          className={styles.comments}
-          onFocus={({ target }) =>
-            setFocused(target.closest<HTMLElement>('[data-id]')?.dataset.id as CommentId)
-          }
-          onBlur={() => setFocused(undefined)}
-        >
+        <section aria-label={t('comments.on', { title: props.label })} className={styles.comments}>
           {selected && (
-            <NewComment
+            <MarginNote
               key={starts}
-              selected={selected}
-              field={draft}
-              autoFocus={starts > 0}
-              onClose={() => {
-                keep([]);
-                fieldIn(frame.current)?.focus();
-              }}
-            />
+              {...noteOf(DRAFT)}
+              label={t('comments.unsent.title')}
+              icon={<MessageSquarePlus size={14} />}
+              startsOpen={starts > 0}
+            >
+              <NewComment
+                selected={selected}
+                field={draft}
+                onClose={() => {
+                  noteOf(DRAFT).onLeave();
+                  keep([]);
+                }}
+              />
+            </MarginNote>
           )}
-          <ThreadList threads={threads} commenting={commenting} active={active} />
+          {threads.map((thread) => {
+            const note = noteOf(thread.id);
+            const label = t('comments.thread', { name: shownName(thread.first.by) });
+            return (
+              <MarginNote
+                key={thread.id}
+                {...note}
+                label={`${label}: ${thread.quote.slice(0, 80)}`}
+                icon={<MessageSquare size={14} />}
+                startsOpen={path.endsWith(`/${thread.id}`)}
+              >
+                <ThreadView thread={thread} commenting={commenting} hasTitle={false} onLeave={note.onLeave} />
+              </MarginNote>
+            );
+          })}
         </section>
       )}
     </div>
   );
+}
+
+/** There the margin does not wait until a text with comments is scrolled to. */
+function useRoomInAllNotes(frame: HTMLElement): void {
+  const margin = marginOf(frame);
+  const isNeeded = useStore(
+    threadsIn(useOpenMeeting().doc).store,
+    (all) =>
+      margin.isOfAllNotes && all.some((one) => one.state === 'open' && one.passage && !one.isItemDeleted),
+  );
+  useLayoutEffect(() => (isNeeded ? margin.add() : undefined), [margin, isNeeded]);
+}
+
+/** Without scrolling. A finger leaves the focus alone, or else a keyboard would cover the words. */
+function focusAfter(field: TiptapEditorHTMLElement | null, words: Range | undefined): void {
+  const editor = field?.editor;
+  if (editor && words && field.contains(words.endContainer))
+    editor.commands.setTextSelection(editor.view.posAtDOM(words.endContainer, words.endOffset));
+  if (matchMedia('(pointer: coarse)').matches) return;
+  if (editor) editor.view.focus();
+  else field?.focus({ preventScroll: true });
 }

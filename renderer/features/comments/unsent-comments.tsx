@@ -62,7 +62,7 @@ function DraftForm({ draft, onClose }: { readonly draft: Draft; readonly onClose
     return (
       <>
         {draft.isStranded && <p className={styles.notice}>{t('comments.itemDeleted')}</p>}
-        {selected && <NewComment selected={selected} field={field} autoFocus={false} onClose={close} />}
+        {selected && <NewComment selected={selected} field={field} onClose={close} />}
       </>
     );
   }

@@ -26,7 +26,7 @@ export function ConflictWarning(props: {
       {t('publish.conflicts')}
       {items.map(({ id, title }) => {
         const name = title || t('common.untitledItem');
-        return <div key={id}>{itemPath ? <a href={itemPath(id)}>{name}</a> : name}</div>;
+        return <div key={id}>{itemPath ? <a href={`${itemPath(id)}/conflicts`}>{name}</a> : name}</div>;
       })}
     </Strip>
   );

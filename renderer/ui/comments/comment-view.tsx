@@ -1,4 +1,4 @@
-import { Pencil, X } from 'lucide-react';
+import { Pencil, Trash2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { Comment } from '../../../shared/domain/comments/comment.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
@@ -54,7 +54,7 @@ export function CommentView(props: {
             size="sm"
             label={t('comments.delete', { name, when })}
             hideTooltip
-            icon={<X size={13} />}
+            icon={<Trash2 size={13} />}
             onPress={() => {
               keepFocus();
               if (commenting.remove(id))

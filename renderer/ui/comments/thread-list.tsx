@@ -1,17 +1,24 @@
 import { type ReactNode, useCallback, useRef, useState } from 'react';
 import type { PlacedThread } from '../../../shared/domain/comments/threads.ts';
-import type { CommentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../controls/button.tsx';
 import type { Commenting } from './commenting.ts';
 import styles from './comments.module.css';
 import { ThreadView } from './thread-view.tsx';
 
-/** Threads on a text, a proposal or a whole meeting. Resolved ones are folded away, unless something is being written in them. */
+/** It is open, or something is being written in it. `drafts` are the fields that have a draft. */
+export function isInUse({ id, state, first, rest }: PlacedThread, drafts: readonly string[]): boolean {
+  return (
+    state === 'open' ||
+    drafts.includes(`reply-${id}`) ||
+    [first, ...rest].some((entry) => drafts.includes(entry.id))
+  );
+}
+
+/** Threads on a proposal or a whole meeting. Those that are not in use are folded away. */
 export function ThreadList(props: {
   readonly threads: readonly PlacedThread[];
   readonly commenting: Commenting;
-  readonly active?: CommentId | undefined;
   readonly hasTitles?: boolean;
 }): ReactNode {
   const { threads, commenting } = props;
@@ -19,19 +26,16 @@ export function ThreadList(props: {
   const [isUnfolded, setUnfolded] = useState(false);
   const onLeave = useCallback(() => list.current?.focus({ preventScroll: true }), []);
   const drafts = commenting.useDraftFields();
-  const hasDraft = ({ id, first, rest }: PlacedThread): boolean =>
-    drafts.includes(`reply-${id}`) || [first, ...rest].some((entry) => drafts.includes(entry.id));
   const count = threads.filter(({ state }) => state !== 'open').length;
   return (
     <div ref={list} tabIndex={-1} className={styles.threads}>
       {threads
-        .filter((thread) => isUnfolded || thread.state === 'open' || hasDraft(thread))
+        .filter((thread) => isUnfolded || isInUse(thread, drafts))
         .map((thread) => (
           <ThreadView
             key={thread.id}
             thread={thread}
             commenting={commenting}
-            isActive={thread.id === props.active}
             hasTitle={props.hasTitles ?? false}
             onLeave={onLeave}
           />

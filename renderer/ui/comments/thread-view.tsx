@@ -10,7 +10,6 @@ import { shownName } from '../../../shared/i18n/display-names.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../controls/button.tsx';
-import { cx } from '../cx.ts';
 import { announce } from '../overlays/live-region.tsx';
 import { useToasts } from '../overlays/toast.tsx';
 import { CommentForm } from './comment-form.tsx';
@@ -21,7 +20,6 @@ import styles from './comments.module.css';
 interface ThreadViewProps {
   readonly thread: PlacedThread;
   readonly commenting: Commenting;
-  readonly isActive: boolean;
   /** Says which item or proposal it is on. */
   readonly hasTitle: boolean;
   /** Called before the thread goes out of sight with the focus in it. */
@@ -53,7 +51,7 @@ export const ThreadView = memo(function ThreadView(props: ThreadViewProps): Reac
     else announce(t(`comments.did.${action}`));
   };
   return (
-    <div ref={card} tabIndex={-1} data-id={id} className={cx(styles.thread, props.isActive && styles.active)}>
+    <div ref={card} tabIndex={-1} data-id={id} className={styles.thread}>
       {props.hasTitle && <p className={styles.by}>{thread.title}</p>}
       {quote && (
         <blockquote dir="auto" className={styles.quote}>

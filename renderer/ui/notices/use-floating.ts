@@ -77,13 +77,13 @@ function avoidFocus(box: HTMLElement, gap: number, event: Event | undefined): vo
 }
 
 /** Phones lay their keyboard over the page without resizing it. */
-function keyboardHeight(): number {
+export function keyboardHeight(): number {
   const visible = window.visualViewport;
   return visible?.scale === 1 ? Math.max(0, innerHeight - visible.offsetTop - visible.height) : 0;
 }
 
 /** The caret in a text, else the control that has the keyboard's focus. */
-function focusRect(): DOMRect | null {
+export function focusRect(): DOMRect | null {
   const focused = document.activeElement;
   if (!(focused instanceof HTMLElement) || !focused.matches(':focus-visible')) return null;
   const selection = getSelection();

@@ -61,7 +61,7 @@ export function watch({ places, copies, closed, words, titles }: Secrets, record
     if ([...ids].every((id) => closed.has(id) || closed.has(copies.get(id) ?? ''))) words.add(word);
 }
 
-/** They stand below the text of an open conflict. */
+/** They stand beside the text of an open conflict. */
 export const rivalVersions = (doc: Y.Doc) =>
   allTexts(doc)
     .filter(({ entity }) => !isRemoved(entity))

@@ -120,6 +120,7 @@ test('comments: on a motion, by touch, and on an item that is deleted', async ()
   await page.keyboard.insertText(own('Or tiles?'));
   await checkScreen(page, 'comments-touch-form');
   await touch(submit);
+  await touch(page.getByRole('button', { name: own('Slates') }));
   await threadOn(page, own('Slates')).getByText(own('Or tiles?')).waitFor();
   await device.detach();
   await page.setViewportSize({ width: 1280, height: 800 });

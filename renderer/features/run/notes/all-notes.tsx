@@ -23,7 +23,7 @@ export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElemen
     [id, navigate],
   );
   return (
-    <article className={cx(page.sheet, styles.all)}>
+    <article className={cx(page.sheet, styles.all)} data-all-notes>
       <h1>{title || t('common.untitledMeeting')}</h1>
       {days.map((day) => (
         <Fragment key={day.id}>

@@ -267,7 +267,7 @@ test(
           }
           const left = peers.map((peer) => ({ attrs: actionOf(peer)?.attrs, text: lineOf(peer) }));
           const merged = meet();
-          // An action without words has nothing to highlight; its versions stand below the text.
+          // An action without words has nothing to highlight; its versions stand in the margin.
           const isMarked =
             lineOf(merged) === '@ ' ? merged.offered.length > 1 : merged.marked.join().includes('«');
           if (left.some(({ attrs }) => attrs && attrs.due !== before?.due))
