@@ -5,8 +5,12 @@
 import { bisect } from '../../shared/base/sorted.ts';
 import { scrollerOf } from './scroller.ts';
 
-// i18n-ignore: a selector
-const LINES = 'h1, h2, li:not([data-findable] *, [data-id] *), [data-findable] :is(p, h4, h5, h6, pre, div[dir])';
+// i18n-ignore: selectors, without the heading that sticks with the toolbar and the entries of threads
+const LINES = [
+  'h1, h2:not(:has(~ [role="toolbar"]))',
+  'li:not([data-findable] *, [data-id] *)',
+  '[data-findable] :is(p, h4, h5, h6, pre, div[dir])',
+].join();
 /** Most of these lines decide, so one that is moved away does not take the view along. */
 const VOTERS = 5;
 

@@ -14,7 +14,7 @@ import { type Box, locate, type Note, near, stack } from './note.ts';
 const WIDE = 640;
 const [GUESSED_HEIGHT, MARKER_HEIGHT] = [120, 24];
 /** Kept free above a note's words, for what sticks to the top, and below the note. */
-const [HEAD, FOOT] = [64, 12];
+const [HEAD, FOOT] = [80, 12];
 /** Milliseconds for which the selection rests before anything follows it. */
 export const REST = 150;
 
