@@ -1,5 +1,6 @@
 // Whom an action item names as its owners.
 
+import { sentenceStarts } from './motion-text.ts';
 import { isPersonal, looksLikeName, splitNames } from './names.ts';
 import { anyOf, only } from './words.ts';
 
@@ -7,35 +8,38 @@ const LONGEST_HEAD = 200;
 /** Between the names and the text. A hyphen or colon needs names that are known. */
 const GLUE = /\s*(—|–|:| --? )\s*/g;
 
-/** Between who does it and what is done. The longer first. */
-const DUTY =
-  '(?:has |have )?(?:agreed|offered|volunteered) to|(?:is|are) (?:going )?to|needs? to|ha(?:s|ve) to|to|will|should|shall';
 const TASK_START = new RegExp(
-  `^(?:,? please | (?<duty>${DUTY}) | )(?=\\p{Ll}|(?<=(?:to|will) )\\p{Lu}[^\\s:]* \\p{Ll})(?!(?:is|was|has|had|and|or|are|were|says?|said|thinks?)\\b)`,
+  `^(?:,? please | (?<duty>${anyOf('firmDuty', 'duty')}) | )(?=\\p{Ll}|(?<=(?:to|will) )\\p{Lu}[^\\s:]* \\p{Ll})(?!(?:is|was|has|had|and|or|are|were|says?|said|thinks?)\\b)`,
   'u',
 );
 /** The task is about whoever stands before this: "Ann to be invited", "Lee contract to be signed". */
 const PASSIVE =
   /^(?: (?!to |will |should |shall )\p{Ll}+){0,2} (?:(?:needs? |is |are )?to|should|must) be \p{Ll}+(?:ed|nt|en)\b/u;
-/** What somebody will do without it being a task. */
-const NO_DUTY =
-  /^(?:be|me|us|him|her|them|everybody|have|not|never|join|attend|present|arrive|leave|miss|chair|speak|probably|maybe|also be|need|want|like|know|see|hopefully)\b|\?\s*$/i;
+const NO_DUTY = new RegExp(`^${anyOf('noDuty')}\\b|\\?\\s*$`, 'i');
+const TOLD = new RegExp(`^${anyOf('told')}\\b`);
+const TOLD_DUTY = new RegExp(`${anyOf('toldDuty')}|\\)`);
+const [EVERYBODY, OFFICE] = [only(anyOf('everybody')), only(anyOf('office'))];
 const ORDINARY = only(anyOf('ordinaryName'));
 /** "(AL)", "(owner: Ann)", and at the very end "– Ann", "Owner: Ann" and ". @ann". */
 const SIGNED = new RegExp(
-  `[([](?:${anyOf('owner')} ?:? )?([^()[\\]]{2,80}?)(?: ongoing)?[)\\]] ?(?=[.,;?]|$|${anyOf('by')})|(?: [–—-]| -?[>→]|[ .,;]${anyOf('owner')} ?:|[.,;](?= @)) ([^():–—]{2,80}?)\\.?$`,
+  `[([](?:${anyOf('owner')} ?:? )?([^()[\\]]{2,80}?)(?: ongoing)?[)\\]] ?(?=[.,;?>]|$|http|${anyOf('by')})|(?: [–—-]| -?[>→]|[ .,;]${anyOf('owner')} ?:|[.,;](?= @)|[.:](?= \\p{L}{2,3}$)) ([^():–—]{2,80}?)\\.?$`,
   'giu',
 );
 const NAME = "\\p{Lu}[\\p{L}'’-]*(?: \\p{Lu}[\\p{L}'’-]*){0,2}";
-/** Without one of these, "to" may be a preposition: "Letter to members". */
-const TASK_VERB =
-  'add|arrange|ask|book|bring|buy|call|check|circulate|confirm|contact|create|do|draft|e-?mail|find|finish|fix|follow|get|investigate|invite|look|make|order|organi[sz]e|pay|prepare|provide|put|reach|report|review|schedule|send|set|share|speak|submit|take|talk|update|write';
-const VERB = new RegExp(`^(?:${TASK_VERB})\\b`);
-/** After these words, even a name on no list is that of an assignee. */
+const NAMES = `(?:${NAME}(?:,? ${anyOf('and')} |, | ?[&/+] ?)){0,5}${NAME}`;
+const VERB = new RegExp(`^${anyOf('taskVerb')}\\b`);
+/** "The Clerk will", "Ann and Bo (chair) to". The second group is set where it is surely a task. */
 const SUBJECT = new RegExp(
-  `^((?:${NAME}(?:,? and |, | ?[&/] ?)){0,5}${NAME}) (?:will|shall|(?:has )?(?:agree|offer|volunteer)\\w* to|(?:(?:is |needs )?to|should)(?= (?:${TASK_VERB})\\b)) (?!be\\b|not\\b)(?=\\p{Ll})`,
+  `^(?:[Tt]he |Action |(?:Mrs?|Ms|Dr)\\. )?(${NAMES}) (?:\\([^()]*\\) )?(?:(${anyOf('firmDuty', 'toldDuty')}|${anyOf('duty')}(?= ${anyOf('taskVerb')}\\b))|${anyOf('duty')}) (?!be\\b(?! \\w+ing\\b)|not\\b)(?=\\p{Ll})`,
   'u',
 );
+/** Where a subject may begin: "In spring Ann will", "…, Bo to assist". */
+const CLAUSE = new RegExp(
+  `^\\P{L}+|[:;–—\\]\\p{So}] | - |(?<= \\p{Ll}+)-| and |, (?<! with (?:\\p{Lu}\\p{L}*,? ){1,8})|(?<=\\p{Ll})(?<!\\b(?:of|to|from|with|for|by|if|whether)) (?=${NAMES} will )`,
+  'gu',
+);
+/** "The board directed Superintendent Lee to …" */
+const ORDERED = new RegExp(`\\b${anyOf('ordered')} (?:the )?(${NAMES}) to `, 'u');
 
 export const AND: RegExp = new RegExp(`^(?:${anyOf('and')}|&) `);
 /** Where "Ann to buy seeds and Bo to buy pots" may begin anew. In English, a verb alone is too weak a sign. */
@@ -46,6 +50,8 @@ export const NEXT_TASK: RegExp = new RegExp(
 
 export interface People {
   isKnown(name: string): boolean;
+  /** Set where a sentence that tells something was marked as an action. `isFirm`: a task surely follows the name. */
+  isLikely?(name: string, isFirm: boolean): boolean;
 }
 
 export interface Head {
@@ -62,9 +68,37 @@ export const NOBODY: Head = { assignees: [], helpers: [], end: 0 };
 
 export function readOwners(line: string, context: People): Head {
   const head = openingHead(line, context);
+  const told = context.isLikely ? toldOwners(line, context, head) : null;
+  if (told) return told;
   if (head && !head.isGuess) return head.isSubject ? { ...head, end: 0 } : head;
   const signed = signedHead(line, context);
   return signed.assignees.length > 0 ? signed : (head ?? NOBODY);
+}
+
+/** In prose, any clause may name an owner, and the first name may be none. `null` where it reads like any action item. */
+function toldOwners(line: string, context: People, head: Head | null): Head | null {
+  const { isKnown, isLikely = isKnown } = context;
+  const clauses = [...line.matchAll(CLAUSE)].map(({ index, 0: glue }) => index + glue.length);
+  const found = [...sentenceStarts(line), ...clauses].map(
+    (at) => SUBJECT.exec(line.slice(at, at + LONGEST_HEAD)) ?? [],
+  );
+  // What everybody is to do is not the task of the one who follows it up.
+  if (found.some(([, list = '']) => EVERYBODY.test(list))) return NOBODY;
+  const isOwner = (name: string, isFirm = false): boolean =>
+    isKnown(name) || OFFICE.test(name) || isLikely(name, isFirm);
+  const subjects = found.flatMap(([, list, firm]) => {
+    const names = namesIn(list);
+    return names.every((name) => isOwner(name, firm !== undefined || names.some(isKnown))) ? names : [];
+  });
+  const ordered = namesIn(ORDERED.exec(line)?.[1]).flatMap(
+    (name) => [name, name.replace(/^\S+ /, '')].find((one) => isKnown(one) || OFFICE.test(one)) ?? [],
+  );
+  const assignees = [...new Set(subjects.length > 0 ? subjects : ordered)];
+  const isOpening = head && assignees.every((name) => head.assignees.includes(name));
+  if (assignees.length > 0) return isOpening ? null : { ...NOBODY, assignees };
+  const isTold = head && !/[:–—\])-] ?$/.test(line.slice(0, head.end)) && TOLD.test(line.slice(head.end));
+  const isStrange = head?.assignees.some((name) => !isOwner(name) && !line.includes(`@${name}`));
+  return isTold || isStrange ? signedHead(line, context) : null;
 }
 
 /** Only where it is sure. */
@@ -77,20 +111,31 @@ function openingHead(line: string, context: People): Head | null {
   for (const match of line.slice(0, LONGEST_HEAD).matchAll(GLUE)) {
     const [whole, glue] = match;
     if (match.index === 0 && glue === '—') return { ...NOBODY, end: whole.length };
-    const people = readPeople(line.slice(0, match.index), context, glue === '—' || glue === '–');
+    const people = readPeople(
+      line.slice(0, match.index).replace(/^\d\d?[.)] /, ''),
+      context,
+      glue === '—' || glue === '–',
+    );
     if (people) return { ...people, end: match.index + whole.length };
     // A sentence has begun: a dash further on belongs to it.
     if (/[.!?]\s/.test(line.slice(0, match.index))) break;
   }
-  const [opening = '', inner = ''] =
-    /^\[?([^[\]]{2,80})\]:? |^\(([^()]{2,80})\) /.exec(line)?.filter(Boolean) ?? [];
-  const bracketed = opening && knownNames(inner, context, true);
+  // "[Ann] call", "(Ann) - call", and behind the label of "[Action: Ann] call".
+  const [opening = '', inner = '', glue] =
+    /^[[(]?([^()[\]]{2,160})[\])](?: ?(:|[–—]|--?))? /.exec(line) ?? [];
+  const isOwner = (name: string): boolean =>
+    context.isKnown(name) || (glue !== undefined && isPersonal(name));
+  const bracketed = opening && (knownNames(inner, context, true) ?? knownNames(inner, { isKnown: isOwner }));
   const duty = /^(?:to|will) /.exec(line.slice(opening.length))?.[0] ?? '';
   if (bracketed) return { assignees: bracketed, helpers: [], end: opening.length + duty.length };
-  const [head = '', list = ''] = SUBJECT.exec(line) ?? [];
-  const names = namesIn(list);
-  const isNamed = head !== '' && names.every((name) => context.isKnown(name) || isPersonal(name));
-  return isNamed ? { assignees: names, helpers: [], end: head.length } : leadingPeople(line, context);
+  const [head = '', list = '', firm] = SUBJECT.exec(line) ?? [];
+  const names = knownNames(list, context) ?? namesIn(list);
+  const isNamed = firm && names.every((name) => context.isKnown(name) || isPersonal(name));
+  // Without its subject, "Ann will be writing" or "Ann said that she will" is no sentence.
+  const isSubject = TOLD_DUTY.test(head) || line.startsWith('be ', head.length);
+  return isNamed
+    ? { assignees: names, helpers: [], end: head.length, isSubject }
+    : leadingPeople(line, context);
 }
 
 /** A line without a label that says what known people are to do. Cautious: an unwanted offer disturbs more than a missing one. */
@@ -102,8 +147,13 @@ export function readDuty(line: string, context: People): Head | null {
 
 /** Known people at the end of a clause: "Book the room (AL)". The text keeps them. */
 function signedHead(line: string, context: People): Head {
+  const isSigner = (name: string): boolean =>
+    context.isKnown(name) || (!ORDINARY.test(name) && context.isLikely?.(name, false) === true);
   const signed = [...line.matchAll(SIGNED)].flatMap(
-    ([, inner, last]) => knownNames(inner ?? last ?? '', context) ?? [],
+    ([, inner = '', last]) =>
+      knownNames(last ?? inner, context, !last && !ORDINARY.test(inner)) ??
+      knownNames(inner, { isKnown: isSigner }) ??
+      [],
   );
   return { ...NOBODY, assignees: signed };
 }
@@ -142,7 +192,9 @@ function knownNames(text: string, { isKnown }: People, isHasty = false): string[
   const found = (isKnown(text) ? [text] : namesIn(text)).map((written) => {
     const name = written.replace(/^@|@$/, '');
     const capital = name.replace(/(?<!\S)\p{Ll}/gu, (letter) => letter.toUpperCase());
-    if (isKnown(name)) return name;
+    // "AnnL" is Ann L.
+    const spaced = name.replace(/(?<=^\p{Lu}\p{Ll}+)(?=\p{Lu}$)/u, ' ');
+    if (isKnown(name) || isKnown(spaced)) return isKnown(name) ? name : spaced;
     if ((isHasty || name !== written) && isKnown(capital)) return capital;
     return /^@[\w-]+$/.test(written) ? name : '';
   });

@@ -9,9 +9,11 @@ export const COUNTS = [
   SIDES.map((side) => words(`(?<!\\d)(\\d{1,6}|none|nil) (?:${anyOf('votes')} )?(?:${side})(?:-stimmen?)?`)),
   SIDES.map((side) => words(`(?:${side})(?:-stimmen)? ?[:=–-]? ?(\\d{1,6}|none|nil)(?!\\d)`)),
 ];
-export const ABSTAINS = words(`${SIDES[2]}|enthielt|abst(?:enue?s?|uvo)`);
-export const SCORE =
-  /(?<![\d$£€.:/-])(?!2\/3|3\/4)(\d{1,3}) ?(?:[–:/-]|(?:votes? )?to|zu|(?:voix )?contre) ?(\d{1,3})(?: ?[–:/-] ?(\d{1,3}))?(?![\d/-]| ?[ap]\.?m)/i;
+export const ABSTAINS = words(anyOf('abstaining'));
+export const SCORE = new RegExp(
+  `(?<![\\d$£€.:/-]|\\bat )(?!2/3|3/4)(\\d{1,3}) ?(?:[–:/-]|${anyOf('versus')}) ?(\\d{1,3})(?: ?[–:/-] ?(\\d{1,3}))?(?![\\d/-]| ?[ap]\\.?m)`,
+  'i',
+);
 
 /** `hasScore`: "5-2" is a count here. */
 export function countIn(text: string, hasScore: boolean): Count | null {

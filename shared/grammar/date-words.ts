@@ -87,6 +87,7 @@ export function readDateWords(typed: string, context: DateContext): CalendarDate
   const date =
     written(bare, own, context) ??
     written(dated, own, context) ??
+    monthStart(bare, own, today) ??
     named(bare, own, today) ??
     counted(text, own, today);
   return date && (date.toString() as CalendarDate);
@@ -97,7 +98,12 @@ const fold = (text: string): string => foldName(text).replaceAll('’', "'");
 const NAMES = new Map<string, readonly string[]>();
 
 /** The number of the month or weekday that `word` begins, from 1; 0 for none. */
-function indexIn(list: 'month' | 'weekday', word: string, languages: readonly string[]): number {
+function indexIn(
+  list: 'month' | 'weekday',
+  word: string,
+  languages: readonly string[],
+  isWhole = false,
+): number {
   for (const language of [...languages, 'en']) {
     // German shortens weekdays to two letters.
     if (word.length < (list === 'weekday' && language.startsWith('de') ? 2 : 3)) continue;
@@ -109,7 +115,9 @@ function indexIn(list: 'month' | 'weekday', word: string, languages: readonly st
       names = Array.from({ length: list === 'month' ? 12 : 7 }, (_, i) => fold(format(day(i))));
       NAMES.set(list + language, names);
     }
-    const index = names.findIndex((name) => name.startsWith(word.replace(/\.$|(?<=^wed)s$/, '')));
+    const index = names.findIndex((name) =>
+      isWhole ? name === word : name.startsWith(word.replace(/\.$|(?<=^wed)s$/, '')),
+    );
     if (index >= 0) return index + 1;
   }
   return 0;
@@ -129,6 +137,15 @@ function written(text: string, languages: readonly string[], context: DateContex
     resolve({ ...place, day, month, ambiguous, year: year ? Number(year.padStart(4, '20')) : null }),
     earliest,
   );
+}
+
+/** "March" is its first day, or its last once it has begun. Only the whole name counts: Jan and Marc are people. */
+function monthStart(text: string, languages: readonly string[], today: PlainDate): PlainDate | null {
+  const [, name = '', year] = /^(\p{L}+)(?: (?:del? )?(\d{4}))?$/u.exec(text) ?? [];
+  const month = indexIn('month', name, languages, name !== 'sept');
+  if (!month) return null;
+  const first = today.with({ month, day: 1, year: Number(year ?? today.year + Number(month < today.month)) });
+  return first.equals(today.with({ day: 1 })) && today.day > 1 ? endOf(first, 'month') : first;
 }
 
 /** "Tomorrow", "übermorgen", "tra 2 settimane". */

@@ -4,6 +4,7 @@ import { addDays } from '../domain/calendar/zones.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { findDeadline } from './date-words.ts';
 import { findDates, nextDate, type ResolveDate, UNRESOLVED, type WrittenDate } from './dates.ts';
+import { anyOf } from './words.ts';
 
 export interface DueContext {
   /** First day of the meeting: the year of a due date written without one. */
@@ -11,6 +12,8 @@ export interface DueContext {
   /** The line is written on that day. Otherwise the date of "by Friday" is a guess, and its words stay. */
   readonly isToday?: boolean;
   readonly resolve?: ResolveDate | undefined;
+  /** "By June" is no date where June is in the meeting. */
+  isKnown?(name: string): boolean;
 }
 
 export const WORD = /[\p{L}\p{N}]/u;
@@ -22,8 +25,11 @@ const GOES_ON = /^(?:, \p{Ll}| (?!Update\b)\p{L})/u;
 const NEEDS_MORE = / (?:is|are|was|were|be|on|for|before|around|the|ist|sind|am|est|sont|le|es|el) $/;
 /** The date says what the task is about. */
 const NOT_DUE =
-  / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
+  / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
 const AMOUNT = /\b(?:reduce|cut|increase|raise|lower)\b.* by \d\/\d\.?$/i;
+/** Where a deadline may end before its line does. */
+const PHRASE_END = new RegExp(`(?<=\\b${anyOf('by')}.{3,30})(?:[,;.] | \\(| ${anyOf('goesOn')} )`, 'gi');
+const MOST_PHRASES = 6;
 /** "By 16 March" said in December is next year's. A date of so many days before is overdue. */
 const OVERDUE = 60;
 
@@ -72,13 +78,18 @@ function dueAt(line: string, from: number, date: WrittenDate, meeting: CalendarD
   return { start, end, date: value, named: date.named, isInSentence };
 }
 
-/** "By Friday" at the end, or before a last remark in brackets. */
-function dueInWords(line: string, from: number, { from: today, isToday, resolve }: DueContext): Due | null {
+/** "By Friday" at the end of the line or of a clause. */
+function dueInWords(
+  line: string,
+  from: number,
+  { from: today, isToday, resolve, isKnown }: DueContext,
+): Due | null {
   if (today === null) return null;
   const context = { today, resolve, earliest: addDays(today, -OVERDUE) };
-  for (const end of new Set([line.length, line.replace(/ \([^()]*\)\.?$/, '').length])) {
+  const ends = [...line.matchAll(PHRASE_END)].slice(0, MOST_PHRASES).map(({ index }) => index);
+  for (const end of [line.length, ...ends]) {
     const found = findDeadline(line.slice(from, end), context);
-    if (!found) continue;
+    if (!found || isKnown?.(/(?<= )\p{L}+(?=\W*$)/u.exec(line.slice(0, end))?.[0] ?? '')) continue;
     const start = from + found.to;
     const before = line.slice(0, start) + (/^\W*\w+ /.exec(line.slice(start))?.[0] ?? '');
     if (NOT_DUE.test(before) || AMOUNT.test(line)) return null;

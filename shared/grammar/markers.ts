@@ -23,8 +23,9 @@ const TICK = new RegExp(
 );
 /** A dash labels only a sentence: "Action - Plan 2027" is a title. */
 const LABEL_END = '\\s*:+| (?:[–—]|--?)(?= .* [a-z])';
+/** The label may stand in brackets, with or without its owner, and before the owner's: "[Action - Ann] call", "AI(Ann): call". */
 const ACTION = new RegExp(
-  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|\\[action(?: item)?\\]:?|#action\\b|(?:${anyOf('action')} ?(?=[([][^()[\\]]{2,60}[)\\]] ?: )|AI ?(?=[([]\\S{2,30}[)\\]] ?: )))\\s*`,
+  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#action\\b|${anyOf('action')} ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
   'i',
 );
 /** These label a line only before somebody's name: "AI Ann: call", but not "AI Act: what changes". */
@@ -37,7 +38,8 @@ const DECISION = new RegExp(
 const ABOUT_AI =
   /^\s*(?:[aA]i|AI\s*:\s*(?:(?:\p{Ll}.*|(?:\S+ ){0,4}\S*)\?\s*$|[Aa]n? |[Tt]he (?!.* (?:to|will) )))/u;
 /** Pictures only: a cross or a tick would say something. */
-const DECORATED = /^([\u{1F3A0}-\u{1F44C}\u{1F450}-\u{1F52F}]\uFE0F? )(\p{L}.*)/u;
+const DECORATED =
+  /^([\u{1F3A0}-\u{1F44C}\u{1F450}-\u{1F52F}\u{1F550}-\u{1F567}\u{1F680}-\u{1F6A7}]\uFE0F? )(\p{L}.*)/u;
 const REMARK = new RegExp(`^\\[(${SIMPLE_KINDS.join('|')})\\] `);
 /** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
 const LOUD_ACTION =
@@ -71,7 +73,11 @@ export function markerOf(text: string, people?: People): Marker | null {
   if (decision) return { kind: 'decision', length: decision[0].length, label: decision[0] };
   const action = ACTION.exec(text) ?? LOUD_ACTION.exec(text) ?? (people && beforeName(text, people));
   if (!action || ABOUT_AI.test(text)) return null;
-  return { kind: 'action', done: false, length: action[0].length, label: action[0] };
+  // The bracket of "[Action: everyone] call" would lose its pair.
+  const isOpen =
+    /[[(][^\])]*$/.test(action[0]) && !(people && readHead(text.slice(action[0].length), people));
+  const label = isOpen ? '' : action[0];
+  return { kind: 'action', done: false, length: label.length, label };
 }
 
 function beforeName(text: string, people: People): RegExpExecArray | null {

@@ -1,6 +1,6 @@
 // The grammar of motions in running text: which sentence moves or seconds one, and who does.
 
-import { anyOf } from './words.ts';
+import { anyOf, only, words } from './words.ts';
 
 export interface MotionText {
   /** The length of a label such as "Motion:". */
@@ -19,13 +19,18 @@ export const MOTION_LABEL: RegExp = new RegExp(
   `^(?:\\(?\\d{1,2}[.)] )?${anyOf('motion')}(?: #?[\\d./-]{1,12})?\\s?(?:[:–—] ?|- |$|M\\d+[b-z]* )`,
   'i',
 );
-const MOTION =
-  /^motion (?:to|that|by)\b|\bmotion (?:was |is )?(?:duly )?(?:made|moved)\b|\b(?:made|makes|offered|introduced) (?:a|the) motion|\bon (?:a )?motion (?:by|of|from|duly)|\bmotioned\b|^(?:it was )?moved(?: by|:| that)|^that .{3,200} be \w+ed\b|stellt den antrag/i;
+export const AMENDMENT: RegExp = new RegExp(
+  `^\\P{L}*(?:(?:${anyOf('article')}|an) )?${anyOf('amendment')}`,
+  'iu',
+);
+const MOTION = words(anyOf('moving'));
+const NO_MOTION = words(anyOf('noMotion'));
+const NOTHING = only(`${anyOf('nothing')}\\.?|[-–—]+`);
 /** These are motions only where a known person moves, or somebody seconds. */
 const MOVES = /\b(?:move[ds]|motions) (?:that|to (?!the |an? |another |new |next )(?=\p{Ll}))/u;
 const BARE_MOVER = /^(?:move[dr]:?|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
 const PROPOSER = /^Proposed (?:by )?\p{Lu}\S*(?: \p{Lu}\S*){0,2}$/u;
-const PROPOSES = /\b(?:move[ds]|mover|motions?|propose[dsr]|nominated|proposée?|propuest[oa])(?!\p{L})/iu;
+const PROPOSES = words(anyOf('moves'));
 const SECONDS =
   /\b(?<!\b(?:no|not|a|[Nn]obody|one) )seconde[dr]\b(?! to\b)|\b(?:second|2nd)(?: by\b|:|\.?$)|\bseconds\.?$|\b(?:moved|proposed|motion) by .{1,40}\bsupported by|appuyée? par|secundad[oa] por|, unterstützt von/i;
 const NAME = "(?:\\bvan )?\\p{Lu}[\\p{L}\\d'’.-]*(?: (?:\\p{Lu}[\\p{L}\\d'’.-]*|van|von|de)){0,3}";
@@ -33,24 +38,18 @@ const [NAME_BEFORE, NAME_AFTER] = [
   new RegExp(`(${NAME})(?: \\([^()]*\\))? $`, 'u'),
   new RegExp(`^${NAME}`, 'u'),
 ];
-const MOVER = [
-  /\b(?:moved|made|proposed|motion(?:ed)?(?: to [^,.;]{1,60}?)?|gestellt|proposée?|propuest[oa])(?: by:?| von| par| por) |\b(?:mover|moved|proposer|proposed): |\bon motion of |\ba propuesta de /i,
-  /\b(?:move[ds]|propose[ds]|motion(?:ed|s)|(?:made|makes|introduced) (?:a|the) motion|stellt den antrag)\b/i,
-] as const;
-const SECONDER = [
-  /\b(?:second(?:ed|er)?|2nd|supported|unterstützt|appuyée?|secundad[oa])(?: by:?|:| von| par| por) /i,
-  /\bsecond(?:ed|s)?\b/i,
-] as const;
+const MOVER = [new RegExp(`\\b${anyOf('movedBy')} `, 'iu'), words(anyOf('moved'))] as const;
+const SECONDER = [new RegExp(`\\b${anyOf('secondedBy')} `, 'iu'), /\bsecond(?:ed|s)?\b/i] as const;
 const NO_PERSON =
-  /^(?:It|He|She|They|We|I(?!\.)|This|These|The|Both|All|Two|B[yY]|Already|Duly|Motion|Amendments?|Minutes|TB[ACD])\b/;
+  /^(?:It|He|She|They|We|I(?!\.)|This|These|The|Both|All|Two|B[yY]|Already|Duly|Motion|Amendments?|Minutes|TB[ACD]|None|Nobody|No|N(?=\/A))\b/;
 const WHOSE = new RegExp(`seconded (${NAME})['’]s motion`, 'u');
 const PAIR = new RegExp(`\\((${NAME}) ?/ ?(${NAME})\\)`, 'u');
-const FORMULA =
-  /\b(?:a|the|it|this|that|was|and|by|on|duly|made|motion\w*|move[drs]|propose[dsr]|second\w*|2nd|supported|carried|passed|unanimously|all in favou?r|gestellt|unterstützt|von|proposée|appuyée|par|propuesta(?: de)?|secundada|por)\b|\P{L}/giu;
+const FORMULA = new RegExp(`\\b${anyOf('formula')}\\b|\\P{L}`, 'giu');
 
-/** What may be put to a vote without being a motion, or leave an office to another candidate. */
-export const PROPOSAL: RegExp =
-  /\b(?:propose[sd]|suggest(?:s|ed)) (?:by|that|to)\b|\b(?:nominated|declined|withdrew|not accept)\b|\bschl[aä]gt .{0,80}\bvor\b|\bpropo(?:se|ne) (?:de|que)\b/i;
+/** "Bo moved to approve" has its wording elsewhere. */
+export const BARE_APPROVAL: RegExp =
+  /\bto (?:approve|accept|adopt)(?: it| this)?(?:[,.;]| and |$)|\b(?:the|this) (?:\w+ )?(?:motion|resolution|above)\b/i;
+export const PROPOSAL: RegExp = words(anyOf('rival'));
 
 /** Where each sentence begins. */
 export function sentenceStarts(line: string): number[] {
@@ -66,6 +65,7 @@ export function readMotionText(
 ): MotionText | null {
   if (sentence.length > LONGEST_LINE) return null;
   const label = MOTION_LABEL.exec(sentence)?.[0].length ?? 0;
+  if (label > 0 ? NOTHING.test(sentence.slice(label)) : NO_MOTION.test(sentence)) return null;
   const isSeconded =
     SECONDS.test(sentence) && /seconde[dr]|move|motion|propos|propuest|gestellt|^second/i.test(line);
   if (label === 0 && !isSeconded && !PROPOSES.test(sentence) && !MOTION.test(sentence)) return null;
@@ -82,6 +82,14 @@ export function readMotionText(
   );
   const hasWording = rest.replace(FORMULA, '').length > 2 && !/^(?:This|That|It) was seconded/.test(rest);
   return { label, hasWording, mover, seconder };
+}
+
+/** The line begins with a motion in words, "Ann moved to buy a van", and not with one about another motion. */
+export function isNewMotion(line: string, isKnown: (name: string) => boolean): boolean {
+  const first = line.slice(0, sentenceStarts(line)[1]).trim();
+  const said = readMotionText(first, line, isKnown);
+  if (!said?.hasWording || BARE_APPROVAL.test(first) || /\bamend|\?$/i.test(first)) return false;
+  return said.mover !== undefined || MOTION.test(first);
 }
 
 /** "Seconded by Bo", else "Bo seconded", else "Seconded Bo". */

@@ -3,8 +3,9 @@
 import { type ActionContext, type ActionText, readActionText } from './action-text.ts';
 import { readDuty } from './assignees.ts';
 import { type Marker, markerOf, NO_OUTCOME } from './markers.ts';
-import { MOTION_LABEL, sentenceStarts } from './motion-text.ts';
+import { isNewMotion, MOTION_LABEL, sentenceStarts } from './motion-text.ts';
 import { CODE } from './names.ts';
+import { anyOf } from './words.ts';
 
 export type LineReading = {
   /** What is not sure is only offered. */
@@ -19,11 +20,8 @@ export type LineReading = {
 
 /** After a check box of a form: "Yes ☐ No", "Regular ☒ Special". */
 const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
-const DECIDED =
-  /^(?:(?:it (?:was|is)|we(?:'ve| have)?|the (?:group|meeting|team)(?: has)?|all) )?(?:agreed|decided|resolved) (?:that|to|on|against|not to)\s+\S|^agree(?:ment:|d [–—-]) \S|^we will (?!see\b|discuss\b|come back\b|return\b|be\b|have\b|need\b|probably\b|maybe\b)\p{L}/iu;
-/** These begin like a decision, and only tell or wonder. */
-const NOT_DECIDED =
-  /\?\s*$|\b(?:agreed|decided) that .*\bwould be\b|\b(?:not|yet to be) (?:agreed|decided)\b/i;
+const DECIDED = new RegExp(`^${anyOf('decided')}(?:['’]\\p{L}+)?\\s+\\S`, 'iu');
+const NOT_DECIDED = new RegExp(`\\?\\s*$|\\b${anyOf('undecided')}\\b`, 'i');
 /** A longer line without a label is a paragraph that tells something. */
 const LONGEST_SENTENCE = 300;
 
@@ -47,6 +45,7 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
   if (marker)
     return marker.kind === 'decision' ? { kind: 'decision', isSure: !/^D ?:/.test(line), from } : null;
   if (from > bullet) return NO_OUTCOME.test(words) ? null : { kind: 'motion', isSure: true, from };
+  if (isNewMotion(line, context.isKnown)) return { kind: 'motion', isSure: true, from };
   if (line.length > LONGEST_SENTENCE) return null;
   const head = readDuty(line, context);
   if (head)
@@ -60,7 +59,7 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
   return DECIDED.test(line) && !NOT_DECIDED.test(line) ? { kind: 'decision', isSure: false, from } : null;
 }
 
-export const isBox = ({ label }: Marker): boolean => !/\p{L}{2}/u.test(label);
+export const isBox = ({ label }: Marker): boolean => label !== '' && !/\p{L}{2}/u.test(label);
 
 /** "Action: none", or a box of a form. */
 export function saysNothing(line: string, marker: Marker): boolean {

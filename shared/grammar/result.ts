@@ -1,163 +1,231 @@
-// A result as a secretary types it, in any of the languages. What could be mistaken is not read, and stays words.
+// What a sentence says of a vote, whether it is typed, pasted or imported. What could be mistaken is not read, and stays words.
 
 import { parseCount } from '../domain/voting/record-vote.ts';
-import { type Count, OUTCOMES, type Outcome } from '../domain/voting/result.ts';
-import { countIn } from './counts.ts';
-import { readMotionText, sentenceStarts } from './motion-text.ts';
-import { anyOf, type Word } from './words.ts';
+import type { Count, Outcome } from '../domain/voting/result.ts';
+import { ABSTAINS, COUNTS, countIn, SCORE } from './counts.ts';
+import { MOTION_LABEL, readMotionText, sentenceStarts } from './motion-text.ts';
+import { isAll, isAllAlone, isStated, type Kind, kindsOf, type Stated, statedIn } from './vote-clause.ts';
+import { anyOf, words } from './words.ts';
 
-export interface TypedResult {
+export interface Vote {
+  readonly outcome: Stated | null;
+  /** The words that tell of the vote. */
+  readonly text: string;
+  /** Where they can be cut off, because a result holds all that they say: the length of what is left. */
+  readonly at?: number;
+}
+
+export interface Result {
   readonly count: Count | 'unanimous' | null;
   /** The outcome that the words state. */
   readonly stated: Outcome | null;
-  /** What the words name as their subject: "Motion passed", "Vote: 5-2". */
-  readonly of?: 'motion' | 'amendment' | 'vote';
+  /** What the words name as their subject. */
+  readonly of: 'motion' | 'amendment' | undefined;
 }
 
-/** The patterns are for folded text. */
-const fold = (text: string): string => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '').trim();
+/** Where a sentence stands: it states the motion, follows it, or follows a discussion. */
+export type Place = 'own' | 'near' | 'far';
 
-const folded = (...words: Word[]): string =>
-  anyOf(...words)
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '');
-
-const STATED: Readonly<Record<Outcome, string>> = {
-  carried: folded('carried'),
-  lost: `(?:not|nicht|non|no|pas) ${folded('carried')}|${folded('lost')}`,
-  withdrawn: folded('withdrawn'),
-  postponed: folded('postponed'),
-};
-const OUTCOME = `(${Object.values(STATED).join('|')})`;
-const SUBJECT = new RegExp(
-  `^(?:(?:the|this|der|la|le) |l['’])?(?:(${folded('motion')})|(${folded('amendment')})|${folded('vote', 'result')})(?:\\s?:| [–-]| ${folded('was')})? `,
-);
-const OUTCOME_FIRST = new RegExp(`^${OUTCOME}(?:[\\s,:]+(.+))?$`, 'u');
-const OUTCOME_LAST = new RegExp(`^(.+?)[\\s,]+${OUTCOME}$`, 'u');
-/** At the end, or at the start of the last clause. "That it be rejected" is what is moved. */
-const IN_WORDING = new RegExp(`(?<!\\bbe )\\b${OUTCOME}$|[,;:.(–—] ?${OUTCOME}\\b[^,;:.]*$`, 'u');
-
+/** "And" stays with the clause before it, and does not divide "be read and approved". */
+const CLAUSE_END =
+  /[.!](?:\s|$)|[;()[\]|\n]|\s[–—-]\s|, (?:and |but |which )?| (?:which|but) |(?<=(?<!\bbe (?:\S+ ){0,2}\S+d) and) /i;
+const [FORMAL, EXCEPTION] = [words(anyOf('formal')), words(anyOf('exception'))];
+const [CASTING_VOTE, SUPERMAJORITY] = [words(anyOf('castingVote')), words(anyOf('supermajority'))];
+const UNANIMOUS = words(`(?<!${anyOf('not', 'hardly')} )${anyOf('unanimous', 'allOf')}`);
 const FIGURE = '(?:0|[1-9]\\d{0,2})';
 /** None looks like a part of a date. */
 const THREE_FIGURES = new RegExp(`^${FIGURE}(?:[-–:]${FIGURE}){2}$`);
 const TIME = /^\d+:\d+$|^\d+:\d\d:\d\d$/;
-/** All that a count may consist of. */
-const COUNT_WORDS = new RegExp(
-  `\\b(?:${folded('for', 'against', 'abstaining', 'votes', 'with', 'and', 'zero', 'one', 'two')}|none|to|zu)\\b|[\\d\\s,;:=/()–-]`,
-  'g',
-);
-
 const SET_OFF = /(?:[,;:.(–—]|\s-)\s*$/;
 /** "Must be approved unanimously" is a part of the motion. */
-const IN_SENTENCE =
-  /\b(?:be|is|are|was|were|if|unless|when|only|not|nur|nicht|wird|werden|wenn|etre|est|sont|soit|pas|non|si|ser|es|sea|no)$/;
-const BEFORE_DATE = /\b(?:on|by|of|from|until|am|bis|ab|vom|zum|le|du|au|el|del|al)$/;
-/** No result is longer. */
+const IN_SENTENCE = words(`${anyOf('unreal', 'was', 'not', 'onlyIf')}$`);
+const BEFORE_DATE = words(`${anyOf('beforeDate')}$`);
+/** Words that a result cannot hold. */
+const MORE: readonly Kind[] = [
+  'other',
+  'aside',
+  'allOf',
+  'matter',
+  'reason',
+  'unreal',
+  'resolved',
+  'lacking',
+];
+/** No result alone is longer. */
 const LONGEST = 100;
 
-function outcomeNamed(word: string | undefined): Outcome | null {
-  return OUTCOMES.find((outcome) => new RegExp(`^(?:${STATED[outcome]})$`, 'u').test(word ?? '')) ?? null;
-}
+export const clausesOf = (text: string): string[] =>
+  text.split(CLAUSE_END).flatMap((clause) => clause.trim() || []);
 
-/** `isVote`: other words say that this is a vote, so "5 to 2" is a count. */
-function figuresIn(words: string, isVote: boolean): TypedResult['count'] {
-  const bare = words.replace(/^\((.*)\)$/, '$1');
-  if (/^all (?:in favou?r|ayes?)$/.test(bare)) return 'unanimous';
-  const count = parseCount(bare) ?? (bare.replace(COUNT_WORDS, '') === '' ? countIn(bare, isVote) : null);
-  if (!count || count === 'unanimous') return count;
-  // No figure may be left over.
-  const sum = (bare.match(/\d+/g) ?? []).reduce((all, figure) => all + Number(figure), 0);
-  return [0, count.abstain].includes(sum - count.yes - count.no) ? count : null;
-}
-
-function bareOf(text: string): string {
-  return fold(text)
+const trimmed = (text: string): string =>
+  text
+    .trim()
     .replace(/[.!]$/, '')
     .replace(/^\((.*)\)$/, '$1');
+
+/** `present` is the number of voters, where it is known. */
+export function readVote(sentence: string, place: Place, present: number | null = null): Vote | null {
+  if (/\?\s*$/.test(sentence)) return null;
+  if (place === 'own')
+    return readEnding(sentence, present) ?? readClauses(sentence.replace(MOTION_LABEL, ''), true);
+  const vote = readAlone(sentence) ?? readClauses(sentence, false);
+  if (!vote || place === 'near') return vote;
+  const kinds = kindsOf(sentence);
+  const isOfMotion = kinds.some((kind) => ['motion', 'amendment', 'resolution', 'vote'].includes(kind));
+  if (isOfMotion || FORMAL.test(sentence) || countOf(vote.text, vote.outcome) || !vote.outcome) return vote;
+  // A lone "Lost" far below may be about this motion, and then no later "Carried" is.
+  return kinds.length === 1 && vote.outcome !== 'carried' ? { outcome: 'unclear', text: '' } : null;
 }
 
-/** All of `text`: a count, an outcome, or both in either order. */
-export function readResult(text: string): TypedResult | null {
-  const all = text.length > LONGEST ? '' : bareOf(text);
-  const [subject = '', motion, amendment] = SUBJECT.exec(all) ?? [];
-  const words = all.slice(subject.length);
-  const [first, last] = [OUTCOME_FIRST.exec(words), OUTCOME_LAST.exec(words)];
-  const [outcome, figures] = first ? [first[1], first[2]] : last ? [last[2], last[1]] : [undefined, words];
-  if (TIME.test(all)) return null;
-  const count = figures === undefined ? null : figuresIn(figures, Boolean(outcome ?? subject));
-  const of = motion ? 'motion' : amendment ? 'amendment' : 'vote';
-  // "Motion 12" and "Amendment 2-1" are numbers.
-  if (of !== 'vote' && !outcome) return null;
-  return count || figures === undefined
-    ? { count, stated: outcomeNamed(outcome), ...(subject && { of }) }
-    : null;
+function readClauses(sentence: string, isOwn: boolean): Vote | null {
+  const clauses = clausesOf(sentence).map((text) => ({ text, kinds: kindsOf(text) }));
+  const outcomes = clauses.map(({ text, kinds }, index): Stated | null | undefined => {
+    const isCounted = hasCount(text, kinds);
+    // "Lost and found"
+    if (kinds.length === 2 && kinds[1] === 'and' && !FORMAL.test(text)) return undefined;
+    if (isOwn && !isBesideWording(text, kinds, index)) return isCounted && index > 0 ? null : undefined;
+    const stated = statedIn(kinds);
+    if (stated === 'unclear' && CASTING_VOTE.test(sentence)) return null;
+    return stated ?? (isCounted || isAllAlone(kinds) ? null : undefined);
+  });
+  const first = outcomes.findIndex((outcome) => outcome !== undefined);
+  if (first < 0) return null;
+  const isFailed = clauses.some(({ kinds }) => (statedIn(kinds, true) ?? 'carried') !== 'carried');
+  const implied = !isFailed && clauses.some(({ kinds }) => isAllAlone(kinds)) ? 'carried' : null;
+  const [outcome = implied, other] = new Set(outcomes.filter(Boolean));
+  const told = clauses.slice(EXCEPTION.test(sentence) && !isOwn ? 0 : first).map(({ text }) => text);
+  return { outcome: other ? 'unclear' : outcome, text: told.join(', ') };
 }
 
-/** The result that ends a motion's `text`, and the length of the wording before it. `present` is the number of voters. */
-export function readEnding(
-  text: string,
-  present: number | null,
-): (TypedResult & { readonly at: number }) | null {
+function hasCount(clause: string, kinds: readonly Kind[]): boolean {
+  const head = clause.length < 40 ? clause : clause.slice(0, 16);
+  return (
+    COUNTS.flat().some((side) => side.test(head)) ||
+    /^\d\d?-\d\d?-\d(?: |$)/.test(clause) ||
+    (ABSTAINS.test(clause) && clause.length < 60) ||
+    (kinds.includes('vote') && SCORE.test(clause))
+  );
+}
+
+/** In the sentence that states a motion, "approved by the auditor" is a part of what is moved. */
+function isBesideWording(clause: string, kinds: readonly Kind[], index: number): boolean {
+  const subject = kinds.find((kind) => kind !== 'article');
+  if (!kinds.includes('other') || subject === 'resolved') return true;
+  // "Motion to adjourn passes"
+  if (index === 0) return subject === 'motion' && kinds[1] === 'about' && FORMAL.test(clause);
+  return subject === 'motion' || FORMAL.test(clause) || kinds.some(isAll) || SCORE.test(clause);
+}
+
+/** Nothing but a count, an outcome, or both. */
+function readAlone(text: string): Vote | null {
+  const bare = trimmed(text);
+  const kinds = text.length > LONGEST || TIME.test(bare) ? [] : kindsOf(bare);
+  if (kinds.some((kind) => MORE.includes(kind)) || kinds.filter(isStated).length > 1) return null;
+  const outcome = kinds.length > 0 ? (readClauses(bare, false)?.outcome ?? null) : 'unclear';
+  // "Amendment 2-1" is a number.
+  const isScore =
+    outcome !== null || ['vote', 'result'].includes(kinds[0] ?? '') || parseCount(bare) !== null;
+  const count = countIn(bare, isScore);
+  // No figure may be left over.
+  const sum = (bare.match(/\d+/g) ?? []).reduce((all, figure) => all + Number(figure), 0);
+  const isHeld = count
+    ? [0, count.abstain].includes(sum - count.yes - count.no)
+    : outcome && !kinds.some((kind) => ['figure', 'against', 'abstaining', 'manner', 'with'].includes(kind));
+  return isHeld && outcome !== 'unclear' ? { outcome, text: bare, at: 0 } : null;
+}
+
+/** The words at the end of a motion that are nothing but its result. */
+function readEnding(text: string, present: number | null): Vote | null {
   for (const { index } of text.matchAll(/(?<=\s)\S/g)) {
-    if (text.length - index > LONGEST) continue;
-    const [before, ending] = [text.slice(0, index), text.slice(index)];
-    const result = readResult(ending);
-    const isSetOff = SET_OFF.test(before) || ending.startsWith('(');
-    const wording = result ? before.replace(/[\s,;:–—-]+$/, '') : '';
-    if (!result || !wording || !isUnmistakable(result, bareOf(ending), fold(wording), isSetOff, present))
-      continue;
-    const [, atEnd, inClause] = IN_WORDING.exec(fold(wording)) ?? [];
-    const stated = result.stated ?? outcomeNamed(atEnd ?? inClause);
+    const vote = text.length - index > LONGEST ? null : readAlone(text.slice(index));
+    const before = vote ? text.slice(0, index) : '';
+    const wording = before.replace(/[\s,;:–—-]+$/, '');
+    const isSetOff = SET_OFF.test(before) || text[index] === '(';
+    if (!vote || !wording || !isUnmistakable(vote, wording, isSetOff, present)) continue;
+    // The outcome may stand in the wording: "Sell lost 3-1-1". But "that it be rejected" is what is moved.
+    const [last = [], earlier] = clausesOf(wording).map(kindsOf).reverse();
+    const said = [last.at(-2) !== 'unreal' && last.at(-1), earlier && last[0]]
+      .map((kind) => kind || undefined)
+      .find(isStated);
+    if (!said || kindsOf(vote.text).some(isStated)) return { ...vote, at: wording.length };
     // Of "was rejected, unanimously" only a part would be taken.
-    if (result.count === 'unanimous' && !result.stated && stated && stated !== 'carried') return null;
-    return { ...result, stated, at: wording.length };
+    return said !== 'carried' && vote.outcome ? null : { ...vote, outcome: said, at: wording.length };
   }
   return null;
 }
 
 function isUnmistakable(
-  { count, stated, of }: TypedResult,
-  ending: string,
+  { text, outcome }: Vote,
   wording: string,
   isSetOff: boolean,
   present: number | null,
 ): boolean {
-  if (of) return isSetOff;
-  if (stated) return isSetOff || (count === 'unanimous' && !IN_SENTENCE.test(wording));
-  if (THREE_FIGURES.test(ending)) return isSetOff || !BEFORE_DATE.test(wording);
-  if (!count || count === 'unanimous' || /\p{L}/u.test(ending)) return isSetOff;
+  if (THREE_FIGURES.test(text)) return isSetOff || !BEFORE_DATE.test(wording);
+  const count = countOf(text, outcome);
+  if (count === 'unanimous' && !isSetOff) {
+    const kinds = kindsOf(text);
+    return kinds.length === 2 && kinds.some(isStated) && !IN_SENTENCE.test(wording);
+  }
+  if (!count || count === 'unanimous' || /\p{L}/u.test(text)) return isSetOff;
   // Two figures may be hours or ages, unless they are no range and account for everybody.
   return isSetOff && count.abstain === 0 && count.yes > count.no && count.yes + count.no === present;
+}
+
+function countOf(text: string, outcome: Stated | null): Result['count'] {
+  const isUnanimous = outcome !== null && UNANIMOUS.test(text) && !EXCEPTION.test(text);
+  const isScore =
+    outcome !== 'postponed' || kindsOf(text).every((kind) => !MORE.includes(kind) && kind !== 'about');
+  return countIn(text, isScore) ?? (isUnanimous ? 'unanimous' : null);
+}
+
+/** What all that is said of one vote comes to. `null` where that is no result, or two. */
+export function resultOf(votes: readonly Vote[]): Result | null {
+  const [stated = null, other] = new Set(votes.map(({ outcome }) => outcome).filter(Boolean));
+  const text = votes.map((vote) => vote.text).join('; ');
+  if (stated === 'unclear' || other || (!stated && SUPERMAJORITY.test(text))) return null;
+  const count = countOf(text, stated);
+  const of = kindsOf(text).find((kind) => kind === 'motion' || kind === 'amendment');
+  return (stated ?? count) && { stated, count, of };
 }
 
 /** Whether the last words would be a result in a line of their own. An outcome alone is too common a word. */
 export function mayEndInCount(text: string): boolean {
   const end = text.slice(-LONGEST);
-  return [...end.matchAll(/(?<=\s)\S/g)].some(({ index }) => readResult(end.slice(index))?.count);
+  return [...end.matchAll(/(?<=\s)\S/g)].some(({ index }) => {
+    const vote = readAlone(end.slice(index));
+    return vote && countOf(vote.text, vote.outcome);
+  });
 }
 
 export interface VoteLine {
-  readonly result: TypedResult | null;
+  readonly result: Result | null;
+  /** The length of the line without the words that `result` holds. */
+  readonly at: number | undefined;
   readonly mover: string | undefined;
   readonly seconder: string | undefined;
 }
 
-/** What a line says of the motion above it: "Seconded by Bo. Nobody objected. The motion carries." `null` for a new motion. */
-export function readVoteLine(text: string, isKnown: (name: string) => boolean): VoteLine | null {
-  const sentences = sentenceStarts(text).map((from, i, starts) => text.slice(from, starts[i + 1]).trim());
-  const parts = sentences.map((sentence) => {
-    const ending = readEnding(sentence, null);
-    const said = readMotionText(sentence.slice(0, ending?.at), text, isKnown);
-    const result = readResult(sentence) ?? (said && ending);
-    // Among other sentences, a lone "Agreed" may be said of anything.
-    return { said, result: said || sentences.length === 1 || result?.of || result?.count ? result : null };
+/** What a line says of a motion: "Seconded by Bo. Nobody objected. The motion carries." `null` for a new motion below it. */
+export function readVoteLine(
+  text: string,
+  place: Place,
+  isKnown: (name: string) => boolean,
+  present: number | null,
+): VoteLine | null {
+  const whole = place === 'own' ? readEnding(text, present) : readAlone(text);
+  let here = place;
+  const parts = sentenceStarts(text).map((from, i, starts) => {
+    const sentence = text.slice(from, starts[i + 1]).trim();
+    const said = readMotionText(sentence, text, isKnown);
+    const vote = readVote(sentence, said?.hasWording ? 'own' : here, present);
+    here = said || vote || here === 'own' ? 'near' : 'far';
+    return { said, vote };
   });
-  const [stated = null, other] = new Set(parts.flatMap(({ result }) => result?.stated ?? []));
-  if (other || parts.some(({ said, result }) => said?.hasWording && !result?.of)) return null;
-  const results = parts.flatMap(({ result }) => result ?? []);
-  const count = results.findLast((result) => result.count)?.count ?? null;
+  if (place !== 'own' && parts.some(({ said }) => said?.hasWording)) return null;
+  const votes = parts.flatMap(({ vote }) => vote ?? []);
   return {
-    result: results.length > 0 ? { ...results.find(({ of }) => of), count, stated } : null,
+    result: resultOf(place === 'own' && whole && votes.length < 2 ? [whole] : votes),
+    at: whole?.at,
     mover: parts.find(({ said }) => said?.mover)?.said?.mover,
     seconder: parts.find(({ said }) => said?.seconder)?.said?.seconder,
   };

@@ -1,9 +1,15 @@
 // The grammar's words as sources of patterns, in English, German, French and Spanish. A line may be in any of them, whatever
 // the interface shows.
 
-import type { Translations } from '../domain/language.ts';
+import { TASK_WORDS } from './task-words.ts';
+import { VOTE_WORDS } from './vote-words.ts';
+
+/** A language may have none. */
+type WordTable = Readonly<Record<string, readonly [en: string, de?: string, fr?: string, es?: string]>>;
 
 export const WORDS = {
+  ...TASK_WORDS,
+  ...VOTE_WORDS,
   action: [
     'action(?: item| point)?(?:[ -]A?\\d{1,4})?|to[ -]?do',
     'aufgabe|aktion',
@@ -18,11 +24,9 @@ export const WORDS = {
   ],
   /** These label a decision only before a colon. */
   agreed: ['agreed|consensus', 'konsens', 'consensus', 'consenso'],
-  motion: ['motion', 'antrag', 'motion', 'moci[oó]n'],
-  amendment: ['amendment', '[aä]nderungsantrag', 'amendement', 'enmienda'],
   /** What a form holds where there is no action or decision. */
   nothing: [
-    'none(?: required| taken| needed| yet)?|no (?:further )?(?:actions?|decisions?)(?: required| needed| yet)?|nil|n/?a',
+    '(?:none|no (?:further )?(?:action|decision|motion)s?)(?: was| were)?(?: required| taken| needed| made| proposed| yet| today| at this time)?|nil|n/?a',
     '(?:noch )?keiner?',
     'aucune?|néant',
     'ningun[oa]',
@@ -73,42 +77,7 @@ export const WORDS = {
   three: ['three', 'drei', 'trois', 'tres'],
   four: ['four', 'vier', 'quatre', 'cuatro'],
   five: ['five', 'f[uü]nf', 'cinq', 'cinco'],
-
-  carried: [
-    'carrie[ds]|passe[ds]|adopted|approved|accepted|agreed|resolved',
-    'angenommen|beschlossen|genehmigt|zugestimmt',
-    '(?:adopt|approuv|accept)ée?s?',
-    '(?:aprob|acept)ad[oa]s?|se aprueba|se aprobó',
-  ],
-  lost: [
-    'defeated|fail(?:ed|s)|lost|rejected|denied|fell|voted down',
-    'abgelehnt',
-    '(?:rejet|refus)ée?',
-    'rechaz(?:ad[oa]|[aó])',
-  ],
-  withdrawn: ['withdr\\p{L}+', 'zurückgezogen', 'retirée?', 'retirad[oa]'],
-  postponed: [
-    'postponed|deferred|put off|held over',
-    'vertagt|zurückgestellt',
-    '(?:report|ajourn)ée?',
-    'aplazad[oa]',
-  ],
-  vote: ['vote[ds]?', 'abstimmung', 'vote', 'votaci[oó]n'],
-  result: ['result|outcome', '(?:abstimmungs)?ergebnis', 'résultat', 'resultado'],
-  /** Between "the motion" and what became of it. */
-  was: ['was|is|has(?: been)?', 'wurde|wird|ist', 'est|a été', 'fue|es|queda|ha sido'],
-  for: ['for|in favou?r|ayes?|yeas?|yes', 'ja|daf[uü]r', 'pour', 'a favor'],
-  against: ['against|opposed|nays?|noes|no', 'nein|dagegen|gegenstimmen?', 'contre', 'en contra'],
-  abstaining: [
-    'abstentions?|abstain(?:ed|ing|s)?',
-    'enthaltung(?:en)?',
-    'abstentions?',
-    'abstenci[oó]n(?:es)?',
-  ],
-  votes: ['votes?|voted', 'stimmen?', 'voix', 'votos?'],
-  with: ['by|with', 'mit|bei', 'par|avec', 'por|con'],
-  zero: ['no|zero|without', 'keine|ohne', 'sans', 'sin'],
-} as const satisfies Readonly<Record<string, Translations>>;
+} as const satisfies WordTable;
 
 export type Word = keyof typeof WORDS;
 
@@ -116,7 +85,10 @@ export const NUMBERS: readonly Word[] = ['zero', 'one', 'two', 'three', 'four', 
 
 /** The source of a pattern for any of these, in any language. */
 export function anyOf(...words: Word[]): string {
-  return `(?:${words.flatMap((word) => WORDS[word]).join('|')})`;
+  return `(?:${words
+    .flatMap((word) => WORDS[word])
+    .filter(Boolean)
+    .join('|')})`;
 }
 
 /** Matches a text that is nothing else. */

@@ -14,13 +14,7 @@ import {
 import { countOf, type MotionResult, NO_RESULT, OUTCOMES } from '../../../shared/domain/voting/result.ts';
 import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
 import { readMotionText } from '../../../shared/grammar/motion-text.ts';
-import {
-  mayEndInCount,
-  readEnding,
-  readResult,
-  readVoteLine,
-  type TypedResult,
-} from '../../../shared/grammar/result.ts';
+import { mayEndInCount, type Result, readVoteLine } from '../../../shared/grammar/result.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import type { Command } from '../typed/choice.ts';
@@ -34,49 +28,43 @@ import { amend, type Motion, motionAt, motionsOf, recordResult, type VotingHost 
 export function applyVote(tr: Transaction, host: VotingHost, writing: Writing, keepsLine = false): void {
   const { $from } = tr.selection;
   const text = $from.parent.textBetween(0, $from.parent.content.size, ' ', ' ');
-  if ($from.parent.type.name === 'motion') {
-    const ending = readEnding(text, host.floor().conditions.present);
-    const motion = motionAt(tr.doc, $from.before())?.motion;
-    const change = ending && motion && checkedChange(ending, motion, host.floor());
-    if (change)
-      recordResult(tr.delete($from.start() + ending.at, $from.end()), motion.pos, change, host.floor());
-    return;
-  }
-  if ($from.parent.type.name !== 'paragraph' || $from.node(-1).type.name === 'actionItem') return;
+  const isOwn = $from.parent.type.name === 'motion';
+  if (!isOwn && ($from.parent.type.name !== 'paragraph' || $from.node(-1).type.name === 'actionItem')) return;
   const above = motionsOf(tr.doc).filter(({ motion }) => motion.pos < $from.pos);
-  const said = above.length > 0 && readVoteLine(text, writing.isKnown);
-  const motion = said && pendingIn(above, said.result);
-  if (!said || !motion) return;
-  const isNear = tr.doc
-    .textBetween(motion.pos + motion.node.nodeSize, $from.before(), '\n')
-    .split('\n')
-    .every((line) => line === '' || readMotionText(line, line, writing.isKnown)?.hasWording === false);
+  const motion = isOwn ? above.at(-1)?.motion : pendingIn(above);
+  if (!motion) return;
+  const isNear =
+    isOwn ||
+    tr.doc
+      .textBetween(motion.pos + motion.node.nodeSize, $from.before(), '\n')
+      .split('\n')
+      .every((line) => line === '' || readMotionText(line, line, writing.isKnown)?.hasWording === false);
+  const place = isOwn ? 'own' : isNear ? 'near' : 'far';
+  const said = readVoteLine(text, place, writing.isKnown, host.floor().conditions.present);
+  if (!said || (!isOwn && said.result?.of === (motion.attrs.amendment ? 'motion' : 'amendment'))) return;
   for (const role of ['mover', 'seconder'] as const) {
     const id = isNear && !motion.attrs[role] && writing.idOf(said[role] ?? '');
     if (id) tr.setNodeAttribute(motion.pos, role, id);
   }
-  // After a discussion, "Postponed" may be said of anything.
-  const { result } = said;
-  const isMeant =
-    result && (isNear || result.count || (result.of && result.of !== 'vote') || /^carried\.?$/i.test(text));
-  const change = isMeant && checkedChange(result, motion, host.floor());
+  // Words that stay in a motion are read only once.
+  const isNew = said.at !== undefined || !motion.attrs.result || !isOwn;
+  const change = said.result && isNew && checkedChange(said.result, motion, host.floor());
   if (!change) return;
-  if (!keepsLine && readResult(text)) tr.delete($from.start(), $from.end());
+  if (said.at !== undefined && (isOwn || !keepsLine)) tr.delete($from.start() + said.at, $from.end());
   recordResult(tr, motion.pos, change, host.floor());
 }
 
 /** The last motion or one of its amendments, where it is clear which of them a result is about. */
-function pendingIn(above: readonly Standing<Motion>[], result: TypedResult | null): Motion | undefined {
+function pendingIn(above: readonly Standing<Motion>[]): Motion | undefined {
   const main = above.at(-1)?.amends ?? above.at(-1)?.motion;
   const pending = above.flatMap(({ motion, amends }) =>
     (amends ?? motion) === main && !outcomeOf(motion.attrs.result) ? motion : [],
   );
   const last = pending.at(-1);
-  if (!last || result?.of === (last.attrs.amendment ? 'motion' : 'amendment')) return undefined;
-  return pending.length > 1 && mayEndInCount(last.node.textContent) ? undefined : last;
+  return last && pending.length > 1 && mayEndInCount(last.node.textContent) ? undefined : last;
 }
 
-function checkedChange(typed: TypedResult, { attrs }: Motion, { conditions }: Floor): ResultChange | null {
+function checkedChange(typed: Result, { attrs }: Motion, { conditions }: Floor): ResultChange | null {
   const change = changeFor(typed, attrs.result, conditions.present);
   const outcome =
     change && outcomeOf(changeResult(attrs.result, change, conditionsFor(attrs, conditions), ''));
@@ -84,7 +72,7 @@ function checkedChange(typed: TypedResult, { attrs }: Motion, { conditions }: Fl
 }
 
 function changeFor(
-  { count, stated }: TypedResult,
+  { count, stated }: Result,
   old: MotionResult | null,
   present: number | null,
 ): ResultChange | null {

@@ -1,8 +1,9 @@
-import { AND } from '../../grammar/assignees.ts';
+import { AND, type Head, NOBODY, namesIn, readOwners } from '../../grammar/assignees.ts';
 import { findDates } from '../../grammar/dates.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../../grammar/markers.ts';
+import { BODY, isPersonal, looksLikeName } from '../../grammar/names.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
-import { markedAssignees } from '../corrections/marked-assignees.ts';
+import type { PeopleBook } from '../recognise/people/people-book.ts';
 import type { Corrected } from '../tree/corrected.ts';
 import { textOf } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
@@ -52,7 +53,28 @@ export function correctedLine(
     const { motion, task: words } = context.motions.beforeTask(content, line);
     const isDue = mark.due && findDates(mark.due).length > 0 && findDates(text).length === 0;
     const task = isDue ? [...words, { type: 'text', text: ` (due ${mark.due})` } as const] : words;
-    const assignees = markedAssignees(inlineText(task), context.people, mark);
+    const assignees = ownersOf(inlineText(task), context.people, mark);
     return [...motion, actionNode(task, marker?.kind === 'action' && marker.done, line, context, assignees)];
   }
+}
+
+/** Those of its cell, else of its words, else of its row or of the lines above it. No assignee is better than a wrong one. */
+function ownersOf(text: string, people: PeopleBook, mark: Corrected): Head {
+  const { assignee: cell = '', commonWords, row = [], above = [] } = mark;
+  const isKnown = (name: string): boolean => people.isKnown(people.meant(name));
+  // Where attendees are listed, it takes a strong sign to believe in anybody else.
+  const isLikely = (name: string, isFirm: boolean): boolean =>
+    (isFirm || !people.hasList()) && isPersonal(name) && !commonWords?.has(name.toLowerCase());
+  const named = namesIn(cell);
+  if (cell && named.every((name) => isKnown(name) || (looksLikeName(name, true) && !BODY.test(name))))
+    return { ...NOBODY, assignees: named, end: text.startsWith(`${cell} — `) ? cell.length + 3 : 0 };
+  const own = readOwners(text, { isKnown, isLikely });
+  if (own.assignees.length > 0) return own;
+  const lead = (line: string): string[] =>
+    line.endsWith(':') ? readOwners(`${line.slice(0, -1)} do`, { isKnown, isLikely }).assignees : [];
+  const around = [...row, ...above.toReversed()].flatMap((line) => [
+    namesIn(line.replace(/^\P{L}+|:$/gu, '')),
+    lead(line),
+  ]);
+  return { ...NOBODY, assignees: around.find((names) => names.length > 0 && names.every(isKnown)) ?? [] };
 }

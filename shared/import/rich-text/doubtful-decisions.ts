@@ -1,7 +1,7 @@
 // Turns decisions that were not adopted back into the lines that they were read from.
 
 import { plainText } from '../../domain/registers/registers.ts';
-import { isAdopted } from '../../grammar/verdicts.ts';
+import { isAdopted } from '../../grammar/adoption.ts';
 import { message } from '../../i18n/message.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { RichBlock } from '../../text/rich-text.ts';

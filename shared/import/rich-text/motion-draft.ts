@@ -4,9 +4,14 @@ import { plainText } from '../../domain/registers/registers.ts';
 import { asVoted } from '../../domain/voting/motions.ts';
 import { type MotionResult, NO_RESULT } from '../../domain/voting/result.ts';
 import { isRuling } from '../../domain/voting/tally.ts';
-import { countIn } from '../../grammar/counts.ts';
-import { type MotionText, readMotionText, sentenceStarts } from '../../grammar/motion-text.ts';
-import { AMENDMENT, EXCEPTION, UNANIMOUS, type Verdict, verdictOf } from '../../grammar/verdicts.ts';
+import {
+  AMENDMENT,
+  BARE_APPROVAL,
+  type MotionText,
+  readMotionText,
+  sentenceStarts,
+} from '../../grammar/motion-text.ts';
+import { readVote, resultOf, type Vote } from '../../grammar/result.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
 import type { PeopleBook } from '../recognise/people/people-book.ts';
 
@@ -23,16 +28,13 @@ export interface Draft {
   readonly line: number;
   /** The last one has the wording. */
   readonly blocks: RichBlock[];
-  readonly verdicts: Verdict[];
+  readonly verdicts: Vote[];
   /** Sentences since the last one about it. */
   distance: number;
   amendment?: 'open' | 'closed';
 }
 
 export const NEAR = 3;
-/** "Bo moved to approve" has its wording elsewhere. */
-const BARE_APPROVAL =
-  /\bto (?:approve|accept|adopt)(?: it| this)?(?:[,.;]| and |$)|\b(?:the|this) (?:\w+ )?(?:motion|resolution|above)\b/i;
 const VOTED = /\b(?:approved|adopted|carried|passed|elected|unanimous\w*)\b/i;
 
 interface Sentence {
@@ -48,8 +50,7 @@ export function sentencesOf(text: string, isPerson: (name: string) => boolean): 
   return sentenceStarts(text).map((from, i, starts) => {
     const to = starts[i + 1] ?? text.length;
     const sentence = text.slice(from, to).trim();
-    const isVote =
-      sentence.length < 80 && verdictOf(sentence, sentence.length < 30 ? 'near' : 'far') !== null;
+    const isVote = sentence.length < 80 && readVote(sentence, sentence.length < 30 ? 'near' : 'far') !== null;
     return { from, to, sentence, said: readMotionText(sentence, text, isPerson), isVote };
   });
 }
@@ -110,20 +111,16 @@ export function isAmendment(draft: Draft, sentence: string, said: MotionText | n
   const isMoved = AMENDMENT.test(sentence) || (said !== null && /\bamend/i.test(sentence));
   if (/\b(?:instead|stattdessen)\b/i.test(sentence)) draft.amendment ??= 'closed';
   if (!isMoved && draft.amendment !== 'open') return false;
-  draft.amendment = verdictOf(sentence.replace(/amendment/i, 'motion'), 'near')?.outcome ? 'closed' : 'open';
+  draft.amendment = readVote(sentence.replace(/amendment/i, 'motion'), 'near')?.outcome ? 'closed' : 'open';
   return true;
 }
 
 /** `null` where the text gives no outcome, or two. */
-export function resultOf(verdicts: readonly Verdict[], wording: string): MotionResult | null {
-  const [declared = null, other] = new Set(verdicts.map(({ outcome }) => outcome).filter(Boolean));
-  if (declared === 'unclear' || other) return null;
-  const text = verdicts.map((verdict) => verdict.text).join('; ');
-  if (!declared && /two.thirds|2\/3|supermajority|zweidrittel|deux tiers|dos tercios/i.test(text))
-    return null;
-  const isAll = declared === 'carried' && UNANIMOUS.test(text) && !EXCEPTION.test(text);
-  const count = countIn(text, declared !== 'postponed') ?? (isAll ? 'unanimous' : null);
-  const result: MotionResult = { ...NO_RESULT, declared, count, wording: asVoted(wording) };
+export function recordOf(verdicts: readonly Vote[], wording: string): MotionResult | null {
+  const read = resultOf(verdicts);
+  if (!read) return null;
+  const count = read.count === 'unanimous' && read.stated !== 'carried' ? null : read.count;
+  const result: MotionResult = { ...NO_RESULT, declared: read.stated, count, wording: asVoted(wording) };
   // "Defeated 5-2" may give the larger side first.
-  return isRuling(result) ? { ...result, count: null } : (declared ?? count) && result;
+  return isRuling(result) ? { ...result, count: null } : result;
 }

@@ -5,7 +5,7 @@ import type { DecisionId } from '../../domain/ids.ts';
 import { plainText } from '../../domain/registers/registers.ts';
 import type { MotionResult } from '../../domain/voting/result.ts';
 import { PROPOSAL } from '../../grammar/motion-text.ts';
-import { verdictOf } from '../../grammar/verdicts.ts';
+import { readVote } from '../../grammar/result.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { MotionNode, RichBlock, RichInline } from '../../text/rich-text.ts';
@@ -19,7 +19,7 @@ import {
   isResolutionOf,
   isSettled,
   NEAR,
-  resultOf,
+  recordOf,
   sentencesOf,
 } from './motion-draft.ts';
 import { inlineText, sliceInline } from './rich-inline.ts';
@@ -72,12 +72,12 @@ export function createMotionReader(context: TextContext): MotionReader {
       ? { type: 'decision', attrs: { id: id as DecisionId, replaces: null }, content }
       : motionNode(content, id, null);
     const isNear = open !== null && open.distance <= NEAR;
-    const verdict = verdictOf(plainText(block), 'near');
+    const verdict = readVote(plainText(block), 'near');
     if (open && isNear && isPlain && verdict && !isSettled(open)) open.verdicts.push(verdict);
     // It may be the wording that "Moved by Ann, seconded by Bo" lacks.
     const isLacking = open && isNear && !open.hasWording && !(isPlain && isDefeated(open));
     const draft = isLacking && open ? open : begin(at);
-    const own = isPlain ? null : verdictOf(plainText(block), 'own');
+    const own = isPlain ? null : readVote(plainText(block), 'own');
     if (own) draft.verdicts.push(own);
     Object.assign(draft, { hasWording: true, isMarked: true, distance: 0, blocks: [...draft.blocks, block] });
     return block;
@@ -113,7 +113,7 @@ export function createMotionReader(context: TextContext): MotionReader {
       if (open && (open.distance > 2 || open.hasRival) && isSettled(open)) close();
       const draft = said && !(open && continues(open, said, sentence, people)) ? begin(at) : open;
       const verdict =
-        draft && verdictOf(sentence, said?.hasWording ? 'own' : draft.distance > NEAR ? 'far' : 'near');
+        draft && readVote(sentence, said?.hasWording ? 'own' : draft.distance > NEAR ? 'far' : 'near');
       if (!draft || (!said && !verdict && draft.blocks.length > 0)) {
         if (context.doubt)
           for (const key of unreadOutcomes(sentence, isPerson))
@@ -146,7 +146,7 @@ export function createMotionReader(context: TextContext): MotionReader {
     if (draft.hasWording && draft.verdicts.length === 0)
       draft.verdicts.push({ outcome: 'carried', text: '' });
     draft.blocks.push(block);
-    const verdict = verdictOf(plainText(block), 'own');
+    const verdict = readVote(plainText(block), 'own');
     if (verdict) draft.verdicts.push(verdict);
     [draft.hasWording, draft.distance] = [true, 0];
   }
@@ -165,7 +165,7 @@ export function createMotionReader(context: TextContext): MotionReader {
       if (isRefused)
         report.find('correction', draft.line, text, { key: 'import.finding.correctedNotCarried' });
       if (draft.isDecided && !isRefused) draft.verdicts.push({ outcome: 'carried', text: '' });
-      const result = resultOf(draft.verdicts, text);
+      const result = recordOf(draft.verdicts, text);
       const isUnsure =
         !result || (!result.declared && typeof result.count === 'object' && result.count?.no !== 0);
       if (isUnsure && (context.isMinutes || isMoved))

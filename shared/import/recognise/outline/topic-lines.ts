@@ -4,7 +4,7 @@ import { findDates } from '../../../grammar/dates.ts';
 import { markerOf } from '../../../grammar/markers.ts';
 import { readMotionText } from '../../../grammar/motion-text.ts';
 import { looksLikeName } from '../../../grammar/names.ts';
-import { verdictOf } from '../../../grammar/verdicts.ts';
+import { readVote } from '../../../grammar/result.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { isElement } from '../../tree/html-text.ts';
 import type { NodeLine } from '../../tree/lines.ts';
@@ -128,7 +128,7 @@ function mayBeTitle({ nodes, text }: Line): boolean {
     isCode(text) ||
     (STAMP.test(text) && !/\d/.test(text)) ||
     LABELLED_TITLE.test(text) ||
-    (text.length < 50 && verdictOf(text, 'far'))
+    (text.length < 50 && readVote(text, 'far'))
   )
     return false;
   return TOPIC.test(text) || !labelOf({ nodes });

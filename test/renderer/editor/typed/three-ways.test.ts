@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { picker } from '../at-random/hands.ts';
 import { Peer, sync } from '../merge/peer.ts';
-import { fieldsIn, pasteLines, threeWays, typeLines, writer } from './three-ways.ts';
+import { fieldsIn, importLines, pasteLines, threeWays, typeLines, writer } from './three-ways.ts';
 
 /** On a Wednesday. */
 const SCENE = { names: ['Ann Lee', 'Bo Ek', 'Will Dunn', 'June Park', 'Zoé Marchal'], date: '2026-05-06' };
@@ -30,6 +30,16 @@ test.each([
   ['AI Bo: oil the gate', 'action Bo Ek', 'oil the gate'],
   ['AI [bo] to oil the gate', 'action Bo Ek', 'oil the gate'],
   ['[AI: Bo] oil the gate', 'action Bo Ek', 'oil the gate'],
+  ['[Action - Bo] oil the gate', 'action Bo Ek', 'oil the gate'],
+  ['[ACTION: Ann and Bo] - Oil the gate', 'action Ann Lee+Bo Ek', 'Oil the gate'],
+  ['AI(ann, bo) - oil the gate', 'action Ann Lee+Bo Ek', 'oil the gate'],
+  ['ACTION: AnnL to fix the gate', 'action Ann Lee', 'fix the gate'],
+  ['TODO: oil the gate (bo)', 'action Bo Ek', 'oil the gate'],
+  ['Action: Bo to oil the gate by Friday so that it shuts', 'action Bo Ek 2026-05-08', 'by Friday so'],
+  ['Action: oil the gate by October', 'action 2026-10-01', 'oil the gate'],
+  ['Ann moved to buy a gate, seconded by Bo. Carried.', 'motion carried by Ann Lee Bo Ek', 'buy a gate'],
+  ['Motion to buy a gate passes.', 'motion carried', 'buy a gate'],
+  ['Motion: buy a gate\nThe motion failed for want of a majority.', 'motion lost', 'for want of'],
   ['Consensus: the gate stays', 'decision', 'the gate stays'],
   ['Motion: buy a gate\nMotion passed.', 'motion carried', 'buy a gate'],
   ['Motion: buy a gate\ncarried 5 to 2', 'motion carried 5-2-0', 'buy a gate'],
@@ -52,15 +62,45 @@ test.each([
   ['Action: thank Bo for the cake', 'action'],
   ['Action: keep the gate shut until Friday', 'action'],
   ['Action: cut the fee by 1/2', 'action'],
+  ['Action: ring two weeks before 31 Oct', 'action'],
+  ['Action: get it signed by June', 'action'],
+  ['[Action: everyone] oil the gate', 'action'],
   ['Motion: open the gate 8-6', 'motion'],
+  ['Motion: that the report be read and approved', 'motion'],
+  ['Motion: lost and found goes to the shed', 'motion'],
+  ['Motion: buy the gate, approved by the insurer', 'motion'],
+  ['Motion: none', ''],
+  ['Motion: None made.', ''],
+  ['Antrag: keiner', ''],
+  ['No motion was made.', ''],
 ])('%j gains nothing and loses no word', (text, fields) =>
   expectAll(text, fields, fields ? text.replace(/^\w+: /, '') : text),
 );
 
-test('the three ways agree on lines put together at random', async () => {
+test.each([
+  'The motion failed to address costs.',
+  'The motion lost its sponsor.',
+  'The motion deferred payment.',
+  'The motion referred to costs.',
+  'The motion approved 5 members.',
+  'The motion sensor failed.',
+  'The motion was not withdrawn.',
+  'Lost and found is in the shed.',
+  'Agreed with Bo.',
+])('%j is no result', async (line) => {
+  await expectAll(`Motion: buy a gate\n${line}`, 'motion', line);
+  expect(fieldsIn(await importLines(SCENE, `Motion: buy a gate\n${line}\nMotion carried.`))).toEqual([
+    'motion carried',
+  ]);
+});
+
+describe('the three ways agree on lines put together at random', () => {
   const pick = picker(Number(process.env.QUORUM_SEED ?? 1));
   const one = <T>(...list: T[]): T => list[pick(list.length)] as T;
-  for (let run = 0; run < Number(process.env.QUORUM_LINES ?? 10); run += 1) {
+  /** The text, its fields, and words that stay. */
+  type Case = readonly [string, readonly string[], string];
+
+  function action(): Case {
     const label = one(
       'Action: ',
       'TODO: ',
@@ -74,23 +114,66 @@ test('the three ways agree on lines put together at random', async () => {
     const [name, who] = one(['Ann', 'Ann Lee'], ['Will', 'Will Dunn'], ['Bo Ek and June', 'Bo Ek+June Park']);
     const task = one('paint the hall', 'ask Zoé about the keys', 'sort the May post');
     const [words, owner] = one(
-      [`${name}${one(' to ', ' will ', ': ', ' — ')}${task}`, who],
-      [`${task} (${name})`, who],
-      [task, ''],
+      [`${label}${name}${one(' to ', ' will ', ': ', ' — ', ' - ')}${task}`, who],
+      [`${label}${task} (${name})`, who],
+      [`[${one('AI: ', 'Action - ')}${name}] ${task}`, who],
+      [label + task, ''],
     );
     const [when, due] = one(
       ['', ''],
       [' by Monday', '2026-05-11'],
+      [' by August', '2026-08-01'],
       [' bis 3.6.', '2026-06-03'],
       ['. 9 Jun 2026', '2026-06-09'],
     );
-    const line = `${label}${words}${when}`;
-    const ways = await threeWays(SCENE, line);
-    for (const { fields, words } of ways) {
-      expect(fields, line).toBe(['action', owner, due].filter(Boolean).join(' '));
-      expect(words, line).toContain(task);
-    }
+    return [words + when, ['action', owner, due], task];
   }
+
+  function decision(): Case {
+    const label = one(
+      'Decision: ',
+      'Agreed: ',
+      'RESOLVED, ',
+      'Beschluss: ',
+      'Décision : ',
+      'It is old. Decision: ',
+    );
+    const words = one('the hall stays shut', 'Ann will paint the hall', 'retry failed payments by Monday');
+    const [below = ''] = one([], ['\nThe motion failed to address costs.'], ['\nBo likes red.']);
+    return [label + words + below, ['decision'], words];
+  }
+
+  function motion(): Case {
+    const wording = one('buy a gate', 'replace the lost keys', 'open the hall 9-5 in May');
+    const [moved, people] = one(
+      [one('Motion: ', 'Antrag: ', 'Moción: ', 'Motion to ') + wording, ''],
+      [`Ann moved to ${wording}, seconded by Bo`, 'by Ann Lee Bo Ek'],
+    );
+    const [said, result] = one(
+      [one('Carried', 'Motion passed', 'The motion was adopted', 'Angenommen'), 'carried'],
+      [one('Carried unanimously', 'All in favour', 'Adoptée à l’unanimité'), 'carried unanimous'],
+      [
+        one('5-2-1', 'Vote: 5 for, 2 against, 1 abstention', 'Ja: 5, Nein: 2, Enthaltungen: 1'),
+        'carried 5-2-1',
+      ],
+      [one('Carried 5 to 2', '5 voix pour, 2 voix contre'), 'carried 5-2-0'],
+      [one('Defeated', 'Not carried', 'The motion did not pass', 'Rechazada'), 'lost'],
+      [one('Lost 2-5', 'The motion failed, 2-5'), 'lost 2-5-0'],
+      [one('Withdrawn', 'Ann withdrew the motion'), 'withdrawn'],
+      [one('Postponed', 'Tabled until May'), 'postponed'],
+      [one('The motion failed to address costs', 'The motion was tabled', 'All in favour?'), ''],
+    );
+    const isNamed = /motion|carried|\d/i.test(said);
+    const glue = one('. ', '\n', ...(isNamed ? ['\nBo likes red.\n'] : []));
+    return [moved + glue + said, ['motion', result, people], wording];
+  }
+
+  test.each([action, decision, motion].map((make) => [make.name, make] as const))('%s', async (_, make) => {
+    for (let run = 0; run < Number(process.env.QUORUM_LINES ?? 10); run += 1) {
+      const [text, fields, keeps] = make();
+      await expectAll(text, fields.filter(Boolean).join(' '), keeps);
+    }
+  });
 });
 
 describe('a reading', () => {

@@ -69,11 +69,17 @@ export function fieldsIn(doc: RichDoc): string[] {
       lines.push(['action', assignees.map(nameOf).join('+'), due, status !== 'open' && status]);
     }
     if (block.type === 'motion') {
-      const { result, seconder } = block.attrs;
+      const { result, mover, seconder } = block.attrs;
       const count = result?.count ?? null;
       const figures =
         count && typeof count === 'object' ? `${count.yes}-${count.no}-${count.abstain}` : count;
-      lines.push(['motion', outcomeOf(result), figures, seconder && nameOf(seconder)]);
+      lines.push([
+        'motion',
+        outcomeOf(result),
+        figures,
+        mover && `by ${nameOf(mover)}`,
+        seconder && nameOf(seconder),
+      ]);
     }
     return block;
   });

@@ -1,0 +1,32 @@
+// The words of tasks and decisions in running text. See words.ts.
+
+export const TASK_WORDS = {
+  /** Between who does it and what is done. Where it is firm, even a name on no list is that of an assignee. */
+  firmDuty: ['(?:has |have )?(?:agree|offer|volunteer|undert)\\w* to|will|shall'],
+  duty: ['(?:is|are) (?:going )?to|needs? to|ha(?:s|ve) to|to|should'],
+  /** The same, in a report of what was said. */
+  toldDuty: [
+    '(?:is|are|was|were) (?:tasked with|(?:tasked|asked) to)|(?:said|told|noted|stated)[^.]{0,40} s?he (?:will|would)',
+  ],
+  ordered: ['asked|directed|instructed|advised|requested'],
+  /** Without one of these, "to" may be a preposition: "Letter to members". */
+  taskVerb: [
+    'add|arrange|ask|book|bring|buy|call|check|circulate|confirm|contact|create|do|draft|e-?mail|find|finish|fix|follow|get|investigate|invite|look|make|order|organi[sz]e|pay|prepare|provide|put|reach|report|review|schedule|send|set|share|speak|submit|take|talk|update|write',
+  ],
+  /** What somebody will do without it being a task. */
+  noDuty: [
+    'be|me|us|him|her|them|everybody|have|not|never|join|attend|present|arrive|leave|miss|chair|speak|probably|maybe|also be|need|want|like|know|see|hopefully',
+  ],
+  /** In "Ann asks that …" somebody else is to act. */
+  told: ['(?:also |then )?(?:\\w+(?:[^s]s|ed)|found|gave|said|told|made|sent|got|spoke|brought|met)'],
+  everybody: ['All|Every(?:one|body)|Members', 'Alle', 'Tous', 'Todos'],
+  office: ['(?:Vice[- ])?(?:Chair\\w*|President)|Clerk|Secretary|Treasurer'],
+  /** After a deadline, the sentence goes on. */
+  goesOn: ['and|so|for|to|if|at the latest', 'und|damit', 'et|pour', 'y|para'],
+  /** Begins a decision that has no label. */
+  decided: [
+    "(?:(?:it (?:was|is)|we(?:'ve| have)?|the (?:group|meeting|team|board|committee)(?: has)?|all) )?(?:agreed|decided|resolved),? (?:that|to|on|against|not to|we|it|this|if)|agree(?:ment:|d [–—-])|(?:consensus|agreement|decision)(?: is| was| made| reached)? (?:that|to|not to)|consensus(?: reached)? (?:on|for|[–—-])|we will(?! see\\b| discuss\\b| come back\\b| return\\b| be\\b| have\\b| need\\b| probably\\b| maybe\\b)",
+  ],
+  /** These begin like a decision, and only tell. */
+  undecided: ['(?:agreed|decided) that .* would be|(?:not|yet to be) (?:agreed|decided)|^decision to be'],
+} as const;
