@@ -33,6 +33,11 @@ const SUBJECT = new RegExp(
   `^(?:[Tt]he |Action |(?:Mrs?|Ms|Dr)\\. )?(${NAMES}) (?:\\([^()]*\\) )?(?:(${anyOf('firmDuty', 'toldDuty')}|${anyOf('duty')}(?= ${anyOf('taskVerb')}\\b))|${anyOf('duty')}) (?!be\\b(?! \\w+ing\\b)|not\\b)(?=\\p{Ll})`,
   'u',
 );
+/** "Ann and the wardens to …", "Ann + others: …". The text keeps them. */
+const WITH_GROUP = new RegExp(
+  `^(${NAMES}) (?:and|[&+]|with)(?: \\S+){1,3}?(?::| ${anyOf('firmDuty', 'duty')}(?! be\\b)) `,
+  'u',
+);
 /** Where a subject may begin: "In spring Ann will", "…, Bo to assist". */
 const CLAUSE = new RegExp(
   `^\\P{L}+|[:;–—\\]\\p{So}] | - |(?<= \\p{Ll}+)-| and |, (?<! with (?:\\p{Lu}\\p{L}*,? ){1,8})|(?<=\\p{Ll})(?<!\\b(?:of|to|from|with|for|by|if|whether)) (?=${NAMES} will )`,
@@ -71,6 +76,8 @@ export function readOwners(line: string, context: People): Head {
   const told = context.isLikely ? toldOwners(line, context, head) : null;
   if (told) return told;
   if (head && !head.isGuess) return head.isSubject ? { ...head, end: 0 } : head;
+  const first = knownNames(WITH_GROUP.exec(line)?.[1] ?? '', context);
+  if (first) return { ...NOBODY, assignees: first };
   const signed = signedHead(line, context);
   return signed.assignees.length > 0 ? signed : (head ?? NOBODY);
 }

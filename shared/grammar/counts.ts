@@ -11,7 +11,7 @@ export const COUNTS = [
 ];
 export const ABSTAINS = words(anyOf('abstaining'));
 export const SCORE = new RegExp(
-  `(?<![\\d$£€.:/-]|\\bat )(?!2/3|3/4)(\\d{1,3}) ?(?:[–:/-]|${anyOf('versus')}) ?(\\d{1,3})(?: ?[–:/-] ?(\\d{1,3}))?(?![\\d/-]| ?[ap]\\.?m)`,
+  `(?<![\\d$£€.:/-]|\\bat )(?!2/3|3/4|\\d+/\\d+ (?:voting |${anyOf('votes')} )?${anyOf('for')})(\\d{1,3}) ?(?:[–:/-]|${anyOf('versus')}) ?(\\d{1,3})(?: ?[–:/-] ?(\\d{1,3}))?(?![\\d/-]| ?[ap]\\.?m)`,
   'i',
 );
 

@@ -115,9 +115,9 @@ function indexIn(
       names = Array.from({ length: list === 'month' ? 12 : 7 }, (_, i) => fold(format(day(i))));
       NAMES.set(list + language, names);
     }
-    const index = names.findIndex((name) =>
-      isWhole ? name === word : name.startsWith(word.replace(/\.$|(?<=^wed)s$/, '')),
-    );
+    const index = isWhole
+      ? names.indexOf(word)
+      : names.findIndex((name) => name.startsWith(word.replace(/\.$|(?<=^wed)s$/, '')));
     if (index >= 0) return index + 1;
   }
   return 0;

@@ -22,10 +22,10 @@ const TICK = new RegExp(
   'u',
 );
 /** A dash labels only a sentence: "Action - Plan 2027" is a title. */
-const LABEL_END = '\\s*:+| (?:[–—]|--?)(?= .* [a-z])';
+const LABEL_END = '\\*?\\s*:+| (?:[–—]|--?)(?= .* [a-z])';
 /** The label may stand in brackets, with or without its owner, and before the owner's: "[Action - Ann] call", "AI(Ann): call". */
 const ACTION = new RegExp(
-  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#action\\b|${anyOf('action')} ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
+  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#action\\b|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
   'i',
 );
 /** These label a line only before somebody's name: "AI Ann: call", but not "AI Act: what changes". */
@@ -40,10 +40,12 @@ const ABOUT_AI =
 /** Pictures only: a cross or a tick would say something. */
 const DECORATED =
   /^([\u{1F3A0}-\u{1F44C}\u{1F450}-\u{1F52F}\u{1F550}-\u{1F567}\u{1F680}-\u{1F6A7}]\uFE0F? )(\p{L}.*)/u;
+/** "[Decision: wait]" keeps its label, or the bracket would lose its pair. */
+const ENCLOSED = /^\s*\[([^[\]]+:[^[\]]+)\]\.?$/;
 const REMARK = new RegExp(`^\\[(${SIMPLE_KINDS.join('|')})\\] `);
 /** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
 const LOUD_ACTION =
-  /^\s*(?:(?:ACTION(?: ITEM)?|TODO)(?: on| for| ?[–—-])? (?=.*\p{Ll})|(?:Action|TODO\d+|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}: ))/u;
+  /^\s*(?:(?:ACTION(?: ITEM)?|TODO)(?: on| for| ?[–—-])? (?=.*\p{Ll})|(?:Action|TODO\d+|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}(?: (?:and|[&+])(?: \S+){1,3})?: ))/u;
 const LOUD_DECISION = /^\s*(?:DECISION|DECIDED|(?:FURTHER )?RESOLVED|AGREED)(?:,| -)? (?=.*\p{Ll})/u;
 /** Scribes' shorthand: capitals only, "d: " and "ai: " are words of running text. */
 const SHORT = /^\s*D\d{0,3}\s*:\s+/;
@@ -67,6 +69,9 @@ export function markerOf(text: string, people?: People): Marker | null {
   const [, emoji = '', rest = ''] = DECORATED.exec(text) ?? [];
   const inner = emoji && markerOf(rest);
   if (inner) return { ...inner, length: emoji.length + inner.length, label: emoji + inner.label };
+  const enclosed = ENCLOSED.exec(text)?.[1];
+  const within = enclosed && markerOf(enclosed);
+  if (within && !NO_OUTCOME.test(enclosed.slice(within.length))) return { ...within, length: 0, label: '' };
   const remark = REMARK.exec(text);
   if (remark) return { kind: remark[1] as SimpleKind, length: remark[0].length, label: remark[0] };
   const decision = DECISION.exec(text) ?? LOUD_DECISION.exec(text) ?? SHORT.exec(text);

@@ -103,8 +103,15 @@ function hasCount(clause: string, kinds: readonly Kind[]): boolean {
     COUNTS.flat().some((side) => side.test(head)) ||
     /^\d\d?-\d\d?-\d(?: |$)/.test(clause) ||
     (ABSTAINS.test(clause) && clause.length < 60) ||
-    (kinds.includes('vote') && SCORE.test(clause))
+    (isScored(kinds) && SCORE.test(clause))
   );
+}
+
+/** "The vote was 5-2", but not "Vote on the hours 9-5". */
+function isScored(kinds: readonly Kind[]): boolean {
+  const [vote, figure] = [kinds.indexOf('vote'), kinds.indexOf('figure')];
+  const between = kinds.slice(Math.min(vote, figure), Math.max(vote, figure));
+  return vote >= 0 && !between.includes('other') && !between.includes('reason');
 }
 
 /** In the sentence that states a motion, "approved by the auditor" is a part of what is moved. */
@@ -173,8 +180,14 @@ function isUnmistakable(
 
 function countOf(text: string, outcome: Stated | null): Result['count'] {
   const isUnanimous = outcome !== null && UNANIMOUS.test(text) && !EXCEPTION.test(text);
+  const kinds = kindsOf(text);
+  // "Postponed to 3-4" is a date.
   const isScore =
-    outcome !== 'postponed' || kindsOf(text).every((kind) => !MORE.includes(kind) && kind !== 'about');
+    outcome === 'postponed'
+      ? !kinds.some((kind) => MORE.includes(kind) || kind === 'about')
+      : outcome !== null ||
+        text.search(SCORE) === 0 ||
+        kinds.some((kind) => ['vote', 'result', 'abstaining'].includes(kind));
   return countIn(text, isScore) ?? (isUnanimous ? 'unanimous' : null);
 }
 

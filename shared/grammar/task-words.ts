@@ -22,10 +22,10 @@ export const TASK_WORDS = {
   everybody: ['All|Every(?:one|body)|Members', 'Alle', 'Tous', 'Todos'],
   office: ['(?:Vice[- ])?(?:Chair\\w*|President)|Clerk|Secretary|Treasurer'],
   /** After a deadline, the sentence goes on. */
-  goesOn: ['and|so|for|to|if|at the latest', 'und|damit', 'et|pour', 'y|para'],
+  goesOn: ['and|&|so|for|to|if|at the latest', 'und|damit', 'et|pour', 'y|para'],
   /** Begins a decision that has no label. */
   decided: [
-    "(?:(?:it (?:was|is)|we(?:'ve| have)?|the (?:group|meeting|team|board|committee)(?: has)?|all) )?(?:agreed|decided|resolved),? (?:that|to|on|against|not to|we|it|this|if)|agree(?:ment:|d [–—-])|(?:consensus|agreement|decision)(?: is| was| made| reached)? (?:that|to|not to)|consensus(?: reached)? (?:on|for|[–—-])|we will(?! see\\b| discuss\\b| come back\\b| return\\b| be\\b| have\\b| need\\b| probably\\b| maybe\\b)",
+    "(?:(?:it (?:was|is)|we(?:'ve| have)?|the (?:group|meeting|team|board|committee)(?: has)?|all) )?(?:agreed|decided|resolved),? (?:that|to|on|against|not?(?= \\S)|we|it|this|if)|agree(?:ment:|d [–—-])|(?:consensus|agreement|decision)(?: is| was)?(?: made| reached| taken)? (?:that|to|not to)|consensus(?: reached)? (?:on|for|[–—-])|we will(?! see\\b| discuss\\b| come back\\b| return\\b| be\\b| have\\b| need\\b| probably\\b| maybe\\b)",
   ],
   /** These begin like a decision, and only tell. */
   undecided: ['(?:agreed|decided) that .* would be|(?:not|yet to be) (?:agreed|decided)|^decision to be'],

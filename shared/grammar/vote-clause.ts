@@ -49,12 +49,14 @@ const without = (kinds: readonly Kind[], ...lists: (readonly Kind[])[]): Kind[] 
 
 /** The outcome that is said of a motion, or with `ofAnything` of whatever the clause is about. */
 export function statedIn(kinds: readonly Kind[], ofAnything = false): Stated | null {
-  const at = kinds.findIndex((kind, i) => isStated(kind) && isPredicate(kind, kinds.slice(i + 1)));
-  const [before, outcome] = [at < 0 ? kinds : kinds.slice(0, at), kinds[at]];
-  if (kinds[0] === 'resolved') return 'carried';
+  const at = kinds.findIndex(
+    (kind, i) => kind === 'resolved' || (isStated(kind) && isPredicate(kind, kinds.slice(i + 1))),
+  );
+  const before = at < 0 ? kinds : kinds.slice(0, at);
+  const outcome = kinds[at] === 'resolved' ? 'carried' : kinds[at];
   if (before.includes('unreal')) return null;
   if (!isStated(outcome)) return kinds.includes('lacking') ? 'unclear' : null;
-  if (outcome === 'carried' && kinds.includes('unreal')) return null;
+  if (kinds[at] === 'carried' && kinds.includes('unreal')) return null;
   if (!ofAnything && !isOfMotion(outcome, before, kinds.slice(at + 1))) return null;
   const denials = before.filter(
     (kind, i) => kind === 'hardly' || (kind === 'not' && before[i - 1] !== 'figure'),

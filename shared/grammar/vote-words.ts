@@ -51,7 +51,9 @@ export const VOTE_WORDS = {
     'keine (?:mehrheit|abstimmung)',
   ],
   /** Carried, whatever follows. */
-  resolved: ['^it was (?:\\p{L}+ly )?resolved'],
+  resolved: [
+    '^it was (?:\\p{L}+ly )?resolved|(?<=(?:motion|vote) (?:was |has )?)(?:passe[ds]|carrie[ds]|unanimous)(?= to (?!the |an? )| for | in favou?r)',
+  ],
   /** Outcomes that are seldom said of anything but a motion. */
   formal: ['carrie[ds]|passe[ds]|defeated'],
   setAside: ['defeated|withdrawn|tabled|voted|seconded'],

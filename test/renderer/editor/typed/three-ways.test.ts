@@ -40,6 +40,10 @@ test.each([
   ['Ann moved to buy a gate, seconded by Bo. Carried.', 'motion carried by Ann Lee Bo Ek', 'buy a gate'],
   ['Motion to buy a gate passes.', 'motion carried', 'buy a gate'],
   ['Motion: buy a gate\nThe motion failed for want of a majority.', 'motion lost', 'for want of'],
+  ['Action item*: Bo to oil the gate', 'action Bo Ek', 'oil the gate'],
+  ['TODO for Bo and the wardens: oil the gate', 'action Bo Ek', 'and the wardens'],
+  ['[Decision: the gate stays]', 'decision', 'the gate stays'],
+  ['Motion: buy a gate\nVote passes for the red one with 8/9 voting yes.', 'motion carried', '8/9'],
   ['Consensus: the gate stays', 'decision', 'the gate stays'],
   ['Motion: buy a gate\nMotion passed.', 'motion carried', 'buy a gate'],
   ['Motion: buy a gate\ncarried 5 to 2', 'motion carried 5-2-0', 'buy a gate'],
@@ -87,6 +91,8 @@ test.each([
   'The motion was not withdrawn.',
   'Lost and found is in the shed.',
   'Agreed with Bo.',
+  'Vote on the hours 9-5 is next.',
+  'Gate no 5 opens 9-5.',
 ])('%j is no result', async (line) => {
   await expectAll(`Motion: buy a gate\n${line}`, 'motion', line);
   expect(fieldsIn(await importLines(SCENE, `Motion: buy a gate\n${line}\nMotion carried.`))).toEqual([
