@@ -100,7 +100,8 @@ function readClauses(sentence: string, isOwn: boolean): Vote | null {
 function hasCount(clause: string, kinds: readonly Kind[]): boolean {
   const head = clause.length < 40 ? clause : clause.slice(0, 16);
   return (
-    COUNTS.flat().some((side) => side.test(head)) ||
+    // In "gate no 5", the word is no side.
+    COUNTS.flat().some((side) => side.test(head.replace(/(?<=\p{L} )no(?= \d+ \p{L})/iu, ''))) ||
     /^\d\d?-\d\d?-\d(?: |$)/.test(clause) ||
     (ABSTAINS.test(clause) && clause.length < 60) ||
     (isScored(kinds) && SCORE.test(clause))
