@@ -9,7 +9,7 @@ const LONGEST_HEAD = 200;
 const GLUE = /\s*(—|–|:| --? )\s*/g;
 
 const TASK_START = new RegExp(
-  `^(?:,? please | (?<duty>${anyOf('firmDuty', 'duty')}) | )(?=\\p{Ll}|(?<=(?:to|will) )\\p{Lu}[^\\s:]* \\p{Ll})(?!(?:is|was|has|had|and|or|are|were|says?|said|thinks?)\\b)`,
+  `^(?:,? please |, (?=${anyOf('taskVerb')} )| (?<duty>${anyOf('firmDuty', 'duty')}) | )(?=\\p{Ll}|(?<=(?:to|will) )\\p{Lu}[^\\s:]* \\p{Ll})(?!(?:is|was|has|had|and|or|are|were|says?|said|thinks?)\\b)`,
   'u',
 );
 /** The task is about whoever stands before this: "Ann to be invited", "Lee contract to be signed". */

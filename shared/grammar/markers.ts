@@ -15,7 +15,7 @@ export const IMPLIED_DECISION = '[decision] ';
 export const CHECK = '[✔✅]\\uFE0F?';
 
 /** What a form or a cell holds where there is no action or decision. */
-export const NO_OUTCOME: RegExp = only(`${anyOf('nothing')}\\.?|[-–—]*`);
+export const NO_OUTCOME: RegExp = only(`${anyOf('nothing')}(?:\\.(?: .*)?)?|[-–—]*`);
 
 const TICK = new RegExp(
   `^\\s*(?:(?<done>[☑✓🗹]\\uFE0F?|☐ ${CHECK}|\\[[xX]\\])|(?<open>[☐□▢⬜]|\\[ ?\\]))\\s*`,
@@ -25,13 +25,14 @@ const TICK = new RegExp(
 const LABEL_END = '\\*?\\s*:+| (?:[–—]|--?)(?= .* [a-z])';
 /** The label may stand in brackets, with or without its owner, and before the owner's: "[Action - Ann] call", "AI(Ann): call". */
 const ACTION = new RegExp(
-  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#action\\b|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
+  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|${anyOf('action')}s:(?= ${anyOf('taskVerb')} (?!of |on |from |by ))|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#action\\b|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
   'i',
 );
 /** These label a line only before somebody's name: "AI Ann: call", but not "AI Act: what changes". */
-const BEFORE_NAME = /^\s*\[?(?:AI|Action(?: [Ii]tem)?)\b(?: ?(?:[:–—]|-[->]?)| on| for| to)? ?(?=(.{2,}))/;
+const BEFORE_NAME =
+  /^\s*\[?(?:AI|(?:Action(?: [Ii]tem)?|ACTION(?: ITEM)?)(?:[sS](?=:))?)\b(?: ?(?:[:–—]|-[->]?)| on| for| to)? ?(?=(.{2,}))/;
 const DECISION = new RegExp(
-  `^\\s*(?:${anyOf('decision')}(?: (?:no\\.? ?)?[DR]?\\d{1,3})?(?:\\s*[—–]|${LABEL_END})|${anyOf('agreed')}\\s*:|\\[decision\\]:?|#agreed\\b|(?:be it |it was (?:unanimously )?)?resolved,? (?=that\\b)|it was (?:unanimously )?resolved (?=to\\b))\\s*`,
+  `^\\s*(?:${anyOf('decision')}(?: (?:no\\.? ?)?[DR]?\\d{1,3})?(?:\\s*[—–]|${LABEL_END})|${anyOf('agreed')}(?: \\d{1,3})?\\s*:|\\[decision\\]:?|#agreed\\b|(?:be it |it was (?:unanimously )?)?resolved,? (?=that\\b)|it was (?:unanimously )?resolved (?=to\\b))\\s*`,
   'i',
 );
 /** "AI" labels only in capitals, and not where it is the subject. */

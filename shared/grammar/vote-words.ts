@@ -124,7 +124,7 @@ export const VOTE_WORDS = {
 
   /** States a motion. */
   moving: [
-    '^motion (?:to|that|by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion|on (?:a )?motion (?:by|of|from|duly)|motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
+    '^motion (?:to|that|(?:proposed )?by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion|on (?:a )?motion (?:by|of|from|duly)|motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
     'stellt den antrag',
   ],
   noMotion: ['(?:no|(?:nobody|no one) \\p{L}+ a) motion', 'kein(?:en)? antrag'],

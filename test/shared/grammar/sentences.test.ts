@@ -30,6 +30,8 @@ describe('what a line says', () => {
   test.each([
     ['Agreed that we keep the engine', 'decision | Agreed that we keep the engine'],
     ['We decided to wait', 'decision | We decided to wait'],
+    ['Consensus is in favour', 'decision | Consensus is in favour'],
+    ['Decision was made to wait', 'decision | Decision was made to wait'],
     ['Decision: keep it', 'decision | keep it'],
     ['Jonas to book the test by Friday', 'action Jonas Lindqvist | book the test | 2026-12-18'],
     ['Mara Okafor will write it up until 16 March.', 'action Mara Okafor | write it up | 2027-03-16'],
