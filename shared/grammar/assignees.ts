@@ -18,6 +18,7 @@ const PASSIVE =
 const NO_DUTY = new RegExp(`^${anyOf('noDuty')}\\b|\\?\\s*$`, 'i');
 const TOLD = new RegExp(`^${anyOf('told')}\\b`);
 const TOLD_DUTY = new RegExp(`${anyOf('toldDuty')}|\\)`);
+const SHORT_WORD = only(anyOf('shortWord'));
 const [EVERYBODY, OFFICE] = [only(anyOf('everybody')), only(anyOf('office'))];
 const ORDINARY = only(anyOf('ordinaryName'));
 /** "(AL)", "(owner: Ann)", and at the very end "– Ann", "Owner: Ann" and ". @ann". */
@@ -38,6 +39,8 @@ const WITH_GROUP = new RegExp(
   `^(${NAMES}) (?:and|[&+]|with)(?: \\S+){1,3}?(?::| ${anyOf('firmDuty', 'duty')}(?! be\\b)) `,
   'u',
 );
+/** "[Action: Ann to call]" */
+const ENCLOSED = /^\[[^:\]]{2,20}: (.+)\]\.?$/;
 /** Where a subject may begin: "In spring Ann will", "…, Bo to assist". */
 const CLAUSE = new RegExp(
   `^\\P{L}+|[:;–—\\]\\p{So}] | - |(?<= \\p{Ll}+)-| and |, (?<! with (?:\\p{Lu}\\p{L}*,? ){1,8})|(?<=\\p{Ll})(?<!\\b(?:of|to|from|with|for|by|if|whether)) (?=${NAMES} will )`,
@@ -76,7 +79,10 @@ export function readOwners(line: string, context: People): Head {
   const told = context.isLikely ? toldOwners(line, context, head) : null;
   if (told) return told;
   if (head && !head.isGuess) return head.isSubject ? { ...head, end: 0 } : head;
-  const first = knownNames(WITH_GROUP.exec(line)?.[1] ?? '', context);
+  const enclosed = ENCLOSED.exec(line)?.[1];
+  const first = enclosed
+    ? readHead(enclosed, context)?.assignees
+    : knownNames(WITH_GROUP.exec(line)?.[1] ?? '', context);
   if (first) return { ...NOBODY, assignees: first };
   const signed = signedHead(line, context);
   return signed.assignees.length > 0 ? signed : (head ?? NOBODY);
@@ -195,6 +201,9 @@ function leadingPeople(line: string, context: People, needsDuty = false): Head |
   return null;
 }
 
+/** In haste, in lower case. */
+const isInitials = (word: string): boolean => /^[a-z]{2,3}$/.test(word) && !SHORT_WORD.test(word);
+
 function knownNames(text: string, { isKnown }: People, isHasty = false): string[] | null {
   const found = (isKnown(text) ? [text] : namesIn(text)).map((written) => {
     const name = written.replace(/^@|@$/, '');
@@ -203,13 +212,18 @@ function knownNames(text: string, { isKnown }: People, isHasty = false): string[
     const spaced = name.replace(/(?<=^\p{Lu}\p{Ll}+)(?=\p{Lu}$)/u, ' ');
     if (isKnown(name) || isKnown(spaced)) return isKnown(name) ? name : spaced;
     if ((isHasty || name !== written) && isKnown(capital)) return capital;
+    if (isHasty && isInitials(name) && isKnown(name.toUpperCase())) return name.toUpperCase();
     return /^@[\w-]+$/.test(written) ? name : '';
   });
   return found.length > 0 && found.every(Boolean) ? found : null;
 }
 
 function readPeople(text: string, context: People, loose: boolean): Omit<Head, 'end'> | null {
-  const assignees = knownNames(text.replace(/^\((.*)\)$/, '$1'), context, text.startsWith('('));
+  const assignees = knownNames(
+    text.replace(/^\((.*)\)$/, '$1'),
+    context,
+    text.startsWith('(') || !ORDINARY.test(text),
+  );
   if (assignees) return { assignees, helpers: [] };
   const withOthers =
     /[\s,(]+(?:with(?: help (?:from|of))?|helped by|assisted by|supported by)\s+([^()]+?)\)?\s*$/i.exec(text);

@@ -25,7 +25,7 @@ const TICK = new RegExp(
 const LABEL_END = '\\*?\\s*:+| (?:[–—]|--?)(?= .* [a-z])';
 /** The label may stand in brackets, with or without its owner, and before the owner's: "[Action - Ann] call", "AI(Ann): call". */
 const ACTION = new RegExp(
-  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|${anyOf('action')}s:(?= ${anyOf('taskVerb')} (?!of |on |from |by ))|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#action\\b|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
+  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|${anyOf('action')}s:(?= ${anyOf('taskVerb')} (?!of |on |from |by ))|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#(?:action|todo)(?![\\w-]):?|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
   'i',
 );
 /** These label a line only before somebody's name: "AI Ann: call", but not "AI Act: what changes". */

@@ -25,7 +25,10 @@ export const AMENDMENT: RegExp = new RegExp(
 );
 const MOTION = words(anyOf('moving'));
 const NO_MOTION = words(anyOf('noMotion'));
-const NOTHING = only(`${anyOf('nothing')}\\.?|[-–—]+`);
+/** "Motion: none" is no motion, and "Motion: carried" is a result. */
+export const NO_WORDING: RegExp = only(
+  `${anyOf('nothing', 'carried', 'lost', 'withdrawn', 'postponed')}\\.?|[-–—]+`,
+);
 /** These are motions only where a known person moves, or somebody seconds. */
 const MOVES = /\b(?:move[ds]|motions) (?:that|to (?!the |an? |another |new |next )(?=\p{Ll}))/u;
 const BARE_MOVER = /^(?:move[dr]:?|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
@@ -65,7 +68,7 @@ export function readMotionText(
 ): MotionText | null {
   if (sentence.length > LONGEST_LINE) return null;
   const label = MOTION_LABEL.exec(sentence)?.[0].length ?? 0;
-  if (label > 0 ? NOTHING.test(sentence.slice(label)) : NO_MOTION.test(sentence)) return null;
+  if (label > 0 ? NO_WORDING.test(sentence.slice(label)) : NO_MOTION.test(sentence)) return null;
   const isSeconded =
     SECONDS.test(sentence) && /seconde[dr]|move|motion|propos|propuest|gestellt|^second/i.test(line);
   if (label === 0 && !isSeconded && !PROPOSES.test(sentence) && !MOTION.test(sentence)) return null;

@@ -3,7 +3,7 @@
 import { type ActionContext, type ActionText, readActionText } from './action-text.ts';
 import { readDuty } from './assignees.ts';
 import { type Marker, markerOf, NO_OUTCOME } from './markers.ts';
-import { isNewMotion, MOTION_LABEL, sentenceStarts } from './motion-text.ts';
+import { isNewMotion, MOTION_LABEL, NO_WORDING, sentenceStarts } from './motion-text.ts';
 import { CODE } from './names.ts';
 import { anyOf } from './words.ts';
 
@@ -20,7 +20,7 @@ export type LineReading = {
 
 /** After a check box of a form: "Yes ☐ No", "Regular ☒ Special". */
 const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
-const DECIDED = new RegExp(`^${anyOf('decided')}(?:['’]\\p{L}+)?\\s+\\S`, 'iu');
+const DECIDED = new RegExp(`^[[(<]?${anyOf('decided')}(?:['’]\\p{L}+)?\\s+\\S`, 'iu');
 const NOT_DECIDED = new RegExp(`\\?\\s*$|\\b${anyOf('undecided')}\\b`, 'i');
 /** A longer line without a label is a paragraph that tells something. */
 const LONGEST_SENTENCE = 300;
@@ -44,7 +44,8 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
   // "D:" may be the fourth of some options.
   if (marker)
     return marker.kind === 'decision' ? { kind: 'decision', isSure: !/^D ?:/.test(line), from } : null;
-  if (from > bullet) return NO_OUTCOME.test(words) ? null : { kind: 'motion', isSure: true, from };
+  if (from > bullet)
+    return NO_OUTCOME.test(words) || NO_WORDING.test(words) ? null : { kind: 'motion', isSure: true, from };
   if (isNewMotion(line, context.isKnown)) return { kind: 'motion', isSure: true, from };
   if (line.length > LONGEST_SENTENCE) return null;
   const head = readDuty(line, context);

@@ -19,6 +19,8 @@ export const TASK_WORDS = {
   ],
   /** In "Ann asks that …" somebody else is to act. */
   told: ['(?:also |then )?(?:\\w+(?:[^s]s|ed)|found|gave|said|told|made|sent|got|spoke|brought|met)'],
+  /** In lower case, these are nobody's initials. */
+  shortWord: ['we|he|she|it|me|us|go|do|all|ask|try|how|who|re|eg|ie|ps|nb|pr', 'er|es|wir', 'il|on', 'yo'],
   everybody: ['All|Every(?:one|body)|Members', 'Alle', 'Tous', 'Todos'],
   office: ['(?:Vice[- ])?(?:Chair\\w*|President)|Clerk|Secretary|Treasurer'],
   /** After a deadline, the sentence goes on. */

@@ -5,6 +5,7 @@ import { type Editor, Extension } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import { Plugin } from '@tiptap/pm/state';
 import { NO_OUTCOME } from '../../../shared/grammar/markers.ts';
+import { NO_WORDING } from '../../../shared/grammar/motion-text.ts';
 import { type Writing, writingOn } from '../../../shared/grammar/writing.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
 import { isForeign } from '../carets/caret-positions.ts';
@@ -60,8 +61,8 @@ function autoConvert(editor: Editor, host: Host): Plugin {
     if (!label || !line || line.node.attrs.id !== label.id) return;
     const { text } = label;
     const words = line.node.textContent.trim();
-    if (words === '' || !['actionItem', 'decision', 'motion'].includes(line.kind) || !NO_OUTCOME.test(words))
-      return;
+    const isEmpty = NO_OUTCOME.test(words) || (line.kind === 'motion' && NO_WORDING.test(words));
+    if (words === '' || !['actionItem', 'decision', 'motion'].includes(line.kind) || !isEmpty) return;
     editor.commands.convertLine(line.kind);
     editor.view.dispatch(editor.state.tr.insertText(text, editor.state.selection.$from.start()));
   };
