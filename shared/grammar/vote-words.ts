@@ -91,7 +91,7 @@ export const VOTE_WORDS = {
   article: ['the|this|it|both|all', 'der|die|dem', "la|le|l['’]", 'el'],
   /** May stand beside an outcome without changing it. */
   aside: [
-    'duly|formally|narrowly|easily|overwhelmingly|then|therefore|as amended|as presented|nem con|(?:council|board|committee)|(?<=the )\\p{L}+(?= council| board| committee)',
+    'duly|formally|narrowly|easily|overwhelmingly|then|therefore|as amended|as presented|at this time|nem con|(?:council|board|committee)|(?<=the )\\p{L}+(?= council| board| committee)',
     'mehrheitlich|knapp|somit|damit',
     'formellement',
     'formalmente',
@@ -127,7 +127,10 @@ export const VOTE_WORDS = {
     '^motion (?:to|that|(?:proposed )?by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion|on (?:a )?motion (?:by|of|from|duly)|motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
     'stellt den antrag',
   ],
-  noMotion: ['(?:no|(?:nobody|no one) \\p{L}+ a) motion', 'kein(?:en)? antrag'],
+  noMotion: [
+    '(?:no|(?:nobody|no one) \\p{L}+ a) motion|^motion (?:to be|.{0,200} will be) (?:sent|made|put|brought|drafted|circulated)',
+    'kein(?:en)? antrag',
+  ],
   moves: ['move[ds]|mover|motions?|propose[dsr]|nominated', '', 'proposée?', 'propuest[oa]'],
   /** Before the mover's name, and behind it. */
   movedBy: [

@@ -82,6 +82,7 @@ test.each([
   ['Motion: lost and found goes to the shed', 'motion'],
   ['Motion: buy the gate, approved by the insurer', 'motion'],
   ['Motion: none', ''],
+  ['Motion to buy a gate will be put next week.', ''],
   ['Action: none. It can wait.', ''],
   ['Actions: review of last month', ''],
   ['Motion: None made.', ''],
