@@ -1,6 +1,8 @@
 // Whom an action item names as its owners.
 
+import { findDates } from './dates.ts';
 import { sentenceStarts } from './motion-text.ts';
+import { knownNames, namesIn } from './name-list.ts';
 import { isPersonal, looksLikeName, splitNames } from './names.ts';
 import { anyOf, only } from './words.ts';
 
@@ -18,7 +20,6 @@ const PASSIVE =
 const NO_DUTY = new RegExp(`^${anyOf('noDuty')}\\b|\\?\\s*$`, 'i');
 const TOLD = new RegExp(`^${anyOf('told')}\\b`);
 const TOLD_DUTY = new RegExp(`${anyOf('toldDuty')}|\\)`);
-const SHORT_WORD = only(anyOf('shortWord'));
 const [EVERYBODY, OFFICE] = [only(anyOf('everybody')), only(anyOf('office'))];
 const ORDINARY = only(anyOf('ordinaryName'));
 /** "(AL)", "(owner: Ann)", and at the very end "– Ann", "Owner: Ann" and ". @ann". */
@@ -46,6 +47,8 @@ const CLAUSE = new RegExp(
   `^\\P{L}+|[:;–—\\]\\p{So}] | - |(?<= \\p{Ll}+)-| and |, (?<! with (?:\\p{Lu}\\p{L}*,? ){1,8})|(?<=\\p{Ll})(?<!\\b(?:of|to|from|with|for|by|if|whether)) (?=${NAMES} will )`,
   'gu',
 );
+/** "Ann to Bo: bring it" */
+const ASKED = /^\S+(?: \S+)? to (\p{Lu}[^:]{0,60}): /u;
 /** "The board directed Superintendent Lee to …" */
 const ORDERED = new RegExp(`\\b${anyOf('ordered')} (?:the )?(${NAMES}) to `, 'u');
 
@@ -91,6 +94,8 @@ export function readOwners(line: string, context: People): Head {
 /** In prose, any clause may name an owner, and the first name may be none. `null` where it reads like any action item. */
 function toldOwners(line: string, context: People, head: Head | null): Head | null {
   const { isKnown, isLikely = isKnown } = context;
+  const asked = ASKED.exec(line)?.[1];
+  if (asked) return { ...NOBODY, assignees: knownNames(asked, context) ?? [] };
   const clauses = [...line.matchAll(CLAUSE)].map(({ index, 0: glue }) => index + glue.length);
   const found = [...sentenceStarts(line), ...clauses].map(
     (at) => SUBJECT.exec(line.slice(at, at + LONGEST_HEAD)) ?? [],
@@ -107,7 +112,8 @@ function toldOwners(line: string, context: People, head: Head | null): Head | nu
     (name) => [name, name.replace(/^\S+ /, '')].find((one) => isKnown(one) || OFFICE.test(one)) ?? [],
   );
   const assignees = [...new Set(subjects.length > 0 ? subjects : ordered)];
-  const isOpening = head && assignees.every((name) => head.assignees.includes(name));
+  const isPlain = /\p{Lu}\S* (?:will|shall|to) $/u.test(line.slice(0, head?.end ?? 0));
+  const isOpening = isPlain && assignees.every((name) => head?.assignees.includes(name));
   if (assignees.length > 0) return isOpening ? null : { ...NOBODY, assignees };
   const isTold = head && !/[:–—\])-] ?$/.test(line.slice(0, head.end)) && TOLD.test(line.slice(head.end));
   const isStrange = head?.assignees.some((name) => !isOwner(name) && !line.includes(`@${name}`));
@@ -161,7 +167,8 @@ export function readDuty(line: string, context: People): Head | null {
 /** Known people at the end of a clause: "Book the room (AL)". The text keeps them. */
 function signedHead(line: string, context: People): Head {
   const isSigner = (name: string): boolean =>
-    context.isKnown(name) || (!ORDINARY.test(name) && context.isLikely?.(name, false) === true);
+    context.isKnown(name) ||
+    (findDates(`1 ${name}`).length === 0 && context.isLikely?.(name, false) === true);
   const signed = [...line.matchAll(SIGNED)].flatMap(
     ([, inner = '', last]) =>
       knownNames(last ?? inner, context, !last && !ORDINARY.test(inner)) ??
@@ -170,10 +177,6 @@ function signedHead(line: string, context: People): Head {
   );
   return { ...NOBODY, assignees: signed };
 }
-
-const BETWEEN_NAMES = new RegExp(`,? ${anyOf('and')} | ?[,/&+] ?`);
-
-export const namesIn = (text = ''): string[] => text.split(BETWEEN_NAMES).filter(Boolean);
 
 /** "Ben Osei print the sheets", "Ann Lee and Bo Ek to call": known people or @handles, without anything behind them. */
 function leadingPeople(line: string, context: People, needsDuty = false): Head | null {
@@ -199,23 +202,6 @@ function leadingPeople(line: string, context: People, needsDuty = false): Head |
     return { assignees, helpers: [], end, isSubject: isWord && !isTask };
   }
   return null;
-}
-
-/** In haste, in lower case. */
-const isInitials = (word: string): boolean => /^[a-z]{2,3}$/.test(word) && !SHORT_WORD.test(word);
-
-function knownNames(text: string, { isKnown }: People, isHasty = false): string[] | null {
-  const found = (isKnown(text) ? [text] : namesIn(text)).map((written) => {
-    const name = written.replace(/^@|@$/, '');
-    const capital = name.replace(/(?<!\S)\p{Ll}/gu, (letter) => letter.toUpperCase());
-    // "AnnL" is Ann L.
-    const spaced = name.replace(/(?<=^\p{Lu}\p{Ll}+)(?=\p{Lu}$)/u, ' ');
-    if (isKnown(name) || isKnown(spaced)) return isKnown(name) ? name : spaced;
-    if ((isHasty || name !== written) && isKnown(capital)) return capital;
-    if (isHasty && isInitials(name) && isKnown(name.toUpperCase())) return name.toUpperCase();
-    return /^@[\w-]+$/.test(written) ? name : '';
-  });
-  return found.length > 0 && found.every(Boolean) ? found : null;
 }
 
 function readPeople(text: string, context: People, loose: boolean): Omit<Head, 'end'> | null {

@@ -28,7 +28,10 @@ const NOT_DUE =
   / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
 const AMOUNT = /\b(?:reduce|cut|increase|raise|lower)\b.* by \d\/\d\.?$/i;
 /** Where a deadline may end before its line does. */
-const PHRASE_END = new RegExp(`(?<=\\b${anyOf('by')}.{3,30})(?:[,;.] | \\(| ${anyOf('goesOn')} )`, 'gi');
+const PHRASE_END = new RegExp(
+  `(?<=\\b${anyOf('by')}.{3,30})(?:[,;] |(?<!\\d)\\. | \\(| ${anyOf('goesOn')} )`,
+  'gi',
+);
 const MOST_PHRASES = 6;
 /** "By 16 March" said in December is next year's. A date of so many days before is overdue. */
 const OVERDUE = 60;

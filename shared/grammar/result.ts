@@ -32,6 +32,7 @@ const CLAUSE_END =
 const [FORMAL, EXCEPTION] = [words(anyOf('formal')), words(anyOf('exception'))];
 const [CASTING_VOTE, SUPERMAJORITY] = [words(anyOf('castingVote')), words(anyOf('supermajority'))];
 const UNANIMOUS = words(`(?<!${anyOf('not', 'hardly')} )${anyOf('unanimous', 'allOf')}`);
+const MAJORITY = words(anyOf('majorityFor'));
 const FIGURE = '(?:0|[1-9]\\d{0,2})';
 /** None looks like a part of a date. */
 const THREE_FIGURES = new RegExp(`^${FIGURE}(?:[-–:]${FIGURE}){2}$`);
@@ -102,6 +103,7 @@ function hasCount(clause: string, kinds: readonly Kind[]): boolean {
   return (
     // In "gate no 5", the word is no side.
     COUNTS.flat().some((side) => side.test(head.replace(/(?<=\p{L} )no(?= \d+ \p{L})/iu, ''))) ||
+    MAJORITY.test(clause) ||
     /^\d\d?-\d\d?-\d(?: |$)/.test(clause) ||
     (ABSTAINS.test(clause) && clause.length < 60) ||
     (isScored(kinds) && SCORE.test(clause))

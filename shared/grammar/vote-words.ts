@@ -103,6 +103,7 @@ export const VOTE_WORDS = {
   /** Begins when or why it was not. */
   reason: ['on|until|after|following|due|because|as|at|in|when', 'bis|auf|weil|wegen', 'car', 'hasta|porque'],
   shelving: ['(?:motion|moved?) to (?:table|postpone|defer|refer|withdraw)'],
+  majorityFor: ['^majority (?:in )?favou?rs?$'],
   castingVote: ['casting vote'],
   supermajority: ['two.thirds|2/3|supermajority', 'zweidrittel\\p{L}*', 'deux tiers', 'dos tercios'],
 

@@ -1,6 +1,7 @@
-import { AND, type Head, NOBODY, namesIn, readOwners } from '../../grammar/assignees.ts';
+import { AND, type Head, NOBODY, readOwners } from '../../grammar/assignees.ts';
 import { findDates } from '../../grammar/dates.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../../grammar/markers.ts';
+import { namesIn } from '../../grammar/name-list.ts';
 import { BODY, isPersonal, looksLikeName } from '../../grammar/names.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import type { PeopleBook } from '../recognise/people/people-book.ts';

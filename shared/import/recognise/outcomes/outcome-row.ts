@@ -1,9 +1,9 @@
 // A row of a table as the line that it would be in a text: tick, names, words, due date, remarks.
 
 import { REMARKS } from '../../../grammar/action-text.ts';
-import { namesIn } from '../../../grammar/assignees.ts';
 import { findDates } from '../../../grammar/dates.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../../../grammar/markers.ts';
+import { namesIn } from '../../../grammar/name-list.ts';
 import { isPersonal } from '../../../grammar/names.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { DONE_MARK, OPEN_MARK } from '../../tree/clean-nodes.ts';
