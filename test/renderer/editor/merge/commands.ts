@@ -125,7 +125,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     weight: 1,
     run: (peer, word) => {
       const lines = new DataTransfer();
-      lines.setData('text/html', `<p data-pm-slice="1 1 []">${word()}</p><p>${word()}</p>`);
+      const first = word();
+      lines.setData('text/html', `<p data-pm-slice="1 1 []">${first}</p><p>${first.trim()}0000 </p>`);
       send(toEnd(peer).editor, 'paste', lines);
     },
   },
