@@ -17,7 +17,8 @@ export function knownNames(
   isHasty = false,
 ): string[] | null {
   const found = (isKnown(text) ? [text] : namesIn(text)).map((written) => {
-    const name = written.replace(/^@|@$/, '');
+    // HackMD signs with "[name=Ann]".
+    const name = written.replace(/^@|^name=|@$/, '');
     const capital = name.replace(/(?<!\S)\p{Ll}/gu, (letter) => letter.toUpperCase());
     // "AnnL" is Ann L.
     const spaced = name.replace(/(?<=^\p{Lu}\p{Ll}+)(?=\p{Lu}$)/u, ' ');

@@ -31,6 +31,8 @@ describe('what a line says', () => {
     ['Agreed that we keep the engine', 'decision | Agreed that we keep the engine'],
     ['We decided to wait', 'decision | We decided to wait'],
     ['Consensus is in favour', 'decision | Consensus is in favour'],
+    ['Consensus this is the way', 'decision | Consensus this is the way'],
+    ['Consensus of those present: monthly', 'decision | Consensus of those present: monthly'],
     ['Decision was made to wait', 'decision | Decision was made to wait'],
     ['Decision: keep it', 'decision | keep it'],
     ['Jonas to book the test by Friday', 'action Jonas Lindqvist | book the test | 2026-12-18'],

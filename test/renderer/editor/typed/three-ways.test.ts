@@ -32,6 +32,7 @@ test.each([
   ['[AI: Bo] oil the gate', 'action Bo Ek', 'oil the gate'],
   ['[Action - Bo] oil the gate', 'action Bo Ek', 'oil the gate'],
   ['[ACTION: Ann and Bo] - Oil the gate', 'action Ann Lee+Bo Ek', 'Oil the gate'],
+  ['Action item: [name=Bo] oil the gate', 'action Bo Ek', 'oil the gate'],
   ['AI(ann, bo) - oil the gate', 'action Ann Lee+Bo Ek', 'oil the gate'],
   ['ACTION: AnnL to fix the gate', 'action Ann Lee', 'fix the gate'],
   ['TODO: oil the gate (bo)', 'action Bo Ek', 'oil the gate'],
