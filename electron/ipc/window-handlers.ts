@@ -1,5 +1,6 @@
 import type { BrowserWindow, WebContents } from 'electron';
 import { ok, type Result } from '../../shared/base/result.ts';
+import type { RequestChannel } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import type { KeepAwake } from '../services/keep-awake.ts';
 import type { ReadTitle } from '../services/page-title.ts';
@@ -18,16 +19,7 @@ export interface WindowHost {
   confirmMiniTimer(asker: BrowserWindow): Promise<boolean>;
 }
 
-type WindowChannels =
-  | 'link:open'
-  | 'link:read-title'
-  | 'window:set-unsaved'
-  | 'window:set-unsent'
-  | 'window:set-guests'
-  | 'window:finish-closing'
-  | 'window:keep-awake'
-  | 'window:show-progress'
-  | 'timer:open';
+type WindowChannels = Extract<RequestChannel, `${'link' | 'window' | 'timer'}:${string}`>;
 
 /** Windows colours the bar: green, yellow, red. */
 const MODES = { running: 'normal', paused: 'paused', over: 'error' } as const;

@@ -3,8 +3,9 @@
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { Result } from '../../shared/base/result.ts';
-import { PEER_MODES, type PeerMode } from '../../shared/ipc/contract.ts';
+import type { PeerMode } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
+import { PEER_MODES } from '../../shared/ipc/payload-checks.ts';
 import { SHELL_PREFERENCES, type ShellPreferences } from '../../shared/ipc/shell.ts';
 import type { SaveFile } from './save-file.ts';
 

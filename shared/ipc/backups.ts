@@ -57,7 +57,7 @@ export interface MeetingBackups {
   readonly names: readonly string[];
 }
 
-interface Answers {
+export interface BackupAnswers {
   /** A boolean payload first switches automatic backups on or off. */
   'backup:settings': BackupSettings;
   /** Asks the user for that folder; false when they cancel. */
@@ -68,14 +68,11 @@ interface Answers {
   'backup:write': null;
 }
 
-export type BackupChannel = keyof Answers;
-export type BackupRequests = {
-  [C in BackupChannel]: { payload: v.InferOutput<(typeof BACKUP_CHECKS)[C]>; answer: Answers[C] };
-};
+export type BackupChannel = keyof typeof BACKUP_CHECKS;
 
 /** One function per channel. Each rejects with a message for the user. */
 export type BackupFolder = {
   readonly [C in BackupChannel as C extends `backup:${infer Name}` ? Name : never]: (
-    payload: BackupRequests[C]['payload'],
-  ) => Promise<Answers[C]>;
+    payload: v.InferOutput<(typeof BACKUP_CHECKS)[C]>,
+  ) => Promise<BackupAnswers[C]>;
 };

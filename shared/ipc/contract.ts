@@ -1,56 +1,33 @@
-// Everything that passes between a window and the main process, on one screen. Both ends are derived from it: the
-// preload calls these channels, electron/ipc/handle.ts answers them, shared/ipc/payload-checks.ts guards them.
+// Everything that passes between a window and the main process. payload-checks.ts lists the requests and guards them,
+// desktop-api.ts calls them, and electron/ipc/handle.ts answers them.
 // Knows nothing of meetings: files are bytes with a name.
 
+import type { InferOutput } from 'valibot';
 import type { Result } from '../base/result.ts';
-import type { BackupRequests } from './backups.ts';
+import type { BackupAnswers } from './backups.ts';
 import type { IpcError } from './errors.ts';
 import type { MenuCommand } from './menu-command.ts';
-import type { ShellRequests, ShellStatus } from './shell.ts';
-import type { TicketRequests } from './tickets.ts';
-import type { TimerWindow } from './timer-window.ts';
+import type { PAYLOAD_CHECKS } from './payload-checks.ts';
+import type { ShellAnswers, ShellStatus } from './shell.ts';
+import type { TicketAnswers } from './tickets.ts';
 
-/** A window asks, the main process answers. `null` stands for nothing. */
-export interface Requests extends BackupRequests, ShellRequests, TicketRequests {
+/** What the main process answers. A channel that is not listed answers `null`. */
+interface Answers extends BackupAnswers, ShellAnswers, TicketAnswers {
   /** Shows the open dialog; `null` when the user cancels. */
-  'file:open': { payload: null; answer: OpenedFile | null };
+  'file:open': OpenedFile | null;
   /** Gives the next file that the system handed over (double click, second start); `null` when there is none. */
-  'file:take': { payload: null; answer: OpenedFile | null };
-  'file:save': { payload: FileToSave; answer: SaveOutcome };
+  'file:take': OpenedFile | null;
+  'file:save': SaveOutcome;
   /** Asks where to save what is too large for one message; false when the user cancels. Then its parts come. */
-  'file:begin': { payload: Omit<FileToSave, 'bytes'>; answer: boolean };
-  'file:add': { payload: Uint8Array; answer: null };
-  /** True after the last part: the file appears. False: nothing is left of it. */
-  'file:end': { payload: boolean; answer: null };
-  /** Opens a copy in the program that the system has for it; refuses kinds that could run. */
-  'file:show': { payload: FileToSave; answer: null };
-  /** Opens an email that the page has written in the system's mail app; refuses all but `.eml`. */
-  'file:mail': { payload: FileToSave; answer: null };
-  /** Opens an http, https, mailto or tel address outside the app. */
-  'link:open': { payload: string; answer: null };
+  'file:begin': boolean;
   /** What the page at an http or https address calls itself. */
-  'link:read-title': { payload: string; answer: string };
-  /** True while something written here is not yet stored. From the first call on, closing asks the window first. */
-  'window:set-unsaved': { payload: boolean; answer: null };
-  'window:set-unsent': { payload: boolean; answer: null };
-  /** True while others are in a meeting that this computer hosts. */
-  'window:set-guests': { payload: boolean; answer: null };
-  /** The answer to `window:closing`: true when everything is stored now. */
-  'window:finish-closing': { payload: boolean; answer: null };
-  /** True while a meeting runs: timers are not throttled and the screen stays on. */
-  'window:keep-awake': { payload: boolean; answer: null };
-  /** What the taskbar or dock shows on the window's icon; `null` for nothing. */
-  'window:show-progress': { payload: Progress | null; answer: null };
-  /** Opens a timer beside the window that asks, or brings it before the user. It closes with that window. */
-  'timer:open': { payload: TimerWindow; answer: null };
-  /** WebSocket addresses of relays that the page was invited to: it reaches no others. */
-  'relay:allow': { payload: readonly string[]; answer: null };
+  'link:read-title': string;
   /** Starts the relay on this computer's network, so that others on it can join without any server. */
-  'lan:start': { payload: null; answer: LanState };
-  'lan:stop': { payload: null; answer: LanState };
-  'lan:state': { payload: null; answer: LanState };
+  'lan:start': LanState;
+  'lan:stop': LanState;
+  'lan:state': LanState;
   /** Joins or leaves the peer-to-peer network. The page has shown `desktop.peerNotice`. */
-  'lan:peers': { payload: PeerMode; answer: LanState };
+  'lan:peers': LanState;
 }
 
 /** The main process tells a window. */
@@ -66,11 +43,7 @@ export interface Events {
   'shell:changed': ShellStatus;
 }
 
-export interface Progress {
-  /** 0 to 1. */
-  readonly part: number;
-  readonly state: 'running' | 'paused' | 'over';
-}
+export type Progress = NonNullable<Payload<'window:show-progress'>>;
 
 export interface OpenedFile {
   readonly name: string;
@@ -105,9 +78,7 @@ export interface LanState {
   readonly peer?: PeerState;
 }
 
-/** A `guest` reaches others' relays through the peer-to-peer network; a `host` also offers its own. */
-export const PEER_MODES = ['off', 'guest', 'host'] as const;
-export type PeerMode = (typeof PEER_MODES)[number];
+export type PeerMode = Payload<'lan:peers'>;
 
 export interface PeerState {
   /** The loopback URL through which the page reaches peer addresses. */
@@ -118,7 +89,8 @@ export interface PeerState {
 
 export type SaveOutcome = 'saved' | 'cancelled';
 
-export type RequestChannel = keyof Requests;
+export type RequestChannel = keyof typeof PAYLOAD_CHECKS;
 export type EventChannel = keyof Events;
-export type Payload<C extends RequestChannel> = Requests[C]['payload'];
-export type Answer<C extends RequestChannel> = Result<Requests[C]['answer'], IpcError>;
+export type Payload<C extends RequestChannel> = InferOutput<(typeof PAYLOAD_CHECKS)[C]>;
+type Answered = Answers & Record<Exclude<RequestChannel, keyof Answers>, null>;
+export type Answer<C extends RequestChannel> = Result<Answered[C], IpcError>;

@@ -47,6 +47,7 @@ export const SHELL_CHECKS = {
   'shell:report': PAGE_STATE,
   'shell:status': v.null(),
   'shell:configure': SHELL_PREFERENCES,
+  /** Brings the main window to the front, also from the tray. */
   'shell:show': v.null(),
   'shell:toggle-narrow': v.null(),
   'update:check': v.null(),
@@ -90,30 +91,19 @@ export interface ShellStatus {
   readonly proxy: ProxyStatus | null;
 }
 
-interface Answers {
-  'shell:language': null;
-  'shell:report': null;
+export interface ShellAnswers {
   'shell:status': ShellStatus;
-  'shell:configure': null;
-  /** Brings the main window to the front, also from the tray. */
-  'shell:show': null;
   /** Makes the main window narrow and keeps it on top, or brings it back. */
   'shell:toggle-narrow': WindowStatus;
-  'update:check': null;
-  'update:install': null;
   /** A new data key, encrypted by the system's keychain; `null` without one. */
   'key:create': string | null;
   /** The data key in base64; `null` when the keychain is locked, missing or a different one. */
   'key:unwrap': string | null;
-  'proxy:answer': null;
 }
 
-export type ShellChannel = keyof Answers;
-export type ShellRequests = {
-  [C in ShellChannel]: { payload: v.InferOutput<(typeof SHELL_CHECKS)[C]>; answer: Answers[C] };
-};
+export type ShellChannel = keyof typeof SHELL_CHECKS;
 
 export interface Keychain {
-  createKey(): Promise<Answers['key:create']>;
-  unwrapKey(wrapped: string): Promise<Answers['key:unwrap']>;
+  createKey(): Promise<ShellAnswers['key:create']>;
+  unwrapKey(wrapped: string): Promise<ShellAnswers['key:unwrap']>;
 }

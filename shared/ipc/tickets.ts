@@ -42,22 +42,17 @@ export interface Fetched {
   readonly retryAt?: number;
 }
 
-interface Answers {
+export interface TicketAnswers {
   'tickets:connections': readonly TrackerConnection[];
-  'tickets:connect': null;
-  'tickets:disconnect': null;
   'tickets:fetch': Fetched;
 }
 
-export type TicketChannel = keyof Answers;
-export type TicketRequests = {
-  [C in TicketChannel]: { payload: v.InferOutput<(typeof TICKET_CHECKS)[C]>; answer: Answers[C] };
-};
+export type TicketChannel = keyof typeof TICKET_CHECKS;
 
 /** All reject with words for the user. */
 export interface Trackers {
   connections(): Promise<readonly TrackerConnection[]>;
-  connect(login: TicketRequests['tickets:connect']['payload']): Promise<null>;
+  connect(login: v.InferOutput<(typeof TICKET_CHECKS)['tickets:connect']>): Promise<null>;
   disconnect(root: string): Promise<null>;
-  fetch(request: TicketRequests['tickets:fetch']['payload']): Promise<Fetched>;
+  fetch(request: v.InferOutput<(typeof TICKET_CHECKS)['tickets:fetch']>): Promise<Fetched>;
 }
