@@ -1,12 +1,13 @@
 // A file dropped anywhere on the window, and a page pasted where no text has the focus, go to the import. Drops that a
 // part of the page took itself (an attachment on an item) are left alone.
 
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useState } from 'react';
 import { useLocation } from 'wouter';
 import { errorText, t } from '../../shared/i18n/translate.ts';
 import { readPlaceLink } from '../../shared/invite/place-link.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { droppedFiles, readForImport } from '../platform/read-files.ts';
+import { useListen } from '../stores/listen.ts';
 import { useToasts } from '../ui/overlays/toast.tsx';
 import styles from './drop-import.module.css';
 import { hasTextFocus } from './focus/text-focus.ts';
@@ -35,36 +36,25 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
     [onSource, show],
   );
 
-  useEffect(() => {
-    // i18n-ignore: a DataTransfer type
-    const holdsFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
-    const dragOver = (event: DragEvent) => {
+  // i18n-ignore: a DataTransfer type
+  const holdsFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
+  useListen(window, {
+    dragover: (event) => {
       const isTaken = event.defaultPrevented || !holdsFiles(event);
       if (!isTaken) event.preventDefault();
       setOver(!isTaken);
-    };
-    const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setOver(false);
-    };
-    const drop = (event: DragEvent) => {
+    },
+    dragleave: (event) => event.relatedTarget === null && setOver(false),
+    drop: (event) => {
       setOver(false);
       if (event.defaultPrevented || !event.dataTransfer?.files.length) return;
       event.preventDefault();
       take(event.dataTransfer);
-    };
-    window.addEventListener('dragover', dragOver);
-    window.addEventListener('dragleave', leave);
-    window.addEventListener('drop', drop);
-    return () => {
-      window.removeEventListener('dragover', dragOver);
-      window.removeEventListener('dragleave', leave);
-      window.removeEventListener('drop', drop);
-    };
-  }, [take]);
+    },
+  });
 
-  useEffect(() => {
-    if (!takesPaste) return;
-    const paste = (event: ClipboardEvent) => {
+  useListen(takesPaste ? document : null, {
+    paste: (event) => {
       if (event.defaultPrevented || hasTextFocus()) return;
       const source = readPaste(event.clipboardData);
       if (!source) return;
@@ -75,10 +65,8 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
       else if (mayBeInvite(text)) onInvite(text);
       else if ('files' in source) take(source);
       else onSource(source);
-    };
-    document.addEventListener('paste', paste);
-    return () => document.removeEventListener('paste', paste);
-  }, [onSource, take, onInvite, takesPaste, go]);
+    },
+  });
 
   return over ? <div className={styles.overlay}>{t('app.drop.hint')}</div> : null;
 }

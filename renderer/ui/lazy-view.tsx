@@ -4,13 +4,14 @@
 import {
   type ComponentType,
   type ReactNode,
-  useCallback,
   useEffect,
   useEffectEvent,
   useLayoutEffect,
   useState,
 } from 'react';
+import { whenSettled } from '../../shared/base/disposer.ts';
 import { t } from '../../shared/i18n/translate.ts';
+import { useListen } from '../stores/listen.ts';
 import { Button } from './controls/button.tsx';
 import { Empty } from './display/empty.tsx';
 import { holdTyping } from './hold-typing.ts';
@@ -83,28 +84,19 @@ export function LazyView<P extends object>(view: LazyViewProps<P>): ReactNode {
   useEffect(() => {
     // What came since this was rendered has to be shown as well.
     if (Loaded) return;
-    let left = false;
-    const done = (failed: boolean) => {
-      if (!left) setRound(({ number }) => ({ number, failed }));
-    };
-    code.fetch().then(
+    const done = (failed: boolean) => setRound(({ number }) => ({ number, failed }));
+    return whenSettled(
+      code.fetch(),
       () => done(false),
       (error: unknown) => {
         console.warn('A part of the page could not be fetched', error);
         done(true);
       },
     );
-    return () => {
-      left = true;
-    };
   }, [code, Loaded, round.number]);
-  const again = useCallback(() => setRound(({ number }) => ({ number: number + 1, failed: false })), []);
+  const again = () => setRound(({ number }) => ({ number: number + 1, failed: false }));
   const { failed } = round;
-  useEffect(() => {
-    if (!failed) return;
-    window.addEventListener('online', again);
-    return () => window.removeEventListener('online', again);
-  }, [failed, again]);
+  useListen(failed ? window : null, { online: again });
   const mayTakeFocus = useLateFocusGuard(!Loaded && !failed, onMovedOn);
   if (Loaded)
     return (

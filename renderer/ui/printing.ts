@@ -3,6 +3,7 @@
 
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { listen } from '../stores/listen.ts';
 
 /** Runs `prepare` before each print, and what it returns afterwards. */
 export function onPrint(prepare: () => () => void): () => void {
@@ -14,12 +15,10 @@ export function onPrint(prepare: () => () => void): () => void {
     restore?.();
     restore = null;
   };
-  window.addEventListener('beforeprint', before);
-  window.addEventListener('afterprint', after);
+  const stop = listen(window, { beforeprint: before, afterprint: after });
   return () => {
     after();
-    window.removeEventListener('beforeprint', before);
-    window.removeEventListener('afterprint', after);
+    stop();
   };
 }
 

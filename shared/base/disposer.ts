@@ -21,3 +21,19 @@ export function createDisposer(): { add: (dispose: Dispose) => void; dispose: Di
     },
   };
 }
+
+/** Hands on the outcome of `work`, unless what is returned was called first: for an effect that loads something. */
+export function whenSettled<T>(
+  work: Promise<T>,
+  onValue: (value: T) => void,
+  onError?: (error: unknown) => void,
+): Dispose {
+  let isWanted = true;
+  void work.then(
+    (value) => isWanted && onValue(value),
+    onError && ((error: unknown) => isWanted && onError(error)),
+  );
+  return () => {
+    isWanted = false;
+  };
+}

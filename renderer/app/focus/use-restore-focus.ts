@@ -2,6 +2,7 @@
 // led elsewhere, a dialog over a button that is gone) and nothing else took it, it goes to the main part of the view.
 
 import { useEffect } from 'react';
+import { listen } from '../../stores/listen.ts';
 
 export function useRestoreFocus(): void {
   useEffect(() => {
@@ -37,13 +38,11 @@ export function useRestoreFocus(): void {
       }
     });
     observer.observe(document.body, { childList: true, subtree: true });
-    document.addEventListener('focusin', onFocus);
-    document.addEventListener('click', onClick);
+    const stop = listen(document, { focusin: onFocus, click: onClick });
     return () => {
       cancelAnimationFrame(frame);
       observer.disconnect();
-      document.removeEventListener('focusin', onFocus);
-      document.removeEventListener('click', onClick);
+      stop();
     };
   }, []);
 }

@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useSaveWords } from '../../session/meeting/saving/use-save-words.ts';
+import { listen } from '../../stores/listen.ts';
 import { cx } from '../../ui/cx.ts';
 import type { MeetingView } from '../routes/paths.ts';
 import styles from './save-chip.module.css';
@@ -26,11 +27,7 @@ export function SaveChip({ view }: { readonly view: MeetingView }) {
 
 function useWide(): boolean {
   return useSyncExternalStore(
-    (changed) => {
-      const query = window.matchMedia(WIDE);
-      query.addEventListener('change', changed);
-      return () => query.removeEventListener('change', changed);
-    },
+    (change) => listen(window.matchMedia(WIDE), { change }),
     () => window.matchMedia(WIDE).matches,
   );
 }

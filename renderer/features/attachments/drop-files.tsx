@@ -2,12 +2,13 @@
 // its item, '' is the meeting as a whole. Everywhere else slides, images and the like go to the meeting, and what may be
 // a meeting itself is left to the import.
 
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useListen } from '../../stores/listen.ts';
 import styles from './attachments.module.css';
 import { useAttach } from './use-attach.ts';
 
@@ -33,51 +34,35 @@ export function DropFiles() {
       return { item: (element.dataset.filesOf || null) as ItemId | null, element };
     return [...data.items].some(({ type }) => mayBeMeeting(type)) ? null : { item: null, element: null };
   };
-  const dragOver = useEffectEvent((event: DragEvent) => {
-    const goal = goalOf(event, event.dataTransfer);
-    if (goal) event.preventDefault();
-    setOver((old) => (old && goal && old.element === goal.element ? old : goal));
+  // On the document, before the import on the window hears of them.
+  useListen(document, {
+    dragover: (event) => {
+      const goal = goalOf(event, event.dataTransfer);
+      if (goal) event.preventDefault();
+      setOver((old) => (old && goal && old.element === goal.element ? old : goal));
+    },
+    dragleave: (event) => event.relatedTarget === null && setOver(null),
+    drop: (event) => {
+      setOver(null);
+      // An image that was dropped into a text is there now.
+      const goal = event.defaultPrevented ? null : goalOf(event, event.dataTransfer);
+      if (!goal) return;
+      event.preventDefault();
+      void attach.files([...(event.dataTransfer?.files ?? [])], goal.item);
+    },
+    paste: (event) => {
+      const { clipboardData: data } = event;
+      const files = [...(data?.files ?? [])];
+      // Word and sheets put an image of the words beside the words.
+      const isText =
+        data?.types.includes('text/plain') && files.every(({ type }) => type.startsWith('image/'));
+      if (event.defaultPrevented || isText) return;
+      const goal = goalOf(event, data, document.querySelector('article[data-files-of]'));
+      if (!goal) return;
+      event.preventDefault();
+      void attach.files(files, goal.item);
+    },
   });
-  const drop = useEffectEvent((event: DragEvent) => {
-    setOver(null);
-    // An image that was dropped into a text is there now.
-    const goal = event.defaultPrevented ? null : goalOf(event, event.dataTransfer);
-    if (!goal) return;
-    event.preventDefault();
-    void attach.files([...(event.dataTransfer?.files ?? [])], goal.item);
-  });
-  const paste = useEffectEvent((event: ClipboardEvent) => {
-    const { clipboardData: data } = event;
-    const files = [...(data?.files ?? [])];
-    // Word and sheets put an image of the words beside the words.
-    const isText = data?.types.includes('text/plain') && files.every(({ type }) => type.startsWith('image/'));
-    if (event.defaultPrevented || isText) return;
-    const goal = goalOf(event, data, document.querySelector('article[data-files-of]'));
-    if (!goal) return;
-    event.preventDefault();
-    void attach.files(files, goal.item);
-  });
-  useEffect(() => {
-    const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setOver(null);
-    };
-    const [onDragOver, onDrop, onPaste] = [
-      (event: DragEvent) => dragOver(event),
-      (event: DragEvent) => drop(event),
-      (event: ClipboardEvent) => paste(event),
-    ];
-    // On the document, before the import on the window hears of them.
-    document.addEventListener('dragover', onDragOver);
-    document.addEventListener('dragleave', leave);
-    document.addEventListener('drop', onDrop);
-    document.addEventListener('paste', onPaste);
-    return () => {
-      document.removeEventListener('dragover', onDragOver);
-      document.removeEventListener('dragleave', leave);
-      document.removeEventListener('drop', onDrop);
-      document.removeEventListener('paste', onPaste);
-    };
-  }, []);
 
   if (!over) return null;
   const item = over.item && findItem(meeting.getState().days, over.item)?.item;

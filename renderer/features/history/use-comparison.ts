@@ -2,6 +2,7 @@
 // read; what stays is plain data.
 
 import { useEffect, useState } from 'react';
+import { whenSettled } from '../../../shared/base/disposer.ts';
 import {
   type AuthoredChanges,
   changesBetween,
@@ -41,8 +42,7 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
   const hasPublished = [to, from].some(isPublishedId);
   const now = to === NOW || from === NOW || hasPublished ? record : null;
   useEffect(() => {
-    let left = false;
-    const tell = (comparison: Comparison) => !left && setFound({ key, comparison });
+    const tell = (comparison: Comparison) => setFound({ key, comparison });
     async function read(id: string): Promise<State> {
       if (id === NOW && now) return { doc, record: now };
       if (isPublishedId(id) && now) return stateOf(readPublished(now, id));
@@ -71,12 +71,7 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
         for (const state of states) if (state.doc !== doc) state.doc.destroy();
       }
     }
-    compare().then(tell, (error: unknown) => {
-      tell({ kind: 'failed', problem: errorText(error) });
-    });
-    return () => {
-      left = true;
-    };
+    return whenSettled(compare(), tell, (error) => tell({ kind: 'failed', problem: errorText(error) }));
   }, [doc, versions, key, to, from, now, hasPublished]);
   return found?.key === key ? found.comparison : BUSY;
 }

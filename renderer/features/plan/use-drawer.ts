@@ -2,6 +2,7 @@
 // that Escape closes. A shortcut takes it away and brings it back in both.
 
 import { useCallback, useEffect, useState } from 'react';
+import { listen } from '../../stores/listen.ts';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 
@@ -33,12 +34,9 @@ export function useDrawer(hasContent: boolean): Drawer {
     };
     // Before the app's own keys: on a Russian layout this one types the slash that opens the help.
     const unbind = bindKeys({ [toBinding(KEYS.rightColumn)]: onShortcut }, { capture: true });
-    narrow.addEventListener('change', onWidth);
-    window.addEventListener('keydown', onKey);
+    const stops = [unbind, listen(narrow, { change: onWidth }), listen(window, { keydown: onKey })];
     return () => {
-      unbind();
-      narrow.removeEventListener('change', onWidth);
-      window.removeEventListener('keydown', onKey);
+      for (const stop of stops) stop();
     };
   }, [close, toggle, isWanted]);
   return { isOpen, open, toggle, close };

@@ -12,6 +12,7 @@ import { type Follow, FollowContext, type FollowState } from '../../session/meet
 import { itemOf } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
+import { listen } from '../../stores/listen.ts';
 import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 
 const NOBODY: FollowState = { user: null, keeps: false };
@@ -88,14 +89,6 @@ function onOwnHand(stop: () => void): () => void {
   const onKey = (event: KeyboardEvent) => {
     if (SCROLL_KEYS.includes(event.key)) stop();
   };
-  window.addEventListener('beforeinput', stop, true);
-  window.addEventListener('wheel', stop, { capture: true, passive: true });
-  window.addEventListener('touchmove', stop, { capture: true, passive: true });
-  window.addEventListener('keydown', onKey, true);
-  return () => {
-    window.removeEventListener('beforeinput', stop, true);
-    window.removeEventListener('wheel', stop, true);
-    window.removeEventListener('touchmove', stop, true);
-    window.removeEventListener('keydown', onKey, true);
-  };
+  const handlers = { beforeinput: stop, wheel: stop, touchmove: stop, keydown: onKey };
+  return listen(window, handlers, { capture: true, passive: true });
 }

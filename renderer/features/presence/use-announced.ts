@@ -6,6 +6,7 @@ import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
+import { listen } from '../../stores/listen.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { changeWords, type Names } from './change-words.ts';
 
@@ -33,11 +34,11 @@ export function useAnnounced(): void {
     const onTyping = () => {
       typedAt = performance.now();
     };
-    window.addEventListener('beforeinput', onTyping, true);
+    const stop = listen(window, { beforeinput: onTyping }, { capture: true });
     return () => {
       off();
       tell.cancel();
-      window.removeEventListener('beforeinput', onTyping, true);
+      stop();
     };
   }, [people, status]);
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
+import { whenSettled } from '../../../shared/base/disposer.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { meetingChoicesKey, seriesChoicesKeys } from '../../session/library/exports/publish-settings.ts';
@@ -20,14 +21,10 @@ export function useChoices(name: string, series: Series | null): readonly [Choic
   const keys = useMemo((): readonly string[] => JSON.parse(listed), [listed]);
   const [seriesKey = ''] = keys;
   useEffect(() => {
-    let isCurrent = true;
     const read = (key: string) => settings.get(key).catch(console.warn);
-    void Promise.all([meetingKey, ...keys].map(read)).then(([meeting, ...shared]) => {
-      if (isCurrent) setChoices(readChoices(shared.find(Boolean), meeting));
-    });
-    return () => {
-      isCurrent = false;
-    };
+    return whenSettled(Promise.all([meetingKey, ...keys].map(read)), ([meeting, ...shared]) =>
+      setChoices(readChoices(shared.find(Boolean), meeting)),
+    );
   }, [settings, keys, meetingKey]);
 
   const choose: Choose = (scope, change) => {

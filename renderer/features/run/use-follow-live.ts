@@ -2,6 +2,7 @@
 
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { useListen } from '../../stores/listen.ts';
 
 /** A note-taker who stops to listen for this long is still typing, in milliseconds. */
 const TYPING_PAUSE = 20_000;
@@ -11,15 +12,10 @@ export function useFollowLive(live: ItemId | null, shown: ItemId | null, show: (
   const typedAt = useRef(Number.NEGATIVE_INFINITY);
   const previous = useRef(live);
 
-  useEffect(() => {
-    const onInput = (): void => {
-      typedAt.current = performance.now();
-    };
-    for (const name of TYPING_EVENTS) window.addEventListener(name, onInput, true);
-    return () => {
-      for (const name of TYPING_EVENTS) window.removeEventListener(name, onInput, true);
-    };
-  }, []);
+  const onInput = (): void => {
+    typedAt.current = performance.now();
+  };
+  useListen(window, Object.fromEntries(TYPING_EVENTS.map((name) => [name, onInput])), { capture: true });
 
   const follow = useEffectEvent((from: ItemId | null, to: ItemId) => {
     const isBusy =

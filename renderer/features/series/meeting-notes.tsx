@@ -1,5 +1,6 @@
 import { Lock } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useState } from 'react';
+import { whenSettled } from '../../../shared/base/disposer.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
@@ -31,14 +32,8 @@ export function MeetingNotes({ meeting }: { readonly meeting: MeetingSummary }):
   const isDue = hasMinutes && isInView && read?.updatedAt !== updatedAt;
   useEffect(() => {
     if (!isDue) return;
-    let isWanted = true;
-    void library
-      .read(id)
-      .then(labelDisputes, errorText)
-      .then((content) => isWanted && setRead({ updatedAt, content }));
-    return () => {
-      isWanted = false;
-    };
+    const reading = library.read(id).then(labelDisputes, errorText);
+    return whenSettled(reading, (content) => setRead({ updatedAt, content }));
   }, [isDue, library, id, updatedAt]);
   const date = !firstDay
     ? t('library.noDate')

@@ -1,7 +1,6 @@
 // The small timer over all other windows of a desktop: for whoever shows slides or another program and runs the meeting.
 
 import { StepForward, X } from 'lucide-react';
-import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
@@ -12,6 +11,7 @@ import { numerals, timerName } from '../../session/meeting/run/clock-words.ts';
 import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { useClock } from '../../session/meeting/run/use-clock.ts';
 import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
+import { useListen } from '../../stores/listen.ts';
 import { IconButton } from '../../ui/controls/button.tsx';
 import { RoomTime, useFollowedRun } from './followed-run.tsx';
 import styles from './mini-timer.module.css';
@@ -21,13 +21,7 @@ import { clockLook } from './wall-scene.ts';
 export function MiniTimer(props: { readonly id: MeetingId; readonly onLeave: () => void }) {
   const { onLeave } = props;
   const { followed, problem } = useFollowed(props.id);
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key === 'Escape') onLeave();
-    };
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
-  }, [onLeave]);
+  useListen(window, { keydown: ({ key }) => key === 'Escape' && onLeave() });
   return (
     <main aria-label={t('timer.title')} className={styles.mini}>
       {followed && <Followed followed={followed} />}

@@ -1,5 +1,6 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { debounce } from '../../../shared/base/debounce.ts';
+import { useListen } from '../../stores/listen.ts';
 import { shortcutKey } from '../../ui/keyboard/bind-keys.ts';
 
 /** How long the pointer and the hint stay after the last move. */
@@ -18,30 +19,20 @@ export function useWallKeys(onLeave: () => void): WallKeys {
   const [mirrored, setMirrored] = useState(false);
   const [black, setBlack] = useState(false);
   const [hinted, setHinted] = useState(false);
-  const leave = useRef(onLeave);
-  leave.current = onLeave;
-
-  useEffect(() => {
-    const hideHint = debounce(() => setHinted(false), HINTED_FOR);
-    const hint = () => {
-      setHinted(true);
-      hideHint();
-    };
-    const onKey = (event: KeyboardEvent) => {
-      if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
-      const key = shortcutKey(event);
-      if (key === 'm') setMirrored((now) => !now);
-      else if (key === 'b') setBlack((now) => !now);
-      else if (key === 'escape') leave.current();
-      else if (key !== 'f11') hint();
-    };
-    window.addEventListener('keydown', onKey);
-    window.addEventListener('pointermove', hint);
-    return () => {
-      hideHint.cancel();
-      window.removeEventListener('keydown', onKey);
-      window.removeEventListener('pointermove', hint);
-    };
-  }, []);
+  const [hideHint] = useState(() => debounce(() => setHinted(false), HINTED_FOR));
+  useEffect(() => hideHint.cancel, [hideHint]);
+  const hint = () => {
+    setHinted(true);
+    hideHint();
+  };
+  const onKey = (event: KeyboardEvent) => {
+    if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
+    const key = shortcutKey(event);
+    if (key === 'm') setMirrored((now) => !now);
+    else if (key === 'b') setBlack((now) => !now);
+    else if (key === 'escape') onLeave();
+    else if (key !== 'f11') hint();
+  };
+  useListen(window, { keydown: onKey, pointermove: hint });
   return { mirrored, black, hinted };
 }

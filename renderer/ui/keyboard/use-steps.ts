@@ -1,4 +1,5 @@
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
+import { useListen } from '../../stores/listen.ts';
 import { shortcutKey } from './bind-keys.ts';
 
 export interface Steps {
@@ -13,22 +14,16 @@ export function useSteps(count: number): Steps {
   const step = (by: 1 | -1) => {
     if (count > 0) setAt((now) => (now < 0 && by < 0 ? count - 1 : (now + by + count) % count));
   };
-  const latest = useRef(step);
-  useEffect(() => {
-    latest.current = step;
-  });
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
+  useListen(window, {
+    keydown: (event) => {
       const key = shortcutKey(event);
       const by = key === ']' ? 1 : key === '[' ? -1 : null;
       if (by === null || event.defaultPrevented || event.ctrlKey || event.metaKey || isText(event.target))
         return;
       event.preventDefault();
-      latest.current(by);
-    };
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
-  }, []);
+      step(by);
+    },
+  });
   return { at, step };
 }
 

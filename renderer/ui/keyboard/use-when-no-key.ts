@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { listen } from '../../stores/listen.ts';
 
 /** `value` as it was when no key was held down: nothing is pushed in, or taken away, under a hand that types. */
 export function useWhenNoKey<T>(value: T): T {
@@ -23,13 +24,12 @@ export function useWhenNoKey<T>(value: T): T {
       keys.clear();
       show();
     };
-    window.addEventListener('keydown', down, true);
-    window.addEventListener('keyup', up, true);
-    window.addEventListener('blur', clear);
+    const stops = [
+      listen(window, { keydown: down, keyup: up }, { capture: true }),
+      listen(window, { blur: clear }),
+    ];
     return () => {
-      window.removeEventListener('keydown', down, true);
-      window.removeEventListener('keyup', up, true);
-      window.removeEventListener('blur', clear);
+      for (const stop of stops) stop();
     };
   }, []);
   return shown;

@@ -2,10 +2,11 @@
 // calendar file.
 
 import { CalendarArrowDown } from 'lucide-react';
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import type { Task } from '../../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { readSentEvents } from '../../../../shared/publish/calendar/cancellations.ts';
+import { useSetting } from '../../../session/access/use-setting.ts';
 import { openSentEvents, sentKey } from '../../../session/library/exports/sent-events.ts';
 import { type AllRegisters, useRegisters } from '../../../session/library/use-registers.ts';
 import { useFixNumbers } from '../../../session/meeting/use-fix-numbers.ts';
@@ -71,11 +72,9 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
 
 /** Whether a saved calendar file has a coming task that no later one has cancelled. */
 function useHasSentTasks(): boolean {
-  const { settings } = useServices().library;
   const today = useToday();
-  const [stored, setStored] = useState<unknown>();
-  useEffect(() => settings.watch(sentKey('tasks'), setStored), [settings]);
-  return readSentEvents(stored, today).some(({ isCancelled }) => !isCancelled);
+  const [sent] = useSetting(sentKey('tasks'), (stored) => readSentEvents(stored, today));
+  return sent.some(({ isCancelled }) => !isCancelled);
 }
 
 function describe(task: Task): string {

@@ -1,12 +1,14 @@
 // One image or PDF inside the app. The file comes from anybody in the meeting: it is drawn, never run.
 
 import { ChevronLeft, ChevronRight, Download, ExternalLink, ZoomIn, ZoomOut } from 'lucide-react';
-import { useCallback, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
+import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { previewOf } from '../../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { formatNumber, t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useListen } from '../../../stores/listen.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { preloadPdfJs } from '../../../ui/pdf/pdf.ts';
@@ -16,7 +18,6 @@ import { useWhereabouts } from '../use-whereabouts.ts';
 import { Where } from '../where.tsx';
 import { ImageView } from './image-view.tsx';
 import styles from './preview.module.css';
-import { useKeys } from './use-keys.ts';
 
 preloadPdfJs();
 
@@ -51,13 +52,22 @@ export function PreviewDialog({ id, onShow, onClose }: PreviewDialogProps) {
     const next = files[index + by];
     if (next) onShow(next.id);
   };
-  useKeys({
+  // By what they type. Fields keep theirs.
+  const keys: Readonly<Record<string, () => void>> = {
     '+': () => step(1),
     '=': () => step(1),
     '-': () => step(-1),
     0: () => setZoom(1),
     'Alt ArrowLeft': () => show(-1),
     'Alt ArrowRight': () => show(1),
+  };
+  useListen(document, {
+    keydown: (event) => {
+      const act = keys[event.altKey ? `Alt ${event.key}` : event.key];
+      if (!act || event.ctrlKey || event.metaKey || event.target instanceof HTMLInputElement) return;
+      event.preventDefault();
+      act();
+    },
   });
   if (!file) return null;
   const percent = formatNumber(zoom, { style: 'percent' });
@@ -135,14 +145,7 @@ function Shown({ file, zoom }: { readonly file: Attachment; readonly zoom: numbe
     if (canCome && sha256) files.fetch(sha256);
   }, [canCome, sha256, files]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a file that was renamed is the same file
-  useEffect(() => {
-    let left = false;
-    if (isHere) void acts.read(file).then((read) => !left && setBytes(read));
-    return () => {
-      left = true;
-    };
-  }, [isHere, sha256, acts]);
-  const tell = useCallback((words: string) => setProblem(words), []);
+  useEffect(() => (isHere ? whenSettled(acts.read(file), setBytes) : undefined), [isHere, sha256, acts]);
   if (problem) {
     return (
       <p role="alert" className={styles.instead}>
@@ -158,5 +161,5 @@ function Shown({ file, zoom }: { readonly file: Attachment; readonly zoom: numbe
     );
   }
   const View = previewOf(file.name) === 'pdf' ? PdfView : ImageView;
-  return <View bytes={bytes} name={file.name} zoom={zoom} onProblem={tell} />;
+  return <View bytes={bytes} name={file.name} zoom={zoom} onProblem={setProblem} />;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
+import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { fail, type Result } from '../../../../shared/base/result.ts';
 import { type Cue, splitTranscript, transcriptSpans } from '../../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
@@ -21,16 +22,11 @@ export function TranscriptText({ file, item }: { readonly file: Attachment; read
   const [read, setRead] = useState<Result<readonly Cue[], Message> | null>(null);
   const hash = where.kind === 'here' ? file.sha256 : null;
   useEffect(() => {
-    let isCurrent = true;
-    if (hash !== null) {
-      void files
-        .read(hash)
-        .then((blob) => (blob ? readTranscript(blob) : fail(message('attachments.transcript.damaged'))))
-        .then((result) => isCurrent && setRead(result));
-    }
-    return () => {
-      isCurrent = false;
-    };
+    if (hash === null) return;
+    const reading = files
+      .read(hash)
+      .then((blob) => (blob ? readTranscript(blob) : fail(message('attachments.transcript.damaged'))));
+    return whenSettled(reading, setRead);
   }, [files, hash]);
   const parts = useMemo(
     () => splitTranscript(read?.ok ? read.value : [], transcriptSpans({ days, run }, file)),

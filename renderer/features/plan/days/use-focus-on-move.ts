@@ -1,4 +1,5 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { useListen } from '../../../stores/listen.ts';
 
 /**
  * Keeps the focus in the row it is in when the row goes to another day, by whomever, and is made anew there. What only
@@ -6,23 +7,17 @@ import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
  */
 export function useFocusOnMove(table: RefObject<HTMLElement | null>): void {
   const last = useRef<{ readonly item: string; readonly cell: string } | null>(null);
-  useEffect(() => {
-    const note = ({ target }: FocusEvent) => {
-      const cell = target instanceof HTMLElement && table.current?.contains(target) ? target : null;
-      const item = cell?.closest<HTMLElement>('[data-item]')?.dataset.item;
-      last.current = item === undefined ? null : { item, cell: cell?.dataset.cell ?? 'title' };
-    };
-    // A press on the empty page takes the focus away on purpose.
-    const forget = () => {
-      last.current = null;
-    };
-    document.addEventListener('focusin', note);
-    document.addEventListener('pointerdown', forget, true);
-    return () => {
-      document.removeEventListener('focusin', note);
-      document.removeEventListener('pointerdown', forget, true);
-    };
-  }, [table]);
+  const note = ({ target }: FocusEvent) => {
+    const cell = target instanceof HTMLElement && table.current?.contains(target) ? target : null;
+    const item = cell?.closest<HTMLElement>('[data-item]')?.dataset.item;
+    last.current = item === undefined ? null : { item, cell: cell?.dataset.cell ?? 'title' };
+  };
+  // A press on the empty page takes the focus away on purpose.
+  const forget = () => {
+    last.current = null;
+  };
+  useListen(document, { focusin: note });
+  useListen(document, { pointerdown: forget }, { capture: true });
   useLayoutEffect(() => {
     if (last.current === null || document.activeElement !== document.body) return;
     const { item, cell } = last.current;

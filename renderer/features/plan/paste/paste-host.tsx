@@ -1,8 +1,9 @@
 // Where pasted agendas are taken: from a menu, from several lines pasted into quick entry, and anywhere on the page while
 // no text has the focus.
 
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import { useListen } from '../../../stores/listen.ts';
 import { createRequiredContext } from '../../../stores/required-context.ts';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
@@ -25,17 +26,14 @@ export function PasteHost(props: {
   const [pasted, setPasted] = useState<{ readonly day: DayId | null; readonly text: string } | null>(null);
   const paste = useCallback<PasteAgenda>((to, text) => setPasted({ day: to, text }), []);
   const isFree = !readOnly && pasted === null;
-  useEffect(() => {
-    if (!isFree) return;
-    const onPaste = (event: ClipboardEvent) => {
+  useListen(isFree ? document : null, {
+    paste: (event) => {
       const text = event.clipboardData?.getData('text/plain') ?? '';
       if (event.defaultPrevented || takesText(event.target) || !text.trim().includes('\n')) return;
       event.preventDefault();
       paste(day, text);
-    };
-    document.addEventListener('paste', onPaste);
-    return () => document.removeEventListener('paste', onPaste);
-  }, [isFree, day, paste]);
+    },
+  });
   return (
     <PasteAgendaContext value={paste}>
       {props.children}

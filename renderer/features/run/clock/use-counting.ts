@@ -1,4 +1,5 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
+import { useSetting } from '../../../session/access/use-setting.ts';
 import type { Counting } from '../../../session/meeting/run/clock-words.ts';
 import { useServices } from '../../../session/services.tsx';
 
@@ -7,13 +8,9 @@ const KEY = 'run.counting';
 /** Remaining or elapsed: what this person wants to see, on this computer. */
 export function useCounting(): readonly [Counting, (counting: Counting) => void] {
   const { settings } = useServices().library;
-  const [stored, setStored] = useState<Counting>('remaining');
+  const [stored] = useSetting(KEY, (value): Counting => (value === 'elapsed' ? 'elapsed' : 'remaining'));
   // The stored value may arrive after a click.
   const [chosen, setChosen] = useState<Counting | null>(null);
-  useEffect(
-    () => settings.watch(KEY, (value) => setStored(value === 'elapsed' ? 'elapsed' : 'remaining')),
-    [settings],
-  );
   return [
     chosen ?? stored,
     (next) => {

@@ -3,6 +3,7 @@
 
 import { useCallback, useEffect, useRef } from 'react';
 import { focusText } from '../../../editor/focus-text.ts';
+import { listen } from '../../../stores/listen.ts';
 
 const OVERLAY = '[role$="dialog"], [role="menu"], [role="listbox"]';
 const CONTROLS = '[data-run] > :not(main), [data-toasts]';
@@ -35,12 +36,10 @@ export function useTypingFocus(): FocusMinutes {
       event.stopPropagation();
       if (event.key === 'Enter') event.preventDefault();
     };
-    window.addEventListener('pointerdown', onPointer, true);
-    window.addEventListener('keydown', onKey, true);
+    const stop = listen(window, { pointerdown: onPointer, keydown: onKey }, { capture: true });
     return () => {
       cancelAnimationFrame(state.frame);
-      window.removeEventListener('pointerdown', onPointer, true);
-      window.removeEventListener('keydown', onKey, true);
+      stop();
     };
   }, [state]);
 

@@ -3,6 +3,7 @@
 
 import { type RefObject, useCallback, useEffect, useRef } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { listen } from '../../../stores/listen.ts';
 
 export interface CaretKept {
   readonly place: RefObject<HTMLElement | null>;
@@ -21,8 +22,7 @@ export function useCaretKept(item: ItemId): CaretKept {
       const text = target instanceof Element ? target.closest('[contenteditable="true"]') : null;
       written.current = text && place.current?.contains(text) ? item : null;
     };
-    document.addEventListener('focusin', look);
-    return () => document.removeEventListener('focusin', look);
+    return listen(document, { focusin: look });
   }, [item]);
 
   const onReady = useCallback(() => {

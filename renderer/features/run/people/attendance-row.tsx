@@ -1,10 +1,11 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { setGuestOf } from '../../../../shared/doc/commands/people.ts';
 import { OFF_AND_ON } from '../../../../shared/domain/attendance/attendance-phrases.ts';
 import { formatTimes, readTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useListen } from '../../../stores/listen.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
@@ -32,12 +33,7 @@ export function AttendanceRow(props: {
   const toasts = useToasts();
   // The menu gives the focus back to its button; only then can the field for the reason take it.
   const [excusing, setExcusing] = useState<'no' | 'asked' | 'typing'>('no');
-  useEffect(() => {
-    if (excusing !== 'asked') return;
-    const type = () => setExcusing('typing');
-    window.addEventListener('focusin', type, { once: true });
-    return () => window.removeEventListener('focusin', type);
-  }, [excusing]);
+  useListen(excusing === 'asked' ? window : null, { focusin: () => setExcusing('typing') });
   const presences = taking.presencesOf(person);
   const note = presences.find((presence) => presence.note !== '')?.note ?? '';
   const times = formatTimes(presences, (at) => format.bare.time(at));

@@ -1,5 +1,6 @@
 import { Check, Copy, Eraser, Globe, Monitor, Shield } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../../shared/invite/invite.ts';
 import { copyText } from '../../../platform/copy-text.ts';
@@ -177,14 +178,11 @@ function useInvite(held: Invite, role: LinkChoice['role'], scope: LinkChoice['sc
   // biome-ignore lint/correctness/useExhaustiveDependencies: `inviteFor` reads the series' keys itself
   useEffect(() => {
     if (isHeld || !scope) return;
-    let current = true;
-    sync.inviteFor({ role, scope }, 'preview').then(
-      (invite) => current && setMade({ request, invite, problem: '' }),
-      (error: unknown) => current && setMade({ request, invite: null, problem: failureWords(error) }),
+    return whenSettled(
+      sync.inviteFor({ role, scope }, 'preview'),
+      (invite) => setMade({ request, invite, problem: '' }),
+      (error) => setMade({ request, invite: null, problem: failureWords(error) }),
     );
-    return () => {
-      current = false;
-    };
   }, [sync, role, scope, isHeld, request, series]);
   if (isHeld) return { invite: withSeries(held, undefined), problem: '' };
   return made?.request === request ? made : { invite: null, problem: '' };

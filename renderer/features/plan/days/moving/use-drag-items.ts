@@ -1,7 +1,7 @@
 // Dragging with the pointer: items within their day and, over the bar of days, into another; proposals into any. Shows
 // where the drop would go; the drop itself is the same command the keys and the menus use.
 
-import { type DragEvent, useCallback, useEffect, useMemo, useState } from 'react';
+import { type DragEvent, useCallback, useMemo, useState } from 'react';
 import type { Place } from '../../../../../shared/doc/commands/item-places.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../../shared/domain/meeting.ts';
@@ -9,6 +9,7 @@ import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { isSamePlace } from '../../../../session/meeting/agenda/move-target.ts';
+import { useListen } from '../../../../stores/listen.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { dropIndex } from '../../drop-index.ts';
 import { type Dragged, type DragPreview, previewMove, previewProposal } from '../../logic/drag-preview.ts';
@@ -38,10 +39,7 @@ export function useDragItems(
     setTarget(null);
   }, [drag]);
   // A drag that ends outside of the table (or of the window) ends here too.
-  useEffect(() => {
-    document.addEventListener('dragend', stop);
-    return () => document.removeEventListener('dragend', stop);
-  }, [stop]);
+  useListen(document, { dragend: stop });
 
   const handlers = useMemo(() => {
     const follow = (event: DragEvent<HTMLElement>) => {
