@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { editAttachment } from '../../../shared/doc/commands/attachments.ts';
 import { renameFile } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
@@ -7,6 +7,7 @@ import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { Switch } from '../../ui/controls/switch.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -30,8 +31,7 @@ export function DetailsDialog({
   const [label, setLabel] = useState(shownLabel(file.label));
   const [place, setPlace] = useState<string>(file.item ?? MEETING);
   const [confidential, setConfidential] = useState(true);
-  const save = (event: FormEvent) => {
-    event.preventDefault();
+  const save = () => {
     const item = items.find(({ id }) => id === place)?.id ?? null;
     const stored = label.trim() === shownLabel(file.label) ? file.label : label.trim();
     editAttachment(doc, file.id, {
@@ -44,7 +44,7 @@ export function DetailsDialog({
   };
   return (
     <Dialog title={file.name} size="sm" onClose={onClose}>
-      <form onSubmit={save} className={styles.form}>
+      <Form onSubmit={save} className={styles.form}>
         <TextField label={t('common.name')} value={name} onChange={setName} autoFocus />
         <TextField
           label={t('attachments.label')}
@@ -70,7 +70,7 @@ export function DetailsDialog({
             {t('common.save')}
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

@@ -6,7 +6,6 @@ import { findCode } from '../../../shared/invite/personal-code.ts';
 import { enterPersonal } from '../../session/access/personal/manage-devices.ts';
 import { askToPair } from '../../session/access/personal/pairing.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/controls/button.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
@@ -53,18 +52,11 @@ export function EnterDialog(props: {
       title={t('share.devices.enter.title')}
       size="sm"
       onClose={props.onClose}
-      footer={
-        <>
-          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
-          <Button
-            variant="primary"
-            isDisabled={busy || !code || (props.hasOwn && !isSure)}
-            onPress={() => void submit(run)}
-          >
-            {t('share.devices.enter.confirm')}
-          </Button>
-        </>
-      }
+      action={{
+        label: t('share.devices.enter.confirm'),
+        isDisabled: busy || !code || (props.hasOwn && !isSure),
+        onPress: () => void submit(run),
+      }}
     >
       <div className={styles.stack} aria-live="polite">
         {busy && <p>{t(number ? 'share.devices.enter.compare' : 'share.devices.connecting')}</p>}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
@@ -40,13 +41,7 @@ export function NameDialog({ onClose }: { readonly onClose: () => void }) {
         </Button>
       }
     >
-      <form
-        id="name-version"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (!busy) void keep();
-        }}
-      >
+      <Form id="name-version" onSubmit={!busy && keep}>
         <TextField
           label={t('common.name')}
           autoFocus
@@ -60,7 +55,7 @@ export function NameDialog({ onClose }: { readonly onClose: () => void }) {
           description={t('history.save.hint')}
           error={error}
         />
-      </form>
+      </Form>
     </Dialog>
   );
 }

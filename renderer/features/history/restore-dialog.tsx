@@ -1,5 +1,4 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { rich } from '../../ui/rich-message.ts';
 
@@ -18,14 +17,12 @@ export function RestoreDialog(props: {
       role="alertdialog"
       size="sm"
       onClose={props.onClose}
-      footer={
-        <>
-          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" autoFocus isDisabled={props.isBusy} onPress={props.onRestore}>
-            {props.isBusy ? t('history.restore.busy') : t('common.restore')}
-          </Button>
-        </>
-      }
+      action={{
+        label: t(props.isBusy ? 'history.restore.busy' : 'common.restore'),
+        autoFocus: true,
+        isDisabled: props.isBusy,
+        onPress: props.onRestore,
+      }}
     >
       <p>{rich('history.restore.warning', { version: props.version, b: (text) => <b>{text}</b> })}</p>
       {props.hasDisputes && <p>{t('history.restore.disputed')}</p>}

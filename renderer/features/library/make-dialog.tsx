@@ -1,6 +1,7 @@
 // Asks what has to be known before a meeting is made of another: what it is called, when it is, and what it takes along.
 
 import { useEffect, useState } from 'react';
+import { whenSettled } from '../../../shared/base/disposer.ts';
 import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -10,7 +11,7 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { useMeetings } from '../../session/library/use-meetings.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { Switch } from '../../ui/controls/switch.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -35,15 +36,8 @@ export function MakeDialog(props: MakeDialogProps) {
   const [source, setSource] = useState<Source | null>(null);
   const [problem, setProblem] = useState('');
   useEffect(() => {
-    let isOpen = true;
     const from = question.kind === 'new-from' ? question.source : { kind: 'own' as const, id: question.id };
-    readSource(services, from).then(
-      (read) => isOpen && setSource(read),
-      (error: unknown) => isOpen && setProblem(errorText(error)),
-    );
-    return () => {
-      isOpen = false;
-    };
+    return whenSettled(readSource(services, from), setSource, (error) => setProblem(errorText(error)));
   }, [services, question]);
   return (
     <Dialog
@@ -76,24 +70,20 @@ function MakeForm(
   const hasDays = source.dates.length > 0;
   const isWhole = taken === 'everything';
   const make = async () => {
-    if (!isWhole && hasDays && !date) return;
-    await submit(async () => {
-      const dates = date ? shiftDays(source.dates, date) : [];
-      props.onMade(
-        isWhole && isCopy
-          ? await services.library.duplicate(question.id)
-          : await planNew(services, source, { title, dates, proposals }),
-      );
-      props.onClose();
-    });
+    const dates = date ? shiftDays(source.dates, date) : [];
+    props.onMade(
+      isWhole && isCopy
+        ? await services.library.duplicate(question.id)
+        : await planNew(services, source, { title, dates, proposals }),
+    );
+    props.onClose();
   };
   return (
-    <form
+    <Form
       className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        void make();
-      }}
+      verb={t(isCopy ? 'common.duplicate' : 'library.create.submit')}
+      verbAt="end"
+      onSubmit={!busy && (isWhole || !hasDays || date !== null) && (() => submit(make))}
     >
       {isCopy && (
         <div className={styles.taken}>
@@ -133,12 +123,7 @@ function MakeForm(
         </>
       )}
       {problem !== '' && <Problem text={problem} />}
-      <div className={styles.foot}>
-        <Button type="submit" variant="primary" isDisabled={busy || (!isWhole && hasDays && !date)}>
-          {isCopy ? t('common.duplicate') : t('library.create.submit')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }
 

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
-import styles from './plan-view.module.css';
 
 /** Asks why something does not take place; no reason is an answer too. */
 export function ReasonForm(props: {
@@ -12,13 +11,7 @@ export function ReasonForm(props: {
 }) {
   const [reason, setReason] = useState('');
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        props.onReason(reason.trim());
-      }}
-    >
+    <Form verb={props.verb} onSubmit={() => props.onReason(reason.trim())}>
       <TextField
         label={t('plan.reason')}
         value={reason}
@@ -26,11 +19,6 @@ export function ReasonForm(props: {
         autoFocus
         description={props.description}
       />
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary">
-          {props.verb}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }

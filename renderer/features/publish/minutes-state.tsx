@@ -8,7 +8,7 @@ import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { thaw } from '../../../shared/domain/versions/frozen.ts';
 import { hasOtherApprovals } from '../../../shared/domain/versions/said.ts';
 import { nextVersion } from '../../../shared/domain/versions/versions.ts';
-import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, type Published } from '../../../shared/publish/published.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
@@ -19,6 +19,7 @@ import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 import { rich } from '../../ui/rich-message.ts';
+import { useSubmit } from '../../ui/use-submit.ts';
 import { ApprovalState } from './approval/approval-state.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { useHandOut } from './outgoing.ts';
@@ -103,22 +104,14 @@ function PublishDialog(props: {
   const { record, version, onClose } = props;
   const { id, doc, undo } = useOpenMeeting();
   const services = useServices();
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { busy, problem, submit } = useSubmit();
   const showUndo = useUndoToast(undo);
   const handOut = useHandOut();
   const publish = async (): Promise<void> => {
-    if (isBusy) return;
-    setBusy(true);
-    try {
-      const options = await withLogoFile(services, id, props.options);
-      storeVersion(doc, services, handOut(props.series), options);
-      showUndo(t('publish.published', { version }), { tone: 'ok' });
-      onClose();
-    } catch (error) {
-      setProblem(errorText(error));
-      setBusy(false);
-    }
+    const options = await withLogoFile(services, id, props.options);
+    storeVersion(doc, services, handOut(props.series), options);
+    showUndo(t('publish.published', { version }), { tone: 'ok' });
+    onClose();
   };
   return (
     <Dialog
@@ -126,14 +119,7 @@ function PublishDialog(props: {
       role="alertdialog"
       size="sm"
       onClose={onClose}
-      footer={
-        <>
-          <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" autoFocus onPress={() => void publish()}>
-            {t('publish.confirm.button')}
-          </Button>
-        </>
-      }
+      action={{ label: t('publish.confirm.button'), autoFocus: true, onPress: () => busy || submit(publish) }}
     >
       <div className={styles.meaning}>
         {problem && (

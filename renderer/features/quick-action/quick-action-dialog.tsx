@@ -1,6 +1,6 @@
 // Adds an action item to a meeting's minutes from anywhere: the menu, the tray or the global shortcut.
 
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { appendAction } from '../../../shared/doc/commands/append-action.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
@@ -11,11 +11,10 @@ import { editOpen, editStored } from '../../session/library/edit-stored.ts';
 import { useMeetings } from '../../session/library/use-meetings.ts';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/controls/button.tsx';
 import { DateField } from '../../ui/controls/date-field.tsx';
 import { type Choice, Select } from '../../ui/controls/select.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
-import { Dialog } from '../../ui/overlays/dialog.tsx';
+import { Dialog, FormDialog } from '../../ui/overlays/dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './quick-action.module.css';
 import { useDestination } from './use-destination.ts';
@@ -57,7 +56,6 @@ function ActionForm({
 }: Props & { readonly meetings: readonly Choice<MeetingId>[]; readonly first: MeetingId }) {
   const services = useServices();
   const toasts = useToasts();
-  const form = useId();
   const [text, setText] = useState('');
   const [meeting, setMeeting] = useState(first);
   const [chosenItem, setItem] = useState<ItemId | null>(null);
@@ -68,11 +66,7 @@ function ActionForm({
   const { items, suggested, people, problem } = useDestination(meeting);
   const item = items.find(({ id }) => id === chosenItem) ?? items.find(({ id }) => id === suggested);
   const assignees = people.map(({ id }) => id).filter((id) => id === chosenPerson);
-  const isComplete = item !== undefined && text.trim() !== '';
-
-  const add = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    if (!isComplete || busy) return;
+  const add = async ({ id, label }: Choice<ItemId>): Promise<void> => {
     setBusy(true);
     // Where the open meeting cannot be edited, editStored says why.
     const edit =
@@ -80,7 +74,7 @@ function ActionForm({
         ? editOpen(open.doc)
         : editStored(services);
     const added = await edit(meeting, (doc) =>
-      appendAction(doc, () => timedId(services.newId(), services.now()), item.id, {
+      appendAction(doc, () => timedId(services.newId(), services.now()), id, {
         text: text.trim(),
         assignees,
         due,
@@ -88,55 +82,48 @@ function ActionForm({
     );
     setBusy(false);
     if (!added.ok) return setRefusal(added.error);
-    toasts.show({ text: t('desktop.quick.added', { title: item.label }), tone: 'ok' });
+    toasts.show({ text: t('desktop.quick.added', { title: label }), tone: 'ok' });
     onClose();
   };
 
   return (
-    <Dialog
+    <FormDialog
       title={t('desktop.quick.title')}
       onClose={onClose}
-      footer={
-        <>
-          <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" form={form} variant="primary" isDisabled={!isComplete || busy}>
-            {t('common.add')}
-          </Button>
-        </>
-      }
+      verb={t('common.add')}
+      onSubmit={item !== undefined && text.trim() !== '' && !busy && (() => add(item))}
+      className={styles.form}
     >
-      <form id={form} className={styles.form} onSubmit={(event) => void add(event)} noValidate>
-        <TextField
-          label={t('desktop.quick.text')}
-          className={styles.wide}
-          value={text}
-          onChange={setText}
-          maxLength={MAX_TEXT}
-          error={problem ?? refusal}
-          autoFocus
-        />
-        <Select
-          label={t('desktop.quick.assignee')}
-          items={[{ id: NOBODY, label: t('desktop.quick.unassigned') }, ...people]}
-          value={assignees[0] ?? NOBODY}
-          onChange={setPerson}
-        />
-        <DateField label={t('desktop.quick.due')} value={due} onChange={setDue} />
-        <Select
-          label={t('common.meeting')}
-          className={styles.wide}
-          items={meetings}
-          value={meeting}
-          onChange={setMeeting}
-        />
-        <Select
-          label={t('desktop.quick.item')}
-          className={styles.wide}
-          items={items}
-          value={item?.id ?? null}
-          onChange={setItem}
-        />
-      </form>
-    </Dialog>
+      <TextField
+        label={t('desktop.quick.text')}
+        className={styles.wide}
+        value={text}
+        onChange={setText}
+        maxLength={MAX_TEXT}
+        error={problem ?? refusal}
+        autoFocus
+      />
+      <Select
+        label={t('desktop.quick.assignee')}
+        items={[{ id: NOBODY, label: t('desktop.quick.unassigned') }, ...people]}
+        value={assignees[0] ?? NOBODY}
+        onChange={setPerson}
+      />
+      <DateField label={t('desktop.quick.due')} value={due} onChange={setDue} />
+      <Select
+        label={t('common.meeting')}
+        className={styles.wide}
+        items={meetings}
+        value={meeting}
+        onChange={setMeeting}
+      />
+      <Select
+        label={t('desktop.quick.item')}
+        className={styles.wide}
+        items={items}
+        value={item?.id ?? null}
+        onChange={setItem}
+      />
+    </FormDialog>
   );
 }

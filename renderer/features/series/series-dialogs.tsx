@@ -13,7 +13,7 @@ import { changeRule, mergeSeries, skipMeeting } from '../../session/series/edit-
 import { addMeeting } from '../../session/series/occurrences.ts';
 import { type ListedSeries, listSeries, type MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { useRuleField } from '../../ui/controls/rule-field.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -64,7 +64,7 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
   const next = from && rule ? nextDates({ ...plan, rules: [{ from, rule }] }, listed.meetings, from) : [];
   const dates = next.map((date) => dayOn(date).in('meeting').date({ near: today }));
   return (
-    <FormDialog
+    <ChangeDialog
       title={t('plan.repeat.label')}
       action={t('common.save')}
       submit={from && rule !== undefined ? () => changeRule(services, id, from, rule) : null}
@@ -83,7 +83,7 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
         {dates.length > 0 && t('plan.repeat.next', { date: formatList(dates) })}
       </p>
       <p className={styles.quiet}>{t('series.rule.hint')}</p>
-    </FormDialog>
+    </ChangeDialog>
   );
 }
 
@@ -98,7 +98,7 @@ export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
     onPlan(await addMeeting(services, id, on));
   };
   return (
-    <FormDialog
+    <ChangeDialog
       title={t(repeats ? 'series.add.title' : 'series.planNext')}
       action={t('plan.next.create')}
       submit={date && (() => add(date))}
@@ -112,7 +112,7 @@ export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
         description={t('series.add.hint')}
         autoFocus
       />
-    </FormDialog>
+    </ChangeDialog>
   );
 }
 
@@ -129,7 +129,7 @@ export function MergeDialog({ listed, all, onClose }: Props): ReactNode {
       undo: () => mergeSeries(services, id, key as MeetingId, false),
     });
   return (
-    <FormDialog
+    <ChangeDialog
       title={t('series.merge.title')}
       action={t('series.merge.submit')}
       submit={other ? () => merge(other) : null}
@@ -150,11 +150,11 @@ export function MergeDialog({ listed, all, onClose }: Props): ReactNode {
       <p className={styles.quiet}>
         {others.length > 0 ? t('series.merge.hint', { name: listed.name }) : t('series.merge.none')}
       </p>
-    </FormDialog>
+    </ChangeDialog>
   );
 }
 
-function FormDialog(props: {
+function ChangeDialog(props: {
   readonly title: string;
   readonly action: string;
   /** `null` while the form is incomplete. */
@@ -166,12 +166,10 @@ function FormDialog(props: {
   const { busy, problem, submit: attempt } = useSubmit();
   return (
     <Dialog title={props.title} size="sm" onClose={onClose}>
-      <form
-        className={styles.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (submit && !busy) void attempt(() => submit().then(onClose));
-        }}
+      <Form
+        verb={props.action}
+        verbAt="end"
+        onSubmit={!busy && submit && (() => attempt(() => submit().then(onClose)))}
       >
         {props.children}
         {problem !== '' && (
@@ -179,10 +177,7 @@ function FormDialog(props: {
             <strong>{t('series.failed')}</strong> {problem}
           </Strip>
         )}
-        <Button type="submit" variant="primary" className={styles.submit} isDisabled={busy || !submit}>
-          {props.action}
-        </Button>
-      </form>
+      </Form>
     </Dialog>
   );
 }

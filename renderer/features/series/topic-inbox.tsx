@@ -15,6 +15,7 @@ import { useServices } from '../../session/services.tsx';
 import { holdUntil } from '../../stores/drafts.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { cx } from '../../ui/cx.ts';
 import { TopicFacts } from '../../ui/display/topic-facts.tsx';
@@ -75,13 +76,7 @@ function NewTopic(): ReactNode {
   };
   return (
     <li>
-      <form
-        className={cx(styles.row, styles.entry)}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void add();
-        }}
-      >
+      <Form className={cx(styles.row, styles.entry)} onSubmit={add}>
         <TextField
           label={t('series.inbox.add')}
           hideLabel
@@ -98,7 +93,7 @@ function NewTopic(): ReactNode {
         <Button type="submit" icon={<Plus />}>
           {t('common.add')}
         </Button>
-      </form>
+      </Form>
     </li>
   );
 }

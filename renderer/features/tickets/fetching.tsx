@@ -10,6 +10,7 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { TrackerConnection, Trackers } from '../../../shared/ipc/tickets.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { ticketSummary, useTickets } from '../../ui/text/tickets.tsx';
@@ -106,13 +107,7 @@ function Controls(
   const withScopes = (text: string): string => (isJira ? `${text} ${t('tickets.token.scopes')}` : text);
   const said = words && t(`tickets.problem.${words}`, { host, time });
   return (
-    <form
-      className={styles.stack}
-      onSubmit={(event) => {
-        event.preventDefault();
-        act(start);
-      }}
-    >
+    <Form className={styles.stack} onSubmit={() => act(start)}>
       <p className={styles.quiet}>{t('tickets.fetch.shared', { host })}</p>
       <div role="status">
         {failure || (words && !isBusy) ? (
@@ -160,6 +155,6 @@ function Controls(
             </Button>
           ))}
       </div>
-    </form>
+    </Form>
   );
 }

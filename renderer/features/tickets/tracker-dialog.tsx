@@ -5,6 +5,7 @@ import { formatTracker, guessTracker, parseTracker } from '../../../shared/domai
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { Form } from '../../ui/controls/form.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { Fetching } from './fetching.tsx';
@@ -79,15 +80,12 @@ function TrackerForm(props: {
     }
   };
   const example = next && (hasKeys ? `${projects[0]}-123` : '123');
+  const submit = (): void => {
+    setTried(true);
+    if (next) void write(formatTracker(next));
+  };
   return (
-    <form
-      className={styles.stack}
-      onSubmit={(event) => {
-        event.preventDefault();
-        setTried(true);
-        if (next) void write(formatTracker(next));
-      }}
-    >
+    <Form className={styles.stack} onSubmit={submit}>
       <TextField
         label={t('tickets.address')}
         description={t(isSeries ? 'tickets.address.series' : 'tickets.address.meeting')}
@@ -126,6 +124,6 @@ function TrackerForm(props: {
           {stored && <Button onPress={() => void write('')}>{t('tickets.remove')}</Button>}
         </div>
       )}
-    </form>
+    </Form>
   );
 }

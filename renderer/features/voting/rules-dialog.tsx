@@ -56,25 +56,18 @@ export function RulesDialog({ scope, stored, listed, save, onClose }: RulesDialo
       onClose();
     });
   const chosen = { ...rules, members: Number(members) || null, ...(isFixed && { quorum: Number(quorum) }) };
-  const footer = (
-    <>
-      {stored && (
-        <Button variant="quiet" isDisabled={busy} onPress={() => finish(null)}>
-          {t('voting.rules.remove')}
-        </Button>
-      )}
-      <Button onPress={onClose}>{t('common.cancel')}</Button>
-      <Button
-        variant="primary"
-        isDisabled={busy || isMembersWrong || isQuorumWrong}
-        onPress={() => finish(chosen)}
-      >
-        {t('common.save')}
-      </Button>
-    </>
+  const footer = stored && (
+    <Button variant="quiet" isDisabled={busy} onPress={() => finish(null)}>
+      {t('voting.rules.remove')}
+    </Button>
   );
+  const action = {
+    label: t('common.save'),
+    isDisabled: busy || isMembersWrong || isQuorumWrong,
+    onPress: () => finish(chosen),
+  };
   return (
-    <Dialog title={t('voting.rules')} onClose={onClose} footer={footer}>
+    <Dialog title={t('voting.rules')} onClose={onClose} footer={footer} action={action}>
       <div className={styles.form}>
         {people.length > 0 && (
           <fieldset className={styles.voters}>

@@ -1,10 +1,12 @@
 import { X } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useId, useState } from 'react';
 import { Dialog as RacDialog } from 'react-aria-components/Dialog';
 import { Heading } from 'react-aria-components/Heading';
 import { Modal, ModalOverlay } from 'react-aria-components/Modal';
 import { t } from '../../../shared/i18n/translate.ts';
-import { IconButton } from '../controls/button.tsx';
+import type { ButtonProps } from '../controls/button.tsx';
+import { Button, IconButton } from '../controls/button.tsx';
+import { Form } from '../controls/form.tsx';
 import { cx } from '../cx.ts';
 import styles from './dialog.module.css';
 
@@ -14,6 +16,8 @@ export interface DialogProps {
   readonly onClose: () => void;
   readonly children: ReactNode;
   readonly footer?: ReactNode;
+  /** The primary button, which follows `footer` and Cancel. */
+  readonly action?: ButtonProps & { readonly label: string };
   readonly size?: 'sm' | 'md' | 'lg' | 'xl' | 'full' | undefined;
   /** `alertdialog` for the few that ask before something is lost. */
   readonly role?: 'dialog' | 'alertdialog' | undefined;
@@ -23,7 +27,7 @@ export interface DialogProps {
 
 /** Traps focus, gives it back, closes on Escape and on a press beside it. */
 export function Dialog(props: DialogProps) {
-  const { title, size = 'md', isOpen = true, bare } = props;
+  const { title, size = 'md', isOpen = true, bare, footer, action } = props;
   return (
     <ModalOverlay
       isOpen={isOpen}
@@ -55,12 +59,43 @@ export function Dialog(props: DialogProps) {
                 />
               </div>
               <div className={styles.body}>{props.children}</div>
-              {props.footer && <div className={styles.foot}>{props.footer}</div>}
+              {(footer || action) && (
+                <div className={styles.foot}>
+                  {footer}
+                  {action && (
+                    <>
+                      <Button onPress={() => props.onClose()}>{t('common.cancel')}</Button>
+                      <Button variant="primary" {...action}>
+                        {action.label}
+                      </Button>
+                    </>
+                  )}
+                </div>
+              )}
             </>
           )}
         </RacDialog>
       </Modal>
     </ModalOverlay>
+  );
+}
+
+/** A dialog whose content is one form. Its primary button is disabled while `onSubmit` is false. */
+export function FormDialog(
+  props: DialogProps & {
+    readonly verb: string;
+    readonly onSubmit: (() => unknown) | false;
+    readonly className: string | undefined;
+  },
+): ReactNode {
+  const { verb: label, onSubmit, className, children, ...dialog } = props;
+  const form = useId();
+  return (
+    <Dialog {...dialog} action={{ label, type: 'submit', form, isDisabled: !onSubmit }}>
+      <Form id={form} className={className} onSubmit={onSubmit} noValidate>
+        {children}
+      </Form>
+    </Dialog>
   );
 }
 

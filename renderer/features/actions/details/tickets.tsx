@@ -8,6 +8,7 @@ import { type Ticket, ticketNote, ticketsOf } from '../../../../shared/domain/re
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { Popover } from '../../../ui/overlays/popover.tsx';
@@ -95,13 +96,7 @@ function TicketForm(props: {
       .finally(() => setBusy(false));
   };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!isEmpty) props.onDone(title, state);
-      }}
-    >
+    <Form className={styles.form} onSubmit={!isEmpty && (() => props.onDone(title, state))}>
       <TextField label={t('common.title')} autoFocus value={title} error={problem} onChange={setTitle} />
       {readTitle && href !== null && (
         <Button variant="quiet" size="sm" isDisabled={isBusy} onPress={lookUp}>
@@ -117,6 +112,6 @@ function TicketForm(props: {
       <Button type="submit" isDisabled={isEmpty}>
         {t('common.save')}
       </Button>
-    </form>
+    </Form>
   );
 }

@@ -1,7 +1,7 @@
 // Adds a task outside a meeting: to the private list, or to a series.
 
 import { Plus } from 'lucide-react';
-import { type FormEvent, type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -12,7 +12,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { DateField } from '../../../ui/controls/date-field.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
-import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { FormDialog } from '../../../ui/overlays/dialog.tsx';
 import { teamRegisters } from '../model/team.ts';
 import { useSelf } from '../use-self.ts';
 import styles from './task-list.module.css';
@@ -45,7 +45,6 @@ export function AddTaskDialog(props: Props): ReactNode {
 }
 
 function AddTaskForm({ all, onClose, onAdded }: Props & { readonly all: AllRegisters }): ReactNode {
-  const form = useId();
   const { name } = useServices().me;
   const { people, me, ownId } = useSelf(all);
   const [text, setText] = useState('');
@@ -60,9 +59,7 @@ function AddTaskForm({ all, onClose, onAdded }: Props & { readonly all: AllRegis
   }));
   const line = text.trim();
 
-  const submit = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    if (line === '' || isBusy) return;
+  const submit = async (): Promise<void> => {
     setBusy(true);
     const [listed] = teamRegisters(all, series).flatMap((of) =>
       of.people.filter(({ id }) => id === people.idIn(of, me)),
@@ -77,39 +74,32 @@ function AddTaskForm({ all, onClose, onAdded }: Props & { readonly all: AllRegis
   };
 
   return (
-    <Dialog
+    <FormDialog
       title={t('actions.add')}
       onClose={onClose}
-      footer={
-        <>
-          <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" form={form} variant="primary" isDisabled={line === '' || isBusy}>
-            {t('common.add')}
-          </Button>
-        </>
-      }
+      verb={t('common.add')}
+      onSubmit={line !== '' && !isBusy && submit}
+      className={styles.form}
     >
-      <form id={form} className={styles.form} onSubmit={(event) => void submit(event)} noValidate>
-        <TextField
-          label={t('actions.task')}
-          placeholder={t('actions.mine.example')}
-          description={t(series ? 'actions.mine.toSeries' : 'actions.mine.toPrivate')}
-          value={text}
-          onChange={setText}
-          maxLength={MAX_TASK}
-          error={problem}
-          autoFocus
+      <TextField
+        label={t('actions.task')}
+        placeholder={t('actions.mine.example')}
+        description={t(series ? 'actions.mine.toSeries' : 'actions.mine.toPrivate')}
+        value={text}
+        onChange={setText}
+        maxLength={MAX_TASK}
+        error={problem}
+        autoFocus
+      />
+      <DateField label={t('actions.dueDate')} value={due} onChange={setDue} />
+      {lists.length > 0 && (
+        <Select
+          label={t('actions.mine.list')}
+          items={[{ id: PRIVATE, label: t('actions.mine.title') }, ...lists]}
+          value={list}
+          onChange={setList}
         />
-        <DateField label={t('actions.dueDate')} value={due} onChange={setDue} />
-        {lists.length > 0 && (
-          <Select
-            label={t('actions.mine.list')}
-            items={[{ id: PRIVATE, label: t('actions.mine.title') }, ...lists]}
-            value={list}
-            onChange={setList}
-          />
-        )}
-      </form>
-    </Dialog>
+      )}
+    </FormDialog>
   );
 }

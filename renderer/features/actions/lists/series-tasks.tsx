@@ -1,6 +1,6 @@
 // The open tasks of a series, for its page.
 
-import { type FormEvent, type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { isClosed, type Task } from '../../../../shared/domain/registers/tasks.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
@@ -8,6 +8,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { type AllRegisters, useRegisters } from '../../../session/library/use-registers.ts';
 import { useEditableDocument } from '../../../session/series/use-series.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { useUnsubmitted } from '../../../ui/editing/use-draft.ts';
 import type { LineHref } from '../register-context.ts';
@@ -62,9 +63,7 @@ function AddTaskField(props: {
   const { add, problem } = useAddTask(props.series);
   const line = text.trim();
   useUnsubmitted(line !== '');
-  const submit = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
-    if (line === '') return;
+  const submit = async (): Promise<void> => {
     // The next one can be typed at once.
     setText('');
     const key = await add({ line });
@@ -72,7 +71,7 @@ function AddTaskField(props: {
     else setText((since) => `${line} ${since}`.trim());
   };
   return (
-    <form className={styles.add} onSubmit={(event) => void submit(event)} noValidate>
+    <Form className={styles.add} onSubmit={line !== '' && submit} noValidate>
       <TextField
         label={t('actions.add')}
         hideLabel
@@ -85,6 +84,6 @@ function AddTaskField(props: {
       <Button type="submit" aria-label={t('actions.add')} isDisabled={line === ''}>
         {t('common.add')}
       </Button>
-    </form>
+    </Form>
   );
 }

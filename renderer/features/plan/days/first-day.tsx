@@ -8,6 +8,7 @@ import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
@@ -39,16 +40,13 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
   const date = asCalendarDate(text);
   const count = Number(length);
   const calendar = useMeetingCalendar();
+  const submit = (): void => {
+    if (!date) return;
+    onDay(addFrom(date, count));
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-cell="quick"]')?.focus());
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!date) return;
-        onDay(addFrom(date, count));
-        requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-cell="quick"]')?.focus());
-      }}
-    >
+    <Form className={styles.form} onSubmit={submit}>
       <div className={styles.fields}>
         <TextField
           label={t(count === 1 ? 'common.date' : 'plan.dates.firstDay')}
@@ -80,6 +78,6 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
           {t('plan.paste.open')}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

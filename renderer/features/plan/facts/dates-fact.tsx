@@ -11,6 +11,7 @@ import { plannedDates } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useMeetingCalendar, useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { Popover } from '../../../ui/overlays/popover.tsx';
@@ -63,19 +64,16 @@ function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDon
   const date = asCalendarDate(text);
   const shift = first && date ? daysBetween(first, date) : 0;
   const label = days.length > 1 ? t('plan.dates.firstDay') : t('common.date');
+  const submit = (): void => {
+    if (!date) return;
+    doc.transact(() => {
+      for (const day of days) editDay(doc, day.id, { date: addDays(day.date, shift) });
+    }, LOCAL);
+    announce(t('plan.move.toDate', { date: calendar(date).date('weekday') }));
+    onDone();
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!date) return;
-        doc.transact(() => {
-          for (const day of days) editDay(doc, day.id, { date: addDays(day.date, shift) });
-        }, LOCAL);
-        announce(t('plan.move.toDate', { date: calendar(date).date('weekday') }));
-        onDone();
-      }}
-    >
+    <Form className={styles.form} onSubmit={submit}>
       <TextField
         label={first ? calendar(first).labelDate(label) : label}
         type="date"
@@ -97,6 +95,6 @@ function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDon
       >
         {t('plan.day.addDate')}
       </Button>
-    </form>
+    </Form>
   );
 }

@@ -5,6 +5,7 @@ import type { JoinWay, JoinWayKind } from '../../../../shared/domain/meeting.ts'
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { changedFields } from '../logic/changed-fields.ts';
@@ -28,15 +29,12 @@ export function JoinWayForm({ way, onDone }: { readonly way: JoinWay; readonly o
   // The kind of a new entry follows what is typed, until somebody chooses it.
   const [chosen, setChosen] = useState(way.value !== '');
   const at = order.indexOf(way.id);
+  const submit = (): void => {
+    editJoinWay(doc, way.id, changedFields(opened, fields));
+    onDone();
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        editJoinWay(doc, way.id, changedFields(opened, fields));
-        onDone();
-      }}
-    >
+    <Form className={styles.form} onSubmit={submit}>
       <Select
         label={t('plan.type')}
         items={KINDS.map((id) => ({ id, label: t(`plan.join.kind.${id}`) }))}
@@ -96,6 +94,6 @@ export function JoinWayForm({ way, onDone }: { readonly way: JoinWay; readonly o
           }}
         />
       </div>
-    </form>
+    </Form>
   );
 }

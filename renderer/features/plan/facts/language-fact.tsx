@@ -6,6 +6,7 @@ import { currentTranslator, t } from '../../../../shared/i18n/translate.ts';
 import { meetingLanguage } from '../../../../shared/publish/labels/meeting-language.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { Popover } from '../../../ui/overlays/popover.tsx';
 import { usePlan } from '../plan-context.tsx';
@@ -44,15 +45,12 @@ function LanguageForm({ onDone }: { readonly onDone: () => void }): ReactNode {
   const [language, setLanguage] = useState(() =>
     meetingLanguage(readRecord(doc), isLanguage(locale) ? locale : 'en'),
   );
+  const submit = (): void => {
+    editMeta(doc, { language });
+    onDone();
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        editMeta(doc, { language });
-        onDone();
-      }}
-    >
+    <Form className={styles.form} onSubmit={submit}>
       <Select
         label={t('plan.language.meeting')}
         items={LANGUAGES.map((id) => ({ id, label: LANGUAGE_NAMES[id] }))}
@@ -63,6 +61,6 @@ function LanguageForm({ onDone }: { readonly onDone: () => void }): ReactNode {
       <Button type="submit" variant="primary">
         {t('common.save')}
       </Button>
-    </form>
+    </Form>
   );
 }

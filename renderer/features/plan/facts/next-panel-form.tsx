@@ -5,7 +5,7 @@ import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { spanOf } from '../../../session/series/neighbours.ts';
-import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
@@ -57,16 +57,17 @@ function NextMeetingForm({
   const set = (patch: Partial<typeof fields>) => setFields({ ...fields, ...patch });
   const modes = [...MODES.keys(), ...(fields.mode === '' || MODES.has(fields.mode) ? [] : [fields.mode])];
   const isEmpty = Object.values(fields).every((field) => field.trim() === '');
+  const submit = (): void => {
+    if (entry) editNextMeeting(doc, entry.id, changedFields(opened, fields));
+    else addNextMeeting(doc, newId, fields);
+    onClose();
+  };
   return (
-    <form
+    <Form
       className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isEmpty) return;
-        if (entry) editNextMeeting(doc, entry.id, changedFields(opened, fields));
-        else addNextMeeting(doc, newId, fields);
-        onClose();
-      }}
+      verb={t(entry ? 'common.save' : 'plan.announce.submit')}
+      verbAt="end"
+      onSubmit={!isEmpty && submit}
     >
       <TextField
         label={t('plan.dates.label')}
@@ -89,12 +90,7 @@ function NextMeetingForm({
         onChange={(note) => set({ note })}
         placeholder={t('plan.announce.noteExample')}
       />
-      <div className={styles.foot}>
-        <Button type="submit" variant="primary" isDisabled={isEmpty}>
-          {entry ? t('common.save') : t('plan.announce.submit')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }
 

@@ -2,26 +2,28 @@
 // links the two; a meeting without one gets it here.
 
 import { useState } from 'react';
+import { useLocation } from 'wouter';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
 import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import type { SeriesMeeting } from '../../../session/series/neighbours.ts';
 import { defaultChoices, MAX_DAYS } from '../../../session/series/next-defaults.ts';
+import { planNext } from '../../../session/series/plan-next.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { useSubmit } from '../../../ui/use-submit.ts';
 import { asCalendarDate } from '../logic/calendar-date.ts';
 import { usePlan } from '../plan-context.tsx';
 import styles from './next-panel.module.css';
-import { usePlanNext } from './use-plan-next.ts';
 
 export interface PlanNextProps {
   /** The announcement that is planned; `null` for a meeting nobody spoke of yet. */
@@ -43,30 +45,35 @@ const LENGTHS = Array.from({ length: MAX_DAYS }, (_, i) => i + 1);
 
 function PlanNextForm({ entry, others, onClose }: PlanNextProps) {
   const { ownZone, read } = usePlan();
-  const { now } = useServices();
+  const open = useOpenMeeting();
+  const services = useServices();
+  const [, navigate] = useLocation();
   const meta = useMeeting((meeting) => meeting.meta);
   const dates = useMeeting((meeting) => meeting.days.map(({ date }) => date));
   const [suggested] = useState(() =>
-    defaultChoices(read(), entry, others, wallTime(now(), meta.timeZone ?? ownZone).date),
+    defaultChoices(read(), entry, others, wallTime(services.now(), meta.timeZone ?? ownZone).date),
   );
   const [title, setTitle] = useState(suggested.title);
   const [series, setSeries] = useState(suggested.series);
   const [text, setText] = useState<string>(suggested.dates[0] ?? '');
   const [count, setCount] = useState(String(suggested.dates.length));
   const [agenda, setAgenda] = useState<AgendaTaken>('all');
-  const { plan, busy, problem } = usePlanNext(onClose);
+  const { busy, problem, submit } = useSubmit();
   const first = asCalendarDate(text);
   const days = first ? spreadDays(dates, first, Number(count)) : [];
   const last = days.at(-1);
   const calendar = useMeetingCalendar();
+  const plan = async (): Promise<void> => {
+    const id = await planNext(services, open, { entry, title, series, dates: days, agenda });
+    onClose();
+    navigate(`/m/${id}/plan`);
+  };
   return (
-    <form
+    <Form
       className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (days.length === 0) return;
-        void plan({ entry, title, series, dates: days, agenda });
-      }}
+      verb={t('plan.next.create')}
+      verbAt="end"
+      onSubmit={!busy && days.length > 0 && (() => submit(plan))}
     >
       <TextField label={t('common.title')} value={title} onChange={setTitle} />
       <div className={styles.row}>
@@ -120,11 +127,6 @@ function PlanNextForm({ entry, others, onClose }: PlanNextProps) {
           <strong>{t('plan.next.failed')}</strong> {problem}
         </Strip>
       )}
-      <div className={styles.foot}>
-        <Button type="submit" variant="primary" isDisabled={busy || days.length === 0}>
-          {t('plan.next.create')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }

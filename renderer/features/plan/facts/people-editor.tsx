@@ -15,6 +15,7 @@ import { useClaims } from '../../../session/meeting/people/use-claims.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
@@ -74,13 +75,7 @@ function AddPeople() {
     setText('');
   };
   return (
-    <form
-      className={styles.add}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (fresh.length > 0) add();
-      }}
-    >
+    <Form className={styles.add} onSubmit={fresh.length > 0 && add}>
       <TextField
         label={t('plan.people.add')}
         autoFocus
@@ -108,6 +103,6 @@ function AddPeople() {
           </Button>
         </div>
       )}
-    </form>
+    </Form>
   );
 }

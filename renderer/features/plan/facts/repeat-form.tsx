@@ -16,6 +16,7 @@ import { useServices } from '../../../session/services.tsx';
 import { holdUntil } from '../../../stores/drafts.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { useRuleField } from '../../../ui/controls/rule-field.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -69,13 +70,7 @@ export function RepeatForm(props: {
     go(`/series/${id}`);
   };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (rule !== undefined && !busy) void run(save);
-      }}
-    >
+    <Form className={styles.form} onSubmit={rule !== undefined && !busy && (() => run(save))}>
       {field}
       <p aria-live="polite">{next && t('plan.repeat.next', { date: calendar(next).date('weekday') })}</p>
       {rule && !current && topics.length > 0 && (
@@ -105,6 +100,6 @@ export function RepeatForm(props: {
           {t('plan.repeat.skip', { date: calendar(date).date('short') })}
         </Button>
       )}
-    </form>
+    </Form>
   );
 }

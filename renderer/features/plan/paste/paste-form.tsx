@@ -3,6 +3,7 @@ import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import styles from './paste.module.css';
@@ -29,13 +30,7 @@ export interface PasteFormProps {
 export function PasteForm(props: PasteFormProps) {
   const { problem, onAdd } = props;
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        onAdd?.();
-      }}
-    >
+    <Form className={styles.form} onSubmit={onAdd}>
       <div className={styles.sides}>
         <TextField
           label={props.label}
@@ -72,6 +67,6 @@ export function PasteForm(props: PasteFormProps) {
           {props.verb}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

@@ -11,11 +11,10 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
-import { Button } from '../../../ui/controls/button.tsx';
 import { ComboBox } from '../../../ui/controls/combo-box.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import type { Choice } from '../../../ui/controls/select.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
-import styles from '../plan-view.module.css';
 import type { FormProps } from './proposal-form.tsx';
 
 type Target =
@@ -40,13 +39,7 @@ export function MergeForm({ proposal, onDone }: FormProps) {
     onDone();
   };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (choice) merge(choice);
-      }}
-    >
+    <Form verb={t('proposals.merge.submit')} onSubmit={choice && (() => merge(choice))}>
       <ComboBox
         label={t('proposals.merge.target')}
         items={choices}
@@ -56,12 +49,7 @@ export function MergeForm({ proposal, onDone }: FormProps) {
         description={t('proposals.merge.hint')}
         autoFocus
       />
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary" isDisabled={!choice}>
-          {t('proposals.merge.submit')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }
 

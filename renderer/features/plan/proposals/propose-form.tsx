@@ -7,6 +7,7 @@ import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
@@ -46,17 +47,14 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
   const understood = estimate.trim() === '' || parseEstimate(estimate) !== null;
   return (
     <>
-      <form
+      <Form
         className={styles.propose}
         onKeyDown={(event) => {
           if (event.key !== 'Escape') return;
           event.preventDefault();
           onClose();
         }}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (title.trim() !== '') add();
-        }}
+        onSubmit={title.trim() !== '' && add}
       >
         <TextField
           label={t('plan.topic')}
@@ -93,7 +91,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
             {t('common.cancel')}
           </Button>
         </div>
-      </form>
+      </Form>
       {pasted !== null && (
         <LazyDialog
           code={SEVERAL}

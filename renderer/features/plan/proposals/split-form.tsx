@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { editProposal, splitProposal } from '../../../../shared/doc/commands/proposals.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../plan-context.tsx';
@@ -32,22 +32,11 @@ export function SplitForm({ proposal, onDone }: FormProps) {
     onDone();
   };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (part.title.trim() !== '') split();
-      }}
-    >
+    <Form verb={t('proposals.split.submit')} onSubmit={part.title.trim() !== '' && split}>
       <PartFields legend={t('proposals.split.new')} part={part} onPart={setPart} autoFocus />
       <PartFields legend={t('proposals.split.original')} part={stays} onPart={setStays} />
       <p className={styles.quiet}>{t('proposals.split.hint')}</p>
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary" isDisabled={part.title.trim() === ''}>
-          {t('proposals.split.submit')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }
 

@@ -103,14 +103,11 @@ function ApproveDialog({
       title={t('publish.approval.title')}
       size="sm"
       onClose={onClose}
-      footer={
-        <>
-          <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" isDisabled={date === null || isAhead} onPress={approve}>
-            {t('publish.approval.mark', { version })}
-          </Button>
-        </>
-      }
+      action={{
+        label: t('publish.approval.mark', { version }),
+        isDisabled: date === null || isAhead,
+        onPress: approve,
+      }}
     >
       <div className={styles.meaning}>
         <ConflictWarning record={record} />

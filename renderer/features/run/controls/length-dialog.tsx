@@ -6,6 +6,7 @@ import { type Duration, minutes } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useClock } from '../../../session/meeting/run/use-clock.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useRun } from '../run-context.tsx';
@@ -27,14 +28,7 @@ export function LengthDialog({ onClose }: { readonly onClose: () => void }) {
   };
   return (
     <Dialog title={t('run.duration.title')} onClose={onClose} size="sm">
-      <form
-        className={styles.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (change === null) setWrong(true);
-          else apply(change);
-        }}
-      >
+      <Form className={styles.form} onSubmit={() => (change === null ? setWrong(true) : apply(change))}>
         <TextField
           label={t('run.duration.label')}
           autoFocus
@@ -66,7 +60,7 @@ export function LengthDialog({ onClose }: { readonly onClose: () => void }) {
             {t('run.duration.apply')}
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

@@ -25,26 +25,17 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
   const found = findItem(days, item);
   if (!found) return null;
   const day = plannedDay(times, found.day).date('weekday');
+  const start = (): void => {
+    onClose();
+    controls.start(item, true);
+  };
   return (
     <Dialog
       title={t('run.otherDate.title', { unit: runUnit(days), date: day })}
       role="alertdialog"
       onClose={onClose}
       size="sm"
-      footer={
-        <>
-          <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button
-            variant="primary"
-            onPress={() => {
-              onClose();
-              controls.start(item, true);
-            }}
-          >
-            {t('run.otherDate.confirm')}
-          </Button>
-        </>
-      }
+      action={{ label: t('run.otherDate.confirm'), onPress: start }}
     >
       {t('run.otherDate.text', {
         title: shownTitle(found.item),

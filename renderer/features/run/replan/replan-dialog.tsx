@@ -15,7 +15,6 @@ import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { minutesWord } from '../../../session/meeting/run/pace-words.ts';
 import { useProjection, useProjectionTime } from '../../../session/meeting/run/use-projection.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/controls/button.tsx';
 import { RadioGroup } from '../../../ui/controls/radio-group.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
@@ -74,18 +73,11 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
       }
       onClose={onClose}
       size="md"
-      footer={
-        <>
-          <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button
-            variant="primary"
-            isDisabled={out ? out.to === 'day' && out.day === null : chosen.changes.length === 0}
-            onPress={apply}
-          >
-            {t('run.replan.apply')}
-          </Button>
-        </>
-      }
+      action={{
+        label: t('run.replan.apply'),
+        isDisabled: out ? out.to === 'day' && out.day === null : chosen.changes.length === 0,
+        onPress: apply,
+      }}
     >
       <div className={styles.choices}>
         {stop && stop.at > now && (

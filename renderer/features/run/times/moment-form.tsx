@@ -7,6 +7,7 @@ import { type TimeRange, typedMoment } from '../../../../shared/domain/run/corre
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import styles from '../controls/length-dialog.module.css';
 
@@ -28,14 +29,7 @@ export function MomentForm(props: {
   const time = parseTypedClock(text);
   const moment = time === null ? null : typedMoment(time, range, times.zone);
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (moment === null) setWrong(true);
-        else props.onAct(moment);
-      }}
-    >
+    <Form className={styles.form} onSubmit={() => (moment === null ? setWrong(true) : props.onAct(moment))}>
       <TextField
         label={times.isForeignAt(range.at) ? times.labelDate(props.label) : props.label}
         autoFocus
@@ -56,6 +50,6 @@ export function MomentForm(props: {
           {props.act}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

@@ -78,14 +78,7 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
           role="alertdialog"
           size="sm"
           onClose={() => setAsks(false)}
-          footer={
-            <>
-              <Button onPress={() => setAsks(false)}>{t('common.cancel')}</Button>
-              <Button variant="primary" onPress={connect}>
-                {t('share.hosting.internetConfirm')}
-              </Button>
-            </>
-          }
+          action={{ label: t('share.hosting.internetConfirm'), onPress: connect }}
         >
           <p>{t('desktop.peerNotice')}</p>
         </Dialog>

@@ -6,6 +6,7 @@ import { relayName } from '../../../platform/relay-places.ts';
 import { EXAMPLE_ADDRESS, readRelaySetting } from '../../../platform/relay-setting.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import styles from './server-form.module.css';
 
@@ -44,18 +45,14 @@ export function ServerForm(props: {
     return purpose === 'move' ? { movedTo: relayName(address.relay) } : {};
   };
 
+  const start = (): void => {
+    // The button stays enabled meanwhile and afterwards, so that it keeps the focus.
+    if (outcome.busy || text.trim() === '') return;
+    setOutcome({ busy: true });
+    submit().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
+  };
   return (
-    <form
-      className={styles.form}
-      noValidate
-      onSubmit={(event) => {
-        event.preventDefault();
-        // The button stays enabled meanwhile and afterwards, so that it keeps the focus.
-        if (outcome.busy || text.trim() === '') return;
-        setOutcome({ busy: true });
-        submit().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
-      }}
-    >
+    <Form className={styles.form} noValidate onSubmit={start}>
       <TextField
         label={t(`share.${purpose}.label`)}
         placeholder={EXAMPLE_ADDRESS}
@@ -72,6 +69,6 @@ export function ServerForm(props: {
         {outcome.problem}
         {outcome.movedTo && t('share.move.done', { server: outcome.movedTo })}
       </p>
-    </form>
+    </Form>
   );
 }

@@ -2,11 +2,10 @@ import { useState } from 'react';
 import type { CalendarDate } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { useMeetingCalendar } from '../../../../session/meeting/use-time-format.ts';
-import { Button } from '../../../../ui/controls/button.tsx';
+import { Form } from '../../../../ui/controls/form.tsx';
 import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../../ui/overlays/dialog.tsx';
 import { asCalendarDate } from '../../logic/calendar-date.ts';
-import styles from '../../plan-view.module.css';
 
 /** Asks for the date of a day. */
 export function DateDialog(props: {
@@ -31,16 +30,12 @@ function DateForm(props: {
   const [text, setText] = useState<string>(props.date);
   const date = asCalendarDate(text);
   const calendar = useMeetingCalendar();
+  const submit = (chosen: CalendarDate): void => {
+    props.onDate(chosen);
+    props.onClose();
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!date) return;
-        props.onDate(date);
-        props.onClose();
-      }}
-    >
+    <Form verb={t('common.save')} onSubmit={date && (() => submit(date))}>
       <TextField
         label={calendar(props.date).labelDate(t('common.date'))}
         type="date"
@@ -49,11 +44,6 @@ function DateForm(props: {
         autoFocus
         description={date ? calendar(date).date('weekday') : t('plan.date.hint')}
       />
-      <p>
-        <Button type="submit" variant="primary" isDisabled={!date}>
-          {t('common.save')}
-        </Button>
-      </p>
-    </form>
+    </Form>
   );
 }

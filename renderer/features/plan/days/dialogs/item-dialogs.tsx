@@ -9,13 +9,12 @@ import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
-import { Button } from '../../../../ui/controls/button.tsx';
+import { Form } from '../../../../ui/controls/form.tsx';
 import { Select } from '../../../../ui/controls/select.tsx';
 import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../../ui/overlays/dialog.tsx';
 import { changedFields } from '../../logic/changed-fields.ts';
 import { usePlan } from '../../plan-context.tsx';
-import styles from '../../plan-view.module.css';
 import { ReasonForm } from '../../reason-form.tsx';
 import type { ItemDialogKind } from '../day-acts.tsx';
 import { KIND_NAMES } from '../rows/item-row.tsx';
@@ -84,20 +83,17 @@ function DetailsForm({ item, onDone }: FormProps) {
   });
   const [fields, setFields] = useState(opened);
   const set = (patch: Partial<typeof fields>) => setFields({ ...fields, ...patch });
+  const submit = (): void => {
+    const { tickets, ...changed } = changedFields(opened, fields);
+    const named = tickets?.split(/[\s,]+/).map((ticket) => ticket.replace(/^#/, ''));
+    editItem(doc, item.id, {
+      ...changed,
+      ...(named && { tickets: named.filter((ticket) => ticket !== '') }),
+    });
+    onDone();
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        const { tickets, ...changed } = changedFields(opened, fields);
-        const named = tickets?.split(/[\s,]+/).map((ticket) => ticket.replace(/^#/, ''));
-        editItem(doc, item.id, {
-          ...changed,
-          ...(named && { tickets: named.filter((ticket) => ticket !== '') }),
-        });
-        onDone();
-      }}
-    >
+    <Form verb={t('common.done')} onSubmit={submit}>
       <TextField
         label={t('plan.topic')}
         value={fields.title}
@@ -122,11 +118,6 @@ function DetailsForm({ item, onDone }: FormProps) {
         onChange={(tickets) => set({ tickets })}
         placeholder={t('plan.item.ticketsExample')}
       />
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary">
-          {t('common.done')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }

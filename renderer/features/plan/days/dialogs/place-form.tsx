@@ -5,9 +5,8 @@ import { t } from '../../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
-import { Button } from '../../../../ui/controls/button.tsx';
+import { Form } from '../../../../ui/controls/form.tsx';
 import { Select } from '../../../../ui/controls/select.tsx';
-import styles from '../../plan-view.module.css';
 import { PlaceSelect, useUsualPlace } from './place-select.tsx';
 
 /** Chooses a day and a place in it: what dragging does, without dragging. */
@@ -26,13 +25,7 @@ export function PlaceForm(props: {
   const usual = useUsualPlace(day, moving);
   const place = chosen ?? usual;
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (place) props.onPlace(place, day);
-      }}
-    >
+    <Form verb={props.verb} onSubmit={place && (() => props.onPlace(place, day))}>
       {days.length > 1 && (
         <Select
           label={t('plan.day.label')}
@@ -45,11 +38,6 @@ export function PlaceForm(props: {
         />
       )}
       <PlaceSelect day={day} moving={moving} value={place} onChange={setChosen} />
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary" isDisabled={!place}>
-          {props.verb}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }

@@ -10,8 +10,8 @@ import {
   slotsForPeople,
   slotsOfLists,
 } from '../../../../session/meeting/agenda/round-slots.ts';
-import { Button } from '../../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../../ui/controls/checkbox.tsx';
+import { Form } from '../../../../ui/controls/form.tsx';
 import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { usePlan } from '../../plan-context.tsx';
 import styles from '../../plan-view.module.css';
@@ -35,20 +35,22 @@ export function RoundForm(props: {
   const length = typed ?? evenShare(item, keys.length);
   const isInvalid = length.trim() !== '' && !parseEstimate(length);
   if (isDisputed) return <p role="alert">{t('plan.slots.disputed')}</p>;
+  const submit = (): void => {
+    // Others may have written since the dialog opened.
+    if (from === 'list' && hasDispute(doc, item.id)) {
+      setDisputed(true);
+      return;
+    }
+    const slots = readChoices()
+      .filter(({ key }) => keys.includes(key))
+      .map((slot) => ({ ...slot, duration: slot.duration || length.trim() }));
+    undoable(t('plan.slots.added', { count: slots.length }), () => makeRound(doc, item.id, slots));
+    onDone();
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isInvalid) return;
-        // Others may have written since the dialog opened.
-        if (from === 'list' && hasDispute(doc, item.id)) return setDisputed(true);
-        const slots = readChoices()
-          .filter(({ key }) => keys.includes(key))
-          .map((slot) => ({ ...slot, duration: slot.duration || length.trim() }));
-        undoable(t('plan.slots.added', { count: slots.length }), () => makeRound(doc, item.id, slots));
-        onDone();
-      }}
+    <Form
+      verb={t('plan.slots.add', { count: keys.length })}
+      onSubmit={keys.length > 0 && !isInvalid && submit}
     >
       <fieldset className={styles.choices}>
         <legend className={styles.quiet}>{t(`plan.slots.hint.${from}`)}</legend>
@@ -68,12 +70,7 @@ export function RoundForm(props: {
         error={isInvalid ? t('plan.duration.invalid', { text: length }) : undefined}
         autoFocus
       />
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary" isDisabled={keys.length === 0 || isInvalid}>
-          {t('plan.slots.add', { count: keys.length })}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }
 

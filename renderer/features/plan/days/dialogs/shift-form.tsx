@@ -5,10 +5,9 @@ import { t } from '../../../../../shared/i18n/translate.ts';
 import { dayPlan, plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
-import { Button } from '../../../../ui/controls/button.tsx';
+import { Form } from '../../../../ui/controls/form.tsx';
 import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { parseShift } from '../../logic/shift-starts.ts';
-import styles from '../../plan-view.module.css';
 import { useItemActs } from '../use-item-acts.ts';
 
 /** Asks by how much items are to begin earlier or later, and says when the first of them then does. */
@@ -25,16 +24,15 @@ export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly o
     const from = day && items[0] && (dayPlan(day, zone).slots.get(items[0])?.from ?? null);
     return day && typeof from === 'number' ? plannedDay(times, day).slot(from + (by ?? 0)) : '';
   });
+  const submit = (minutes: number): void => {
+    const refusal = shift(items, minutes);
+    if (refusal === null) onDone();
+    else setProblem(refusal);
+  };
   return (
-    <form
-      className={styles.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (by === null) return;
-        const refusal = shift(items, by);
-        if (refusal === null) onDone();
-        else setProblem(refusal);
-      }}
+    <Form
+      verb={t(by !== null && by < 0 ? 'plan.shift.earlier' : 'plan.shift.later')}
+      onSubmit={by !== null && (() => submit(by))}
     >
       <TextField
         label={t('plan.shift.minutes')}
@@ -47,11 +45,6 @@ export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly o
         autoFocus
         description={by === null ? t('plan.shift.hint') : t('plan.shift.preview', { time: start })}
       />
-      <div className={styles.formFoot}>
-        <Button type="submit" variant="primary" isDisabled={by === null}>
-          {by !== null && by < 0 ? t('plan.shift.earlier') : t('plan.shift.later')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   );
 }
