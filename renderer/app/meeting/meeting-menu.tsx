@@ -52,7 +52,6 @@ export function MeetingMenu(props: {
       icon={<Ellipsis />}
       items={[
         {
-          id: 'undo',
           label: t('common.undo'),
           icon: <Undo2 />,
           shortcut: 'Ctrl Z',
@@ -60,7 +59,6 @@ export function MeetingMenu(props: {
           onAction: () => void undo.undo(),
         },
         {
-          id: 'redo',
           label: t('app.redo'),
           icon: <Redo2 />,
           shortcut: 'Ctrl Shift Z',
@@ -68,36 +66,16 @@ export function MeetingMenu(props: {
           onAction: () => void undo.redo(),
         },
         {
-          id: 'history',
           label: t('common.view.history'),
           icon: <History />,
           shortcut: KEYS.history,
           onAction: () => go(historyPath(place.id)),
         },
-        {
-          id: 'erase',
-          label: t('app.menu.erase'),
-          icon: <Eraser />,
-          disabled: readOnly,
-          onAction: props.onErase,
-        },
+        { label: t('app.menu.erase'), icon: <Eraser />, disabled: readOnly, onAction: props.onErase },
         ...(hasComments
-          ? [
-              {
-                id: 'comments',
-                label: t('comments.title'),
-                icon: <MessageSquare />,
-                onAction: props.onComments,
-              },
-            ]
+          ? [{ label: t('comments.title'), icon: <MessageSquare />, onAction: props.onComments }]
           : []),
-        {
-          id: 'link',
-          label: t('app.menu.copyLink'),
-          icon: <Link2 />,
-          separated: true,
-          onAction: () => copyLink(path),
-        },
+        { label: t('app.menu.copyLink'), icon: <Link2 />, separated: true, onAction: () => copyLink(path) },
         ...(isTemplate
           ? [
               {
@@ -108,21 +86,14 @@ export function MeetingMenu(props: {
               },
             ]
           : [
+              { label: t('library.duplicate'), icon: <Copy />, onAction: () => acts.duplicate(place.id) },
               {
-                id: 'duplicate',
-                label: t('library.duplicate'),
-                icon: <Copy />,
-                onAction: () => acts.duplicate(place.id),
-              },
-              {
-                id: 'template',
                 label: t('library.saveAsTemplate'),
                 icon: <LayoutTemplate />,
                 onAction: () => acts.saveAsTemplate(place.id),
               },
             ]),
         {
-          id: 'help',
           label: t('app.help'),
           icon: <CircleQuestionMark />,
           shortcut: 'F1',
@@ -142,7 +113,7 @@ export function MeetingMenu(props: {
             acts.remove(place.id, title);
           },
         },
-      ].filter(({ id }) => !(isSeries && ['copy', 'delete'].includes(id)))}
+      ].filter(({ id }) => !(isSeries && (id === 'copy' || id === 'delete')))}
     />
   );
 }

@@ -38,7 +38,6 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
   const entries: readonly (MenuEntry | false)[] = [
     previewOf(name) !== null &&
       sha256 !== null && {
-        id: 'show',
         label: t('attachments.preview.title'),
         icon: <Eye />,
         onAction: () => filesView.open(file.id),
@@ -46,32 +45,19 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
     acts.openOutside !== null &&
       isHere &&
       opensSafely(name) && {
-        id: 'open',
         label: t('attachments.openInApp'),
         icon: <ExternalLink />,
         onAction: () => void acts.openOutside?.(file),
       },
-    isHere && {
-      id: 'save',
-      label: t('attachments.saveAs'),
-      icon: <Download />,
-      onAction: () => void acts.save(file),
-    },
+    isHere && { label: t('attachments.saveAs'), icon: <Download />, onAction: () => void acts.save(file) },
     sha256 === null &&
       !readOnly && {
-        id: 'give',
         label: t('attachments.addMissing'),
         icon: <FileUp />,
         onAction: () => void attach.given(file),
       },
+    !readOnly && { label: t('attachments.editDetails'), icon: <Pencil />, onAction: () => setEditing(true) },
     !readOnly && {
-      id: 'details',
-      label: t('attachments.editDetails'),
-      icon: <Pencil />,
-      onAction: () => setEditing(true),
-    },
-    !readOnly && {
-      id: 'remove',
       label: t('common.remove'),
       icon: <Trash />,
       danger: true,

@@ -131,29 +131,19 @@ function MeetingLine(props: {
           isDisabled={props.href === null}
           items={
             meeting.isUntouched
-              ? [
-                  {
-                    id: 'skip',
-                    label: t('library.skip'),
-                    icon: <CalendarOff />,
-                    onAction: () => acts.skip(meeting),
-                  },
-                ]
+              ? [{ label: t('library.skip'), icon: <CalendarOff />, onAction: () => acts.skip(meeting) }]
               : [
                   {
-                    id: 'duplicate',
                     label: t('library.duplicate'),
                     icon: <Copy />,
                     onAction: () => acts.duplicate(meeting.id),
                   },
                   {
-                    id: 'template',
                     label: t('library.saveAsTemplate'),
                     icon: <LayoutTemplate />,
                     onAction: () => acts.saveAsTemplate(meeting.id),
                   },
                   {
-                    id: 'delete',
                     label: t('common.delete'),
                     icon: <Trash />,
                     danger: true,

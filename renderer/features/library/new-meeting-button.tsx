@@ -38,7 +38,6 @@ export function NewMeetingButton(props: {
             onAction: () => acts.newFrom({ kind: 'built-in', template }),
           })),
           {
-            id: 'all',
             label: t('library.templates.all'),
             icon: <Settings2 />,
             separated: true,

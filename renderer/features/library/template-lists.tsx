@@ -82,13 +82,11 @@ function OwnLine(props: {
         icon={<Ellipsis />}
         items={[
           {
-            id: 'copy',
             label: t('common.duplicate'),
             icon: <Copy />,
             onAction: () => acts.adaptTemplate({ kind: 'own', id }),
           },
           {
-            id: 'delete',
             label: t('common.delete'),
             icon: <Trash />,
             danger: true,

@@ -123,12 +123,11 @@ export function SendDialog(props: {
             isDisabled={isOutdated}
             items={[
               ...(host.openMail
-                ? [{ id: 'draft', label: t('publish.send.saveDraft'), onAction: () => void makeDraft() }]
+                ? [{ label: t('publish.send.saveDraft'), onAction: () => void makeDraft() }]
                 : []),
-              { id: 'mailto', label: t('publish.send.withoutPdf'), onAction: openMailApp },
-              { id: 'copy', label: t('publish.send.copy'), onAction: copyFormatted },
+              { label: t('publish.send.withoutPdf'), onAction: openMailApp },
+              { label: t('publish.send.copy'), onAction: copyFormatted },
               {
-                id: 'markdown',
                 label: t('publish.send.copyMarkdown'),
                 onAction: () => void copyText(summarize(copy).markdown).then(report),
               },

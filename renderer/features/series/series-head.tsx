@@ -49,10 +49,10 @@ export function SeriesHead({
     await report(Promise.resolve(), { text: t('library.toast.deleted', { title, unsent }), undo });
   };
   const edits: readonly MenuEntry[] = [
-    { id: 'add', label: t('series.add.open'), icon: <CalendarPlus />, onAction: () => setDialog('add') },
-    { id: 'merge', label: t('series.merge.open'), icon: <Merge />, onAction: () => setDialog('merge') },
-    { id: 'tickets', label: t('tickets.open'), icon: <Ticket />, onAction: openTracker },
-    ...(openRules ? [{ id: 'voting', label: t('voting.rules'), icon: <Vote />, onAction: openRules }] : []),
+    { label: t('series.add.open'), icon: <CalendarPlus />, onAction: () => setDialog('add') },
+    { label: t('series.merge.open'), icon: <Merge />, onAction: () => setDialog('merge') },
+    { label: t('tickets.open'), icon: <Ticket />, onAction: openTracker },
+    ...(openRules ? [{ label: t('voting.rules'), icon: <Vote />, onAction: openRules }] : []),
   ];
   return (
     <div className={styles.head}>
@@ -92,15 +92,9 @@ export function SeriesHead({
             label={t('library.options', { title: name })}
             icon={<Ellipsis />}
             items={[
-              {
-                id: 'standing',
-                label: t('plan.standing.title'),
-                icon: <ListOrdered />,
-                onAction: () => onPlan(id),
-              },
+              { label: t('plan.standing.title'), icon: <ListOrdered />, onAction: () => onPlan(id) },
               ...(mayEdit ? edits : []),
               {
-                id: 'delete',
                 label: t('series.delete'),
                 icon: <Trash />,
                 danger: true,

@@ -13,7 +13,8 @@ import kbd from '../keyboard/kbd.module.css';
 import { keyNames } from '../keyboard/kbd.tsx';
 
 export interface MenuEntry {
-  readonly id: string;
+  /** Only where labels can repeat. */
+  readonly id?: string;
   readonly label: string;
   readonly icon?: ReactNode;
   readonly shortcut?: string | undefined;
@@ -85,21 +86,19 @@ export function MenuList(props: {
       aria-label={props.label}
       {...(props.autoFocus && { autoFocus: props.autoFocus })}
     >
-      {entries.flatMap((entry) => [
-        ...(entry.separated
-          ? [<Separator key={`${entry.id}-line`} className={styles.separator ?? ''} />]
-          : []),
+      {entries.flatMap(({ label, id = label, ...entry }) => [
+        ...(entry.separated ? [<Separator key={`${id}-line`} className={styles.separator ?? ''} />] : []),
         <MenuItem
-          key={entry.id}
-          id={entry.id}
-          textValue={entry.label}
+          key={id}
+          id={id}
+          textValue={label}
           isDisabled={entry.disabled ?? false}
           onAction={entry.onAction}
           className={cx(styles.item, entry.danger && styles.danger)}
         >
           {entry.icon}
           <Text slot="label" className={styles.text ?? ''}>
-            {entry.label}
+            {label}
           </Text>
           {entry.shortcut && <Keyboard className={kbd.kbd ?? ''} data-keys={keyNames(entry.shortcut)} />}
         </MenuItem>,

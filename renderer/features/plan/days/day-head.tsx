@@ -150,24 +150,15 @@ const DayMenu = memo(function DayMenu(props: {
     const start = startOf(day);
     const isOneDay = read().days.length === 1;
     const entries: readonly MenuEntry[] = [
-      ...(start
-        ? [{ id: 'start', label: start.label, icon: <Play />, onAction: () => startOf(day)?.act() }]
-        : []),
+      ...(start ? [{ label: start.label, icon: <Play />, onAction: () => startOf(day)?.act() }] : []),
       ...tickets(),
+      { label: t('plan.paste.open'), icon: <ClipboardPaste />, onAction: () => paste(day, '') },
       {
-        id: 'paste',
-        label: t('plan.paste.open'),
-        icon: <ClipboardPaste />,
-        onAction: () => paste(day, ''),
-      },
-      {
-        id: 'block',
         label: isOneDay ? t('plan.block.addSection') : t('plan.block.add'),
         icon: <Layers />,
         onAction: () => addBlock(doc, newId, day),
       },
       {
-        id: 'date',
         label: t('plan.date.open'),
         icon: <CalendarDays />,
         separated: true,

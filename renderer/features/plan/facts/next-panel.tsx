@@ -152,9 +152,8 @@ function Entry(props: {
           icon={<Ellipsis />}
           size="sm"
           items={[
-            { id: 'edit', label: t('plan.edit'), icon: <Pencil />, onAction: props.onEdit },
+            { label: t('plan.edit'), icon: <Pencil />, onAction: props.onEdit },
             {
-              id: 'remove',
               label: t('common.remove'),
               icon: <Trash2 />,
               danger: true,

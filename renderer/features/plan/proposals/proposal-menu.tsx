@@ -43,21 +43,10 @@ export function ProposalMenu(props: {
     focusNext();
   };
   const whileOpen: readonly MenuEntry[] = [
+    { label: t('proposals.schedule'), icon: <ArrowLeft />, onAction: () => onDialog('schedule') },
+    { label: t('proposals.presenter.open'), icon: <UserRoundPen />, onAction: () => onDialog('present') },
+    { label: t('proposals.split.open'), icon: <Split />, onAction: () => onDialog('split') },
     {
-      id: 'place',
-      label: t('proposals.schedule'),
-      icon: <ArrowLeft />,
-      onAction: () => onDialog('schedule'),
-    },
-    {
-      id: 'present',
-      label: t('proposals.presenter.open'),
-      icon: <UserRoundPen />,
-      onAction: () => onDialog('present'),
-    },
-    { id: 'split', label: t('proposals.split.open'), icon: <Split />, onAction: () => onDialog('split') },
-    {
-      id: 'up',
       label: t('common.moveUp'),
       icon: <ArrowUp />,
       shortcut: 'Alt Shift Up',
@@ -65,7 +54,6 @@ export function ProposalMenu(props: {
       onAction: () => moves.step(id, -1),
     },
     {
-      id: 'down',
       label: t('common.moveDown'),
       icon: <ArrowDown />,
       shortcut: 'Alt Shift Down',
@@ -73,7 +61,6 @@ export function ProposalMenu(props: {
     },
   ];
   const link: MenuEntry = {
-    id: 'link',
     label: t('proposals.link.copy'),
     icon: <Link />,
     separated: true,
@@ -81,7 +68,6 @@ export function ProposalMenu(props: {
   };
   const settled: readonly MenuEntry[] = [
     {
-      id: 'reopen',
       label: t('proposals.reopen'),
       icon: <RotateCcw />,
       onAction: () => leaving(t('proposals.reopened', { name }), () => reopenProposal(doc, id)),
@@ -97,13 +83,12 @@ export function ProposalMenu(props: {
         readOnly
           ? [link]
           : [
-              { id: 'edit', label: t('plan.edit'), icon: <Pencil />, onAction: () => onDialog('edit') },
+              { label: t('plan.edit'), icon: <Pencil />, onAction: () => onDialog('edit') },
               ...tickets(),
               ...(state === 'open' ? whileOpen : settled),
               ...(proposal.confidential
                 ? [
                     {
-                      id: 'unmark',
                       label: t('plan.item.unmarkConfidential'),
                       icon: <LockOpen />,
                       onAction: () => unmarkProposal(doc, id),
@@ -112,7 +97,6 @@ export function ProposalMenu(props: {
                 : []),
               link,
               {
-                id: 'delete',
                 label: t('common.delete'),
                 icon: <Trash2 />,
                 danger: true,

@@ -49,14 +49,12 @@ export function AttendanceRow(props: {
   if (presences.length > 0) {
     const isOff = note === OFF_AND_ON;
     entries.push({
-      id: 'off',
       label: isOff ? t('people.unmarkOffAndOn') : t('people.markOffAndOn'),
       onAction: () => taking.setNote(person, isOff ? '' : OFF_AND_ON),
     });
   }
   if (person.apology === null) {
     entries.push({
-      id: 'apology',
       label: t('people.addApologies'),
       onAction: () => {
         taking.edit(person, { apology: '' });
@@ -65,7 +63,6 @@ export function AttendanceRow(props: {
     });
   } else {
     entries.push({
-      id: 'apology',
       label: t('people.removeApologies'),
       onAction: () => taking.edit(person, { apology: null }),
     });
@@ -73,7 +70,6 @@ export function AttendanceRow(props: {
   if (item && person.kind === 'guest') {
     const isFor = person.guestOf.includes(item.id);
     entries.push({
-      id: 'guest',
       label: isFor ? t('people.removeGuest') : t('people.addGuest'),
       onAction: () =>
         setGuestOf(

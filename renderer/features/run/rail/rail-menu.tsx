@@ -15,12 +15,10 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
   const { canMove, move } = useAgendaEdits();
   if (readOnly) return null;
   const start = {
-    id: 'start',
     label: state.item === null ? t('run.startItem') : t('run.moveToItem'),
     onAction: () => controls.start(item),
   };
   const skip = {
-    id: 'skip',
     label: state.skipped.has(item) ? t('run.agenda.unskip') : t('run.agenda.skip'),
     shortcut: 'Ctrl Shift .',
     onAction: () => controls.skip(item),

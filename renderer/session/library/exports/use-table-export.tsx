@@ -45,20 +45,9 @@ export function useTableExport(props: TableExport) {
     );
   };
   return [
+    { label: t('actions.export.copy'), icon: <Copy size={16} />, onAction: () => void copy() },
+    { label: t('actions.export.save'), icon: <Download size={16} />, onAction: () => void save(cells()) },
     {
-      id: 'copy',
-      label: t('actions.export.copy'),
-      icon: <Copy size={16} />,
-      onAction: () => void copy(),
-    },
-    {
-      id: 'csv',
-      label: t('actions.export.save'),
-      icon: <Download size={16} />,
-      onAction: () => void save(cells()),
-    },
-    {
-      id: 'scripts',
       label: t('actions.export.saveForScripts'),
       icon: <FileCode size={16} />,
       onAction: () => void save(forScripts(props.table, cells)),

@@ -175,25 +175,17 @@ const BlockMenu = memo(function BlockMenu(props: {
       items={() => [
         ...tickets(),
         {
-          id: 'item',
           label: t('plan.block.addItem'),
           icon: <Plus />,
           onAction: () => startTitle(addItem(doc, newId, block, {})),
         },
         {
-          id: 'break',
           label: t('plan.block.addBreak'),
           icon: <Coffee />,
           onAction: () => addItem(doc, newId, block, { kind: 'break', duration: BREAK_MINUTES }),
         },
+        { label: t('plan.block.rename', { noun }), icon: <Tag />, onAction: () => props.onNaming(true) },
         {
-          id: 'name',
-          label: t('plan.block.rename', { noun }),
-          icon: <Tag />,
-          onAction: () => props.onNaming(true),
-        },
-        {
-          id: 'up',
           label: t('plan.block.moveUp', { noun }),
           icon: <ArrowUp />,
           separated: true,
@@ -201,14 +193,12 @@ const BlockMenu = memo(function BlockMenu(props: {
           onAction: () => acts.move(day, block, index - 1),
         },
         {
-          id: 'down',
           label: t('plan.block.moveDown', { noun }),
           icon: <ArrowDown />,
           disabled: props.isLast,
           onAction: () => acts.move(day, block, index + 1),
         },
         {
-          id: 'delete',
           label: deleteLabel(),
           icon: <Trash2 />,
           danger: true,

@@ -56,7 +56,6 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
   const tickets = useTicketEntries(item.title);
   const items = () => {
     const open: MenuEntry = {
-      id: 'open',
       label: t('plan.item.open'),
       icon: <NotebookPen />,
       onAction: () => navigate(itemPath(item.id)),
@@ -101,7 +100,6 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
     const pin: MenuEntry =
       item.start === null
         ? {
-            id: 'pin',
             label: t('plan.item.pin'),
             icon: <Pin />,
             disabled: !hasStart,
@@ -111,13 +109,11 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
             },
           }
         : {
-            id: 'unpin',
             label: t('plan.item.unpin'),
             icon: <PinOff />,
             onAction: () => editItem(doc, item.id, { start: null }),
           };
     const confidential: MenuEntry = {
-      id: 'confidential',
       label: item.confidential ? t('plan.item.unmarkConfidential') : t('plan.item.markConfidential'),
       icon: item.confidential ? <LockOpen /> : <Lock />,
       onAction: () => editItem(doc, item.id, { confidential: !item.confidential }),
@@ -126,46 +122,36 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
     const cancel: MenuEntry =
       item.cancelled === null
         ? {
-            id: 'cancel',
             label: t('plan.item.cancel', { count }),
             icon: <Ban />,
             onAction: () => openDialog('cancel', group()),
           }
         : {
-            id: 'restore',
             label: t('plan.item.restore', { count }),
             icon: <RotateCcw />,
             onAction: () => acts.restore(group()),
           };
     return {
       own: [
-        {
-          id: 'details',
-          label: t('plan.item.details'),
-          icon: <Pencil />,
-          onAction: () => openDialog('details', [item.id]),
-        },
+        { label: t('plan.item.details'), icon: <Pencil />, onAction: () => openDialog('details', [item.id]) },
         pin,
         ...(isTalk ? [...round(item), confidential] : []),
         ...(isSlot ? [] : standing(item)),
       ],
       shared: [
         {
-          id: 'move',
           label: t('plan.item.moveTo', { count }),
           icon: <MoveVertical />,
           separated: count === 1,
           onAction: () => openDialog('move', group()),
         },
         {
-          id: 'up',
           label: t('plan.item.moveUp', { count }),
           icon: <ArrowUp />,
           shortcut: 'Alt Shift Up',
           onAction: () => step('up'),
         },
         {
-          id: 'down',
           label: t('plan.item.moveDown', { count }),
           icon: <ArrowDown />,
           shortcut: 'Alt Shift Down',
@@ -173,14 +159,12 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
         },
         isSlot
           ? {
-              id: 'out',
               label: t('plan.item.outOfRound'),
               icon: <IndentDecrease />,
               shortcut: 'Alt Shift Left',
               onAction: () => step('out-of-round'),
             }
           : {
-              id: 'into',
               label: t('plan.item.intoRound'),
               icon: <IndentIncrease />,
               shortcut: 'Alt Shift Right',
@@ -188,14 +172,12 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
               onAction: () => step('into-round'),
             },
         {
-          id: 'shift',
           label: t('plan.item.shift', { count }),
           icon: <Clock />,
           disabled: !hasStart || isSlot,
           onAction: () => openDialog('shift', group()),
         },
         {
-          id: 'copy',
           label: t('plan.item.duplicate', { count }),
           icon: <Copy />,
           separated: true,
@@ -203,7 +185,6 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
         },
         cancel,
         {
-          id: 'delete',
           label: t('plan.item.delete', { count }),
           icon: <Trash2 />,
           danger: true,

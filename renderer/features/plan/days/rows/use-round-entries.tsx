@@ -17,7 +17,6 @@ export function useRoundEntries(): (item: AgendaItem) => readonly MenuEntry[] {
     const { people } = read();
     const entries: MenuEntry[] = [
       {
-        id: 'slot',
         label: item.kind === 'round' ? t('plan.entry.addSlot') : t('plan.item.toRound'),
         icon: <ListPlus />,
         onAction: () =>
@@ -29,14 +28,12 @@ export function useRoundEntries(): (item: AgendaItem) => readonly MenuEntry[] {
     ];
     if (slotsOfLists(doc, item.id, people).length > 1)
       entries.push({
-        id: 'list',
         label: t('plan.slots.fromList'),
         icon: <ListTree />,
         onAction: () => openDialog('list', [item.id]),
       });
     if (slotsForPeople(item, people).length > 1)
       entries.push({
-        id: 'people',
         label: t('plan.slots.fromPeople'),
         icon: <Users />,
         onAction: () => openDialog('people', [item.id]),

@@ -32,7 +32,6 @@ export function useStandingEntry(): (item: AgendaItem) => readonly MenuEntry[] {
       });
     return [
       {
-        id: 'standing',
         label: t(repeats ? 'plan.standing.stop' : 'plan.standing.start'),
         icon: repeats ? <RepeatOff /> : <Repeat />,
         onAction: () => void set(!repeats).then(tell, warn),
