@@ -15,7 +15,6 @@ import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { toWrite } from '../session/meeting/run/to-write.ts';
 import { type Services, ServicesProvider, useServices } from '../session/services.tsx';
 import { whenIdle } from '../session/when-idle.ts';
-import { ViewCommandsProvider } from '../ui/keyboard/view-commands.tsx';
 import { languageStore } from '../ui/language.ts';
 import { LazyDialog } from '../ui/lazy-dialog.tsx';
 import { lazyCode } from '../ui/lazy-view.tsx';
@@ -31,7 +30,6 @@ import { ErrorBoundary } from './errors/error-boundary.tsx';
 import { useRestoreFocus } from './focus/use-restore-focus.ts';
 import { Help } from './help.tsx';
 import { useBeside } from './meeting/beside.ts';
-import { CurrentMeetingProvider } from './meeting/current-meeting.tsx';
 import { useFollowUp } from './meeting/use-follow-up.ts';
 import { useOpenTimer } from './meeting/use-open-timer.ts';
 import { PrepareForOffline } from './offline/prepare-for-offline.tsx';
@@ -93,11 +91,7 @@ export function App({ services, preferences }: AppProps) {
         <I18nProvider locale={language}>
           <ToastProvider>
             <Router hook={useHashLocation}>
-              <CurrentMeetingProvider>
-                <ViewCommandsProvider>
-                  <Shown key={language} preferences={preferences} />
-                </ViewCommandsProvider>
-              </CurrentMeetingProvider>
+              <Shown key={language} preferences={preferences} />
             </Router>
           </ToastProvider>
         </I18nProvider>

@@ -11,7 +11,7 @@ import { TextField } from 'react-aria-components/TextField';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { Kbd } from '../../ui/keyboard/kbd.tsx';
-import { useViewCommands } from '../../ui/keyboard/view-commands.tsx';
+import { offeredCommands } from '../../ui/keyboard/view-commands.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import styles from './command-palette.module.css';
 import { type Command, findCommands } from './commands.ts';
@@ -54,7 +54,7 @@ export function CommandPalette(props: CommandPaletteProps) {
   const meetings = usePaletteDestinations(kept?.meetings ?? null);
   const series = useSeriesDestinations(kept?.all);
   const items = useItemDestinations();
-  const here = useViewCommands();
+  const here = offeredCommands();
   const [text, setText] = useState('');
   const texts = usePaletteHits(text);
   const groups = useMemo(() => {

@@ -29,7 +29,6 @@ import { useKeptAwake } from '../../session/meeting/run/use-kept-awake.ts';
 import { EarlierTalkProvider } from '../../session/meeting/text/earlier-talk.tsx';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
-import { BarSlotProvider } from '../../ui/bar-slot.tsx';
 import { DraftHistoryContext } from '../../ui/editing/use-draft.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { useRedirect } from '../../ui/use-redirect.ts';
@@ -86,9 +85,7 @@ export function MeetingFrame(props: MeetingFrameProps) {
   return (
     <MeetingProvider open={opening.open}>
       <DraftHistoryContext value={opening.open.undo}>
-        <BarSlotProvider>
-          <Entrance {...props} />
-        </BarSlotProvider>
+        <Entrance {...props} />
       </DraftHistoryContext>
     </MeetingProvider>
   );

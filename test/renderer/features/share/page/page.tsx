@@ -37,7 +37,6 @@ import type {
   SyncStatus,
 } from '../../../../../renderer/session/sync-types.ts';
 import { openLibrary } from '../../../../../renderer/storage/library.ts';
-import { BarSlotProvider } from '../../../../../renderer/ui/bar-slot.tsx';
 import { LiveRegion } from '../../../../../renderer/ui/overlays/live-region.tsx';
 import { ToastProvider } from '../../../../../renderer/ui/overlays/toast.tsx';
 import { readRecord, writeRecord } from '../../../../../shared/doc/record.ts';
@@ -182,11 +181,9 @@ function Whole() {
         <ToastProvider>
           <Router hook={useHashLocation}>
             <MeetingProvider open={open}>
-              <BarSlotProvider>
-                <FollowProvider>
-                  <Page onName={(name) => setMe({ ...me, name })} />
-                </FollowProvider>
-              </BarSlotProvider>
+              <FollowProvider>
+                <Page onName={(name) => setMe({ ...me, name })} />
+              </FollowProvider>
             </MeetingProvider>
           </Router>
         </ToastProvider>
