@@ -3,27 +3,14 @@
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { Result } from '../../shared/base/result.ts';
-import type { PeerMode } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { PEER_MODES } from '../../shared/ipc/payload-checks.ts';
-import { SHELL_PREFERENCES, type ShellPreferences } from '../../shared/ipc/shell.ts';
+import { SHELL_PREFERENCES } from '../../shared/ipc/shell.ts';
 import type { SaveFile } from './save-file.ts';
 
-const boundsCheck = v.object({
-  x: v.number(),
-  y: v.number(),
-  width: v.number(),
-  height: v.number(),
-  maximized: v.boolean(),
-});
-
-const timerCheck = v.object({
-  x: v.number(),
-  y: v.number(),
-  width: v.number(),
-  height: v.number(),
-  fullScreen: v.boolean(),
-});
+const rectangle = { x: v.number(), y: v.number(), width: v.number(), height: v.number() };
+const boundsCheck = v.object({ ...rectangle, maximized: v.boolean() });
+const timerCheck = v.object({ ...rectangle, fullScreen: v.boolean() });
 
 const settingsCheck = v.object({
   /** Where the window was last on each display, by the display's id. */
@@ -52,31 +39,9 @@ const settingsCheck = v.object({
 
 export type WindowBounds = Readonly<v.InferOutput<typeof boundsCheck>>;
 export type TimerPlace = Readonly<v.InferOutput<typeof timerCheck>>;
-export interface Settings {
-  readonly windows: Readonly<Record<string, WindowBounds>>;
-  readonly lastDisplay: string | null;
-  readonly timers: Readonly<Record<string, TimerPlace>>;
-  readonly backupFolder?: string;
-  readonly dialogFolders?: Readonly<Record<string, string>>;
-  readonly backupsOff?: boolean;
-  readonly language?: string;
-  readonly preferences?: ShellPreferences;
-  readonly trayExplained?: boolean;
-  readonly proxyLogin?: { readonly address: string; readonly encrypted: string } | null;
-  readonly trackers?: Readonly<Record<string, string>>;
-  readonly lanPort: number | null;
-  readonly hostsLan: boolean;
-  readonly peerMode: PeerMode;
-}
+export type Settings = Readonly<v.InferOutput<typeof settingsCheck>>;
 
-export const NO_SETTINGS: Settings = {
-  windows: {},
-  lastDisplay: null,
-  timers: {},
-  lanPort: null,
-  hostsLan: false,
-  peerMode: 'off',
-};
+export const NO_SETTINGS: Settings = v.parse(settingsCheck, { windows: {}, lastDisplay: null });
 
 export interface SettingsFile {
   readonly current: Settings;

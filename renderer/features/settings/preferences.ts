@@ -48,22 +48,6 @@ export interface KeptValues {
   readonly watch: (key: string, onChange: (value: unknown) => void) => Dispose;
 }
 
-const DEFAULTS: Preferences = {
-  name: '',
-  language: null,
-  theme: 'system',
-  density: 'normal',
-  zone: null,
-  zoneChoice: 'own',
-  relay: '',
-  sound: false,
-  notices: false,
-  suggestions: true,
-  clock: null,
-  dateOrder: null,
-  firstWeekday: null,
-  paper: null,
-};
 const KEY = 'preferences';
 
 /** Pure: preferences out of whatever was kept. */
@@ -71,13 +55,13 @@ export function readPreferences(kept: unknown): Preferences {
   const from: Partial<Record<string, unknown>> = typeof kept === 'object' && kept !== null ? { ...kept } : {};
   const { name, theme, density, zone, relay, sound, notices, suggestions } = from;
   return {
-    name: typeof name === 'string' ? name.slice(0, 200) : DEFAULTS.name,
+    name: typeof name === 'string' ? name.slice(0, 200) : '',
     language: isLanguage(from.language) ? from.language : null,
-    theme: theme === 'light' || theme === 'dark' ? theme : DEFAULTS.theme,
-    density: density === 'compact' || density === 'roomy' ? density : DEFAULTS.density,
-    zone: typeof zone === 'string' && isTimeZone(zone) ? zone : DEFAULTS.zone,
-    zoneChoice: from.zoneChoice === 'meeting' ? 'meeting' : DEFAULTS.zoneChoice,
-    relay: typeof relay === 'string' && isRelayAddress(relay) ? relay : DEFAULTS.relay,
+    theme: theme === 'light' || theme === 'dark' ? theme : 'system',
+    density: density === 'compact' || density === 'roomy' ? density : 'normal',
+    zone: typeof zone === 'string' && isTimeZone(zone) ? zone : null,
+    zoneChoice: from.zoneChoice === 'meeting' ? 'meeting' : 'own',
+    relay: typeof relay === 'string' && isRelayAddress(relay) ? relay : '',
     sound: sound === true,
     notices: notices === true,
     suggestions: suggestions !== false,
@@ -96,7 +80,7 @@ export async function loadPreferences(
   values: KeptValues,
   onFailure: (error: unknown) => void,
 ): Promise<PreferencesStore> {
-  const store = createStore<Preferences>(() => ({ ...DEFAULTS }));
+  const store = createStore<Preferences>(() => readPreferences(undefined));
   try {
     store.setState(readPreferences(await values.get(KEY)));
   } catch (error) {
@@ -126,7 +110,7 @@ export async function loadPreferences(
 }
 
 function same(a: Preferences, b: Preferences): boolean {
-  return (Object.keys(DEFAULTS) as (keyof Preferences)[]).every((key) => a[key] === b[key]);
+  return (Object.keys(a) as (keyof Preferences)[]).every((key) => a[key] === b[key]);
 }
 
 /** Sets the regional formats, and puts the look on the root element, where tokens.css reads it. */
