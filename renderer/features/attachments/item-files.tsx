@@ -1,4 +1,5 @@
 import { Paperclip, Plus } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useId } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -14,35 +15,19 @@ export function ItemFiles({ item }: { readonly item: ItemId }) {
   const readOnly = useReadOnly();
   const attach = useAttach();
   const id = useId();
-  if (files.length === 0) {
-    if (readOnly) return null;
-    return (
-      <div className={styles.none}>
-        <Button
-          variant="quiet"
-          size="sm"
-          icon={<Paperclip size={14} />}
-          onPress={() => void attach.chosen(item)}
-        >
-          {t('attachments.attachFiles')}
-        </Button>
-      </div>
-    );
-  }
+  const button = (icon: ReactNode, label: string): ReactNode => (
+    <Button variant="quiet" size="sm" icon={icon} onPress={() => void attach.chosen(item)}>
+      {label}
+    </Button>
+  );
+  if (files.length === 0 && readOnly) return null;
+  if (files.length === 0)
+    return <div className={styles.none}>{button(<Paperclip size={14} />, t('attachments.attachFiles'))}</div>;
   return (
     <section className={styles.ofItem} aria-labelledby={id}>
       <div className={styles.head}>
         <h2 id={id}>{t('common.files')}</h2>
-        {!readOnly && (
-          <Button
-            variant="quiet"
-            size="sm"
-            icon={<Plus size={14} />}
-            onPress={() => void attach.chosen(item)}
-          >
-            {t('attachments.attach')}
-          </Button>
-        )}
+        {!readOnly && button(<Plus size={14} />, t('attachments.attach'))}
       </div>
       <ul>
         {files.map((file) => (

@@ -19,8 +19,8 @@ export interface EditCellProps {
   /** What stands in the field when it opens. */
   readonly value: string;
   readonly children: ReactNode;
-  /** Returns what is wrong with the text, or `null` when it was taken. */
-  readonly onCommit: (text: string) => string | null;
+  /** May return what is wrong with the text, as a string, instead of storing it. */
+  readonly onCommit: (text: string) => unknown;
   /** Backspace or Delete where there is nothing to delete. */
   readonly onClear?: (() => void) | undefined;
   readonly readOnly?: boolean | undefined;

@@ -22,11 +22,13 @@ import {
 import { useRegister } from '../register-context.ts';
 import styles from '../table/register-table.module.css';
 
-export function DecisionRow(props: {
+interface Props {
   readonly entry: DecisionEntry;
   readonly decisions: Decisions;
   readonly onReplace: (replaces: DecisionId | null) => void;
-}) {
+}
+
+export function DecisionRow(props: Props) {
   const { entry, decisions } = props;
   const { readOnly } = useRegister();
   const reader = useServices();
@@ -86,12 +88,7 @@ function DecisionLink(props: { readonly entry: DecisionEntry; readonly from: Dec
 }
 
 /** Lets one choose the earlier decision that no longer holds. */
-function ReplacesCell(props: {
-  readonly entry: DecisionEntry;
-  readonly old: DecisionEntry | null;
-  readonly decisions: Decisions;
-  readonly onReplace: (replaces: DecisionId | null) => void;
-}) {
+function ReplacesCell(props: Props & { readonly old: DecisionEntry | null }) {
   const { entry, old, decisions, onReplace } = props;
   const words =
     entry.replaces === null
@@ -110,12 +107,7 @@ function ReplacesCell(props: {
   );
 }
 
-function EarlierChoice(props: {
-  readonly entry: DecisionEntry;
-  readonly decisions: Decisions;
-  readonly onReplace: (replaces: DecisionId | null) => void;
-  readonly onClose: () => void;
-}) {
+function EarlierChoice(props: Props & { readonly onClose: () => void }) {
   const { entry, decisions, onClose } = props;
   const listed = useListedDays();
   const earlier = earlierThan(entry, decisions);

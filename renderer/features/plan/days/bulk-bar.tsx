@@ -2,18 +2,17 @@
 // has the same for the keyboard.
 
 import { Ban, Clock, Copy, MoveVertical, Trash2, X } from 'lucide-react';
-import { useContext } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { canShift } from '../logic/shift-starts.ts';
 import styles from './bulk-bar.module.css';
-import { DayActsContext } from './day-acts.tsx';
+import { useDayActs } from './day-acts.tsx';
 import { useItemActs } from './use-item-acts.ts';
 
 export function BulkBar({ items }: { readonly items: readonly ItemId[] }) {
-  const { openDialog, select } = useContext(DayActsContext);
+  const { openDialog, select } = useDayActs();
   const acts = useItemActs();
   const shiftable = useMeeting((meeting) => canShift(meeting, items));
   return (

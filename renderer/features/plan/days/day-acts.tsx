@@ -1,10 +1,10 @@
 // What rows ask of the table they stand in. One stable object, so that handing it down draws no row again.
 
-import { createContext } from 'react';
 import type { Place } from '../../../../shared/doc/commands/item-places.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
 import type { UndoStep } from '../../../session/meeting/undo.ts';
+import { createRequiredContext } from '../../../stores/required-context.ts';
 import type { ItemMoves } from './moving/use-item-moves.ts';
 import type { Select } from './use-selection.ts';
 
@@ -18,23 +18,7 @@ export interface DayActs {
   readonly startTitle: (item: ItemId | null) => void;
 }
 
-function outside(): never {
-  throw new Error('A row outside of its table');
-}
-
-export const DayActsContext = createContext<DayActs>({
-  moves: { step: outside, moveTo: outside, placeOf: outside, describe: outside },
-  select: {
-    toggle: outside,
-    extend: outside,
-    all: outside,
-    clear: outside,
-    isAny: outside,
-    groupOf: outside,
-  },
-  openDialog: outside,
-  startTitle: outside,
-});
+export const [DayActsContext, useDayActs] = createRequiredContext<DayActs>('DayActsContext');
 
 /** The row that was picked up by its grip, and where it came from. Kept by the table: a moved row is a new element. */
 export interface Picked {
@@ -46,7 +30,7 @@ export interface Picked {
   readonly step: UndoStep | null;
 }
 
-export const PickedContext = createContext<{
+export const [PickedContext, usePicked] = createRequiredContext<{
   readonly picked: Picked | null;
   readonly pick: (picked: Picked | null) => void;
-}>({ picked: null, pick: outside });
+}>('PickedContext');

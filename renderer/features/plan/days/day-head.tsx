@@ -10,7 +10,7 @@ import {
   Trash2,
   TriangleAlert,
 } from 'lucide-react';
-import { memo, useContext, useMemo, useState } from 'react';
+import { memo, useMemo, useState } from 'react';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { editDay, removeDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../../shared/doc/commands/items.ts';
@@ -34,7 +34,7 @@ import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useStartDay } from '../start-day.tsx';
 import { useTicketEntries } from '../use-ticket-entries.tsx';
-import { DayActsContext } from './day-acts.tsx';
+import { useDayActs } from './day-acts.tsx';
 import styles from './day-table.module.css';
 import { DateDialog } from './dialogs/date-dialog.tsx';
 import { BREAK_MINUTES } from './rows/block-row.tsx';
@@ -69,10 +69,7 @@ export function DayHead(props: DayHeadProps) {
           label={t('plan.day.subtitle')}
           spoken={t('plan.labelled', { label: t('plan.day.subtitle'), value: day.title })}
           value={day.title}
-          onCommit={(title) => {
-            editDay(doc, day.id, { title });
-            return null;
-          }}
+          onCommit={(title) => editDay(doc, day.id, { title })}
           onClosed={() => setNaming(false)}
           placeholder={t('plan.day.subtitle')}
           readOnly={readOnly}
@@ -106,7 +103,7 @@ export function DayHead(props: DayHeadProps) {
 /** Apart, as the menu: what is moved inside of the day draws neither. */
 const AddButtons = memo(function AddButtons({ day }: { readonly day: DayId }) {
   const { doc, newId, read } = usePlan();
-  const { startTitle } = useContext(DayActsContext);
+  const { startTitle } = useDayActs();
   const add = (kind: 'topic' | 'break') => {
     const { days, meta } = read();
     const shown = days.find(({ id }) => id === day);

@@ -80,10 +80,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
             label={t('plan.topic')}
             spoken={name}
             value={proposal.title}
-            onCommit={(title) => {
-              editProposal(doc, id, { title });
-              return null;
-            }}
+            onCommit={(title) => editProposal(doc, id, { title })}
             readOnly={readOnly}
             placeholder={t('plan.topic')}
           >
@@ -143,10 +140,7 @@ function Time({ proposal, name }: { readonly proposal: Proposal; readonly name: 
       label={t('plan.duration.of', { name })}
       spoken={speakEstimate(estimate)}
       value={estimate}
-      onCommit={(text) => {
-        editProposal(doc, id, { estimate: text });
-        return null;
-      }}
+      onCommit={(text) => editProposal(doc, id, { estimate: text })}
       onClear={estimate === '' ? undefined : () => editProposal(doc, id, { estimate: '' })}
       readOnly={readOnly}
       placeholder={t('proposals.estimate.example')}

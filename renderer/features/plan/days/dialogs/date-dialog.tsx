@@ -7,26 +7,22 @@ import { TextField } from '../../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../../ui/overlays/dialog.tsx';
 import { asCalendarDate } from '../../logic/calendar-date.ts';
 
-/** Asks for the date of a day. */
-export function DateDialog(props: {
-  readonly isOpen: boolean;
+interface Props {
   readonly date: CalendarDate;
   readonly onClose: () => void;
   readonly onDate: (date: CalendarDate) => void;
-}) {
-  const { isOpen, onClose } = props;
+}
+
+/** Asks for the date of a day. */
+export function DateDialog(props: Props & { readonly isOpen: boolean }) {
   return (
-    <Dialog title={t('plan.date.title')} size="sm" isOpen={isOpen} onClose={onClose}>
+    <Dialog title={t('plan.date.title')} size="sm" isOpen={props.isOpen} onClose={props.onClose}>
       <DateForm {...props} />
     </Dialog>
   );
 }
 
-function DateForm(props: {
-  readonly date: CalendarDate;
-  readonly onClose: () => void;
-  readonly onDate: (date: CalendarDate) => void;
-}) {
+function DateForm(props: Props) {
   const [text, setText] = useState<string>(props.date);
   const date = asCalendarDate(text);
   const calendar = useMeetingCalendar();

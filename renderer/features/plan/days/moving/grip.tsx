@@ -3,7 +3,7 @@
 // the row by `data-item`), and a click selects.
 
 import { Check, Pin } from 'lucide-react';
-import { type KeyboardEvent, memo, useContext } from 'react';
+import { type KeyboardEvent, memo } from 'react';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import type { Step } from '../../../../session/meeting/agenda/move-target.ts';
@@ -12,7 +12,7 @@ import { cx } from '../../../../ui/cx.ts';
 import { GripDots } from '../../../../ui/display/dots-icons.tsx';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../../plan-context.tsx';
-import { DayActsContext, type Picked, PickedContext } from '../day-acts.tsx';
+import { type Picked, useDayActs, usePicked } from '../day-acts.tsx';
 import styles from '../day-table.module.css';
 
 const STEPS: Readonly<Record<string, Step>> = {
@@ -29,8 +29,8 @@ export const Grip = memo(function Grip(props: {
   readonly isSelected: boolean;
 }) {
   const { item, name, pinned, isSelected } = props;
-  const { moves, select } = useContext(DayActsContext);
-  const { picked, pick } = useContext(PickedContext);
+  const { moves, select } = useDayActs();
+  const { picked, pick } = usePicked();
   const { read } = usePlan();
   const { undo } = useOpenMeeting();
   const held = picked?.item === item.id ? picked : null;

@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp, Coffee, Plus, Tag, Trash2 } from 'lucide-react';
-import { memo, useContext, useState } from 'react';
+import { memo, useState } from 'react';
 import { editBlock } from '../../../../../shared/doc/commands/blocks.ts';
 import { addItem } from '../../../../../shared/doc/commands/items.ts';
 import { setModerators } from '../../../../../shared/doc/commands/people.ts';
@@ -18,7 +18,7 @@ import type { BlockBudget } from '../../logic/block-budget.ts';
 import { PeopleField } from '../../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../../plan-context.tsx';
 import { useTicketEntries } from '../../use-ticket-entries.tsx';
-import { DayActsContext } from '../day-acts.tsx';
+import { useDayActs } from '../day-acts.tsx';
 import styles from '../day-table.module.css';
 import { useBlockActs } from '../use-block-acts.ts';
 import { ZoneName } from './zone-name.tsx';
@@ -60,10 +60,7 @@ export const BlockRow = memo(function BlockRow(props: {
             label={t('plan.block.name', { noun })}
             spoken={t('plan.block.named', { noun, name: title })}
             value={title}
-            onCommit={(title) => {
-              editBlock(doc, block, { title });
-              return null;
-            }}
+            onCommit={(title) => editBlock(doc, block, { title })}
             onClosed={() => setNaming(false)}
             placeholder={t('plan.block.name', { noun })}
             readOnly={readOnly}
@@ -166,7 +163,7 @@ const BlockMenu = memo(function BlockMenu(props: {
   };
   const acts = useBlockActs();
   const tickets = useTicketEntries(name);
-  const { startTitle } = useContext(DayActsContext);
+  const { startTitle } = useDayActs();
   return (
     <MenuButton
       label={t('plan.actionsFor', { name })}

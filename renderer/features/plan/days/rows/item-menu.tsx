@@ -17,7 +17,7 @@ import {
   RotateCcw,
   Trash2,
 } from 'lucide-react';
-import { memo, useContext } from 'react';
+import { memo } from 'react';
 import { useLocation } from 'wouter';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
@@ -31,7 +31,7 @@ import { Ellipsis } from '../../../../ui/display/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../../../ui/overlays/menu.tsx';
 import { usePlan } from '../../plan-context.tsx';
 import { useTicketEntries } from '../../use-ticket-entries.tsx';
-import { DayActsContext } from '../day-acts.tsx';
+import { useDayActs } from '../day-acts.tsx';
 import { focusMenu } from '../row-keys.ts';
 import { useItemActs } from '../use-item-acts.ts';
 import { useRoundEntries } from './use-round-entries.tsx';
@@ -86,7 +86,7 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
   readonly shared: readonly MenuEntry[];
 } {
   const { doc, read } = usePlan();
-  const { moves, select, openDialog } = useContext(DayActsContext);
+  const { moves, select, openDialog } = useDayActs();
   const acts = useItemActs();
   const round = useRoundEntries();
   const standing = useStandingEntry();

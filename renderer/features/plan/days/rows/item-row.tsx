@@ -2,7 +2,7 @@
 // item, its own times or the people change.
 
 import { Lock, Pin } from 'lucide-react';
-import { memo, useContext, useEffect } from 'react';
+import { memo, useEffect } from 'react';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import { zoneCity } from '../../../../../shared/domain/calendar/zones.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
@@ -22,7 +22,7 @@ import { EditCell } from '../../edit-cell.tsx';
 import { foreignCity, otherZone, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { FromProposals } from '../../proposals/from-proposals.tsx';
-import { DayActsContext } from '../day-acts.tsx';
+import { useDayActs } from '../day-acts.tsx';
 import styles from '../day-table.module.css';
 import { Grip } from '../moving/grip.tsx';
 import { ItemMenu } from './item-menu.tsx';
@@ -58,7 +58,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const { item, round, together, isNew } = props;
   const isSlot = round !== null;
   const { doc, newId, readOnly } = usePlan();
-  const { startTitle } = useContext(DayActsContext);
+  const { startTitle } = useDayActs();
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
     if (isNew) startTitle(null);
@@ -91,18 +91,18 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
           <Grip item={item} name={name} pinned={props.pinned} isSelected={together > 0} />
         )}
       </td>
-      <Cell className={styles.time}>
+      <td className={styles.time}>
         <TimeCell item={item} name={name} times={props} wasFrom={props.wasFrom} />
         <ZoneName city={foreignCity(props.format, props.from)} />
-      </Cell>
-      <Cell className={styles.own}>
+      </td>
+      <td className={styles.own}>
         {other?.bare.slot(props.from)}
         <ZoneName city={other && props.from !== null ? zoneCity(other.times.zone) : null} />
-      </Cell>
-      <Cell className={styles.minutes}>
+      </td>
+      <td className={styles.minutes}>
         <MinutesCell item={item} name={name} />
-      </Cell>
-      <Cell className={styles.topic}>
+      </td>
+      <td className={styles.topic}>
         <h3 className={styles.title}>
           <EditCell
             cell="title"
@@ -137,13 +137,13 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             <TicketName name={ticket} />
           </span>
         ))}
-      </Cell>
-      <Cell className={styles.who}>
+      </td>
+      <td className={styles.who}>
         <PresentersCell item={item} name={name} />
-      </Cell>
-      <Cell className={styles.menu}>
+      </td>
+      <td className={styles.menu}>
         <ItemMenu item={item} name={name} isSlot={isSlot} together={Math.max(1, together)} />
-      </Cell>
+      </td>
     </tr>
   );
 });
@@ -152,10 +152,6 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
 const RowPeople = memo(function RowPeople({ item }: { readonly item: ItemId }) {
   return <PeerDots people={usePeopleAt(item, 'plan')} />;
 });
-
-function Cell(props: { readonly className: string | undefined; readonly children: React.ReactNode }) {
-  return <td className={props.className}>{props.children}</td>;
-}
 
 /** The length as it was written; a round without one shows the sum of its sub-slots in brackets. */
 const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem; readonly name: string }) {
@@ -172,10 +168,7 @@ const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem
       label={t('plan.duration.of', { name })}
       spoken={speakMinutes(item, seen)}
       value={written}
-      onCommit={(duration) => {
-        editItem(doc, item.id, { duration });
-        return null;
-      }}
+      onCommit={(duration) => editItem(doc, item.id, { duration })}
       onClear={written === '' ? undefined : () => editItem(doc, item.id, { duration: '' })}
       readOnly={readOnly}
       placeholder="30"

@@ -1,5 +1,4 @@
 import { ListPlus, ListTree, Users } from 'lucide-react';
-import { useContext } from 'react';
 import { addSlot, editItem } from '../../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
@@ -7,12 +6,12 @@ import { t } from '../../../../../shared/i18n/translate.ts';
 import { slotsForPeople, slotsOfLists } from '../../../../session/meeting/agenda/round-slots.ts';
 import type { MenuEntry } from '../../../../ui/overlays/menu.tsx';
 import { usePlan } from '../../plan-context.tsx';
-import { DayActsContext } from '../day-acts.tsx';
+import { useDayActs } from '../day-acts.tsx';
 
 /** The ways to give an item slots. Those that would give it fewer than two are not offered. */
 export function useRoundEntries(): (item: AgendaItem) => readonly MenuEntry[] {
   const { doc, newId, read } = usePlan();
-  const { openDialog, startTitle } = useContext(DayActsContext);
+  const { openDialog, startTitle } = useDayActs();
   return (item) => {
     const { people } = read();
     const entries: MenuEntry[] = [

@@ -1,6 +1,6 @@
 // The ways out of a warning, at most three. Each is one step of undo; what it does is seen in the table at once.
 
-import { type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import { setPresenters } from '../../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
@@ -11,19 +11,17 @@ import { t } from '../../../../../shared/i18n/translate.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import type { DayWarning, OverlapWarning, PresenterWarning } from '../../logic/warning.ts';
 import { usePlan } from '../../plan-context.tsx';
-import { DayActsContext } from '../day-acts.tsx';
+import { useDayActs } from '../day-acts.tsx';
+
+interface Props<Warning> {
+  readonly warning: Warning;
+  readonly item: AgendaItem;
+  readonly format: DayFormat;
+}
 
 const USUAL_LENGTHS = ['15', '30', '60'];
 
-export function WarningFixes({
-  warning,
-  item,
-  format,
-}: {
-  readonly warning: DayWarning;
-  readonly item: AgendaItem;
-  readonly format: DayFormat;
-}): ReactNode {
+export function WarningFixes({ warning, item, format }: Props<DayWarning>): ReactNode {
   const { doc } = usePlan();
   switch (warning.kind) {
     case 'overlap':
@@ -51,15 +49,7 @@ function Fix(props: { readonly onPress: () => void; readonly children: ReactNode
   );
 }
 
-function OverlapFixes({
-  warning,
-  item,
-  format,
-}: {
-  readonly warning: OverlapWarning;
-  readonly item: AgendaItem;
-  readonly format: DayFormat;
-}) {
+function OverlapFixes({ warning, item, format }: Props<OverlapWarning>) {
   const { doc } = usePlan();
   const { fits, next, nextStart, by, together } = warning;
   const lengths = together?.lengths;
@@ -91,17 +81,9 @@ function OverlapFixes({
   );
 }
 
-function PresenterFixes({
-  warning,
-  item,
-  format,
-}: {
-  readonly warning: PresenterWarning;
-  readonly item: AgendaItem;
-  readonly format: DayFormat;
-}) {
+function PresenterFixes({ warning, item, format }: Props<PresenterWarning>) {
   const { doc } = usePlan();
-  const { moves, openDialog } = useContext(DayActsContext);
+  const { moves, openDialog } = useDayActs();
   const isPlaced = moves.placeOf(item.id) !== null;
   const better = warning.kind === 'night' ? warning.better : null;
   const others = item.presenters.filter((id) => id !== warning.person.id);
