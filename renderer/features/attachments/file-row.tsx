@@ -1,9 +1,26 @@
 // One file: what it is, where its bytes are, and what can be done with it.
 
-import { Download, ExternalLink, Eye, FileUp, Pencil, Trash } from 'lucide-react';
+import {
+  Archive,
+  Download,
+  ExternalLink,
+  Eye,
+  File,
+  FileImage,
+  FileText,
+  FileType,
+  FileUp,
+  Film,
+  type LucideIcon,
+  Music,
+  Pencil,
+  Presentation,
+  Sheet,
+  Trash,
+} from 'lucide-react';
 import { memo, useState } from 'react';
 import { Button as Press } from 'react-aria-components/Button';
-import { opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
+import { type FileKind, fileKind, opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useFilesView } from '../../session/meeting/files/files-context.tsx';
@@ -12,7 +29,6 @@ import { Ellipsis } from '../../ui/display/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../ui/overlays/menu.tsx';
 import styles from './attachments.module.css';
 import { DetailsDialog } from './details-dialog.tsx';
-import { FileMark } from './file-mark.tsx';
 import { aboutFile } from './file-words.ts';
 import { useAttach } from './use-attach.ts';
 import { useFileActs } from './use-file-acts.ts';
@@ -93,3 +109,22 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
     </li>
   );
 });
+
+const MARKS: Readonly<Record<FileKind, LucideIcon>> = {
+  image: FileImage,
+  pdf: FileText,
+  text: FileText,
+  document: FileType,
+  sheet: Sheet,
+  slides: Presentation,
+  sound: Music,
+  film: Film,
+  archive: Archive,
+  other: File,
+};
+
+/** The kind of a file at a glance; its name says the same in letters. */
+function FileMark({ name }: { readonly name: string }) {
+  const Mark = MARKS[fileKind(name)];
+  return <Mark size={18} aria-hidden />;
+}

@@ -5,19 +5,22 @@ import { type ReactNode, useState } from 'react';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { LOST_KEYS, lostKeysIn } from '../../session/access/lost-keys.ts';
+import { shutOut } from '../../session/access/personal/manage-devices.ts';
 import { PERSONAL, personalIn } from '../../session/access/personal/personal-state.ts';
 import { type ExposedLink, exposedLinks, isOwnLink } from '../../session/access/replace-lost-keys.ts';
 import { useSetting } from '../../session/access/use-setting.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { useServices } from '../../session/services.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { ConfirmDialog } from '../../ui/overlays/confirm-dialog.tsx';
 import { AddDeviceDialog } from './add-device-dialog.tsx';
 import styles from './devices.module.css';
 import { EnterDialog } from './enter-dialog.tsx';
-import { LostDialog } from './lost-dialog.tsx';
 import { RecoveryDialog } from './recovery-dialog.tsx';
+import { failureWords, hubOf } from './use-devices.ts';
 
 export interface DevicesViewProps {
   /** The code that the address or the Join page held, or ''. */
@@ -135,5 +138,33 @@ function Exposed(props: {
         {t(props.says, { titles: formatList(titles) })}
       </Strip>
     )
+  );
+}
+
+/** Without `device`, only the recovery code is replaced. */
+function LostDialog({
+  device,
+  onClose,
+}: {
+  readonly device: Member | null;
+  readonly onClose: () => void;
+}): ReactNode {
+  const services = useServices();
+  const run = async (): Promise<void> => {
+    await shutOut(await hubOf(services), device?.key ?? null);
+    onClose();
+  };
+  return (
+    <ConfirmDialog
+      title={device ? t('share.devices.lost.title', { name: device.name }) : t('share.devices.replace.title')}
+      act={t(device ? 'share.devices.lost.confirm' : 'share.devices.replace.confirm')}
+      run={run}
+      describeFailure={failureWords}
+      onClose={onClose}
+    >
+      {device && <p>{t('share.devices.lost.effect')}</p>}
+      <p>{t('share.devices.lost.links')}</p>
+      <p>{t('share.devices.lost.code')}</p>
+    </ConfirmDialog>
   );
 }

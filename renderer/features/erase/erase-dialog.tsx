@@ -2,6 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { passagesOnlyInVersions } from '../../../shared/domain/versions/frozen.ts';
+import type { Passage } from '../../../shared/domain/versions/passages.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { documentsOf } from '../../session/access/series-sharing.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
@@ -12,7 +13,7 @@ import { Checkbox } from '../../ui/controls/checkbox.tsx';
 import { ConfirmDialog, type ConfirmDialogProps } from '../../ui/overlays/confirm-dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { eraseMeeting, eraseStored } from './erase-meeting.ts';
-import { PublishedPassages } from './published-passages.tsx';
+import styles from './published-passages.module.css';
 
 export function EraseDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const services = useServices();
@@ -75,5 +76,31 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
       {inSeries && <p>{t('history.erase.seriesPublished')}</p>}
       {inSeries && deleted.length > 0 && <p>{t('history.erase.seriesDeleted', { count: deleted.length })}</p>}
     </ConfirmDialog>
+  );
+}
+
+/** Published versions are the record, so they lose only what the user ticks. */
+function PublishedPassages(props: {
+  readonly passages: readonly Passage[];
+  readonly ticked: readonly string[];
+  readonly onChange: (ticked: readonly string[]) => void;
+}): ReactNode {
+  const { passages, ticked, onChange } = props;
+  return (
+    passages.length > 0 && (
+      <fieldset className={styles.passages}>
+        <legend>{t('history.erase.published')}</legend>
+        <div translate="no">
+          {passages.map(({ words, picture }) => (
+            <Checkbox
+              key={words}
+              label={picture || words}
+              checked={ticked.includes(words)}
+              onChange={(on) => onChange(on ? [...ticked, words] : ticked.filter((each) => each !== words))}
+            />
+          ))}
+        </div>
+      </fieldset>
+    )
   );
 }

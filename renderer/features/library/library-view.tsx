@@ -7,9 +7,12 @@ import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useBroughtBack } from '../../session/library/use-brought-back.ts';
 import { comingMeetings } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { rich } from '../../ui/rich-message.ts';
 import {
   type ArrangedMeetings,
   arrangeMeetings,
@@ -17,7 +20,6 @@ import {
   templatesOf,
   viewForDay,
 } from './arrange-meetings.ts';
-import { BroughtBackStrip } from './brought-back.tsx';
 import { DeletedMeetings } from './deleted-meetings.tsx';
 import { FirstMeeting } from './first-meeting.tsx';
 import styles from './library-view.module.css';
@@ -163,4 +165,26 @@ function titleOf(place: LibraryPlace, today: CalendarDate): string {
     case 'deleted':
       return t('library.deleted.title');
   }
+}
+
+/** Says, once, that this computer lost its meetings and has them again. */
+function BroughtBackStrip() {
+  const broughtBack = useBroughtBack();
+  if (!broughtBack) return null;
+  const { count, close } = broughtBack;
+  return (
+    <Strip
+      boxed
+      tone="warn"
+      role="status"
+      className={styles.notice}
+      actions={
+        <Button size="sm" onPress={close}>
+          {t('common.close')}
+        </Button>
+      }
+    >
+      {rich('library.recovered', { count, b: (text) => <strong>{text}</strong> })}
+    </Strip>
+  );
 }

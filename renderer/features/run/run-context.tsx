@@ -1,7 +1,7 @@
 // The run of the open meeting for the parts of this view: what is live, what comes next, what is on screen, and the
 // controls. All of it is derived from the meeting; only which item is looked at belongs to the window (its address).
 
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
@@ -19,7 +19,6 @@ import { useRedirect } from '../../ui/use-redirect.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
-import { NOTES, useReading } from './notes/use-reading.ts';
 import { useFollowLive } from './use-follow-live.ts';
 
 export interface Run extends RunFacts {
@@ -110,4 +109,17 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
       <RunContext value={run}>{props.children}</RunContext>
     </TickerContext>
   );
+}
+
+/** In place of an item's id: the address that a past meeting opens at. */
+const NOTES = 'notes' as ItemId;
+
+/**
+ * Whether all notes are shown for this visit, whichever layout the device remembers. It lasts while the address follows the
+ * selected item, and ends with the Run tab, whose address names none.
+ */
+function useReading(item: ItemId | undefined): readonly [boolean, () => void] {
+  const [isReading, setReading] = useState(item === NOTES);
+  if (isReading ? item === undefined : item === NOTES) setReading(!isReading);
+  return [isReading, useCallback(() => setReading(false), [])];
 }

@@ -3,23 +3,28 @@
 
 import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { preloadEditor } from '../../editor/text-editor.tsx';
+import { useMenuCommands } from '../../session/desktop/menu-commands.ts';
+import { useServices } from '../../session/services.tsx';
 import { useOffered } from '../../ui/keyboard/view-commands.tsx';
 import { ClockColumn } from './clock/clock-column.tsx';
 import { RunBar } from './clock/run-bar.tsx';
-import { RunDialogs } from './controls/run-dialogs.tsx';
+import { LengthDialog } from './controls/length-dialog.tsx';
+import { GapQuestion, RehearsalQuestion, StartQuestion } from './controls/off-plan-questions.tsx';
 import { useCloseDrawers } from './controls/use-close-drawers.ts';
 import { useClockCommands, useRunCommands } from './controls/use-run-commands.ts';
+import type { RunQuestion } from './controls/use-run-controls.ts';
 import { useRunKeys } from './controls/use-run-keys.ts';
-import { useRunMenu } from './controls/use-run-menu.ts';
 import { FindInRun } from './item/find-in-run.tsx';
 import { GoneItem } from './item/gone-item.tsx';
 import { MinutesPage } from './notes/minutes-page.tsx';
 import { RoomProvider } from './people/room-context.tsx';
 import { NoAgenda } from './rail/no-agenda.tsx';
 import { Rail } from './rail/rail.tsx';
-import { RunProvider, useRun } from './run-context.tsx';
+import { ReplanDialog } from './replan/replan-dialog.tsx';
+import { type Run, RunProvider, useRun } from './run-context.tsx';
 import styles from './run-view.module.css';
 import { TIMES, TimesView } from './times/times-view.tsx';
 import { useColumns } from './use-columns.ts';
@@ -77,4 +82,47 @@ function RunLayout() {
       </div>
     </RoomProvider>
   );
+}
+
+/** What the view asks, one at a time. But for a start all of it is about the live item. */
+function RunDialogs() {
+  const run = useRun();
+  const { question, ask, live } = run;
+  const isMoot = question !== null && !applies(question, run);
+  // Others have moved the run on: it is not to come up again with the next item.
+  useEffect(() => {
+    if (isMoot) ask(null);
+  }, [isMoot, ask]);
+  if (question === null || isMoot) return null;
+  const close = () => ask(null);
+  if (question === 'length') return <LengthDialog onClose={close} />;
+  if (question === 'replan') return live && <ReplanDialog live={live} onClose={close} />;
+  if ('move' in question) return <GapQuestion move={question.move} gap={question.gap} onClose={close} />;
+  const { start, rehearsed } = question;
+  return rehearsed ? (
+    <RehearsalQuestion day={rehearsed} item={start} onClose={close} />
+  ) : (
+    <StartQuestion item={start} onClose={close} />
+  );
+}
+
+function applies(question: RunQuestion, { state, live }: Run): boolean {
+  if (typeof question === 'string') return live !== null;
+  return 'move' in question ? question.turn === state.startEvent : state.item === null;
+}
+
+/** The timer's controls in the desktop app's Meeting menu. */
+function useRunMenu(): void {
+  const { state, days, live, next, previous, readOnly, controls } = useRun();
+  const isLive = !readOnly && state.item !== null;
+  useMenuCommands(useServices().host, {
+    'run-start': !readOnly && !isLive && next && controls.next,
+    'run-next': isLive && next && controls.next,
+    'run-back': isLive && previous && controls.back,
+    'run-pause': isLive && state.phase !== 'paused' && controls.pauseOrResume,
+    'run-resume': isLive && state.phase === 'paused' && controls.pauseOrResume,
+    'run-extend': isLive && live && itemEstimate(live.item) && (() => controls.extend(5)),
+    'run-end': isLive && days.length <= 1 && controls.endDay,
+    'run-end-day': isLive && days.length > 1 && controls.endDay,
+  });
 }

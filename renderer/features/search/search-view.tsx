@@ -1,6 +1,7 @@
 // The search place: one field, what to narrow it to, and what was found in everything that was ever written here.
 
 import { Search, X } from 'lucide-react';
+import type { KeyboardEvent } from 'react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -16,7 +17,6 @@ import { type HitPaths, Results } from './results.tsx';
 import { readQuery, type SearchQuery, toQuestion, writeQuery } from './search-query.ts';
 import styles from './search-view.module.css';
 import { foundWords, progressWords } from './search-words.ts';
-import { walkHits } from './walk-hits.ts';
 
 /** Hits shown at first, and with each press on *Show more*. */
 const PAGE = 50;
@@ -145,4 +145,24 @@ function Nothing(props: {
       }
     />
   );
+}
+
+/** Up and Down go through the field and the hits below it, Enter in the field opens the first, Escape goes back to it. */
+function walkHits(event: KeyboardEvent<HTMLElement>): void {
+  const { key, currentTarget, target } = event;
+  const field = currentTarget.querySelector<HTMLElement>('input[type="search"]');
+  const hits = [...currentTarget.querySelectorAll<HTMLElement>('[data-hit]')];
+  const at = target === field ? -1 : hits.indexOf(target as HTMLElement);
+  if (event.nativeEvent.isComposing || (at < 0 && target !== field)) return;
+  if (key === 'Enter' && at < 0) {
+    event.preventDefault();
+    hits[0]?.click();
+    return;
+  }
+  const goal =
+    key === 'ArrowDown' ? hits[at + 1] : key === 'ArrowUp' && at >= 0 ? (hits[at - 1] ?? field) : null;
+  const next = key === 'Escape' && at >= 0 ? field : goal;
+  if (!next) return;
+  event.preventDefault();
+  next.focus();
 }

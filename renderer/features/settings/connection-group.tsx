@@ -1,16 +1,17 @@
 // Where new invites meet: the relay that is named in them, asked whether it really answers, and on the desktop the
 // sync server that this computer can be for its own network.
 
+import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { EXAMPLE_ADDRESS, readRelaySetting } from '../../platform/relay-setting.ts';
+import { useLan } from '../../session/access/use-lan.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
-import { LanRow, PeerRow } from './hosting-rows.tsx';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
 import styles from './settings-view.module.css';
@@ -100,4 +101,36 @@ function answerWords(asked: Asked, relay: string): string {
     default:
       return '';
   }
+}
+
+function LanRow(): ReactNode {
+  const { state, busy, problem, change } = useLan();
+  if (state === null) return null;
+  const page = state.addresses[0]?.page;
+  const on = page ? t('settings.hosting.on', { address: page }) : t('settings.hosting.noNetwork');
+  return (
+    <Row label={t('settings.hosting')} hint={problem || (state.running ? on : t('settings.hosting.off'))}>
+      <Button isDisabled={busy} onPress={() => change((lan) => (state.running ? lan.stop() : lan.start()))}>
+        {state.running ? t('settings.hosting.stop') : t('settings.hosting.start')}
+      </Button>
+    </Row>
+  );
+}
+
+function PeerRow(): ReactNode {
+  const { state, busy, problem, change } = useLan();
+  if (state === null) return null;
+  return (
+    <Row
+      label={t('settings.peer')}
+      hint={
+        problem ||
+        `${state.peer ? t('settings.peer.on') : t('settings.peer.off')}. ${t('desktop.peerNotice')}`
+      }
+    >
+      <Button isDisabled={busy} onPress={() => change((lan) => lan.setPeerMode(state.peer ? 'off' : 'host'))}>
+        {state.peer ? t('settings.peer.turnOff') : t('settings.peer.turnOn')}
+      </Button>
+    </Row>
+  );
 }

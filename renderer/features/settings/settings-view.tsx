@@ -12,6 +12,7 @@ import {
   Radio,
   UsersRound,
 } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { computerZone } from '../../../shared/domain/calendar/zones.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -21,10 +22,10 @@ import { Segmented } from '../../ui/controls/segmented.tsx';
 import { Switch } from '../../ui/controls/switch.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { ZoneBox } from '../../ui/controls/zone-box.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { BackupsGroup } from './backups/backups-group.tsx';
 import { ConnectionGroup } from './connection-group.tsx';
 import { DesktopGroup } from './desktop-group.tsx';
-import { LicensesRow } from './licenses-row.tsx';
 import { NoticesGroup } from './notices-group.tsx';
 import type { Density, PreferencesStore, Theme } from './preferences.ts';
 import { RegionGroup } from './region-group.tsx';
@@ -145,5 +146,35 @@ export function SettingsView(props: {
         </div>
       </main>
     </div>
+  );
+}
+
+/** The licence texts of Quorum and of all that it includes, from the file that the build puts beside the page. */
+function LicensesRow(): ReactNode {
+  const [phase, setPhase] = useState<'closed' | 'loading' | 'open' | 'failed'>('closed');
+  const [text, setText] = useState('');
+  const show = async (): Promise<void> => {
+    setPhase('loading');
+    const response = await fetch('THIRD-PARTY-LICENSES.txt');
+    if (!response.ok) return setPhase('failed');
+    setText(await response.text());
+    setPhase('open');
+  };
+  const title = t('settings.about.licenses');
+  return (
+    <Row
+      label={title}
+      hint={phase === 'failed' && <span role="alert">{t('settings.about.licensesFailed')}</span>}
+    >
+      <Button isPending={phase === 'loading'} onPress={() => void show().catch(() => setPhase('failed'))}>
+        {t('settings.about.showLicenses')}
+      </Button>
+      <Dialog title={title} size="lg" isOpen={phase === 'open'} onClose={() => setPhase('closed')}>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: lets the keyboard scroll the text */}
+        <article lang="en" aria-label={title} tabIndex={0} className={styles.licenses}>
+          {text}
+        </article>
+      </Dialog>
+    </Row>
   );
 }

@@ -3,12 +3,13 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { foldWord } from '../../../shared/domain/search/search-words.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { findEarlierTalk } from './earlier-talk.ts';
 import { findHits } from './find-hits.ts';
 import { type FollowOptions, followLibrary } from './follow-library.ts';
-import { listPeople } from './list-people.ts';
+import type { PassageIndex } from './passage-index.ts';
 import { createPassageIndex } from './passage-index.ts';
 import type { EarlierTalk, SearchAnswer, SearchQuestion, Topic } from './search-types.ts';
 
@@ -32,4 +33,16 @@ export function openSearchEngine(
     people: () => listPeople(index),
   };
   return { engine, close };
+}
+
+/** Everybody whom a meeting names, once however their name is written, by name. */
+function listPeople({ all }: PassageIndex): readonly string[] {
+  const names = new Map<string, string>();
+  for (const entries of all.values()) {
+    for (const { passage } of entries) {
+      if (passage.kind !== 'people') continue;
+      for (const name of passage.text.split('\n')) names.set(foldWord(name), name);
+    }
+  }
+  return Array.from(names.values()).sort((a, b) => a.localeCompare(b));
 }

@@ -1,10 +1,9 @@
 // The pages of a PDF one below the other. A page is drawn when it comes near, and again when the zoom changes.
 
-import { useEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type OpenPdf, openPdf, type PageSize } from './pdf.ts';
 import styles from './pdf-view.module.css';
-import { useShownPage } from './use-shown-page.ts';
 
 export interface PdfViewProps {
   readonly bytes: Blob;
@@ -126,4 +125,24 @@ function whyNot(error: unknown): string {
   if (cause === 'PasswordException') return t('common.pdf.password');
   if (cause === 'NetworkError') return t('common.pdf.notLoaded');
   return t('common.pdf.damaged');
+}
+
+/** The page, from 1, that takes the middle of what is on screen. */
+function useShownPage(place: RefObject<HTMLElement | null>, pageCount: number): number {
+  const [shown, setShown] = useState(1);
+  useEffect(() => {
+    const element = place.current;
+    if (!element || pageCount === 0) return;
+    const look = () => {
+      const box = element.getBoundingClientRect();
+      const middle = box.top + box.height / 2;
+      const pages = [...element.querySelectorAll<HTMLElement>('[data-page]')];
+      const at = pages.findLast((page) => page.getBoundingClientRect().top <= middle);
+      setShown(Number(at?.dataset.page ?? 1));
+    };
+    look();
+    element.addEventListener('scroll', look, { passive: true });
+    return () => element.removeEventListener('scroll', look);
+  }, [place, pageCount]);
+  return shown;
 }

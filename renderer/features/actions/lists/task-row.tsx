@@ -1,12 +1,15 @@
 import { Lock, MessageSquareText } from 'lucide-react';
-import { memo, type ReactNode, useState } from 'react';
+import { memo, type ReactNode, useMemo, useState } from 'react';
+import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useRegisters } from '../../../session/library/use-registers.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { DueCell } from '../details/due-cell.tsx';
 import { PeopleCell } from '../details/people-cell.tsx';
+import { Progress } from '../details/progress.tsx';
 import { StatusCell } from '../details/status-cell.tsx';
 import { TaskTickets } from '../details/task-tickets.tsx';
 import {
@@ -17,10 +20,10 @@ import {
   taskReference,
 } from '../model/action-entry.ts';
 import { isPrivateList } from '../model/mine.ts';
-import { useRegister } from '../register-context.ts';
+import { RegisterContext, useRegister } from '../register-context.ts';
+import { useMe } from '../use-me.ts';
 import { DeleteTask, TaskTick, TaskWords } from './task-controls.tsx';
 import styles from './task-list.module.css';
-import { TaskNotes } from './task-notes.tsx';
 
 export const TaskRow = memo(function TaskRow(props: {
   readonly entry: ActionEntry;
@@ -97,5 +100,22 @@ function Origin({
     <a href={lineHref(of.meeting, line.item, line.id)} className={styles.origin}>
       {words}
     </a>
+  );
+}
+
+/** The progress notes of a row. Only a note needs to know who sits here, and matching the people of a long series is slow. */
+function TaskNotes({ entry }: { readonly entry: ActionEntry }): ReactNode {
+  const screen = useRegister();
+  const all = useRegisters();
+  const { of } = entry;
+  const people = useMemo(
+    () => knowPeople([of, ...(all?.registers ?? []).filter((each) => each !== of), ...(all?.series ?? [])]),
+    [of, all],
+  );
+  const { me } = useMe(people);
+  return (
+    <RegisterContext value={{ ...screen, people, me }}>
+      <Progress key={entry.status} entry={entry} />
+    </RegisterContext>
   );
 }

@@ -1,7 +1,7 @@
 // One image or PDF inside the app. The file comes from anybody in the meeting: it is drawn, never run.
 
 import { ChevronLeft, ChevronRight, Download, ExternalLink, ZoomIn, ZoomOut } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { previewOf } from '../../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
@@ -16,7 +16,6 @@ import { PdfView } from '../../../ui/pdf/pdf-view.tsx';
 import { useFileActs } from '../use-file-acts.ts';
 import { useWhereabouts } from '../use-whereabouts.ts';
 import { Where } from '../where.tsx';
-import { ImageView } from './image-view.tsx';
 import styles from './preview.module.css';
 
 preloadPdfJs();
@@ -162,4 +161,42 @@ function Shown({ file, zoom }: { readonly file: Attachment; readonly zoom: numbe
   }
   const View = previewOf(file.name) === 'pdf' ? PdfView : ImageView;
   return <View bytes={bytes} name={file.name} zoom={zoom} onProblem={setProblem} />;
+}
+
+/** An image as large as there is room, or larger. */
+function ImageView({ bytes, name, zoom, onProblem }: ViewProps) {
+  const [url, setUrl] = useState('');
+  const [fitting, setFitting] = useState(0);
+  const isFit = zoom === 1 || fitting === 0;
+  const place = useRef<HTMLElement>(null);
+  useEffect(() => place.current?.focus(), []);
+  useEffect(() => {
+    const made = URL.createObjectURL(bytes);
+    setUrl(made);
+    return () => URL.revokeObjectURL(made);
+  }, [bytes]);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keys that scroll need a place to go to
+    <section ref={place} className={styles.image} aria-label={name} tabIndex={0}>
+      {url && (
+        <img
+          src={url}
+          alt={name}
+          data-fit={isFit}
+          style={isFit ? undefined : { width: fitting * zoom }}
+          onLoad={(event) => setFitting(event.currentTarget.offsetWidth)}
+          onError={() => onProblem(t('attachments.preview.notImage'))}
+        />
+      )}
+    </section>
+  );
+}
+
+interface ViewProps {
+  readonly bytes: Blob;
+  readonly name: string;
+  /** 1 is as large as there is room. */
+  readonly zoom: number;
+  /** Takes a sentence for the user: why it cannot be shown, and what to do. */
+  readonly onProblem: (problem: string) => void;
 }

@@ -8,7 +8,7 @@ import {
   MapPin,
   Paperclip,
 } from 'lucide-react';
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, use, useId, useState } from 'react';
 import { Link } from 'wouter';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import { isImportSource } from '../../../../shared/domain/files/import-source.ts';
@@ -19,16 +19,24 @@ import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-con
 import { useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import { useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
+import { TrackerDialogContext, useTickets } from '../../../ui/text/tickets.tsx';
 import { joinSummary } from '../logic/join-summary.ts';
 import { usePlan } from '../plan-context.tsx';
 import { DatesFact } from './dates-fact.tsx';
-import { Details } from './details.tsx';
-import { LineButton, LineText } from './fact.tsx';
+import { Fact, LineButton, LineText } from './fact.tsx';
 import styles from './facts.module.css';
+import { JoinPanel } from './join-panel.tsx';
+import { LanguageFact } from './language-fact.tsx';
+import { NextPanel } from './next-panel.tsx';
 import { PeopleFact } from './people-fact.tsx';
 import { RepeatFact } from './repeat-fact.tsx';
 import { RepeatOffer } from './repeat-offer.tsx';
+import { SeriesFact } from './series-fact.tsx';
+import { SlidesFacts } from './slides-fact.tsx';
+import { VotingFact } from './voting-fact.tsx';
+import { ZoneFacts } from './zone-fact.tsx';
 
 /** One line over the agenda: date, repeat and people, then whatever else is set. The rest is in the details. */
 export function Facts({ onDay }: { readonly onDay: (day: DayId) => void }): ReactNode {
@@ -114,5 +122,44 @@ function Files(): ReactNode {
         </LineButton>
       )}
     </>
+  );
+}
+
+/** What is set once and seldom read. A row that is not set offers to set it, and is left out for a viewer. */
+function Details({ id }: { readonly id: string }): ReactNode {
+  return (
+    <section id={id} aria-label={t('plan.details')} className={styles.details}>
+      <ul className={styles.list}>
+        <ZoneFacts />
+        <SeriesFact />
+        <LanguageFact />
+        <TicketsFact />
+        <VotingFact />
+        <SlidesFacts />
+      </ul>
+      <JoinPanel />
+      <NextPanel />
+    </section>
+  );
+}
+
+function TicketsFact(): ReactNode {
+  const { readOnly } = usePlan();
+  const { tracker } = useTickets();
+  const open = use(TrackerDialogContext);
+  if (readOnly && !tracker) return null;
+  const label = t('tickets.title');
+  const value = tracker ? new URL(tracker.prefix).host : t('tickets.open');
+  return (
+    <Fact name={label}>
+      <Button
+        variant="quiet"
+        className={styles.edit}
+        aria-label={t('plan.labelled', { label, value })}
+        onPress={open}
+      >
+        {value}
+      </Button>
+    </Fact>
   );
 }

@@ -1,17 +1,23 @@
 // The dialogs of the proposals: a place in a day, what covers it, a part of its own, who presents it, a reason, and the
 // proposal in full. One of each for the whole column.
 
+import { setProposalPresenters } from '../../../../shared/doc/commands/people.ts';
+import { declineProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { DayId, ProposalId } from '../../../../shared/domain/ids.ts';
+import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { PlaceForm } from '../days/dialogs/place-form.tsx';
+import { PeoplePicker } from '../people-picker.tsx';
+import { usePlan, usePlanPeople } from '../plan-context.tsx';
+import styles from '../plan-view.module.css';
+import { ReasonForm } from '../reason-form.tsx';
 import { useSchedule } from '../use-schedule.ts';
-import { DeclineForm } from './decline-form.tsx';
 import { MergeForm } from './merge-form.tsx';
-import { PresenterForm } from './presenter-form.tsx';
 import { type FormProps, ProposalForm } from './proposal-form.tsx';
 import { SplitForm } from './split-form.tsx';
 
@@ -83,5 +89,45 @@ function ScheduleForm(
         onDone();
       }}
     />
+  );
+}
+
+function DeclineForm({ proposal, onDone }: FormProps) {
+  const { doc, undoable } = usePlan();
+  const title = proposal.title || t('common.untitledProposal');
+  return (
+    <ReasonForm
+      description={t('proposals.decline.hint')}
+      verb={t('proposals.decline.submit')}
+      onReason={(reason) => {
+        undoable(t('proposals.decline.done', { title }), () => declineProposal(doc, proposal.id, reason));
+        onDone();
+      }}
+    />
+  );
+}
+
+/** Who presents it instead of those who asked. Kept at once; whoever asked stays named. */
+function PresenterForm({ proposal, onDone }: FormProps) {
+  const { doc } = usePlan();
+  const { byId } = usePlanPeople();
+  const asked = namesOf(proposal.requestedBy, byId).join(', ');
+  return (
+    <div className={styles.form}>
+      <p className={styles.quiet}>
+        {asked === '' ? t('proposals.presenter.choose') : t('proposals.presenter.hint', { names: asked })}
+      </p>
+      <PeoplePicker
+        label={t('plan.item.presenters', { name: proposal.title })}
+        value={proposal.presenters}
+        onChange={(people) => setProposalPresenters(doc, proposal.id, people)}
+        newKind="attendee"
+      />
+      <div className={styles.formFoot}>
+        <Button variant="primary" onPress={onDone}>
+          {t('common.done')}
+        </Button>
+      </div>
+    </div>
   );
 }

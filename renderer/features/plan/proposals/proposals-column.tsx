@@ -4,7 +4,17 @@
 import { Lightbulb, Plus, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import type { Proposal } from '../../../../shared/domain/meeting.ts';
+import {
+  formatDuration,
+  formatEstimate,
+  likelyRange,
+  parseEstimate,
+  sumEstimates,
+} from '../../../../shared/domain/plan/estimate.ts';
+import { minutes } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
@@ -14,7 +24,6 @@ import type { ProposalGoal } from '../show-proposal.ts';
 import { type OpenDialog, ProposalDialogs } from './proposal-dialogs.tsx';
 import { ProposalFilter } from './proposal-filter.tsx';
 import { ProposalList } from './proposal-list.tsx';
-import { ProposalTotals } from './proposal-totals.tsx';
 import styles from './proposals.module.css';
 import { ProposeForm } from './propose-form.tsx';
 import { SeriesInbox } from './series-inbox.tsx';
@@ -128,4 +137,29 @@ function NothingHere(props: { readonly shown: Shown; readonly isFound: boolean; 
     return <Empty icon={<Lightbulb />} title={t('proposals.empty')} text={t('proposals.emptyHint')} />;
   const words = t(`proposals.none.${shown}`);
   return <p className={styles.none}>{isFound ? words : t('proposals.search.none')}</p>;
+}
+
+/** "2 h 15 – 3 h in total, 40 min free": doubtful times count with all they may come to. */
+function ProposalTotals(props: { readonly proposals: readonly Proposal[]; readonly shown: Shown }) {
+  const { proposals, shown } = props;
+  const free = useMeeting((meeting) =>
+    meeting.days.reduce((sum, day) => {
+      let gaps = 0;
+      for (const slot of dayPlan(day, meeting.meta.timeZone).slots.values()) gaps += slot.gap;
+      return sum + gaps;
+    }, 0),
+  );
+  if (proposals.length === 0) return null;
+  const estimates = proposals.map(({ estimate }) => {
+    const parsed = parseEstimate(estimate);
+    return parsed && { ...likelyRange(parsed), sure: parsed.sure };
+  });
+  const unknown = estimates.filter((estimate) => estimate === null).length;
+  const words = [
+    unknown < estimates.length &&
+      t('proposals.total.sum', { duration: formatEstimate(sumEstimates(estimates)) }),
+    unknown > 0 && t('proposals.total.unknown', { count: unknown }),
+    shown === 'open' && free > 0 && t('proposals.total.free', { duration: formatDuration(minutes(free)) }),
+  ];
+  return <p className={styles.totals}>{words.filter(Boolean).join(', ')}</p>;
 }

@@ -1,7 +1,13 @@
-import { t } from '../../../../shared/i18n/translate.ts';
+import { MonitorUp } from 'lucide-react';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useSaveWords } from '../../../session/meeting/saving/use-save-words.ts';
+import { useServices } from '../../../session/services.tsx';
+import { IconButton } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Kbd } from '../../../ui/keyboard/kbd.tsx';
+import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { NextToSpeak } from '../people/next-to-speak.tsx';
 import { PeopleHere } from '../people/people-here.tsx';
 import { useRun } from '../run-context.tsx';
@@ -10,7 +16,6 @@ import { ClockControls } from './clock-controls.tsx';
 import { ClockFace } from './clock-face.tsx';
 import { Pace } from './pace.tsx';
 import { Roles } from './roles.tsx';
-import { TimerButton } from './timer-button.tsx';
 
 /** The right column: the clock, how the day is doing, who is expected, what is saved. */
 export function ClockColumn(props: { readonly withClock: boolean }) {
@@ -54,5 +59,26 @@ function SavedFoot() {
       </span>
       <Kbd keys="Ctrl K" />
     </div>
+  );
+}
+
+/** The clock for everybody in the room, in a window of its own. */
+function TimerButton() {
+  const { id } = useOpenMeeting();
+  const { host } = useServices();
+  const { show } = useToasts();
+  return (
+    <IconButton
+      size="sm"
+      label={t('timer.open')}
+      shortcut={KEYS.timer}
+      icon={<MonitorUp size={16} />}
+      className={styles.toTimer}
+      onPress={() =>
+        host
+          .openTimer({ kind: 'timer', meeting: id })
+          .catch((error: Error) => show({ text: errorText(error), tone: 'warn' }))
+      }
+    />
   );
 }

@@ -1,10 +1,12 @@
 // The one large thing of the screen: numerals, phase in a word, bar. Renders once a second and nothing around it does.
 
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useSetting } from '../../../session/access/use-setting.ts';
 import { clockBar } from '../../../session/meeting/run/clock-bar.ts';
+import type { Counting } from '../../../session/meeting/run/clock-words.ts';
 import {
   clockTone,
   countingWord,
@@ -16,12 +18,12 @@ import {
 import { isOver, startWord, untilWord } from '../../../session/meeting/run/moment-words.ts';
 import { type LiveClock, useClock } from '../../../session/meeting/run/use-clock.ts';
 import { useTick } from '../../../session/meeting/run/use-tick.ts';
+import { useServices } from '../../../session/services.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
-import { useCounting } from './use-counting.ts';
 
 /** "1:00:00" still fits the column at full size. */
 const MAX_LARGE_DIGITS = 7;
@@ -151,4 +153,21 @@ function useSpokenPhases(clock: Clock): void {
     said.current = key;
     if (isNew && words) announce(words);
   }, [key, words]);
+}
+
+const KEY = 'run.counting';
+
+/** Remaining or elapsed: what this person wants to see, on this computer. */
+function useCounting(): readonly [Counting, (counting: Counting) => void] {
+  const { settings } = useServices().library;
+  const [stored] = useSetting(KEY, (value): Counting => (value === 'elapsed' ? 'elapsed' : 'remaining'));
+  // The stored value may arrive after a click.
+  const [chosen, setChosen] = useState<Counting | null>(null);
+  return [
+    chosen ?? stored,
+    (next) => {
+      setChosen(next);
+      settings.put(KEY, next).catch(console.error);
+    },
+  ];
 }

@@ -2,6 +2,7 @@
 
 import { ChevronDown, ChevronRight, Pencil } from 'lucide-react';
 import { useId, useState } from 'react';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
@@ -10,9 +11,9 @@ import { useIsEmpty } from '../../../editor/use-is-empty.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
+import { useIsFinding } from './find-in-run.tsx';
 import styles from './item-page.module.css';
 import { useCaretSource } from './use-caret-source.ts';
-import { useFolded } from './use-folded.ts';
 
 export function Preparation(props: {
   readonly item: AgendaItem;
@@ -81,4 +82,21 @@ export function Preparation(props: {
       )}
     </section>
   );
+}
+
+/**
+ * Whether the preparation of an item is folded: once it has begun, until this person says otherwise; never while one looks
+ * for words.
+ */
+function useFolded(item: ItemId, hasBegun: boolean): readonly [boolean, (folded: boolean) => void] {
+  const { folds } = useRun();
+  const isFinding = useIsFinding();
+  const [, render] = useState(0);
+  return [
+    !isFinding && (folds.get(item) ?? hasBegun),
+    (folded) => {
+      folds.set(item, folded);
+      render((count) => count + 1);
+    },
+  ];
 }

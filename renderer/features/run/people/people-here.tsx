@@ -8,13 +8,16 @@ import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../../session/me
 import { useIsUnrecorded } from '../../../session/meeting/people/use-is-unrecorded.ts';
 import { isPresent } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
+import { Avatar } from '../../../ui/display/avatar.tsx';
+import styles from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
-import { ExpectedPeople } from './expected.tsx';
+import type { Expected } from './expected-people.ts';
 import { expectedFor, notHere } from './expected-people.ts';
 import { HereNow } from './here-now.tsx';
 import { InTheRoom, TakeButton } from './in-the-room.tsx';
 import { LastSeen, useLastPlaces } from './last-seen.tsx';
+import { PersonLine } from './person-line.tsx';
 import { QuorumStatus } from './quorum-status.tsx';
 import { useRoom } from './room-context.tsx';
 import { presencesIn } from './sitting.ts';
@@ -71,5 +74,36 @@ function People() {
         </ExpectedPeople>
       )}
     </>
+  );
+}
+
+/** More are counted, not listed. */
+const LISTED = 5;
+
+function ExpectedPeople(props: {
+  readonly expected: readonly Expected[];
+  readonly title: string;
+  readonly shortly: boolean;
+  readonly children: ReactNode;
+}) {
+  const { expected } = props;
+  const most = props.shortly ? 3 : LISTED;
+  const rest = expected.length - most;
+  return (
+    <section aria-label={props.title} className={styles.section}>
+      <div className={styles.sectionHead}>
+        <h3>
+          {expected.length === 0 ? t('common.people') : props.shortly ? t('people.notHereYet') : props.title}
+        </h3>
+        {expected.length > 0 && <span>{expected.length}</span>}
+      </div>
+      <ul>
+        {expected.slice(0, rest > 1 ? most : expected.length).map(({ person, part }) => (
+          <PersonLine key={person.id} name={person.name} note={part} avatar={<Avatar name={person.name} />} />
+        ))}
+      </ul>
+      {rest > 1 && <p className={styles.rest}>{t('people.andOthers', { count: rest })}</p>}
+      {props.children}
+    </section>
   );
 }

@@ -2,7 +2,7 @@
 // item; it never moves the clock.
 
 import { Check, Undo2 } from 'lucide-react';
-import { useState } from 'react';
+import { memo, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
@@ -13,16 +13,19 @@ import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endOfDay } from '../../../session/meeting/run/moment-words.ts';
 import { useProjection } from '../../../session/meeting/run/use-projection.ts';
+import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Form } from '../../../ui/controls/form.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
 import { ZoneSwitch } from '../../../ui/controls/zone-switch.tsx';
 import { useRun } from '../run-context.tsx';
 import { TIMES } from '../times/times-view.tsx';
 import { useNames } from '../use-names.ts';
-import { AddItemField } from './add-item-field.tsx';
 import styles from './rail.module.css';
 import { RailRow } from './rail-row.tsx';
+import { useAgendaEdits } from './use-agenda-edits.ts';
 
 export function Rail() {
   const offer = useZoneOffer();
@@ -129,3 +132,30 @@ function RailFoot({ day }: { readonly day: Day }) {
     </div>
   );
 }
+
+/** Memoised: the agenda around it renders again as time passes. */
+const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
+  const { add } = useAgendaEdits();
+  const [[text = ''], setLines] = useKeptEntry(day);
+  const [problem, setProblem] = useState('');
+  const submit = (): void => {
+    const refusal = text.trim() === '' ? null : add(day, text);
+    setProblem(refusal ?? '');
+    if (refusal === null) setLines([]);
+  };
+  return (
+    <Form className={styles.add} onSubmit={submit}>
+      <TextField
+        label={t('run.newItem')}
+        hideLabel
+        placeholder={t('run.newItemHint')}
+        value={text}
+        error={problem}
+        onChange={(typed) => {
+          setLines([typed]);
+          setProblem('');
+        }}
+      />
+    </Form>
+  );
+});

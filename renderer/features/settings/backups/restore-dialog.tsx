@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSource } from '../../../../shared/ipc/backups.ts';
 import { type BackupEntry, type Backups, isMissing } from '../../../session/library/backups.ts';
@@ -12,7 +12,6 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { BackupRow, backupTitle } from './backup-row.tsx';
 import styles from './backups.module.css';
-import { useMeetingDates } from './use-meeting-dates.ts';
 import { useTask } from './use-task.ts';
 
 const HOSTING_NOTES = ['resumesHosting', 'wasPeerHosted'] as const;
@@ -120,4 +119,27 @@ export function StandaloneRestoreDialog(
       </ul>
     </Dialog>
   );
+}
+
+type Dates = Readonly<Record<string, CalendarDate | null>>;
+
+/** By meeting. They come one by one, since an old backup has to be read whole for its date. */
+function useMeetingDates(backups: Backups, entries: readonly BackupEntry[]): Dates {
+  const [dates, setDates] = useState<Dates>({});
+  useEffect(() => {
+    let isCurrent = true;
+    const readAll = async (): Promise<void> => {
+      for (const entry of entries) {
+        // A damaged backup is reported when it is restored.
+        const date = await backups.dateOf(entry).catch(() => null);
+        if (!isCurrent) return;
+        setDates((known) => (known[entry.meeting] === date ? known : { ...known, [entry.meeting]: date }));
+      }
+    };
+    void readAll();
+    return () => {
+      isCurrent = false;
+    };
+  }, [backups, entries]);
+  return dates;
 }

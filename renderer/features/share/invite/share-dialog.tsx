@@ -8,7 +8,10 @@ import { CHANGES, changesIn, coversInvite } from '../../../session/access/stored
 import { useSetting } from '../../../session/access/use-setting.ts';
 import { isOwner } from '../../../session/library/rooms/room-memory.ts';
 import { useMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { NameField } from '../../../ui/controls/name-field.tsx';
+import { useDraft } from '../../../ui/editing/use-draft.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { type AccessAsk, AccessQuestion, ResetQuestion } from '../members/access-question.tsx';
 import { ownerKey } from '../members/access-words.ts';
@@ -20,7 +23,6 @@ import { useOwnServer } from '../network/use-own-server.ts';
 import { NetworkDetails, OtherDevices } from '../network/ways-part.tsx';
 import { FirstShare } from './first-share.tsx';
 import { InvitePart } from './invite-part.tsx';
-import { NamePart } from './name-part.tsx';
 import styles from './share-dialog.module.css';
 import { useSeriesChoice } from './use-series-choice.ts';
 
@@ -126,5 +128,38 @@ export function ShareDialog(props: ShareDialogProps) {
         />
       )}
     </>
+  );
+}
+
+/**
+ * Who shares without a name is asked for it, and not held up: until then others see "Somebody".
+ * Stays until the dialog closes, so that a name can be put right.
+ */
+function NamePart({ onName }: { readonly onName: (name: string) => void }) {
+  const { me } = useServices();
+  const [isAsked] = useState(me.name === '');
+  const [name, setName] = useState('');
+  const draft = useDraft({
+    value: me.name,
+    autosave: true,
+    onCommit: (given) => given !== '' && onName(given),
+  });
+  if (!isAsked) return null;
+  return (
+    <NameField
+      value={name}
+      description={
+        name.trim() === '' ? t('share.nameHint', { name: t('common.somebody') }) : t('common.yourNameHint')
+      }
+      onChange={(text) => {
+        setName(text);
+        draft.type(text);
+      }}
+      autoFocus
+      onBlur={draft.commit}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') draft.commit();
+      }}
+    />
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { waitsForSeries } from '../../../session/access/series-link.ts';
 import { roomKey } from '../../../session/library/rooms/room-memory.ts';
@@ -6,7 +6,6 @@ import { useOpenMeeting, useSync, useSyncStatus } from '../../../session/meeting
 import { useServices } from '../../../session/services.tsx';
 import type { Room, SyncDetails, SyncStatus } from '../../../session/sync-types.ts';
 import type { ChipFacts } from './sync-words.ts';
-import { useSteadyCount } from './use-steady-count.ts';
 
 const EVERY = 1_000;
 
@@ -59,4 +58,31 @@ export function useSyncDetails(): SyncDetails {
     return () => clearInterval(timer);
   }, [sync]);
   return details;
+}
+
+/** "All confirmed" comes back after this; a count is named after `SLOW`, and renewed as often. */
+const CALM = 300;
+const SLOW = 700;
+
+/**
+ * Own changes on their way, for words that do not change with every key. 0 goes the moment something is on its way, and
+ * comes back once nothing was for a moment; a count is named only when it stays. `null`: nothing steady to say.
+ */
+function useSteadyCount(unsent: number): number | null {
+  const [shown, setShown] = useState<number | null>(unsent === 0 ? 0 : null);
+  const latest = useRef(unsent);
+  useEffect(() => {
+    latest.current = unsent;
+  });
+  const sending = unsent > 0;
+  useEffect(() => {
+    if (!sending) {
+      const timer = setTimeout(() => setShown(0), CALM);
+      return () => clearTimeout(timer);
+    }
+    const timer = setInterval(() => setShown(latest.current), SLOW);
+    return () => clearInterval(timer);
+  }, [sending]);
+  if (shown === null) return null;
+  return sending === shown > 0 ? shown : null;
 }

@@ -17,9 +17,10 @@ import { changedFields } from '../../logic/changed-fields.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { ReasonForm } from '../../reason-form.tsx';
 import type { ItemDialogKind } from '../day-acts.tsx';
+import { useDayActs } from '../day-acts.tsx';
 import { KIND_NAMES } from '../rows/item-row.tsx';
 import { useItemActs } from '../use-item-acts.ts';
-import { MoveForm } from './move-form.tsx';
+import { PlaceForm } from './place-form.tsx';
 import { RoundForm } from './round-form.tsx';
 import { ShiftForm } from './shift-form.tsx';
 
@@ -119,5 +120,24 @@ function DetailsForm({ item, onDone }: FormProps) {
         placeholder={t('plan.item.ticketsExample')}
       />
     </Form>
+  );
+}
+
+/** Chooses where items go. */
+function MoveForm(props: { readonly items: readonly ItemId[]; readonly onDone: () => void }) {
+  const { items, onDone } = props;
+  const [first] = items;
+  const { moves } = useDayActs();
+  const days = useMeeting((meeting) => meeting.days);
+  return (
+    <PlaceForm
+      moving={items}
+      startDay={(first && findItem(days, first)?.day.id) ?? days[0]?.id ?? null}
+      verb={t('plan.move.submit')}
+      onPlace={(place) => {
+        onDone();
+        moves.moveTo(items, place);
+      }}
+    />
   );
 }

@@ -2,21 +2,26 @@
 // lines that add to each. They are one list: a row that goes to another block or into a round is the same row there, with
 // the focus and what is being typed in it.
 
+import { TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import type { DayFormat } from '../../../../../shared/domain/calendar/time-format.ts';
-import type { ItemId } from '../../../../../shared/domain/ids.ts';
+import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem, Block, Day } from '../../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../../shared/domain/plan/plan-times.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { blockBudget } from '../../logic/block-budget.ts';
 import type { DragPreview } from '../../logic/drag-preview.ts';
 import { foreignCity } from '../../logic/slot-words.ts';
 import { type DayWarning, warningKey } from '../../logic/warning.ts';
+import { warningWords } from '../../logic/warning-words.ts';
 import { usePlan } from '../../plan-context.tsx';
+import styles from '../day-table.module.css';
 import { moveInPlace } from '../moving/move-in-place.ts';
 import { BlockRow } from './block-row.tsx';
 import { ItemRow } from './item-row.tsx';
 import { QuickEntryRow } from './quick-entry-row.tsx';
-import { WarningRow } from './warning-row.tsx';
+import { WarningFixes } from './warning-fixes.tsx';
 
 export interface DayRowsProps {
   readonly day: Day;
@@ -131,4 +136,32 @@ function isBlankDay({ blocks }: Day): boolean {
 function endOf(items: readonly AgendaItem[], plan: DayPlan): number | null {
   const last = items.findLast(({ cancelled }) => cancelled === null);
   return (last && plan.slots.get(last.id)?.to) ?? null;
+}
+
+/** What does not fit, under the row it concerns, with ways out. It warns, it never forbids. */
+function WarningRow(props: {
+  readonly warning: DayWarning;
+  readonly format: DayFormat;
+  readonly item: AgendaItem;
+  readonly block: BlockId;
+  readonly onLeave: (warning: DayWarning) => void;
+}) {
+  const { warning, format } = props;
+  const { readOnly } = usePlan();
+  return (
+    <tr className={styles.warning} data-block={props.block}>
+      <td className={styles.warningCell} colSpan={7}>
+        <TriangleAlert aria-label={t('plan.warning.label')} />
+        <span className={styles.warningText}>{warningWords(warning, format)}</span>
+        {!readOnly && (
+          <>
+            <WarningFixes warning={warning} item={props.item} format={format} />
+            <Button size="sm" variant="quiet" onPress={() => props.onLeave(warning)}>
+              {t('plan.fix.ignore')}
+            </Button>
+          </>
+        )}
+      </td>
+    </tr>
+  );
 }

@@ -2,6 +2,7 @@
 // item, its own times or the people change.
 
 import { Lock, Pin } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { memo, useEffect } from 'react';
 import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import { zoneCity } from '../../../../../shared/domain/calendar/zones.ts';
@@ -9,11 +10,13 @@ import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
 import { itemEstimate } from '../../../../../shared/domain/plan/plan-times.ts';
+import { isClosed } from '../../../../../shared/domain/registers/tasks.ts';
 import { isReviewItem } from '../../../../../shared/domain/series/standing.ts';
 import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
 import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
+import { useIsReviewItem, useReview } from '../../../../session/meeting/use-review.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
@@ -27,7 +30,6 @@ import styles from '../day-table.module.css';
 import { Grip } from '../moving/grip.tsx';
 import { ItemMenu } from './item-menu.tsx';
 import { PresentersCell } from './presenters-cell.tsx';
-import { ReviewCount } from './review-count.tsx';
 import { TimeCell } from './time-cell.tsx';
 import { UsualTime } from './usual-time.tsx';
 import { ZoneName } from './zone-name.tsx';
@@ -187,4 +189,14 @@ function speakMinutes(item: AgendaItem, seen: string): string {
       : t('plan.duration.invalid', { text: item.duration });
   const sure = parseEstimate(item.duration)?.sure ?? estimate.sure;
   return t('plan.duration.spoken', { minutes: seen.replace(/[()?]/g, ''), sure });
+}
+
+/** How many tasks wait in the review item. */
+function ReviewCount({ item }: { readonly item: ItemId }): ReactNode {
+  return useIsReviewItem(item) && <Count />;
+}
+
+function Count(): ReactNode {
+  const count = useReview()?.tasks.filter((task) => !isClosed(task)).length ?? 0;
+  return count > 0 && <Chip>{t('actions.review.count', { count })}</Chip>;
 }
