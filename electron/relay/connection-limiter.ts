@@ -1,13 +1,5 @@
 import { TokenBucket } from '../../shared/base/token-bucket.ts';
 
-export interface ConnectionLimiter {
-  /** `null` when the address is over a limit. `leave` may be called twice. */
-  enter(address: string): { readonly leave: () => void } | null;
-  /** Forgets the addresses that have no connection and have opened none lately. */
-  sweep(): void;
-  readonly size: number;
-}
-
 /** Limits how many connections each address has, and how fast it opens them. */
 export function createConnectionLimiter(
   limits: {
@@ -16,10 +8,11 @@ export function createConnectionLimiter(
     readonly opensPerSecond: number;
   },
   now = (): number => performance.now(),
-): ConnectionLimiter {
+) {
   const entries = new Map<string, { count: number; readonly opens: TokenBucket }>();
   return {
-    enter: (address) => {
+    /** `null` when the address is over a limit. `leave` may be called twice. */
+    enter: (address: string): { readonly leave: () => void } | null => {
       const entry = entries.get(address) ?? {
         count: 0,
         opens: new TokenBucket(limits.openBurst, limits.opensPerSecond, now),
@@ -35,12 +28,13 @@ export function createConnectionLimiter(
         },
       };
     },
-    sweep: () => {
+    /** Forgets the addresses that have no connection and have opened none lately. */
+    sweep: (): void => {
       for (const [address, entry] of entries) {
         if (entry.count === 0 && entry.opens.isFull()) entries.delete(address);
       }
     },
-    get size() {
+    get size(): number {
       return entries.size;
     },
   };

@@ -22,15 +22,6 @@ const LATER = 1013;
 
 type Why = 'busy' | 'token' | 'rate';
 
-export interface Hub {
-  add(socket: WebSocket, address: string): void;
-  /** Says why and closes. */
-  refuse(socket: WebSocket, why: Why): void;
-  counts(): { readonly connections: number; readonly rooms: number };
-  /** Tells every client to come back later, and stops all timers. */
-  close(): void;
-}
-
 interface Client {
   readonly socket: WebSocket;
   readonly turnUser: string;
@@ -41,7 +32,7 @@ interface Client {
   alive: boolean;
 }
 
-export function createHub(limits: Limits, ice: IceOptions): Hub {
+export function createHub(limits: Limits, ice: IceOptions) {
   const rooms = createRooms<Client>(limits);
   const clients = new Set<Client>();
   const changed = new Set<string>();
@@ -74,6 +65,7 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
     tellChanges();
   };
 
+  /** Says why and closes. */
   const refuse = (socket: WebSocket, why: Why) => {
     socket.send(JSON.stringify({ type: 'refused', reason: why }));
     socket.close(why === 'busy' ? LATER : POLICY, why);
@@ -148,7 +140,7 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
   );
 
   return {
-    add: (socket, address) => {
+    add: (socket: WebSocket, address: string): void => {
       const now = (): number => performance.now();
       const client: Client = {
         socket,
@@ -170,8 +162,12 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
       sendIce(client);
     },
     refuse,
-    counts: () => ({ connections: clients.size, rooms: rooms.count }),
-    close: () => {
+    counts: (): { readonly connections: number; readonly rooms: number } => ({
+      connections: clients.size,
+      rooms: rooms.count,
+    }),
+    /** Tells every client to come back later, and stops all timers. */
+    close: (): void => {
       clearInterval(pinging);
       clearInterval(renewing);
       tellChanges.cancel();

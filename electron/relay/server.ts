@@ -45,15 +45,7 @@ export interface Pem {
   readonly key: string | Buffer;
 }
 
-export interface Relay {
-  readonly port: number;
-  /** For connections from now on. Only for a relay that was started with TLS. */
-  replaceTls(pem: Pem): void;
-  /** Applies retention, as happens every hour. */
-  maintain(): Promise<void>;
-  /** Tells all clients, and resolves when all are gone: within three seconds. */
-  close(): Promise<void>;
-}
+export type Relay = Awaited<ReturnType<typeof startRelay>>;
 
 const NO_ICE: IceOptions = { stun: [], turn: [], turnSecret: null, turnTtl: 3_600 };
 const CLOSE_MS = 2_000;
@@ -63,7 +55,7 @@ const HTTP_CONNECTIONS = 1_000;
 const VISITS_PER_ADDRESS = 300;
 
 /** Rejects with the system's error when the port is taken. */
-export async function startRelay(options: RelayOptions): Promise<Relay> {
+export async function startRelay(options: RelayOptions) {
   const limits = { ...LIMITS, ...options.limits };
   const started = performance.now();
   const hub = createHub(limits, options.ice ?? NO_ICE);
@@ -178,9 +170,12 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   }
   return {
     port: (server.address() as AddressInfo).port,
-    replaceTls: (pem) => (server as SecureServer).setSecureContext(pem),
+    /** For connections from now on. Only for a relay that was started with TLS. */
+    replaceTls: (pem: Pem) => (server as SecureServer).setSecureContext(pem),
+    /** Applies retention, as happens every hour. */
     maintain: sync.maintain,
-    close: () =>
+    /** Tells all clients, and resolves when all are gone: within three seconds. */
+    close: (): Promise<void> =>
       new Promise((resolve) => {
         clearInterval(sweeping);
         server.close(() => resolve(database.close()));

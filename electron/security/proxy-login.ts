@@ -23,14 +23,7 @@ export interface ProxyLoginParts {
   onChange(): void;
 }
 
-export interface ProxyLogin {
-  status(): ProxyStatus | null;
-  /** `null` fails the request. None waits for the user: the page's sockets time out, and connect again. */
-  challenge(url: string, by: Pick<AuthInfo, 'isProxy' | 'host' | 'port'>): Promise<Credentials | null>;
-  answer(answer: ProxyAnswer): Promise<void>;
-}
-
-export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
+export function createProxyLogin(parts: ProxyLoginParts) {
   const { settings, keychain } = parts;
   const remembered = settings.current.proxyLogin;
   let status: ProxyStatus | null = remembered ? { address: remembered.address, phase: 'signed-in' } : null;
@@ -64,8 +57,12 @@ export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
   }
 
   return {
-    status: () => status,
-    async challenge(url, { isProxy, host, port }) {
+    status: (): ProxyStatus | null => status,
+    /** `null` fails the request. None waits for the user: the page's sockets time out, and connect again. */
+    async challenge(
+      url: string,
+      { isProxy, host, port }: Pick<AuthInfo, 'isProxy' | 'host' | 'port'>,
+    ): Promise<Credentials | null> {
       // A sync server has no password, and must not get the proxy's.
       if (!isProxy) return null;
       const address = `${host}:${port}`;
@@ -83,7 +80,7 @@ export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
       show(address, credentials ? 'refused' : 'asking');
       return null;
     },
-    async answer(answer) {
+    async answer(answer: ProxyAnswer): Promise<void> {
       if (status === null || answer.address !== status.address) return;
       const { address } = status;
       const writes = [forget(address), parts.clearAuthCache()];

@@ -44,14 +44,7 @@ export interface LanEffects {
 
 type Answer = Promise<Result<LanState, IpcError>>;
 
-export interface LanService {
-  /** Remembered for the next start of the app, if it succeeds. */
-  set(change: Partial<Hosting>): Answer;
-  /** Starts what should be running, and notices new addresses. To be called at launch and every few seconds. */
-  refresh(): Answer;
-  /** For quitting: the settings stay. */
-  close(): void;
-}
+export type LanService = ReturnType<typeof createLanHost>;
 
 /** Holds at most one process. `key` stands for the arguments that it was started with. */
 interface Slot<Report> {
@@ -77,7 +70,7 @@ async function fill<Report>(slot: Slot<Report>, key: unknown, child: Child<Repor
   return ready;
 }
 
-export function createLanHost(effects: LanEffects): LanService {
+export function createLanHost(effects: LanEffects) {
   const { settings } = effects;
   const relay: Slot<RelayReport> = { running: null };
   const tunnel: Slot<PeerState> = { running: null };
@@ -132,7 +125,8 @@ export function createLanHost(effects: LanEffects): LanService {
   };
 
   return {
-    set: (change) =>
+    /** Remembered for the next start of the app, if it succeeds. */
+    set: (change: Partial<Hosting>): Answer =>
       inTurn(async () => {
         failures = 0;
         const problem = await reconcile({ ...settings.current, ...change });
@@ -141,13 +135,15 @@ export function createLanHost(effects: LanEffects): LanService {
         else await reconcile(settings.current);
         return turnsOff ? null : problem;
       }),
-    refresh: () =>
+    /** Starts what should be running, and notices new addresses. To be called at launch and every few seconds. */
+    refresh: (): Answer =>
       inTurn(async () => {
         if (failures < MAX_FAILURES)
           failures = (await reconcile(settings.current)) === null ? 0 : failures + 1;
         return null;
       }),
-    close() {
+    /** For quitting: the settings stay. */
+    close(): void {
       closed = true;
       void empty(relay);
       void empty(tunnel);

@@ -6,30 +6,26 @@ import { dirname } from 'node:path';
 
 const MAX_BYTES = 256 * 1024;
 
-export interface LocalLog {
-  write(event: string, details?: Readonly<Record<string, string | number>>): void;
-  /** The name of an error and the place in our own code; its message may quote a file name, so it stays out. */
-  writeError(event: string, error: unknown): void;
-  /** Resolves when all that was written so far is on the disk. */
-  settled(): Promise<void>;
-}
+export type LocalLog = ReturnType<typeof openLog>;
 
-export function openLog(path: string, now: () => Date, onProblem: (error: unknown) => void): LocalLog {
+export function openLog(path: string, now: () => Date, onProblem: (error: unknown) => void) {
   let writing: Promise<void> = mkdir(dirname(path), { recursive: true }).then(() => undefined, onProblem);
-  const write: LocalLog['write'] = (event, details = {}) => {
+  const write = (event: string, details: Readonly<Record<string, string | number>> = {}): void => {
     const line = `${JSON.stringify({ time: now().toISOString(), event, ...details })}\n`;
     writing = writing.then(() => append(path, line)).catch(onProblem);
   };
   return {
     write,
-    writeError: (event, error) => {
+    /** The name of an error and the place in our own code; its message may quote a file name, so it stays out. */
+    writeError: (event: string, error: unknown): void => {
       const name = error instanceof Error ? error.name : typeof error;
       const code = error instanceof Error && 'code' in error ? String(error.code) : '';
       const place =
         error instanceof Error ? (error.stack?.split('\n')[1]?.trim().split('/').pop() ?? '') : '';
       write(event, { error: name, code, place });
     },
-    settled: () => writing,
+    /** Resolves when all that was written so far is on the disk. */
+    settled: (): Promise<void> => writing,
   };
 }
 

@@ -18,15 +18,7 @@ export interface UpdateEffects {
   report(event: string, error: unknown): void;
 }
 
-export interface Updates {
-  status(): UpdateStatus;
-  /** Starts a check that is due, or cancels a download. Call it whenever one of the two conditions may have changed. */
-  reconcile(): void;
-  check(): Answer<'update:check'>;
-  install(): Answer<'update:install'>;
-}
-
-export function createUpdates(effects: UpdateEffects): Updates {
+export function createUpdates(effects: UpdateEffects) {
   let status: UpdateStatus = { phase: effects.load ? 'idle' : 'unavailable', version: '' };
   let updater: Updater | undefined;
   let attempt: { readonly byUser: boolean; download?: CancellationToken | undefined } | null = null;
@@ -69,6 +61,7 @@ export function createUpdates(effects: UpdateEffects): Updates {
     }
   }
 
+  /** Starts a check that is due, or cancels a download. Call it whenever one of the two conditions may have changed. */
   function reconcile(): void {
     if (!mayFetch()) attempt?.download?.cancel();
     else if (isDue) void fetchUpdate(false);
@@ -87,10 +80,10 @@ export function createUpdates(effects: UpdateEffects): Updates {
   }, CHECK_EVERY_MS).unref();
 
   return {
-    status: () => status,
+    status: (): UpdateStatus => status,
     reconcile,
-    check: () => outsideMeetings(() => void fetchUpdate(true)),
-    install: () =>
+    check: (): Answer<'update:check'> => outsideMeetings(() => void fetchUpdate(true)),
+    install: (): Answer<'update:install'> =>
       outsideMeetings(() => {
         if (status.phase === 'ready') updater?.quitAndInstall();
       }),

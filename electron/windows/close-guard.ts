@@ -4,25 +4,7 @@
 /** Why the user is asked. Only `unsaved` would lose anything; the others are warnings. */
 export type CloseQuestion = 'unsaved' | 'guests' | 'unsent';
 
-export interface CloseGuard {
-  /**
-   * True when the window may close now; otherwise the page has been asked and will end it. An `urgent` close, for a
-   * shutdown or an update, is held up only by something unsaved.
-   */
-  mayClose(urgent?: boolean): boolean;
-  /** A page that has never called this is not listening yet, and is not asked. */
-  setUnsaved(unsaved: boolean): void;
-  /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
-  setUnsent(unsent: boolean): void;
-  /** True while others are in a meeting that this computer hosts: quitting then asks the user. */
-  setGuests(hasGuests: boolean): void;
-  /** Nobody is there to answer a warning: the next close gives none, and one that is on screen counts as accepted. */
-  waiveWarnings(): void;
-  /** The page's answer: true when everything is stored. */
-  finish(stored: boolean): void;
-  /** The page is gone (crashed, reloaded): what it said before counts no more. */
-  forget(): void;
-}
+export type CloseGuard = ReturnType<typeof createCloseGuard>;
 
 export interface CloseEffects {
   /** Asks the page to store what it has. */
@@ -40,7 +22,7 @@ export interface CloseEffects {
 
 type State = 'open' | 'page-asked' | 'user-asked' | 'closing';
 
-export function createCloseGuard(effects: CloseEffects): CloseGuard {
+export function createCloseGuard(effects: CloseEffects) {
   let state: State = 'open';
   let listening = false;
   let unsaved = false;
@@ -75,19 +57,25 @@ export function createCloseGuard(effects: CloseEffects): CloseGuard {
       effects.stay();
     }
   };
+  /** The page's answer: true when everything is stored. */
   const finish = (stored: boolean) => {
     if (state !== 'page-asked') return;
     const question = stored ? warning() : 'unsaved';
     if (question) void letUserDecide(question);
     else close();
   };
+  /** Nobody is there to answer a warning: the next close gives none, and one that is on screen counts as accepted. */
   const waiveWarnings = (): void => {
     isWaived = true;
     shownWarning?.abort();
   };
 
   return {
-    mayClose: (urgent = false) => {
+    /**
+     * True when the window may close now; otherwise the page has been asked and will end it. An `urgent` close, for a
+     * shutdown or an update, is held up only by something unsaved.
+     */
+    mayClose: (urgent: boolean = false): boolean => {
       const mustWait = unsaved || (!urgent && (listening || warning() !== null));
       if (state === 'closing' || !mustWait) return true;
       if (urgent) waiveWarnings();
@@ -99,19 +87,23 @@ export function createCloseGuard(effects: CloseEffects): CloseGuard {
       else finish(true);
       return false;
     },
-    setUnsaved: (value) => {
+    /** A page that has never called this is not listening yet, and is not asked. */
+    setUnsaved: (value: boolean): void => {
       listening = true;
       unsaved = value;
     },
-    setUnsent: (value) => {
+    /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
+    setUnsent: (value: boolean): void => {
       unsent = value;
     },
-    setGuests: (value) => {
+    /** True while others are in a meeting that this computer hosts: quitting then asks the user. */
+    setGuests: (value: boolean): void => {
       hasGuests = value;
     },
     waiveWarnings,
     finish,
-    forget: () => {
+    /** The page is gone (crashed, reloaded): what it said before counts no more. */
+    forget: (): void => {
       callOff();
       listening = false;
       unsaved = false;

@@ -5,14 +5,9 @@ import type { WindowBounds } from '../services/settings-file.ts';
 import type { Displays } from './wayland.ts';
 import { fitInto, narrowBounds, SMALLEST } from './window-state.ts';
 
-export interface NarrowMode {
-  isOn(): boolean;
-  set(isOn: boolean): void;
-  /** Where the window is, or was before it became narrow: the next start opens it there. */
-  wideBounds(): WindowBounds;
-}
+export type NarrowMode = ReturnType<typeof createNarrowMode>;
 
-export function createNarrowMode(window: BrowserWindow, screen: Displays, onChange: () => void): NarrowMode {
+export function createNarrowMode(window: BrowserWindow, screen: Displays, onChange: () => void) {
   let before: (WindowBounds & { readonly fullScreen: boolean }) | null = null;
   /** The size to take as soon as the window is neither maximised nor in full screen, which the system ends in its own time. */
   let wanted: Rectangle | null = null;
@@ -63,12 +58,13 @@ export function createNarrowMode(window: BrowserWindow, screen: Displays, onChan
   window.on('maximize', onFilled).on('enter-full-screen', onFilled);
 
   return {
-    isOn: () => before !== null,
-    set: (isOn) => {
+    isOn: (): boolean => before !== null,
+    set: (isOn: boolean): void => {
       if (isOn && !before) enter();
       else if (!isOn && before) leave(before);
     },
-    wideBounds: () => {
+    /** Where the window is, or was before it became narrow: the next start opens it there. */
+    wideBounds: (): WindowBounds => {
       if (!before) return current();
       const { fullScreen: _, ...bounds } = before;
       return bounds;

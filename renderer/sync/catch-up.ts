@@ -8,21 +8,11 @@ import type { PeerChange } from './validation/peer-change.ts';
 /** A catch-up also ends after this long without a change. */
 const QUIET_MS = 3_000;
 
-export interface CatchUps {
-  listen(listener: CatchUpListener): Dispose;
-  opened(change: PeerChange): void;
-  /** A change is about to get into the document. */
-  changing(change: PeerChange): void;
-  /** Both ends are equal, or the link is closed. */
-  settled(change: PeerChange): void;
-  /** `waiting`: more is on its way over that link. */
-  tick(waiting: (change: PeerChange) => boolean): void;
-}
-
-export function createCatchUps(doc: Y.Doc, now: () => number): CatchUps {
+export function createCatchUps(doc: Y.Doc, now: () => number) {
   const listeners = new Set<CatchUpListener>();
   const open = new Map<PeerChange, { before: Uint8Array | null; last: number }>();
 
+  /** Both ends are equal, or the link is closed. */
   const settled = (change: PeerChange) => {
     const before = open.get(change)?.before;
     open.delete(change);
@@ -32,12 +22,13 @@ export function createCatchUps(doc: Y.Doc, now: () => number): CatchUps {
   };
 
   return {
-    listen: (listener) => {
+    listen: (listener: CatchUpListener): Dispose => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    opened: (change) => open.set(change, { before: null, last: now() }),
-    changing: (change) => {
+    opened: (change: PeerChange) => open.set(change, { before: null, last: now() }),
+    /** A change is about to get into the document. */
+    changing: (change: PeerChange): void => {
       const catchUp = open.get(change);
       if (!catchUp) return;
       catchUp.last = now();
@@ -46,7 +37,8 @@ export function createCatchUps(doc: Y.Doc, now: () => number): CatchUps {
       for (const listener of listeners) listener.begin?.(change.from);
     },
     settled,
-    tick: (waiting) => {
+    /** `waiting`: more is on its way over that link. */
+    tick: (waiting: (change: PeerChange) => boolean): void => {
       for (const [change, { last }] of open)
         if (now() - last >= QUIET_MS && !waiting(change)) settled(change);
     },

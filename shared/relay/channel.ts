@@ -16,18 +16,13 @@ interface ChannelHost extends Pick<RelayEnvironment, 'setTimer'> {
   release(): void;
 }
 
-export interface Channel {
-  readonly subscription: Subscription;
-  connect(challenge: Uint8Array): void;
-  receive(message: ChannelMessage): void;
-  disconnect(): void;
-}
+export type Channel = ReturnType<typeof openChannel>;
 
 const FINAL_REFUSALS: readonly Refusal[] = ['forbidden', 'deleted', 'bad-signature'];
 const FIRST_RETRY_MS = 500;
 const MAX_RETRY_MS = 15_000;
 
-export function openChannel(channel: number, options: SubscribeOptions, host: ChannelHost): Channel {
+export function openChannel(channel: number, options: SubscribeOptions, host: ChannelHost) {
   const { room, signer, history = false } = options;
   let { policy, cursor } = options;
   let challenge: Uint8Array = new Uint8Array();
@@ -144,11 +139,11 @@ export function openChannel(channel: number, options: SubscribeOptions, host: Ch
   return {
     subscription,
     receive,
-    connect(next) {
+    connect(next: Uint8Array): void {
       challenge = next;
       subscribe();
     },
-    disconnect() {
+    disconnect(): void {
       stop();
       options.onOffline?.();
     },

@@ -25,18 +25,9 @@ export interface FeedOptions {
   onRefused(reason: Refusal): void;
 }
 
-export interface Feed {
-  readonly room: RoomId;
-  readonly key: Uint8Array;
-  /** `null` until the client has caught up, and after the end. */
-  readonly role: Role | null;
-  notify(event: RoomEvent): void;
-  /** Calls back once everything that was announced to `notify` so far has been sent. */
-  afterFlush(callback: () => void): void;
-  stop(): void;
-}
+export type Feed = ReturnType<typeof createFeed>;
 
-export function createFeed(options: FeedOptions): Feed {
+export function createFeed(options: FeedOptions) {
   const { channel, room, key, store, transport } = options;
   let { cursor, policyVersion } = options;
   let liveRole: Role | null = null;
@@ -106,10 +97,11 @@ export function createFeed(options: FeedOptions): Feed {
   return {
     room,
     key,
-    get role() {
+    /** `null` until the client has caught up, and after the end. */
+    get role(): Role | null {
       return liveRole;
     },
-    notify(event) {
+    notify(event: RoomEvent): void {
       const ready = liveRole !== null && !transport.congested;
       switch (event.type) {
         case 'appended':
@@ -129,11 +121,12 @@ export function createFeed(options: FeedOptions): Feed {
           if (liveRole !== null && event.peer !== options.peer) transport.send({ ...event, channel });
       }
     },
-    afterFlush(callback) {
+    /** Calls back once everything that was announced to `notify` so far has been sent. */
+    afterFlush(callback: () => void): void {
       if (reading) flushCallbacks.push(callback);
       else callback();
     },
-    stop() {
+    stop(): void {
       stopped = true;
       liveRole = null;
     },

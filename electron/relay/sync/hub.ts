@@ -12,16 +12,7 @@ import { sayGoodbye, type Transport } from './transport.ts';
 
 const MAINTENANCE_MS = 60 * 60 * 1_000;
 
-export interface SyncHub {
-  readonly connections: number;
-  add(socket: WebSocket): void;
-  refuse(socket: WebSocket, reason: 'token' | 'busy'): void;
-  /** Applies retention now. */
-  maintain(): Promise<void>;
-  close(): void;
-}
-
-export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
+export function createSyncHub(options: StoreOptions, limits: Limits) {
   const { bus } = options.database;
   const clients = new Set<Transport>();
   const rooms = new Map<RoomId, Set<Feed>>();
@@ -72,6 +63,7 @@ export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
     },
   };
 
+  /** Applies retention now. */
   const maintain = async (): Promise<void> => {
     for (const room of [...rooms.keys()]) await store.touch(room);
     await store.expire();
@@ -85,10 +77,10 @@ export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
   }, limits.pingMs);
 
   return {
-    get connections() {
+    get connections(): number {
       return clients.size;
     },
-    add(socket) {
+    add(socket: WebSocket) {
       if (bus?.connected === false) return sayGoodbye(socket, 'unavailable');
       const client = startSession(socket, host);
       clients.add(client);
@@ -96,7 +88,7 @@ export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
     },
     refuse: sayGoodbye,
     maintain,
-    close() {
+    close(): void {
       clearInterval(maintenance);
       clearInterval(heartbeats);
       disconnectAll();

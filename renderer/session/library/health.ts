@@ -3,18 +3,11 @@
 
 import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
-import type { Dispose } from '../../../shared/base/disposer.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { whenIdle } from '../when-idle.ts';
 
-export interface Health {
-  /** What is wrong, for people: "missing or overwritten text"; '' while nothing is. */
-  readonly problem: string;
-  /** Looks now. */
-  check(): void;
-  dispose: Dispose;
-}
+export type Health = ReturnType<typeof watchHealth>;
 
 /** What comes in parts is looked at as a whole, and no later than this after its first part. Milliseconds. */
 const CALM = 1_000;
@@ -27,12 +20,13 @@ export function describeDamage(doc: Y.Doc): string {
 }
 
 /** `isWhole`: all of the document has come. `onChange`: it fell ill, or is well again. */
-export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (problem: string) => void): Health {
+export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (problem: string) => void) {
   let problem = '';
   let ended = false;
   const lookSoon = throttle(look, CALM);
   let since = 0;
 
+  /** Looks now. */
   function check(): void {
     if (ended || !isWhole()) return;
     const next = describeDamage(doc);
@@ -58,11 +52,12 @@ export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (probl
   // It may have been closed before anybody looked.
   whenIdle(check);
   return {
-    get problem() {
+    /** What is wrong, for people: "missing or overwritten text"; '' while nothing is. */
+    get problem(): string {
       return problem;
     },
     check,
-    dispose: () => {
+    dispose: (): void => {
       ended = true;
       doc.off('update', onUpdate);
       lookSoon.cancel();

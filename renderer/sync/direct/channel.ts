@@ -4,12 +4,7 @@
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import { type MessageKind, PACKET, type Packet } from './messages.ts';
 
-export interface Channel {
-  sendPacket(packet: Packet): void;
-  send(kind: MessageKind, body: Uint8Array): void;
-  /** Of large messages that the data channel has not been given yet. */
-  readonly queuedBytes: number;
-}
+export type Channel = ReturnType<typeof createChannel>;
 
 export interface ChannelOptions {
   readonly maxMessageBytes: () => number;
@@ -24,7 +19,7 @@ type Chunk = Extract<Packet, { type: 'firstChunk' | 'nextChunk' }>;
 const CHUNK_BYTES = 16_000;
 const BUFFER_BYTES = 4 * CHUNK_BYTES;
 
-export function createChannel(rtc: RTCDataChannel, options: ChannelOptions): Channel {
+export function createChannel(rtc: RTCDataChannel, options: ChannelOptions) {
   const queue: Chunk[] = [];
   let queuedBytes = 0;
   let lastId = 0;
@@ -98,7 +93,8 @@ export function createChannel(rtc: RTCDataChannel, options: ChannelOptions): Cha
   return {
     sendPacket,
     send,
-    get queuedBytes() {
+    /** Of large messages that the data channel has not been given yet. */
+    get queuedBytes(): number {
       return queuedBytes;
     },
   };

@@ -9,13 +9,7 @@ import type { Hello } from '../transport.ts';
 import { isText, parseObject } from './json.ts';
 import { MAX_NAME } from './messages.ts';
 
-export interface Handshake {
-  readonly hello: Uint8Array;
-  /** Returns our proof, or `null` to refuse the peer. */
-  receiveHello(bytes: Uint8Array): Uint8Array | null;
-  /** Returns the authenticated peer, or `null` to refuse it. */
-  receiveProof(bytes: Uint8Array): Hello | null;
-}
+export type Handshake = ReturnType<typeof createHandshake>;
 
 export interface Fingerprints {
   readonly local: string;
@@ -26,14 +20,15 @@ const LABEL = utf8ToBytes('quorum/link-proof/v1');
 const NONCE_BYTES = 32;
 const MAX_ID = 100;
 
-export function createHandshake(self: Hello, key: Uint8Array, { local, remote }: Fingerprints): Handshake {
+export function createHandshake(self: Hello, key: Uint8Array, { local, remote }: Fingerprints) {
   const json = JSON.stringify({ ...self, name: self.name.slice(0, MAX_NAME) });
   const hello = concatBytes(randomBytes(NONCE_BYTES), utf8ToBytes(json));
   let expected: { readonly peer: Hello; readonly proof: Uint8Array } | null = null;
 
   return {
     hello,
-    receiveHello: (bytes) => {
+    /** Returns our proof, or `null` to refuse the peer. */
+    receiveHello: (bytes: Uint8Array): Uint8Array | null => {
       const peer = readHello(bytes.subarray(NONCE_BYTES));
       // With our own certificate, our own proof could be reflected back to us.
       if (expected || peer?.protocol !== self.protocol || local === remote) return null;
@@ -42,7 +37,9 @@ export function createHandshake(self: Hello, key: Uint8Array, { local, remote }:
       expected = { peer, proof: sign(key, [...theirs, ...ours]) };
       return sign(key, [...ours, ...theirs]);
     },
-    receiveProof: (bytes) => (expected && equalBytes(bytes, expected.proof) ? expected.peer : null),
+    /** Returns the authenticated peer, or `null` to refuse it. */
+    receiveProof: (bytes: Uint8Array): Hello | null =>
+      expected && equalBytes(bytes, expected.proof) ? expected.peer : null,
   };
 }
 

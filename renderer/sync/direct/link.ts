@@ -6,14 +6,7 @@ import { type CloseReason, type Connection, type Credentials, openConnection } f
 import type { MessageKind } from './messages.ts';
 import { createLinkId, type Description, isPolite, type Signal, ufragOf } from './signal.ts';
 
-export interface Link {
-  signal(signal: Signal): void;
-  /** Call once a second. */
-  tick(): void;
-  /** The network has changed: an unanswered offer is made anew, with the present addresses. */
-  retryNow(): void;
-  close(reason: CloseReason): void;
-}
+export type Link = ReturnType<typeof createLink>;
 
 export interface LinkOptions extends Credentials {
   /** Read for each connection, because TURN credentials expire. */
@@ -37,7 +30,7 @@ const ATTEMPT_MS = 10_000;
 /** How long a link may take to open, and how long an open one may be silent. */
 const GIVE_UP_MS = { connecting: 15_000, silent: 150_000 } as const;
 
-export function createLink(options: LinkOptions): Link {
+export function createLink(options: LinkOptions) {
   const id = createLinkId();
   const createdAt = performance.now();
   let remoteId: string | undefined;
@@ -97,6 +90,7 @@ export function createLink(options: LinkOptions): Link {
     else [pending, active].find((each) => each?.generation === g)?.connection.negotiation.receive(received);
   }
 
+  /** Call once a second. */
   function tick(): void {
     if (isClosed) return;
     const now = performance.now();
@@ -125,7 +119,8 @@ export function createLink(options: LinkOptions): Link {
   return {
     signal,
     tick,
-    retryNow: () => {
+    /** The network has changed: an unanswered offer is made anew, with the present addresses. */
+    retryNow: (): void => {
       if (!pending?.connection.negotiation.remote) dropPending();
       tick();
     },

@@ -15,19 +15,7 @@ export interface SyncStatus {
   readonly differs: boolean;
 }
 
-export interface Resync {
-  status(peer: Peer): SyncStatus;
-  /** Returns whether the peer's digest equals ours. */
-  compare(peer: Peer, digest: Uint8Array): boolean;
-  /** We have requested the peer's state and not received it yet. */
-  isRequested(peer: Peer): boolean;
-  /** The answer to a request, or another large message, is on its way. */
-  isReceiving(peer: Peer): boolean;
-  answered(peer: Peer): void;
-  noteChange(): void;
-  /** Sends the requests that are due. */
-  tick(): void;
-}
+export type Resync = ReturnType<typeof createResync>;
 
 export interface ResyncOptions {
   readonly doc: Y.Doc;
@@ -60,7 +48,7 @@ const MAX_IDLE_RETRIES = 4;
 const MAX_DEPENDENCY_RETRIES = 3;
 const NO_RETRIES = { unequalSince: null, retries: 0, idleRetries: 0 } as const;
 
-export function createResync({ doc, digest, peers, validator, banList, request }: ResyncOptions): Resync {
+export function createResync({ doc, digest, peers, validator, banList, request }: ResyncOptions) {
   const progress = new WeakMap<Peer, Progress>();
   let changedAt = Number.NEGATIVE_INFINITY;
 
@@ -77,6 +65,7 @@ export function createResync({ doc, digest, peers, validator, banList, request }
     return state;
   }
 
+  /** The answer to a request, or another large message, is on its way. */
   function isReceiving(peer: Peer): boolean {
     const { isAnswered, requestedAt } = progressOf(peer);
     return (peer.heartbeat?.queuedBytes ?? 0) > 0 || (!isAnswered && since(requestedAt) < ANSWER_TIMEOUT_MS);
@@ -115,11 +104,12 @@ export function createResync({ doc, digest, peers, validator, banList, request }
   }
 
   return {
-    status: (peer) => {
+    status: (peer: Peer): SyncStatus => {
       const { equal, idleRetries } = progressOf(peer);
       return { equal, differs: idleRetries >= MAX_IDLE_RETRIES };
     },
-    compare: (peer, theirs) => {
+    /** Returns whether the peer's digest equals ours. */
+    compare: (peer: Peer, theirs: Uint8Array): boolean => {
       const state = progressOf(peer);
       if (equalBytes(theirs, digest.bytes())) {
         Object.assign(state, NO_RETRIES, { equal: true });
@@ -129,15 +119,17 @@ export function createResync({ doc, digest, peers, validator, banList, request }
       if (since(state.unequalSince) >= GRACE_MS) state.equal = false;
       return false;
     },
-    isRequested: (peer) => !progressOf(peer).isAnswered,
+    /** We have requested the peer's state and not received it yet. */
+    isRequested: (peer: Peer): boolean => !progressOf(peer).isAnswered,
     isReceiving,
-    answered: (peer) => {
+    answered: (peer: Peer): void => {
       progressOf(peer).isAnswered = true;
     },
-    noteChange: () => {
+    noteChange: (): void => {
       changedAt = performance.now();
     },
-    tick: () => {
+    /** Sends the requests that are due. */
+    tick: (): void => {
       for (const peer of peers.values()) {
         const state = progressOf(peer);
         if (!isDue(peer, state)) continue;

@@ -8,16 +8,6 @@ import { isOffline, tryWebSocket } from '../open-socket.ts';
 import type { RelayView } from '../transport.ts';
 import { asObject, isText, parseObject } from './json.ts';
 
-export interface SignalSocket {
-  readonly view: RelayView;
-  /** The STUN and TURN servers that this relay offers. */
-  readonly iceServers: readonly RTCIceServer[];
-  /** Dropped while there is no connection. */
-  publish(data: string): void;
-  retryNow(): void;
-  close(): void;
-}
-
 export interface SignalSocketEvents {
   onData(data: string): void;
   /** `view` has changed. `isBack`: to `up`. */
@@ -33,7 +23,7 @@ const TIMEOUT_MS = 5_000;
 const THROTTLED = { failures: 24, timeoutMs: 15_000 } as const;
 const RETRY_MS = { first: 300, max: 3_000, refused: 15_000 } as const;
 
-export function openSignalSocket(url: string, topic: string, events: SignalSocketEvents): SignalSocket {
+export function openSignalSocket(url: string, topic: string, events: SignalSocketEvents) {
   const openLater = debounce(open);
   const tickLater = debounce(tick, TICK_MS);
   let socket: WebSocket | null = null;
@@ -112,13 +102,15 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
 
   open();
   return {
-    get view() {
+    get view(): RelayView {
       return view;
     },
-    get iceServers() {
+    /** The STUN and TURN servers that this relay offers. */
+    get iceServers(): readonly RTCIceServer[] {
       return iceServers;
     },
-    publish: (data) => send({ type: 'publish', topic, data }),
+    /** Dropped while there is no connection. */
+    publish: (data: string) => send({ type: 'publish', topic, data }),
     retryNow: () => {
       if (isOpen) return send({ type: 'ping' });
       failures = 0;

@@ -16,15 +16,6 @@ export type SignalingMessage =
   | { readonly type: 'announce'; readonly from: string }
   | { readonly type: 'signal'; readonly from: string; readonly to: string; readonly signal: Signal };
 
-export interface Signaling {
-  relays(): readonly RelayView[];
-  iceServers(): readonly RTCIceServer[];
-  /** Through every relay, because the receiver may have lost one. */
-  publish(message: SignalingMessage): void;
-  retryNow(): void;
-  close(): void;
-}
-
 export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange'> {
   readonly relays: readonly string[];
   readonly keys: Pick<RoomKeys, 'topic' | 'signalKey'>;
@@ -38,7 +29,7 @@ const REMEMBERED_NONCES = 8_192;
 /** Messages that are decrypted for one relay. A dozen peers that all connect at once send 200. */
 const RATE = { burst: 500, perSecond: 100 } as const;
 
-export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOptions): Signaling {
+export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOptions) {
   const { topic, signalKey } = keys;
   const nonces = new Set<string>();
 
@@ -60,16 +51,17 @@ export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOp
   });
 
   return {
-    relays: () => sockets.map(({ view }) => view),
-    iceServers: () => sockets.flatMap(({ iceServers }) => iceServers),
-    publish: (message) => {
+    relays: (): readonly RelayView[] => sockets.map(({ view }) => view),
+    iceServers: (): readonly RTCIceServer[] => sockets.flatMap(({ iceServers }) => iceServers),
+    /** Through every relay, because the receiver may have lost one. */
+    publish: (message: SignalingMessage): void => {
       const data = toBase64Url(encrypt(signalKey, topic, utf8ToBytes(JSON.stringify(message))));
       for (const socket of sockets) socket.publish(data);
     },
-    retryNow: () => {
+    retryNow: (): void => {
       for (const socket of sockets) socket.retryNow();
     },
-    close: () => {
+    close: (): void => {
       for (const socket of sockets) socket.close();
     },
   };

@@ -7,13 +7,7 @@ import { bringsNews, type Run, type UpdateFacts } from '../validation/read-updat
 
 export type Changes = Pick<UpdateFacts, 'runs' | 'deletes'>;
 
-export interface Coverage {
-  add(changes: Changes): void;
-  has(changes: Changes): boolean;
-  /** An update with all of the document that is not covered; `null` when there is nothing. */
-  missing(doc: Y.Doc): Uint8Array | null;
-  toChanges(): Changes;
-}
+export type Coverage = ReturnType<typeof createCoverage>;
 
 /** `null` when it names changes that the document has lost since: then the log must be read again. */
 export function restoreCoverage(changes: Changes, doc: Y.Doc): Coverage | null {
@@ -23,22 +17,23 @@ export function restoreCoverage(changes: Changes, doc: Y.Doc): Coverage | null {
   return coverage;
 }
 
-export function createCoverage(): Coverage {
+export function createCoverage() {
   const [written, deleted] = [createRangeSet(), createRangeSet()];
   const has = ({ runs, deletes }: Changes): boolean => runs.every(written.has) && deletes.every(deleted.has);
   return {
     has,
-    add: ({ runs, deletes }) => {
+    add: ({ runs, deletes }: Changes): void => {
       runs.forEach(written.add);
       deletes.forEach(deleted.add);
     },
-    missing: (doc) => {
+    /** An update with all of the document that is not covered; `null` when there is nothing. */
+    missing: (doc: Y.Doc): Uint8Array | null => {
       if (has(changesOf(doc))) return null;
       const prefixes = written.all().filter(({ from }) => from === 0);
       const vector = new Map(prefixes.map(({ client, to }) => [client, to]));
       return Y.encodeStateAsUpdate(doc, Y.encodeStateVector(vector));
     },
-    toChanges: () => ({ runs: written.all(), deletes: deleted.all() }),
+    toChanges: (): Changes => ({ runs: written.all(), deletes: deleted.all() }),
   };
 }
 

@@ -25,15 +25,7 @@ export interface Delivery {
   readonly done: () => void;
 }
 
-export interface UpdateValidator {
-  take(delivery: Delivery): void;
-  /** Milliseconds for which something has waited for what it builds on; `null`: nothing waits. */
-  waitingFor(change: PeerChange): number | null;
-  /** Gives up what waits of it. */
-  forget(change: PeerChange): void;
-  /** Changes that were there already. */
-  readonly suppressed: number;
-}
+export type UpdateValidator = ReturnType<typeof createUpdateValidator>;
 
 interface UpdateValidatorOptions {
   readonly doc: Y.Doc;
@@ -48,7 +40,7 @@ interface Waiting extends Delivery {
   readonly since: number;
 }
 
-export function createUpdateValidator(options: UpdateValidatorOptions): UpdateValidator {
+export function createUpdateValidator(options: UpdateValidatorOptions) {
   const { doc, banList, now, onChange } = options;
   let waiting: Waiting[] = [];
   let suppressed = 0;
@@ -122,7 +114,7 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
   const retryWaiting = (): void => queueMicrotask(applyWaiting);
 
   return {
-    take: (delivery) => {
+    take: (delivery: Delivery) => {
       const { change, update, asked, done } = delivery;
       if (update.byteLength > (asked ? MAX_DOCUMENT : MAX_UPDATE)) return banList.refuse('update too large');
       const facts = readUpdate(update);
@@ -143,14 +135,17 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
       apply(delivery, facts);
       applyWaiting();
     },
-    waitingFor: (change) => {
+    /** Milliseconds for which something has waited for what it builds on; `null`: nothing waits. */
+    waitingFor: (change: PeerChange): number | null => {
       const since = waiting.filter((item) => item.change === change).map((item) => item.since);
       return since.length > 0 ? now() - Math.min(...since) : null;
     },
-    forget: (change) => {
+    /** Gives up what waits of it. */
+    forget: (change: PeerChange): void => {
       waiting = waiting.filter((item) => item.change !== change);
     },
-    get suppressed() {
+    /** Changes that were there already. */
+    get suppressed(): number {
       return suppressed;
     },
   };

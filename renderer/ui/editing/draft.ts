@@ -19,17 +19,11 @@ export interface DraftTarget {
   readonly history: DraftHistory | null;
 }
 
-export interface FieldDraft {
-  type(text: string): void;
-  /** Ends the edit, or returns why the text was refused. */
-  commit(): string | null;
-  /** Ends the edit, and takes back what was autosaved. */
-  cancel(): void;
-}
+export type FieldDraft = ReturnType<typeof createDraft>;
 
 const DEBOUNCE_MS = 700;
 
-export function createDraft(target: () => DraftTarget): FieldDraft {
+export function createDraft(target: () => DraftTarget) {
   let edit: { readonly original: string; text: string; steps: unknown[] | null } | null = null;
   const saveSoon = debounce(save, DEBOUNCE_MS);
   let release: Dispose | null = null;
@@ -64,7 +58,7 @@ export function createDraft(target: () => DraftTarget): FieldDraft {
   }
 
   return {
-    type: (text) => {
+    type: (text: string): void => {
       const { value, autosave } = target();
       edit ??= { original: value, text, steps: null };
       edit.text = text.trim();
@@ -73,7 +67,8 @@ export function createDraft(target: () => DraftTarget): FieldDraft {
       if (autosave && edit.text !== '') saveSoon();
       else saveSoon.cancel();
     },
-    commit: () => {
+    /** Ends the edit, or returns why the text was refused. */
+    commit: (): string | null => {
       const { autosave, onCommit } = target();
       const problem = autosave ? save() : edit && onCommit(edit.text);
       if (typeof problem === 'string') return problem;
@@ -81,7 +76,8 @@ export function createDraft(target: () => DraftTarget): FieldDraft {
       edit = null;
       return null;
     },
-    cancel: () => {
+    /** Ends the edit, and takes back what was autosaved. */
+    cancel: (): void => {
       revert();
       settle();
       edit = null;

@@ -10,13 +10,7 @@ import { withBlockAt } from '../../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 import { usePlan } from '../plan-context.tsx';
 
-export interface BlockActs {
-  /** `index` counts the blocks of the day without this one. */
-  readonly move: (day: DayId, block: BlockId, index: number) => void;
-  readonly remove: (block: BlockId, name: string) => void;
-}
-
-export function useBlockActs(): BlockActs {
+export function useBlockActs() {
   const { doc, read, undoable } = usePlan();
   return useMemo(() => {
     const put = (block: BlockId, index: number | null, act: () => boolean) => {
@@ -33,10 +27,11 @@ export function useBlockActs(): BlockActs {
       }, LOCAL);
     };
     return {
-      move: (day, block, index) => {
+      /** `index` counts the blocks of the day without this one. */
+      move: (day: DayId, block: BlockId, index: number): void => {
         put(block, index, () => moveBlock(doc, block, { day, index }));
       },
-      remove: (block, name) =>
+      remove: (block: BlockId, name: string) =>
         undoable(t('plan.deleted', { name }), () => put(block, null, () => removeBlock(doc, block))),
     };
   }, [doc, read, undoable]);

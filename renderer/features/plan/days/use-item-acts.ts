@@ -20,16 +20,7 @@ import { shiftStarts } from '../logic/shift-starts.ts';
 import { usePlan } from '../plan-context.tsx';
 import { focusBeside } from './row-keys.ts';
 
-export interface ItemActs {
-  readonly duplicate: (items: readonly ItemId[]) => void;
-  readonly cancel: (items: readonly ItemId[], reason: string) => void;
-  readonly restore: (items: readonly ItemId[]) => void;
-  readonly remove: (items: readonly ItemId[]) => void;
-  /** Minutes; negative is earlier. Returns why nothing was moved. */
-  readonly shift: (items: readonly ItemId[], by: number) => string | null;
-}
-
-export function useItemActs(): ItemActs {
+export function useItemActs() {
   const { doc, newId, read, undoable } = usePlan();
   return useMemo(() => {
     const nameOf = (items: readonly ItemId[]) => {
@@ -44,7 +35,7 @@ export function useItemActs(): ItemActs {
         return items.filter(act);
       }, LOCAL);
     return {
-      duplicate: (items) => {
+      duplicate: (items: readonly ItemId[]): void => {
         const last = items.at(-1);
         const at = last ? findPlace(read().days, last) : null;
         const copies = doc.transact(() => {
@@ -55,20 +46,20 @@ export function useItemActs(): ItemActs {
         }, LOCAL);
         announce(t('plan.status.duplicated', { name: nameOf(copies) }));
       },
-      cancel: (items, reason) => {
+      cancel: (items: readonly ItemId[], reason: string): void => {
         const { days } = read();
         const pins = pinsAfterMove(days, withCancelled(days, items, reason), []);
         const name = nameOf(items);
         const done = each(pins, items, (item) => cancelItem(doc, item, reason));
         if (done.length > 0) announce(t('plan.status.cancelled', { name }));
       },
-      restore: (items) => {
+      restore: (items: readonly ItemId[]): void => {
         const { days } = read();
         const pins = pinsAfterMove(days, withCancelled(days, items, null), items);
         const done = each(pins, items, (item) => restoreItem(doc, item));
         if (done.length > 0) announce(t('plan.status.restored', { name: nameOf(done) }));
       },
-      remove: (items) => {
+      remove: (items: readonly ItemId[]): void => {
         const focusNext = focusBeside(items);
         const { days } = read();
         const pins = pinsAfterMove(days, withoutItems(days, items), []);
@@ -78,7 +69,8 @@ export function useItemActs(): ItemActs {
         );
         focusNext();
       },
-      shift: (items, by) => {
+      /** Minutes; negative is earlier. Returns why nothing was moved. */
+      shift: (items: readonly ItemId[], by: number): string | null => {
         const { days, meta } = read();
         const lines = items.filter((item) => !findPlace(days, item)?.round);
         const [first] = lines;

@@ -31,22 +31,10 @@ import { useRun } from '../run-context.tsx';
 import { useRoom } from './room-context.tsx';
 import { isHere, presencesIn, type Sitting } from './sitting.ts';
 
-export interface Taking {
-  readonly presencesOf: (person: Person) => readonly Presence[];
-  readonly isHere: (person: Person) => boolean;
-  /** Says that they are here, or, for one who is, that they leave. */
-  readonly toggle: (person: Person) => void;
-  /** Those of the lists, and names that are on none. */
-  readonly allHere: (people: readonly Person[], names: readonly string[]) => void;
-  /** Somebody who is on no list: a guest for `item`, or an attendee. */
-  readonly newcomer: (name: string, item: ItemId | null) => void;
-  readonly setTimes: (person: Person, typed: TypedTimes) => void;
-  readonly setNote: (person: Person, note: string) => void;
-  readonly edit: (person: Person, patch: PersonFields) => void;
-}
+export type Taking = ReturnType<typeof useTaking>;
 
 /** `since` is the moment that first ticks count from; `null` is now. */
-export function useTaking(sitting: Sitting, since: Instant | null): Taking {
+export function useTaking(sitting: Sitting, since: Instant | null) {
   const { doc, sync } = useOpenMeeting();
   const { newId } = useServices();
   const { times } = useRun();
@@ -101,8 +89,9 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
 
   return {
     presencesOf,
-    isHere: (person) => isHere(presencesOf(person), sitting),
-    toggle: (person) => {
+    isHere: (person: Person): boolean => isHere(presencesOf(person), sitting),
+    /** Says that they are here, or, for one who is, that they leave. */
+    toggle: (person: Person): void => {
       if (isHere(presencesOf(person), sitting)) {
         if (sitting.state === 'over') wasAway(person);
         else go(person);
@@ -111,7 +100,8 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
       doc.transact(() => come(person, countVotes(doc)), LOCAL);
       announce(t('people.arrived', { name: person.name }));
     },
-    allHere: (people, names) => {
+    /** Those of the lists, and names that are on none. */
+    allHere: (people: readonly Person[], names: readonly string[]): void => {
       doc.transact(() => {
         const votes = countVotes(doc);
         for (const person of people) come(person, votes);
@@ -119,12 +109,13 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
       }, LOCAL);
       announce(t('people.markedPresent', { count: people.length + names.length }));
     },
-    newcomer: (name, item) => {
+    /** Somebody who is on no list: a guest for `item`, or an attendee. */
+    newcomer: (name: string, item: ItemId | null): void => {
       doc.transact(() => add(name, item), LOCAL);
       announce(t('people.arrived', { name }));
     },
-    setTimes: (person, typed) => record(person, (now) => retime(now, typed)),
-    setNote: (person, note) => record(person, (now) => now.map((one) => ({ ...one, note }))),
-    edit: (person, patch) => editPerson(doc, person.id, patch),
+    setTimes: (person: Person, typed: TypedTimes) => record(person, (now) => retime(now, typed)),
+    setNote: (person: Person, note: string) => record(person, (now) => now.map((one) => ({ ...one, note }))),
+    edit: (person: Person, patch: PersonFields) => editPerson(doc, person.id, patch),
   };
 }

@@ -13,15 +13,8 @@ const SHOWN_FOR = 12_000;
 const TICK = 500;
 const ORDER: readonly SyncStrip['kind'][] = ['offline', 'merged', 'dropped', 'version'];
 
-export interface ShownStrip {
-  readonly strip: SyncStrip | null;
-  /** The time stands still while the strip is hovered or has the focus. */
-  readonly hold: (held: boolean) => void;
-  readonly close: () => void;
-}
-
 /** The strip that is due, by what happens to the room while it is on screen. */
-export function useSyncStrip(): ShownStrip {
+export function useSyncStrip() {
   const { sync, doc, meeting } = useOpenMeeting();
   const [due, setDue] = useState<readonly { readonly strip: SyncStrip; readonly left: number }[]>([]);
   const held = useRef(false);
@@ -69,6 +62,7 @@ export function useSyncStrip(): ShownStrip {
   const strip =
     due.map((entry) => entry.strip).toSorted((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))[0] ??
     null;
+  /** The time stands still while the strip is hovered or has the focus. */
   const hold = useCallback((now: boolean) => {
     held.current = now;
   }, []);

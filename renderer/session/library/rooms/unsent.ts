@@ -4,12 +4,7 @@
 import type * as Y from 'yjs';
 import { EXPIRED, LOADED, LOCAL, NUMBERED, PARTED, UPGRADE, WRITER } from '../../../../shared/doc/origins.ts';
 
-export interface Unsent {
-  readonly count: number;
-  /** Another computer has everything that is here. */
-  confirm(): void;
-  dispose(): void;
-}
+export type Unsent = ReturnType<typeof countUnsent>;
 
 export interface UnsentOptions {
   /** What earlier sessions left. */
@@ -36,7 +31,7 @@ export function isOwnEdit(origin: unknown, local: boolean): boolean {
   return local && !BOOKKEEPING.has(origin);
 }
 
-export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions): Unsent {
+export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions) {
   let count = carried;
   let typedAt = Number.NEGATIVE_INFINITY;
 
@@ -52,10 +47,11 @@ export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions): U
 
   doc.on('update', onUpdate);
   return {
-    get count() {
+    get count(): number {
       return count;
     },
-    confirm: () => {
+    /** Another computer has everything that is here. */
+    confirm: (): void => {
       if (count === 0) return;
       count = 0;
       onChange(0);

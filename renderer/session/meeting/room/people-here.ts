@@ -1,7 +1,7 @@
 // The list of people of one open meeting over time: who is here now, who was, and when somebody who came back had been
 // lost.
 
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import { type PeerColour, pickColour } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { SeenPerson } from '../../library/rooms/room-memory.ts';
@@ -16,18 +16,7 @@ export interface Apart {
   readonly wasAway: boolean;
 }
 
-export interface PeopleHere {
-  readonly store: StoreApi<People>;
-  update(facts: PeopleFacts): void;
-  /** The room was left: nobody is known any more. */
-  clear(): void;
-  /** Before this person came (back). */
-  apart(user: string): Apart;
-  /** Whoever is live counts as seen `now`. */
-  seen(now: Instant): readonly SeenPerson[];
-}
-
-export function followPeople(known: readonly SeenPerson[], now: Instant): PeopleHere {
+export function followPeople(known: readonly SeenPerson[], now: Instant) {
   let book: PeopleBook = recallPeople(known, now);
   const store = createStore<People>(() => ({ people: book.people }));
   let awayAt = now;
@@ -41,7 +30,7 @@ export function followPeople(known: readonly SeenPerson[], now: Instant): People
 
   return {
     store,
-    update: (facts) => {
+    update: (facts: PeopleFacts): void => {
       const before = new Map(book.people.map((person) => [person.user, person]));
       const next = nextPeople(book, facts);
       const { user, name, sessions } = facts;
@@ -58,15 +47,18 @@ export function followPeople(known: readonly SeenPerson[], now: Instant): People
         else if (!before.has(user)) lost.delete(user);
       }
     },
-    clear: () => {
+    /** The room was left: nobody is known any more. */
+    clear: (): void => {
       lost.clear();
       set(recallPeople([], now));
     },
-    apart: (user) => {
+    /** Before this person came (back). */
+    apart: (user: string): Apart => {
       const since = lost.get(user) ?? null;
       return { since, wasAway: since !== null && since <= awayAt };
     },
-    seen: (now) =>
+    /** Whoever is live counts as seen `now`. */
+    seen: (now: Instant): readonly SeenPerson[] =>
       book.people.map(({ user, name, liveness, lastSeen }) => ({
         user,
         name,

@@ -15,16 +15,7 @@ export interface Place {
   readonly item: ItemId | null;
 }
 
-export interface Presence {
-  setName(name: string): void;
-  setColour(colour: PeerColour | undefined): void;
-  setPlace(place: Place): void;
-  setCaret(caret: Caret | null): void;
-  noteTyping(): void;
-  /** Whether anybody is there. When somebody comes, all that was held back is said. */
-  setHeard(heard: boolean): void;
-  dispose(): void;
-}
+export type Presence = ReturnType<typeof createPresence>;
 
 export interface PresenceOptions {
   readonly identity: Identity;
@@ -38,7 +29,7 @@ const TYPING_FOR = 3_000;
 export function createPresence(
   awareness: Pick<Awareness, 'setLocalState'>,
   { identity, name, place }: PresenceOptions,
-): Presence {
+) {
   let state: PresenceState = { ...identity, name, ...place, typing: false, caret: null };
   let heard = false;
   let saidAt = Number.NEGATIVE_INFINITY;
@@ -61,32 +52,33 @@ export function createPresence(
   awareness.setLocalState({ ...writePresence(state) });
 
   return {
-    setName: (next) => {
+    setName: (next: string): void => {
       if (next !== state.name) change({ name: next });
     },
-    setColour: (colour) => {
+    setColour: (colour: PeerColour | undefined): void => {
       if (colour !== state.colour) change({ colour });
     },
-    setPlace: (next) => {
+    setPlace: (next: Place): void => {
       if (next.view !== state.view || next.item !== state.item) change(next);
     },
-    setCaret: (caret) => {
+    setCaret: (caret: Caret | null): void => {
       if (sameCaret(caret, state.caret)) return;
       state = { ...state, caret };
       const wait = saidAt + CARET_EVERY - performance.now();
       if (wait <= 0) say();
       else sayLater.after(wait);
     },
-    noteTyping: () => {
+    noteTyping: (): void => {
       stopTyping();
       if (!state.typing) change({ typing: true });
     },
-    setHeard: (next) => {
+    /** Whether anybody is there. When somebody comes, all that was held back is said. */
+    setHeard: (next: boolean): void => {
       const come = next && !heard;
       heard = next;
       if (come) say();
     },
-    dispose: () => {
+    dispose: (): void => {
       sayLater.cancel();
       stopTyping.cancel();
     },

@@ -21,31 +21,13 @@ export interface SteadyClockOptions {
   readonly memory?: { read(): ClockMemory | null; write(memory: ClockMemory | null): void };
 }
 
-export interface SteadyClock {
-  /** The system clock; while the timer runs, as if nobody had set it. */
-  now(): number;
-  offset(): number;
-  /** Monotonic milliseconds that include sleeps. */
-  elapsed(): number;
-  /** How often the system clock has jumped. */
-  jumps(): number;
-  /** Takes over the time of the room. */
-  set(time: number): void;
-  /** `pressed`: the timer's latest press, `null` while nothing runs. `isOwn`: it was made by this clock. */
-  setTimer(pressed: number | null, isOwn: boolean): void;
-  /** The time that it is at least: the running timer's latest press. */
-  floor(): number;
-  isIdle(): boolean;
-  /** Whether the running timer was stamped by this clock, or by one that this has been set to. */
-  isSource(): boolean;
-  markSource(): void;
-}
+export type SteadyClock = ReturnType<typeof createSteadyClock>;
 
 /** Less is taken for jitter: some browsers round their clocks. */
 export const JUMP = 2_000;
 const REMEMBER_EVERY = 15_000;
 
-export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions): SteadyClock {
+export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions) {
   let saved = memory?.read() ?? null;
   let offset = saved?.offset ?? 0;
   let isSource = saved?.isSource ?? false;
@@ -84,6 +66,7 @@ export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions): S
     memory?.write(saved);
   }
 
+  /** The system clock; while the timer runs, as if nobody had set it. */
   function now(): number {
     const time = read();
     if (isIdle) return time;
@@ -94,24 +77,28 @@ export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions): S
 
   return {
     now,
-    offset: () => {
+    offset: (): number => {
       now();
       return isIdle ? 0 : offset;
     },
-    elapsed: () => {
+    /** Monotonic milliseconds that include sleeps. */
+    elapsed: (): number => {
       read();
       return mono() + slept;
     },
-    jumps: () => {
+    /** How often the system clock has jumped. */
+    jumps: (): number => {
       read();
       return jumps;
     },
-    set: (time) => {
+    /** Takes over the time of the room. */
+    set: (time: number): void => {
       const system = read();
       offset = time - system;
       remember(time);
     },
-    setTimer: (pressed, isOwn) => {
+    /** `pressed`: the timer's latest press, `null` while nothing runs. `isOwn`: it was made by this clock. */
+    setTimer: (pressed: number | null, isOwn: boolean): void => {
       read();
       if (isIdle !== (pressed === null)) offset = 0;
       isIdle = pressed === null;
@@ -121,10 +108,12 @@ export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions): S
       saved = null;
       memory?.write(null);
     },
-    floor: () => floor,
-    isIdle: () => isIdle,
-    isSource: () => isSource,
-    markSource: () => {
+    /** The time that it is at least: the running timer's latest press. */
+    floor: (): number => floor,
+    isIdle: (): boolean => isIdle,
+    /** Whether the running timer was stamped by this clock, or by one that this has been set to. */
+    isSource: (): boolean => isSource,
+    markSource: (): void => {
       isSource = !isIdle;
     },
   };

@@ -4,18 +4,12 @@ import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 
-export interface Ticker {
-  /** The time of the last tick: everything on screen speaks of the same moment. */
-  readonly read: () => Instant;
-  readonly subscribe: (listener: () => void) => Dispose;
-  /** Seconds are counted from this moment: a tick comes as each begins, on all screens at once. */
-  readonly countFrom: (moment: Instant) => void;
-}
+export type Ticker = ReturnType<typeof createTicker>;
 
 const SECOND = 1_000;
 
 /** One look a second and none between: an idle window rests. */
-export function createTicker(now: () => Instant): Ticker {
+export function createTicker(now: () => Instant) {
   let at = now();
   let from = 0 as Instant;
   const nextTick = debounce(() => tick());
@@ -32,8 +26,9 @@ export function createTicker(now: () => Instant): Ticker {
   };
 
   return {
-    read: () => at,
-    subscribe: (listener) => {
+    /** The time of the last tick: everything on screen speaks of the same moment. */
+    read: (): Instant => at,
+    subscribe: (listener: () => void): Dispose => {
       listeners.add(listener);
       if (!nextTick.isPending()) {
         at = now();
@@ -44,7 +39,8 @@ export function createTicker(now: () => Instant): Ticker {
         if (listeners.size === 0) nextTick.cancel();
       };
     },
-    countFrom: (moment) => {
+    /** Seconds are counted from this moment: a tick comes as each begins, on all screens at once. */
+    countFrom: (moment: Instant): void => {
       if (moment === from) return;
       from = moment;
       if (nextTick.isPending()) tick();
