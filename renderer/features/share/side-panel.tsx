@@ -13,7 +13,7 @@ export function SidePanel(props: {
   readonly title: string;
   readonly onClose: () => void;
   /** Beside the title. */
-  readonly aside?: ReactNode;
+
   readonly children: ReactNode;
 }) {
   const { title, onClose } = props;
@@ -37,7 +37,7 @@ export function SidePanel(props: {
     >
       <div className={styles.head}>
         <h2 id={id}>{title}</h2>
-        {props.aside}
+
         <IconButton label={t('common.close')} icon={<X size={16} />} hideTooltip onPress={onClose} />
       </div>
       <div className={styles.body}>{props.children}</div>

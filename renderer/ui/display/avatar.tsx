@@ -17,7 +17,6 @@ export interface AvatarProps {
   /** '' for who gave none. */
   readonly name: string;
   readonly size?: 'sm' | 'md' | 'lg' | undefined;
-  readonly labelled?: boolean | undefined;
   /** Among people who are here together; without it, the name gives the colour. */
   readonly mark?: PeerMark | undefined;
   /** Not surely here: without the colour. */
@@ -27,13 +26,13 @@ export interface AvatarProps {
   readonly className?: string | undefined;
 }
 
-/** Initials on the person's colour, or the sign of a person. Decoration beside a written name; alone, `labelled` gives it the name. */
+/** Initials on the person's colour, or the sign of a person. Decoration beside a written name. */
 export function Avatar(props: AvatarProps) {
   const { name, size = 'md', mark } = props;
   const present = useContext(PresentColours).get(name);
   return (
     <span
-      {...(props.labelled ? { role: 'img', 'aria-label': shownName(name) } : { 'aria-hidden': true })}
+      aria-hidden
       title={shownName(name)}
       className={cx(
         styles.avatar,

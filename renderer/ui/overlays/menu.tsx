@@ -29,10 +29,9 @@ export interface MenuEntry {
 type MenuEntries = readonly MenuEntry[] | (() => readonly MenuEntry[]);
 
 export interface MenuButtonProps {
-  /** The button's name. Seen as text unless there is an icon; `showLabel` shows both. */
+  /** The button's name. Seen as text unless there is an icon. */
   readonly label: string;
   readonly icon?: ReactNode;
-  readonly showLabel?: boolean | undefined;
   readonly items: MenuEntries;
   readonly variant?: ButtonVariant | undefined;
   readonly size?: ButtonSize | undefined;
@@ -42,7 +41,7 @@ export interface MenuButtonProps {
 
 export function MenuButton(props: MenuButtonProps) {
   const { label, icon, items, size = 'md' } = props;
-  const textual = !icon || props.showLabel;
+  const textual = !icon;
   const variant = props.variant ?? (textual ? 'secondary' : 'quiet');
   return (
     <MenuTrigger>

@@ -17,8 +17,6 @@ import { useRunCommands } from '../controls/use-run-commands.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
 
-const ICON = { size: 16, strokeWidth: 1.75 } as const;
-
 /** The controls: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls() {
   const { state, days, live, next, readOnly, controls } = useRun();
@@ -33,7 +31,7 @@ export function ClockControls() {
           variant="quiet"
           isDisabled={readOnly}
           className={styles.wide}
-          icon={<Play {...ICON} />}
+          icon={<Play />}
           onPress={controls.next}
         >
           <span className={styles.mainName}>{t('run.startNamed', { title: shownTitle(next.item) })}</span>
@@ -42,7 +40,7 @@ export function ClockControls() {
       {state.item !== null && (
         <Button
           isDisabled={readOnly}
-          icon={paused ? <Play {...ICON} /> : <Pause {...ICON} />}
+          icon={paused ? <Play /> : <Pause />}
           className={isTimed ? undefined : styles.wide}
           onPress={controls.pauseOrResume}
         >
@@ -66,7 +64,7 @@ export function ClockControls() {
       {state.phase !== 'before' && (
         <MenuButton
           label={t('run.moreControls')}
-          icon={<Ellipsis {...ICON} />}
+          icon={<Ellipsis />}
           variant="secondary"
           isDisabled={readOnly}
           items={acts.map(({ id, label, keys, run }) => ({
@@ -90,7 +88,7 @@ export function MainPress(props: { readonly short?: boolean }) {
     const look = leads && cx(button.primary, !props.short && button.lg);
     return (
       <Link href={`/m/${id}/publish/send`} className={cx(button.button, look, !props.short && styles.main)}>
-        <Send {...ICON} />
+        <Send />
         <span>{t('run.send')}</span>
       </Link>
     );
@@ -98,10 +96,10 @@ export function MainPress(props: { readonly short?: boolean }) {
   const isLive = state.item !== null;
   if (!isLive && !next) return null;
   const [icon, verb] = !isLive
-    ? ([<Play key="start" {...ICON} />, t('run.start')] as const)
+    ? ([<Play key="start" />, t('run.start')] as const)
     : next
-      ? ([<StepForward key="next" {...ICON} />, t('run.next')] as const)
-      : ([<Square key="end" {...ICON} />, t('run.endShort')] as const);
+      ? ([<StepForward key="next" />, t('run.next')] as const)
+      : ([<Square key="end" />, t('run.endShort')] as const);
   const yieldsToResume = props.short && state.phase === 'paused';
   const named = next
     ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })

@@ -125,21 +125,21 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
       ))}
       {item.presenterNote && <li>{item.presenterNote}</li>}
       {item.cancelled !== null && (
-        <Fact icon={<CircleSlash {...ICON} />}>
+        <Fact icon={<CircleSlash />}>
           {item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled')}
         </Fact>
       )}
       {planned && start === null && (
-        <Fact icon={<Clock {...ICON} />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
+        <Fact icon={<Clock />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
       )}
       {start !== null && (
-        <Fact icon={<Play {...ICON} />}>
+        <Fact icon={<Play />}>
           {run && !isLive
             ? t('run.startedAndEnded', { start, end: held.time(run.end) })
             : t('run.startedAt', { start })}
         </Fact>
       )}
-      {item.confidential && <Fact icon={<Lock {...ICON} />}>{t('run.confidential')}</Fact>}
+      {item.confidential && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
       {[...new Set([...item.tickets, ...named])].map((ticket) => (
         <li key={ticket}>
@@ -165,14 +165,12 @@ function StartThis({ found }: { readonly found: FoundItem }) {
   const again = state.done.has(item.id);
   return (
     <li>
-      <Button size="sm" icon={<Play {...ICON} size={14} />} onPress={() => controls.start(item.id)}>
+      <Button size="sm" icon={<Play size={14} />} onPress={() => controls.start(item.id)}>
         {again ? t('run.resumeItem') : state.item === null ? t('run.startItem') : t('run.moveToItem')}
       </Button>
     </li>
   );
 }
-
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 function Fact(props: { readonly icon: ReactNode; readonly children: ReactNode }) {
   return (

@@ -3,7 +3,6 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { callsOf } from '../../../session/meeting/run/calls.ts';
-import { Avatar } from '../../../ui/display/avatar.tsx';
 import styles from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
@@ -36,12 +35,7 @@ export function NextToSpeak() {
       </div>
       <ul>
         {speakers.map((person) => (
-          <PersonLine
-            key={person.id}
-            name={person.name}
-            note={noteOf(person)}
-            avatar={<Avatar name={person.name} />}
-          />
+          <PersonLine key={person.id} name={person.name} note={noteOf(person)} />
         ))}
       </ul>
     </section>

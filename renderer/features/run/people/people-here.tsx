@@ -8,7 +8,6 @@ import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../../session/me
 import { useIsUnrecorded } from '../../../session/meeting/people/use-is-unrecorded.ts';
 import { isPresent } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Avatar } from '../../../ui/display/avatar.tsx';
 import styles from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
@@ -99,7 +98,7 @@ function ExpectedPeople(props: {
       </div>
       <ul>
         {expected.slice(0, rest > 1 ? most : expected.length).map(({ person, part }) => (
-          <PersonLine key={person.id} name={person.name} note={part} avatar={<Avatar name={person.name} />} />
+          <PersonLine key={person.id} name={person.name} note={part} />
         ))}
       </ul>
       {rest > 1 && <p className={styles.rest}>{t('people.andOthers', { count: rest })}</p>}
