@@ -13,23 +13,16 @@ import { cx } from '../cx.ts';
 import { useUnsubmitted } from '../editing/use-draft.ts';
 import field from './field.module.css';
 import styles from './list-box.module.css';
+import type { SelectProps } from './select.tsx';
 import { type Choice, ChoiceItem } from './select.tsx';
 
-export interface ComboBoxProps<Id extends string> {
-  readonly label: string;
-  readonly hideLabel?: boolean | undefined;
-  readonly items: readonly Choice<Id>[];
+export interface ComboBoxProps<Id extends string> extends Omit<SelectProps<Id>, 'onChange' | 'size'> {
   /** Finds what is typed, best first; without it, what has it in its label. */
   readonly search?: ((typed: string) => readonly Choice<Id>[]) | undefined;
-  readonly value: Id | null;
   readonly onChange: (id: Id | null) => void;
   /** Text that is none of the choices; without it only choices are taken. */
   readonly onText?: ((text: string) => void) | undefined;
-  readonly placeholder?: string | undefined;
   readonly description?: string | undefined;
-  readonly isDisabled?: boolean | undefined;
-  readonly autoFocus?: boolean | undefined;
-  readonly className?: string | undefined;
 }
 
 /** A list that is searched by typing: zones, people. Enter takes the best result of `search`, else the only match. */

@@ -1,16 +1,11 @@
 import { Switch as RacSwitch } from 'react-aria-components/Switch';
 import { cx } from '../cx.ts';
+import type { CheckboxProps } from './checkbox.tsx';
 import styles from './switch.module.css';
 
-export function Switch(props: {
-  readonly label: string;
-  readonly hideLabel?: boolean | undefined;
-  readonly description?: string | undefined;
-  readonly checked: boolean;
-  readonly onChange: (checked: boolean) => void;
-  readonly isDisabled?: boolean | undefined;
-  readonly className?: string | undefined;
-}) {
+export function Switch(
+  props: Omit<CheckboxProps, 'indeterminate' | 'isRound'> & { readonly description?: string | undefined },
+) {
   return (
     <RacSwitch
       {...(props.hideLabel && { 'aria-label': props.label })}

@@ -8,7 +8,9 @@ import styles from './pdf-view.module.css';
 export interface PdfViewProps {
   readonly bytes: Blob;
   readonly name: string;
+  /** 1 is as large as there is room. */
   readonly zoom: number;
+  /** Takes a sentence for the user: why it cannot be shown, and what to do. */
   readonly onProblem: (problem: string) => void;
   /** Beside a form: it leaves the focus where it is, and pages keep about their real size. */
   readonly embedded?: boolean;

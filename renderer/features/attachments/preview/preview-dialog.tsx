@@ -12,6 +12,7 @@ import { useListen } from '../../../stores/listen.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { preloadPdfJs } from '../../../ui/pdf/pdf.ts';
+import type { PdfViewProps } from '../../../ui/pdf/pdf-view.tsx';
 import { PdfView } from '../../../ui/pdf/pdf-view.tsx';
 import { useFileActs } from '../use-file-acts.ts';
 import { useWhereabouts } from '../use-whereabouts.ts';
@@ -164,7 +165,7 @@ function Shown({ file, zoom }: { readonly file: Attachment; readonly zoom: numbe
 }
 
 /** An image as large as there is room, or larger. */
-function ImageView({ bytes, name, zoom, onProblem }: ViewProps) {
+function ImageView({ bytes, name, zoom, onProblem }: PdfViewProps) {
   const [url, setUrl] = useState('');
   const [fitting, setFitting] = useState(0);
   const isFit = zoom === 1 || fitting === 0;
@@ -190,13 +191,4 @@ function ImageView({ bytes, name, zoom, onProblem }: ViewProps) {
       )}
     </section>
   );
-}
-
-interface ViewProps {
-  readonly bytes: Blob;
-  readonly name: string;
-  /** 1 is as large as there is room. */
-  readonly zoom: number;
-  /** Takes a sentence for the user: why it cannot be shown, and what to do. */
-  readonly onProblem: (problem: string) => void;
 }

@@ -1,12 +1,9 @@
 // A pasted column of names, or a table of them, becomes people: "Ruya Aydin <r@x.org>", "Ben Osei, Archive",
 // "- Ines Maur (guest)", cells between tabs. Reads only; the caller shows what was understood before adding it.
 
-export interface PastedPerson {
-  readonly name: string;
-  readonly email: string;
-  readonly organisation: string;
-  readonly role: string;
-}
+import type { Person } from '../../../../shared/domain/meeting.ts';
+
+export type PastedPerson = Pick<Person, 'name' | 'email' | 'organisation' | 'role'>;
 
 const EMAIL = /<?([^\s<>,;()]+@[^\s<>,;()]+\.[^\s<>,;()]+)>?/;
 const HEADER = /^(?:full |first )?names?$|^attendees?$|^participants?$|^people$/i;

@@ -3,20 +3,13 @@
 
 import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
 import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
-import type { PersonId } from '../../../../shared/domain/ids.ts';
-import type { ItemKind, Person } from '../../../../shared/domain/meeting.ts';
+import type { AgendaItem, ItemKind, Person } from '../../../../shared/domain/meeting.ts';
 import { isLength } from '../../../../shared/domain/plan/estimate.ts';
 import { type TimeOfDay, timeOfDay } from '../../../../shared/domain/time.ts';
 import { type Mentions, readMentions } from './mentions.ts';
 
-export interface QuickEntry extends Pick<Mentions, 'newPeople' | 'unclear'> {
-  readonly kind: ItemKind;
-  readonly start: TimeOfDay | null;
-  readonly duration: string;
-  readonly title: string;
-  readonly presenters: readonly PersonId[];
-  readonly tickets: readonly string[];
-}
+export type QuickEntry = Pick<Mentions, 'newPeople' | 'unclear'> &
+  Pick<AgendaItem, 'kind' | 'start' | 'duration' | 'title' | 'presenters' | 'tickets'>;
 
 const TIME = String.raw`\d{1,2}[:.h]\d{2}(?:\s?[ap]m)?|\d{1,2}\s?[ap]m`;
 const BARE_TIME = String.raw`${TIME}|\d{1,2}`;

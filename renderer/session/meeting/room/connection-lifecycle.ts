@@ -8,15 +8,13 @@ import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { Host } from '../../../platform/host.ts';
 import type { RelayService } from '../../access/relay-service.ts';
 import type { ReplicaOptions } from '../../access/replica.ts';
-import type { FollowedFiles } from '../../library/files/files.ts';
 import { sameInvite, sameRelays } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
-import type { Caret, MeetingSync, Merge, Room } from '../../sync-types.ts';
+import type { Caret, MeetingSync, Room } from '../../sync-types.ts';
 import { whenIdle } from '../../when-idle.ts';
-import type { Connection, Connector } from './connection.ts';
+import type { Connection, ConnectionOptions, Connector } from './connection.ts';
 import { fetchConnection } from './connection-code.ts';
 import type { Place } from './presence.ts';
-import type { RoomClock } from './room-clock.ts';
 import type { StatusMonitor } from './status-monitor.ts';
 
 export interface ConnectionLifecycle
@@ -31,21 +29,16 @@ export interface ConnectionLifecycle
   close(): Promise<void>;
 }
 
-export interface ConnectionLifecycleOptions {
+export interface ConnectionLifecycleOptions
+  extends Pick<ConnectionOptions, 'session' | 'clock' | 'files' | 'newId' | 'beforeMerge' | 'onMerge'> {
   readonly source: Pick<ReplicaOptions, 'stored' | 'meeting'>;
   readonly relays: RelayService | undefined;
   readonly me: Me;
-  readonly session: string;
   readonly room: StoreApi<{ readonly room: Room | null }>;
   readonly host: Host;
-  readonly clock: RoomClock;
-  readonly files: Pick<FollowedFiles, 'connect'>;
-  readonly newId: () => string;
   readonly monitor: Pick<StatusMonitor, 'connected' | 'paused' | 'changed' | 'unsent' | 'apart' | 'remember'>;
   /** Nothing of the meeting is here yet. */
   readonly waiting: () => boolean;
-  readonly beforeMerge: () => void;
-  readonly onMerge: (merge: Merge) => void;
   /** Why no connection could be made. */
   readonly onFailure: (words: string) => void;
 }
