@@ -119,7 +119,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   newLine: { weight: 5, run: (peer, word) => toEnd(peer).press('Enter').type(word()) },
   backspaceAtStart: { weight: 4, run: (peer) => toStart(peer).press('Backspace') },
   joinNext: { weight: 4, run: (peer) => toEnd(peer).press('Delete') },
-  leaveList: { weight: 2, run: (peer) => toEnd(peer).press('Enter', 'Enter') },
+  leaveList: { weight: 2, run: (peer, word) => toEnd(peer).press('Enter', 'Enter').type(word()) },
   restartNumbers: { weight: 2, run: (peer) => peer.editor.commands.command(toggleNumbering) },
   pasteLines: {
     weight: 1,
