@@ -23,8 +23,10 @@ export async function measurePresses(
   await page.evaluate(watchPresses, type);
   const times: PressTimes[] = [];
   for (const press of presses) {
+    // On a busy machine the press can overtake the question below.
+    await page.evaluate(() => void Reflect.set(window, 'pressed', Reflect.get(window, 'nextPress')()));
     // Asked for before the press: a question that comes while the page works on it would be measured too.
-    const next = page.evaluate(() => Reflect.get(window, 'nextPress')());
+    const next = page.evaluate(() => Reflect.get(window, 'pressed'));
     await press();
     // The next one waits for the frame of this one: what is measured is a press, not a queue of them.
     times.push(await next);
