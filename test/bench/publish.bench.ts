@@ -1,9 +1,9 @@
 // The command line's PDF beside the release's: whole processes, in turn, on the sample meeting and on ten times its days.
 // QUORUM_BENCH_MEETING names another meeting to use; QUORUM_BENCH_QUICK makes one run of the sample alone.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { type Bench, type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';
@@ -11,7 +11,7 @@ import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { pagesOf } from '../cli/pdf-reading.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'c126677e';
+const RELEASE = '881e2861';
 const REPORT_MEMORY =
   'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
 
@@ -20,15 +20,15 @@ export const bench: Bench = async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-bench-'));
   try {
     const [sample, tenfold] = [join(folder, 'sample.json'), join(folder, 'tenfold.json')];
-    convert(
-      ROOT,
-      process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json'),
-      sample,
-    );
+    const given =
+      process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json');
+    const page = join(folder, basename(given));
+    copyFileSync(given, page);
+    convert(ROOT, page, sample);
     writeFileSync(tenfold, JSON.stringify(repeated(JSON.parse(readFileSync(sample, 'utf8')), 10)));
-    if (process.env.QUORUM_BENCH_QUICK) return compare('sample', sample, 1, release);
+    if (process.env.QUORUM_BENCH_QUICK) return compare('sample', page, 1, release);
     return [
-      ...compare('sample', sample, 5, release),
+      ...compare('sample', page, 5, release, 0.7),
       ...compare('ten times the sample', tenfold, 3, release),
     ];
   } finally {
@@ -36,7 +36,13 @@ export const bench: Bench = async () => {
   }
 };
 
-function compare(name: string, input: string, runs: number, release: string): readonly BenchResult[] {
+function compare(
+  name: string,
+  input: string,
+  runs: number,
+  release: string,
+  goal = 1.2,
+): readonly BenchResult[] {
   const [oldPdf, newPdf] = [`${input}.old.pdf`, `${input}.new.pdf`];
   const pairs = Array.from({ length: runs }, () => ({
     before: convert(release, input, oldPdf),
@@ -48,7 +54,7 @@ function compare(name: string, input: string, runs: number, release: string): re
   return [
     figure(`PDF, ${name}: ${RELEASE}, ${pagesOf(oldPdf).length} pages`, median('before'), 's'),
     figure(`PDF, ${name}: now, ${pagesOf(newPdf).length} pages`, median('now'), 's'),
-    figure(`PDF, ${name}: time relative to ${RELEASE}`, median('now') / median('before'), 'ratio', 1.2),
+    figure(`PDF, ${name}: time relative to ${RELEASE}`, median('now') / median('before'), 'ratio', goal),
     figure(`PDF, ${name}: memory relative to ${RELEASE}`, memory, 'ratio', 1.2),
     figure(`PDF, ${name}: peak memory`, Math.max(...pairs.map(({ now }) => now.megabytes)), 'MB', 500),
   ];

@@ -13,13 +13,14 @@ import {
   launch,
   type Subject,
   storedBytes,
+  timeEnters,
   timeKeys,
   timeOpening,
   typeMinutes,
 } from './text/drive.ts';
 import { ITEMS, meetingJson } from './text/meeting.ts';
 
-const RELEASE = 'c126677e';
+const RELEASE = '881e2861';
 const SIZE = process.env.QUORUM_BENCH_SMOKE
   ? { items: 2, lines: 5, rounds: 1, keys: 3, typedLines: 4 }
   : { items: 36, lines: 50, rounds: 7, keys: 20, typedLines: 12 };
@@ -58,15 +59,17 @@ async function compare(release: Subject, current: Subject, upgraded: Subject): P
   // The first opening fills caches, and upgrades.
   for (const subject of [release, current, upgraded]) await timeOpening(subject, ITEMS.usual);
   for (let round = 0; round < SIZE.rounds; round += 1) {
-    for (const { subject, opening, usual, long } of [before, now, migrated]) {
+    for (const { subject, opening, usual, enter, long } of [before, now, migrated]) {
       opening.push(await timeOpening(subject, ITEMS.usual));
       usual.push(...(await timeKeys(subject, ITEMS.usual, SIZE.keys)));
+      enter.push(...(await timeEnters(subject, SIZE.keys / 5)));
       long.push(...(await timeKeys(subject, ITEMS.long, SIZE.keys)));
     }
   }
   const growth = ({ long, usual }: Samples): number => median(long) / median(usual);
   return [
     ...beside('keystroke, median', median(before.usual), median(now.usual), 'ms'),
+    ...beside('Enter, median', median(before.enter), median(now.enter), 'ms'),
     ...beside('opening, median', median(before.opening), median(now.opening), 'ms'),
     ...beside('stored size, imported', sizesBefore.imported, sizes.imported, 'bytes'),
     ...beside('stored size, typed with corrections', sizesBefore.typed, sizes.typed, 'bytes'),
@@ -78,9 +81,11 @@ async function compare(release: Subject, current: Subject, upgraded: Subject): P
   ];
 }
 
-type Samples = { readonly subject: Subject } & Readonly<Record<'opening' | 'usual' | 'long', number[]>>;
+type Samples = { readonly subject: Subject } & Readonly<
+  Record<'opening' | 'usual' | 'enter' | 'long', number[]>
+>;
 
-const samplesOf = (subject: Subject): Samples => ({ subject, opening: [], usual: [], long: [] });
+const samplesOf = (subject: Subject): Samples => ({ subject, opening: [], usual: [], enter: [], long: [] });
 const median = (values: readonly number[]): number => quantile(values, 0.5);
 
 /** `typed` is what the typing alone added. */

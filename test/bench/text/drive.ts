@@ -77,6 +77,17 @@ export async function timeKeys(subject: Subject, item: string, count: number): P
   return times.map(workOf);
 }
 
+/** The same for Enter behind a new sentence, which is when a line is read. Goes on where `timeKeys` ended. */
+export async function timeEnters({ page }: Subject, count: number): Promise<number[]> {
+  const times: number[] = [];
+  await page.keyboard.press('End');
+  for (let line = 0; line < count; line += 1) {
+    await page.keyboard.insertText(sentence(line));
+    times.push(...(await measurePresses(page, 'keydown', [() => page.keyboard.press('Enter')])).map(workOf));
+  }
+  return times;
+}
+
 /** Bullets with two corrected typos and a late insertion each; some are indented or made decisions afterwards. */
 export async function typeMinutes(subject: Subject, item: string, lines: number): Promise<void> {
   const { keyboard } = subject.page;
