@@ -53,7 +53,17 @@ function standIn(
 }
 
 function piecesOf(nodes: readonly HtmlNode[]): HtmlNode[][] {
-  return runsOf(hoist(nodes.map(withRest), isLifted), isLifted).filter((run) => !isBlank(run));
+  const runs = runsOf(hoist(nodes.map(withRest), isLifted), isLifted);
+  return runs
+    .map((run, i) => (isLifted(run[0]) ? run : fromLine(run, runs[i - 1]?.[0])))
+    .filter((run) => !isBlank(run));
+}
+
+/** What is left of a paragraph behind a lifted line begins at that line's end. */
+function fromLine([first, ...others]: readonly HtmlNode[], lifted?: HtmlNode): HtmlNode[] {
+  if (!isElement(first) || !isElement(lifted) || first.line >= lifted.line)
+    return first ? [first, ...others] : [];
+  return [{ ...first, line: lifted.line, children: fromLine(first.children, lifted) }, ...others];
 }
 
 /** What a list entry holds below a lifted line goes with that line, rather than becoming an entry itself. */

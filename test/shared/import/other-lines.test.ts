@@ -167,3 +167,12 @@ test.each([
   const result = await corrected(`# Club\n\n## Attendees\n\n${list}\n\n## Roof`, [['text', tick]]);
   expect(result).toMatchObject({ people, absent: ['Bo Ek'] });
 });
+
+test('a warning below a corrected line of its paragraph keeps its line number', async () => {
+  const text =
+    'Minutes\nDate: 5 May 2025\n\n1. Roof\nIt leaks.\nWall\nIt leans.\nAction: paint it\n\n2. Door\nIt sticks.';
+  const read = (corrections: Correction[]) => importDocument('a.txt', text, { corrections });
+  const wall = (await read([])).lines?.find((line) => line.text === 'Wall')?.id ?? '';
+  const { report } = await read([{ role: 'topic', by: 'id', values: [wall] }]);
+  expect(report.findings.find((finding) => finding.text === 'paint it')?.line).toBe(8);
+});
