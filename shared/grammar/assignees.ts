@@ -21,6 +21,9 @@ const NO_DUTY = new RegExp(`^${anyOf('noDuty')}\\b|\\?\\s*$`, 'i');
 const TOLD = new RegExp(`^${anyOf('told')}\\b`);
 const TOLD_DUTY = new RegExp(`${anyOf('toldDuty')}|\\)`);
 const [EVERYBODY, OFFICE] = [only(anyOf('everybody')), only(anyOf('office'))];
+const OBJECT = new RegExp(`^ ${anyOf('afterObject')}`, 'u');
+/** "Mr Becker" may be the husband of the only Becker on the list. */
+const BY_SURNAME = /^(?:Mrs?|Ms|Miss|Herr|Frau|Mme|Sra?)\.? \S+ (?!\p{Lu})/u;
 const ORDINARY = only(anyOf('ordinaryName'));
 /** "(AL)", "(owner: Ann)", and at the very end "– Ann", "Owner: Ann" and ". @ann". */
 const SIGNED = new RegExp(
@@ -81,7 +84,7 @@ export function readOwners(line: string, context: People): Head {
   const head = openingHead(line, context);
   const told = context.isLikely ? toldOwners(line, context, head) : null;
   if (told) return told;
-  if (head && !head.isGuess) return head.isSubject ? { ...head, end: 0 } : head;
+  if (head && !head.isGuess) return head.isSubject || BY_SURNAME.test(line) ? { ...head, end: 0 } : head;
   const enclosed = ENCLOSED.exec(line)?.[1];
   const first = enclosed
     ? readHead(enclosed, context)?.assignees
@@ -198,7 +201,9 @@ function leadingPeople(line: string, context: People, needsDuty = false): Head |
     if (isWord && !isPersonal(written) && !(assignees && /[^\0-~]/.test(written))) break;
     if (!assignees) continue;
     if (PASSIVE.test(after) && !written.startsWith('@')) break;
-    if (isWord && ORDINARY.test(written)) return { assignees, helpers: [], end: 0, isGuess: true };
+    const isUnsure =
+      (isWord && ORDINARY.test(written)) || (isBare && !written.startsWith('@') && OBJECT.test(after));
+    if (isUnsure) return { assignees, helpers: [], end: 0, isGuess: true };
     return { assignees, helpers: [], end, isSubject: isWord && !isTask };
   }
   return null;

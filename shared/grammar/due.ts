@@ -1,9 +1,12 @@
 // When an action item is due, by its words.
 
 import { addDays } from '../domain/calendar/zones.ts';
+import { LANGUAGES } from '../domain/language.ts';
 import type { CalendarDate } from '../domain/time.ts';
-import { findDeadline } from './date-words.ts';
+import { readDuty } from './assignees.ts';
+import { findDeadline, readDateWords } from './date-words.ts';
 import { findDates, nextDate, type ResolveDate, UNRESOLVED, type WrittenDate } from './dates.ts';
+import { sentenceStarts } from './motion-text.ts';
 import { anyOf } from './words.ts';
 
 export interface DueContext {
@@ -26,6 +29,8 @@ const NEEDS_MORE = / (?:is|are|was|were|be|on|for|before|around|the|ist|sind|am|
 /** The date says what the task is about. */
 const NOT_DUE =
   / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
+const SINCE = new RegExp(`\\b${anyOf('since')} ((?:\\S+ ){0,3}?\\S+) ?$`, 'i');
+const UNTIL = new RegExp(`^ ?${anyOf('until')}`, 'i');
 const AMOUNT = /\b(?:reduce|cut|increase|raise|lower)\b.* by \d\/\d\.?$/i;
 /** Where a deadline may end before its line does. */
 const PHRASE_END = new RegExp(
@@ -50,12 +55,29 @@ interface Due {
  * A date picked in a wiki (month by name) wins over one typed; ranges and dates inside sentences are none.
  */
 export function findDue(line: string, from: number, context: DueContext): Due | null {
-  const { from: meeting, resolve = UNRESOLVED } = context;
+  const { from: meeting, resolve = UNRESOLVED, isKnown = () => false } = context;
+  // In "Ann to sweep. Bo to lock up by Monday" the deadline is Bo's.
+  const other = sentenceStarts(line).find(
+    (start) => start > from && readDuty(line.slice(start), { isKnown }),
+  );
+  if (other) {
+    const own = findDue(line.slice(0, other).trimEnd(), from, context);
+    return own && { ...own, isInSentence: true };
+  }
   const dates = findDates(line)
     .filter((date) => date.index >= from && !date.range)
     .map((date) => dueAt(line, from, resolve(date), meeting))
     .filter((due) => due !== null);
-  return dates.findLast((due) => due.named) ?? dates.at(-1) ?? dueInWords(line, from, context);
+  const due = dates.findLast(({ named }) => named) ?? dates.at(-1) ?? dueInWords(line, from, context);
+  return due && !endsPeriod(line, due, meeting) ? due : null;
+}
+
+/** "Von Montag bis Freitag", but not "das Angebot von Müller bis Freitag". */
+function endsPeriod(line: string, { start }: Due, today: CalendarDate | null): boolean {
+  const first = SINCE.exec(line.slice(0, start))?.[1];
+  if (!first || !UNTIL.test(line.slice(start))) return false;
+  const isDay = today && readDateWords(first, { languages: LANGUAGES, today, earliest: today });
+  return Boolean(isDay) || /^[\d.]+$/.test(first) || findDates(first).length > 0;
 }
 
 function dueAt(line: string, from: number, date: WrittenDate, meeting: CalendarDate | null): Due | null {

@@ -1,5 +1,6 @@
 // The grammar of motions in running text: which sentence moves or seconds one, and who does.
 
+import { kindsOf } from './vote-clause.ts';
 import { anyOf, only, words } from './words.ts';
 
 export interface MotionText {
@@ -93,6 +94,25 @@ export function isNewMotion(line: string, isKnown: (name: string) => boolean): b
   const said = readMotionText(first, line, isKnown);
   if (!said?.hasWording || BARE_APPROVAL.test(first) || /\bamend|\?$/i.test(first)) return false;
   return said.mover !== undefined || MOTION.test(first);
+}
+
+const DESCRIBED = words(
+  `${anyOf('motion')} (${anyOf('about', 'reason', 'with', 'for')} .{3,200}?) ${anyOf('was', 'carried', 'lost', 'withdrawn', 'postponed')}`,
+);
+
+/** "The motion at the county AGM failed" tells of another one, unless it names a known person or something in `wording`. */
+export function isOtherMotion(
+  sentence: string,
+  wording: string,
+  isKnown: (name: string) => boolean,
+): boolean {
+  const described = BARE_APPROVAL.test(sentence.replace(/\b(?:the|this) /gi, ''))
+    ? null
+    : DESCRIBED.exec(sentence);
+  const own = (described?.[1]?.match(/\p{L}{3,}/gu) ?? []).filter((word) => kindsOf(word)[0] === 'other');
+  const isOurs = (word: string): boolean =>
+    isKnown(word) || wording.toLowerCase().includes(word.toLowerCase().slice(0, 5));
+  return own.length > 0 && !own.some(isOurs);
 }
 
 /** "Seconded by Bo", else "Bo seconded", else "Seconded Bo". */

@@ -13,6 +13,14 @@ export const TASK_WORDS = {
   taskVerb: [
     'add|arrange|ask|book|bring|buy|call|check|circulate|confirm|contact|create|do|draft|e-?mail|find|finish|fix|follow|get|investigate|invite|look|make|order|organi[sz]e|pay|prepare|provide|put|reach|report|review|schedule|send|set|share|speak|submit|take|talk|update|write',
   ],
+  /** Behind a name that is the object, as in "Petra anrufen" and "Petra eine Mail schicken". */
+  afterObject: [
+    '',
+    '(?:eine?[mnr]?|d(?:ie|e[mnr]|as)|um|wegen|nach|über|zu[mr]?|für|bis|noch|nochmals?) |\\p{Ll}+e[lr]?n(?=$|[.,]| bis | wegen )',
+  ],
+  /** Around the first date of a period. */
+  since: ['from', 'vo[mn]|ab', 'd[eu]', 'desde|del?'],
+  until: ['until', 'bis', "jusqu['’](?:à|au)", 'hasta'],
   /** What somebody will do without it being a task. */
   noDuty: [
     'be|me|us|him|her|them|everybody|have|not|never|join|attend|present|arrive|leave|miss|chair|speak|probably|maybe|also be|need|want|like|know|see|hopefully',

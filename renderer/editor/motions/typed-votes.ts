@@ -13,7 +13,7 @@ import {
 } from '../../../shared/domain/voting/record-vote.ts';
 import { countOf, type MotionResult, NO_RESULT, OUTCOMES } from '../../../shared/domain/voting/result.ts';
 import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
-import { readMotionText } from '../../../shared/grammar/motion-text.ts';
+import { isOtherMotion, readMotionText } from '../../../shared/grammar/motion-text.ts';
 import { mayEndInCount, type Result, readVoteLine } from '../../../shared/grammar/result.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
@@ -32,7 +32,7 @@ export function applyVote(tr: Transaction, host: VotingHost, writing: Writing, k
   if (!isOwn && ($from.parent.type.name !== 'paragraph' || $from.node(-1).type.name === 'actionItem')) return;
   const above = motionsOf(tr.doc).filter(({ motion }) => motion.pos < $from.pos);
   const motion = isOwn ? above.at(-1)?.motion : pendingIn(above);
-  if (!motion) return;
+  if (!motion || (!isOwn && isOtherMotion(text, motion.node.textContent, writing.isKnown))) return;
   const isNear =
     isOwn ||
     tr.doc

@@ -4,7 +4,7 @@
 import type { DecisionId } from '../../domain/ids.ts';
 import { plainText } from '../../domain/registers/registers.ts';
 import type { MotionResult } from '../../domain/voting/result.ts';
-import { PROPOSAL } from '../../grammar/motion-text.ts';
+import { isOtherMotion, PROPOSAL } from '../../grammar/motion-text.ts';
 import { readVote } from '../../grammar/result.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
@@ -112,8 +112,12 @@ export function createMotionReader(context: TextContext): MotionReader {
       if (open && !said && PROPOSAL.test(sentence)) open.hasRival = true;
       if (open && (open.distance > 2 || open.hasRival) && isSettled(open)) close();
       const draft = said && !(open && continues(open, said, sentence, people)) ? begin(at) : open;
+      const isOther =
+        !said && draft?.hasWording && isOtherMotion(sentence, plainText(draft.blocks), isPerson);
       const verdict =
-        draft && readVote(sentence, said?.hasWording ? 'own' : draft.distance > NEAR ? 'far' : 'near');
+        draft &&
+        !isOther &&
+        readVote(sentence, said?.hasWording ? 'own' : draft.distance > NEAR ? 'far' : 'near');
       if (!draft || (!said && !verdict && draft.blocks.length > 0)) {
         if (context.doubt)
           for (const key of unreadOutcomes(sentence, isPerson))

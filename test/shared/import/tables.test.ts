@@ -16,6 +16,7 @@ test.each([
   ["Won't do", 'cancelled', " | Won't do"],
   ['Erledigt', 'done', ''],
   ['Not done', 'open', ' | Not done'],
+  ['Done?', 'open', ' | Done?'],
   ['Xmas', 'open', ' | Xmas'],
   ['Complete by June', 'open', ' | Complete by June'],
   ['In progress', 'in-progress', ' | In progress'],
