@@ -1,5 +1,13 @@
 import { TokenBucket } from '../../shared/base/token-bucket.ts';
 
+export interface ConnectionLimiter {
+  /** `null` when the address is over a limit. `leave` may be called twice. */
+  enter(address: string): { readonly leave: () => void } | null;
+  /** Forgets the addresses that have no connection and have opened none lately. */
+  sweep(): void;
+  readonly size: number;
+}
+
 /** Limits how many connections each address has, and how fast it opens them. */
 export function createConnectionLimiter(
   limits: {
@@ -8,11 +16,10 @@ export function createConnectionLimiter(
     readonly opensPerSecond: number;
   },
   now = (): number => performance.now(),
-) {
+): ConnectionLimiter {
   const entries = new Map<string, { count: number; readonly opens: TokenBucket }>();
   return {
-    /** `null` when the address is over a limit. `leave` may be called twice. */
-    enter: (address: string): { readonly leave: () => void } | null => {
+    enter: (address) => {
       const entry = entries.get(address) ?? {
         count: 0,
         opens: new TokenBucket(limits.openBurst, limits.opensPerSecond, now),
@@ -28,13 +35,12 @@ export function createConnectionLimiter(
         },
       };
     },
-    /** Forgets the addresses that have no connection and have opened none lately. */
-    sweep: (): void => {
+    sweep: () => {
       for (const [address, entry] of entries) {
         if (entry.count === 0 && entry.opens.isFull()) entries.delete(address);
       }
     },
-    get size(): number {
+    get size() {
       return entries.size;
     },
   };

@@ -11,12 +11,16 @@ const compress = promisify(gzip);
 const WORTH_COMPRESSING = /^(?:text\/|application\/json|image\/svg|font\/ttf)/;
 const SMALL = 1_024;
 
+export interface Answerer {
+  answer(request: IncomingMessage, response: ServerResponse): Promise<void>;
+}
+
 /** `app`: folder of the built page, or `null`. `health`: counts, and nothing that names anybody. `readiness`: of the store. */
 export function createAnswerer(
   app: string | null,
   health: () => Readonly<Record<string, number>>,
   readiness: () => { readonly ready: boolean },
-) {
+): Answerer {
   /**
    * Hashed files stay in memory once asked for: a thousand guests who take one slowly share the same bytes. They are as
    * many as the build has.
@@ -45,7 +49,7 @@ export function createAnswerer(
   };
 
   return {
-    answer: async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    answer: async (request, response) => {
       const pathname = (request.url ?? '').split(/[?#]/, 1)[0] ?? '';
       if (pathname === '/health' || pathname === '/ready') {
         const report = pathname === '/ready' ? readiness() : health();

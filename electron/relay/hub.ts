@@ -22,6 +22,15 @@ const LATER = 1013;
 
 type Why = 'busy' | 'token' | 'rate';
 
+export interface Hub {
+  add(socket: WebSocket, address: string): void;
+  /** Says why and closes. */
+  refuse(socket: WebSocket, why: Why): void;
+  counts(): { readonly connections: number; readonly rooms: number };
+  /** Tells every client to come back later, and stops all timers. */
+  close(): void;
+}
+
 interface Client {
   readonly socket: WebSocket;
   readonly turnUser: string;
@@ -32,7 +41,7 @@ interface Client {
   alive: boolean;
 }
 
-export function createHub(limits: Limits, ice: IceOptions) {
+export function createHub(limits: Limits, ice: IceOptions): Hub {
   const rooms = createRooms<Client>(limits);
   const clients = new Set<Client>();
   const changed = new Set<string>();
@@ -65,7 +74,6 @@ export function createHub(limits: Limits, ice: IceOptions) {
     tellChanges();
   };
 
-  /** Says why and closes. */
   const refuse = (socket: WebSocket, why: Why) => {
     socket.send(JSON.stringify({ type: 'refused', reason: why }));
     socket.close(why === 'busy' ? LATER : POLICY, why);
@@ -140,7 +148,7 @@ export function createHub(limits: Limits, ice: IceOptions) {
   );
 
   return {
-    add: (socket: WebSocket, address: string): void => {
+    add: (socket, address) => {
       const now = (): number => performance.now();
       const client: Client = {
         socket,
@@ -162,12 +170,8 @@ export function createHub(limits: Limits, ice: IceOptions) {
       sendIce(client);
     },
     refuse,
-    counts: (): { readonly connections: number; readonly rooms: number } => ({
-      connections: clients.size,
-      rooms: rooms.count,
-    }),
-    /** Tells every client to come back later, and stops all timers. */
-    close: (): void => {
+    counts: () => ({ connections: clients.size, rooms: rooms.count }),
+    close: () => {
       clearInterval(pinging);
       clearInterval(renewing);
       tellChanges.cancel();

@@ -45,7 +45,15 @@ export interface Pem {
   readonly key: string | Buffer;
 }
 
-export type Relay = Awaited<ReturnType<typeof startRelay>>;
+export interface Relay {
+  readonly port: number;
+  /** For connections from now on. Only for a relay that was started with TLS. */
+  replaceTls(pem: Pem): void;
+  /** Applies retention, as happens every hour. */
+  maintain(): Promise<void>;
+  /** Tells all clients, and resolves when all are gone: within three seconds. */
+  close(): Promise<void>;
+}
 
 const NO_ICE: IceOptions = { stun: [], turn: [], turnSecret: null, turnTtl: 3_600 };
 const CLOSE_MS = 2_000;
@@ -55,7 +63,7 @@ const HTTP_CONNECTIONS = 1_000;
 const VISITS_PER_ADDRESS = 300;
 
 /** Rejects with the system's error when the port is taken. */
-export async function startRelay(options: RelayOptions) {
+export async function startRelay(options: RelayOptions): Promise<Relay> {
   const limits = { ...LIMITS, ...options.limits };
   const started = performance.now();
   const hub = createHub(limits, options.ice ?? NO_ICE);
@@ -170,12 +178,9 @@ export async function startRelay(options: RelayOptions) {
   }
   return {
     port: (server.address() as AddressInfo).port,
-    /** For connections from now on. Only for a relay that was started with TLS. */
-    replaceTls: (pem: Pem) => (server as SecureServer).setSecureContext(pem),
-    /** Applies retention, as happens every hour. */
+    replaceTls: (pem) => (server as SecureServer).setSecureContext(pem),
     maintain: sync.maintain,
-    /** Tells all clients, and resolves when all are gone: within three seconds. */
-    close: (): Promise<void> =>
+    close: () =>
       new Promise((resolve) => {
         clearInterval(sweeping);
         server.close(() => resolve(database.close()));

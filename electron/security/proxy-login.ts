@@ -23,7 +23,14 @@ export interface ProxyLoginParts {
   onChange(): void;
 }
 
-export function createProxyLogin(parts: ProxyLoginParts) {
+export interface ProxyLogin {
+  status(): ProxyStatus | null;
+  /** `null` fails the request. None waits for the user: the page's sockets time out, and connect again. */
+  challenge(url: string, by: Pick<AuthInfo, 'isProxy' | 'host' | 'port'>): Promise<Credentials | null>;
+  answer(answer: ProxyAnswer): Promise<void>;
+}
+
+export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
   const { settings, keychain } = parts;
   const remembered = settings.current.proxyLogin;
   let status: ProxyStatus | null = remembered ? { address: remembered.address, phase: 'signed-in' } : null;
@@ -57,12 +64,8 @@ export function createProxyLogin(parts: ProxyLoginParts) {
   }
 
   return {
-    status: (): ProxyStatus | null => status,
-    /** `null` fails the request. None waits for the user: the page's sockets time out, and connect again. */
-    async challenge(
-      url: string,
-      { isProxy, host, port }: Pick<AuthInfo, 'isProxy' | 'host' | 'port'>,
-    ): Promise<Credentials | null> {
+    status: () => status,
+    async challenge(url, { isProxy, host, port }) {
       // A sync server has no password, and must not get the proxy's.
       if (!isProxy) return null;
       const address = `${host}:${port}`;
@@ -80,7 +83,7 @@ export function createProxyLogin(parts: ProxyLoginParts) {
       show(address, credentials ? 'refused' : 'asking');
       return null;
     },
-    async answer(answer: ProxyAnswer): Promise<void> {
+    async answer(answer) {
       if (status === null || answer.address !== status.address) return;
       const { address } = status;
       const writes = [forget(address), parts.clearAuthCache()];

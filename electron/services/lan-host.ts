@@ -44,7 +44,14 @@ export interface LanEffects {
 
 type Answer = Promise<Result<LanState, IpcError>>;
 
-export type LanService = ReturnType<typeof createLanHost>;
+export interface LanService {
+  /** Remembered for the next start of the app, if it succeeds. */
+  set(change: Partial<Hosting>): Answer;
+  /** Starts what should be running, and notices new addresses. To be called at launch and every few seconds. */
+  refresh(): Answer;
+  /** For quitting: the settings stay. */
+  close(): void;
+}
 
 /** Holds at most one process. `key` stands for the arguments that it was started with. */
 interface Slot<Report> {
@@ -70,7 +77,7 @@ async function fill<Report>(slot: Slot<Report>, key: unknown, child: Child<Repor
   return ready;
 }
 
-export function createLanHost(effects: LanEffects) {
+export function createLanHost(effects: LanEffects): LanService {
   const { settings } = effects;
   const relay: Slot<RelayReport> = { running: null };
   const tunnel: Slot<PeerState> = { running: null };
@@ -125,8 +132,7 @@ export function createLanHost(effects: LanEffects) {
   };
 
   return {
-    /** Remembered for the next start of the app, if it succeeds. */
-    set: (change: Partial<Hosting>): Answer =>
+    set: (change) =>
       inTurn(async () => {
         failures = 0;
         const problem = await reconcile({ ...settings.current, ...change });
@@ -135,15 +141,13 @@ export function createLanHost(effects: LanEffects) {
         else await reconcile(settings.current);
         return turnsOff ? null : problem;
       }),
-    /** Starts what should be running, and notices new addresses. To be called at launch and every few seconds. */
-    refresh: (): Answer =>
+    refresh: () =>
       inTurn(async () => {
         if (failures < MAX_FAILURES)
           failures = (await reconcile(settings.current)) === null ? 0 : failures + 1;
         return null;
       }),
-    /** For quitting: the settings stay. */
-    close(): void {
+    close() {
       closed = true;
       void empty(relay);
       void empty(tunnel);

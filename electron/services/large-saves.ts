@@ -9,7 +9,13 @@ import type { SaveFile } from './save-file.ts';
 
 type Saved = Result<null, IpcError>;
 
-export type LargeSaves = ReturnType<typeof createLargeSaves>;
+export interface LargeSaves {
+  begin(sender: WebContents, path: string, saveFile: SaveFile): void;
+  /** Resolves when the next part may come. */
+  add(sender: WebContents, part: Uint8Array): Promise<Saved>;
+  /** `whole`: all parts have come. Else nothing is left of them, and what was there before stays. */
+  end(sender: WebContents, whole: boolean): Promise<Saved>;
+}
 
 interface Running {
   readonly writer: WritableStreamDefaultWriter<Uint8Array>;
@@ -19,10 +25,9 @@ interface Running {
 const GIVEN_UP = Symbol('given up');
 const interrupted = (code: IpcError['code']): Saved => fail({ code, message: t('desktop.file.interrupted') });
 
-export function createLargeSaves() {
+export function createLargeSaves(): LargeSaves {
   const running = new Map<WebContents, Running>();
 
-  /** `whole`: all parts have come. Else nothing is left of them, and what was there before stays. */
   async function end(sender: WebContents, whole: boolean): Promise<Saved> {
     const { writer, saved } = running.get(sender) ?? {};
     running.delete(sender);
@@ -33,7 +38,7 @@ export function createLargeSaves() {
   }
 
   return {
-    begin: (sender: WebContents, path: string, saveFile: SaveFile): void => {
+    begin: (sender, path, saveFile) => {
       void end(sender, false);
       const { writable, readable } = new TransformStream<Uint8Array, Uint8Array>();
       const saved = saveFile(path, readable).catch((error: unknown) => {
@@ -43,8 +48,7 @@ export function createLargeSaves() {
       running.set(sender, { writer: writable.getWriter(), saved });
       sender.once('destroyed', () => void end(sender, false));
     },
-    /** Resolves when the next part may come. */
-    add: async (sender: WebContents, part: Uint8Array): Promise<Saved> => {
+    add: async (sender, part) => {
       const save = running.get(sender);
       if (!save) return interrupted('refused');
       const taken = save.writer.write(part).then(

@@ -6,26 +6,30 @@ import { dirname } from 'node:path';
 
 const MAX_BYTES = 256 * 1024;
 
-export type LocalLog = ReturnType<typeof openLog>;
+export interface LocalLog {
+  write(event: string, details?: Readonly<Record<string, string | number>>): void;
+  /** The name of an error and the place in our own code; its message may quote a file name, so it stays out. */
+  writeError(event: string, error: unknown): void;
+  /** Resolves when all that was written so far is on the disk. */
+  settled(): Promise<void>;
+}
 
-export function openLog(path: string, now: () => Date, onProblem: (error: unknown) => void) {
+export function openLog(path: string, now: () => Date, onProblem: (error: unknown) => void): LocalLog {
   let writing: Promise<void> = mkdir(dirname(path), { recursive: true }).then(() => undefined, onProblem);
-  const write = (event: string, details: Readonly<Record<string, string | number>> = {}): void => {
+  const write: LocalLog['write'] = (event, details = {}) => {
     const line = `${JSON.stringify({ time: now().toISOString(), event, ...details })}\n`;
     writing = writing.then(() => append(path, line)).catch(onProblem);
   };
   return {
     write,
-    /** The name of an error and the place in our own code; its message may quote a file name, so it stays out. */
-    writeError: (event: string, error: unknown): void => {
+    writeError: (event, error) => {
       const name = error instanceof Error ? error.name : typeof error;
       const code = error instanceof Error && 'code' in error ? String(error.code) : '';
       const place =
         error instanceof Error ? (error.stack?.split('\n')[1]?.trim().split('/').pop() ?? '') : '';
       write(event, { error: name, code, place });
     },
-    /** Resolves when all that was written so far is on the disk. */
-    settled: (): Promise<void> => writing,
+    settled: () => writing,
   };
 }
 

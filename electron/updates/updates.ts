@@ -18,7 +18,15 @@ export interface UpdateEffects {
   report(event: string, error: unknown): void;
 }
 
-export function createUpdates(effects: UpdateEffects) {
+export interface Updates {
+  status(): UpdateStatus;
+  /** Starts a check that is due, or cancels a download. Call it whenever one of the two conditions may have changed. */
+  reconcile(): void;
+  check(): Answer<'update:check'>;
+  install(): Answer<'update:install'>;
+}
+
+export function createUpdates(effects: UpdateEffects): Updates {
   let status: UpdateStatus = { phase: effects.load ? 'idle' : 'unavailable', version: '' };
   let updater: Updater | undefined;
   let attempt: { readonly byUser: boolean; download?: CancellationToken | undefined } | null = null;
@@ -61,7 +69,6 @@ export function createUpdates(effects: UpdateEffects) {
     }
   }
 
-  /** Starts a check that is due, or cancels a download. Call it whenever one of the two conditions may have changed. */
   function reconcile(): void {
     if (!mayFetch()) attempt?.download?.cancel();
     else if (isDue) void fetchUpdate(false);
@@ -80,10 +87,10 @@ export function createUpdates(effects: UpdateEffects) {
   }, CHECK_EVERY_MS).unref();
 
   return {
-    status: (): UpdateStatus => status,
+    status: () => status,
     reconcile,
-    check: (): Answer<'update:check'> => outsideMeetings(() => void fetchUpdate(true)),
-    install: (): Answer<'update:install'> =>
+    check: () => outsideMeetings(() => void fetchUpdate(true)),
+    install: () =>
       outsideMeetings(() => {
         if (status.phase === 'ready') updater?.quitAndInstall();
       }),

@@ -4,7 +4,25 @@
 /** Why the user is asked. Only `unsaved` would lose anything; the others are warnings. */
 export type CloseQuestion = 'unsaved' | 'guests' | 'unsent';
 
-export type CloseGuard = ReturnType<typeof createCloseGuard>;
+export interface CloseGuard {
+  /**
+   * True when the window may close now; otherwise the page has been asked and will end it. An `urgent` close, for a
+   * shutdown or an update, is held up only by something unsaved.
+   */
+  mayClose(urgent?: boolean): boolean;
+  /** A page that has never called this is not listening yet, and is not asked. */
+  setUnsaved(unsaved: boolean): void;
+  /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
+  setUnsent(unsent: boolean): void;
+  /** True while others are in a meeting that this computer hosts: quitting then asks the user. */
+  setGuests(hasGuests: boolean): void;
+  /** Nobody is there to answer a warning: the next close gives none, and one that is on screen counts as accepted. */
+  waiveWarnings(): void;
+  /** The page's answer: true when everything is stored. */
+  finish(stored: boolean): void;
+  /** The page is gone (crashed, reloaded): what it said before counts no more. */
+  forget(): void;
+}
 
 export interface CloseEffects {
   /** Asks the page to store what it has. */
@@ -22,7 +40,7 @@ export interface CloseEffects {
 
 type State = 'open' | 'page-asked' | 'user-asked' | 'closing';
 
-export function createCloseGuard(effects: CloseEffects) {
+export function createCloseGuard(effects: CloseEffects): CloseGuard {
   let state: State = 'open';
   let listening = false;
   let unsaved = false;
@@ -57,25 +75,19 @@ export function createCloseGuard(effects: CloseEffects) {
       effects.stay();
     }
   };
-  /** The page's answer: true when everything is stored. */
   const finish = (stored: boolean) => {
     if (state !== 'page-asked') return;
     const question = stored ? warning() : 'unsaved';
     if (question) void letUserDecide(question);
     else close();
   };
-  /** Nobody is there to answer a warning: the next close gives none, and one that is on screen counts as accepted. */
   const waiveWarnings = (): void => {
     isWaived = true;
     shownWarning?.abort();
   };
 
   return {
-    /**
-     * True when the window may close now; otherwise the page has been asked and will end it. An `urgent` close, for a
-     * shutdown or an update, is held up only by something unsaved.
-     */
-    mayClose: (urgent: boolean = false): boolean => {
+    mayClose: (urgent = false) => {
       const mustWait = unsaved || (!urgent && (listening || warning() !== null));
       if (state === 'closing' || !mustWait) return true;
       if (urgent) waiveWarnings();
@@ -87,23 +99,19 @@ export function createCloseGuard(effects: CloseEffects) {
       else finish(true);
       return false;
     },
-    /** A page that has never called this is not listening yet, and is not asked. */
-    setUnsaved: (value: boolean): void => {
+    setUnsaved: (value) => {
       listening = true;
       unsaved = value;
     },
-    /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
-    setUnsent: (value: boolean): void => {
+    setUnsent: (value) => {
       unsent = value;
     },
-    /** True while others are in a meeting that this computer hosts: quitting then asks the user. */
-    setGuests: (value: boolean): void => {
+    setGuests: (value) => {
       hasGuests = value;
     },
     waiveWarnings,
     finish,
-    /** The page is gone (crashed, reloaded): what it said before counts no more. */
-    forget: (): void => {
+    forget: () => {
       callOff();
       listening = false;
       unsaved = false;

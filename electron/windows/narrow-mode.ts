@@ -5,9 +5,14 @@ import type { WindowBounds } from '../services/settings-file.ts';
 import type { Displays } from './wayland.ts';
 import { fitInto, narrowBounds, SMALLEST } from './window-state.ts';
 
-export type NarrowMode = ReturnType<typeof createNarrowMode>;
+export interface NarrowMode {
+  isOn(): boolean;
+  set(isOn: boolean): void;
+  /** Where the window is, or was before it became narrow: the next start opens it there. */
+  wideBounds(): WindowBounds;
+}
 
-export function createNarrowMode(window: BrowserWindow, screen: Displays, onChange: () => void) {
+export function createNarrowMode(window: BrowserWindow, screen: Displays, onChange: () => void): NarrowMode {
   let before: (WindowBounds & { readonly fullScreen: boolean }) | null = null;
   /** The size to take as soon as the window is neither maximised nor in full screen, which the system ends in its own time. */
   let wanted: Rectangle | null = null;
@@ -58,13 +63,12 @@ export function createNarrowMode(window: BrowserWindow, screen: Displays, onChan
   window.on('maximize', onFilled).on('enter-full-screen', onFilled);
 
   return {
-    isOn: (): boolean => before !== null,
-    set: (isOn: boolean): void => {
+    isOn: () => before !== null,
+    set: (isOn) => {
       if (isOn && !before) enter();
       else if (!isOn && before) leave(before);
     },
-    /** Where the window is, or was before it became narrow: the next start opens it there. */
-    wideBounds: (): WindowBounds => {
+    wideBounds: () => {
       if (!before) return current();
       const { fullScreen: _, ...bounds } = before;
       return bounds;

@@ -6,19 +6,23 @@ import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { LibraryDb } from './library-db.ts';
 
-export type Deletions = ReturnType<typeof deletionsIn>;
+export interface Deletions {
+  /** Can be taken back by `restore`, for DELETED_KEPT. What is removed together has the same `deletedAt`. */
+  remove(...ids: readonly MeetingId[]): Promise<void>;
+  restore(...ids: readonly MeetingId[]): Promise<void>;
+  isDeleted(id: MeetingId): Promise<boolean>;
+  /** Calls now and after each change, in every window. */
+  watchDeleted(id: MeetingId, onChange: (isDeleted: boolean) => void): Dispose;
+}
 
-export function deletionsIn(db: LibraryDb, now: () => Instant) {
+export function deletionsIn(db: LibraryDb, now: () => Instant): Deletions {
   const isDeleted = async (id: MeetingId): Promise<boolean> =>
     typeof (await db.meetings.get(id))?.deletedAt === 'number';
   return {
-    /** Can be taken back by `restore`, for DELETED_KEPT. What is removed together has the same `deletedAt`. */
-    remove: (...ids: readonly MeetingId[]): Promise<void> => removeMeetings(db, ids, now()),
-    restore: async (...ids: readonly MeetingId[]): Promise<void> =>
-      void (await db.meetings.where('id').anyOf(ids).modify({ deletedAt: null })),
+    remove: (...ids) => removeMeetings(db, ids, now()),
+    restore: async (...ids) => void (await db.meetings.where('id').anyOf(ids).modify({ deletedAt: null })),
     isDeleted,
-    /** Calls now and after each change, in every window. */
-    watchDeleted: (id: MeetingId, onChange: (isDeleted: boolean) => void): Dispose => {
+    watchDeleted: (id, onChange) => {
       const subscription = liveQuery(() => isDeleted(id)).subscribe({ next: onChange, error: console.error });
       return () => subscription.unsubscribe();
     },

@@ -8,11 +8,21 @@ import type { PeerChange } from './validation/peer-change.ts';
 /** A catch-up also ends after this long without a change. */
 const QUIET_MS = 3_000;
 
-export function createCatchUps(doc: Y.Doc, now: () => number) {
+export interface CatchUps {
+  listen(listener: CatchUpListener): Dispose;
+  opened(change: PeerChange): void;
+  /** A change is about to get into the document. */
+  changing(change: PeerChange): void;
+  /** Both ends are equal, or the link is closed. */
+  settled(change: PeerChange): void;
+  /** `waiting`: more is on its way over that link. */
+  tick(waiting: (change: PeerChange) => boolean): void;
+}
+
+export function createCatchUps(doc: Y.Doc, now: () => number): CatchUps {
   const listeners = new Set<CatchUpListener>();
   const open = new Map<PeerChange, { before: Uint8Array | null; last: number }>();
 
-  /** Both ends are equal, or the link is closed. */
   const settled = (change: PeerChange) => {
     const before = open.get(change)?.before;
     open.delete(change);
@@ -22,13 +32,12 @@ export function createCatchUps(doc: Y.Doc, now: () => number) {
   };
 
   return {
-    listen: (listener: CatchUpListener): Dispose => {
+    listen: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    opened: (change: PeerChange) => open.set(change, { before: null, last: now() }),
-    /** A change is about to get into the document. */
-    changing: (change: PeerChange): void => {
+    opened: (change) => open.set(change, { before: null, last: now() }),
+    changing: (change) => {
       const catchUp = open.get(change);
       if (!catchUp) return;
       catchUp.last = now();
@@ -37,8 +46,7 @@ export function createCatchUps(doc: Y.Doc, now: () => number) {
       for (const listener of listeners) listener.begin?.(change.from);
     },
     settled,
-    /** `waiting`: more is on its way over that link. */
-    tick: (waiting: (change: PeerChange) => boolean): void => {
+    tick: (waiting) => {
       for (const [change, { last }] of open)
         if (now() - last >= QUIET_MS && !waiting(change)) settled(change);
     },

@@ -16,13 +16,18 @@ interface ChannelHost extends Pick<RelayEnvironment, 'setTimer'> {
   release(): void;
 }
 
-export type Channel = ReturnType<typeof openChannel>;
+export interface Channel {
+  readonly subscription: Subscription;
+  connect(challenge: Uint8Array): void;
+  receive(message: ChannelMessage): void;
+  disconnect(): void;
+}
 
 const FINAL_REFUSALS: readonly Refusal[] = ['forbidden', 'deleted', 'bad-signature'];
 const FIRST_RETRY_MS = 500;
 const MAX_RETRY_MS = 15_000;
 
-export function openChannel(channel: number, options: SubscribeOptions, host: ChannelHost) {
+export function openChannel(channel: number, options: SubscribeOptions, host: ChannelHost): Channel {
   const { room, signer, history = false } = options;
   let { policy, cursor } = options;
   let challenge: Uint8Array = new Uint8Array();
@@ -139,11 +144,11 @@ export function openChannel(channel: number, options: SubscribeOptions, host: Ch
   return {
     subscription,
     receive,
-    connect(next: Uint8Array): void {
+    connect(next) {
       challenge = next;
       subscribe();
     },
-    disconnect(): void {
+    disconnect() {
       stop();
       options.onOffline?.();
     },

@@ -25,9 +25,18 @@ export interface FeedOptions {
   onRefused(reason: Refusal): void;
 }
 
-export type Feed = ReturnType<typeof createFeed>;
+export interface Feed {
+  readonly room: RoomId;
+  readonly key: Uint8Array;
+  /** `null` until the client has caught up, and after the end. */
+  readonly role: Role | null;
+  notify(event: RoomEvent): void;
+  /** Calls back once everything that was announced to `notify` so far has been sent. */
+  afterFlush(callback: () => void): void;
+  stop(): void;
+}
 
-export function createFeed(options: FeedOptions) {
+export function createFeed(options: FeedOptions): Feed {
   const { channel, room, key, store, transport } = options;
   let { cursor, policyVersion } = options;
   let liveRole: Role | null = null;
@@ -97,11 +106,10 @@ export function createFeed(options: FeedOptions) {
   return {
     room,
     key,
-    /** `null` until the client has caught up, and after the end. */
-    get role(): Role | null {
+    get role() {
       return liveRole;
     },
-    notify(event: RoomEvent): void {
+    notify(event) {
       const ready = liveRole !== null && !transport.congested;
       switch (event.type) {
         case 'appended':
@@ -121,12 +129,11 @@ export function createFeed(options: FeedOptions) {
           if (liveRole !== null && event.peer !== options.peer) transport.send({ ...event, channel });
       }
     },
-    /** Calls back once everything that was announced to `notify` so far has been sent. */
-    afterFlush(callback: () => void): void {
+    afterFlush(callback) {
       if (reading) flushCallbacks.push(callback);
       else callback();
     },
-    stop(): void {
+    stop() {
       stopped = true;
       liveRole = null;
     },

@@ -12,7 +12,16 @@ import { sayGoodbye, type Transport } from './transport.ts';
 
 const MAINTENANCE_MS = 60 * 60 * 1_000;
 
-export function createSyncHub(options: StoreOptions, limits: Limits) {
+export interface SyncHub {
+  readonly connections: number;
+  add(socket: WebSocket): void;
+  refuse(socket: WebSocket, reason: 'token' | 'busy'): void;
+  /** Applies retention now. */
+  maintain(): Promise<void>;
+  close(): void;
+}
+
+export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
   const { bus } = options.database;
   const clients = new Set<Transport>();
   const rooms = new Map<RoomId, Set<Feed>>();
@@ -63,7 +72,6 @@ export function createSyncHub(options: StoreOptions, limits: Limits) {
     },
   };
 
-  /** Applies retention now. */
   const maintain = async (): Promise<void> => {
     for (const room of [...rooms.keys()]) await store.touch(room);
     await store.expire();
@@ -77,10 +85,10 @@ export function createSyncHub(options: StoreOptions, limits: Limits) {
   }, limits.pingMs);
 
   return {
-    get connections(): number {
+    get connections() {
       return clients.size;
     },
-    add(socket: WebSocket) {
+    add(socket) {
       if (bus?.connected === false) return sayGoodbye(socket, 'unavailable');
       const client = startSession(socket, host);
       clients.add(client);
@@ -88,7 +96,7 @@ export function createSyncHub(options: StoreOptions, limits: Limits) {
     },
     refuse: sayGoodbye,
     maintain,
-    close(): void {
+    close() {
       clearInterval(maintenance);
       clearInterval(heartbeats);
       disconnectAll();

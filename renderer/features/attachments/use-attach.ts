@@ -14,11 +14,22 @@ import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
+export interface Attach {
+  /** To an item, or to the meeting as a whole (`null`). */
+  readonly files: (files: readonly File[], item: ItemId | null) => Promise<void>;
+  /** Lets the user choose them. */
+  readonly chosen: (item: ItemId | null) => Promise<void>;
+  /** Lets the user choose the file of an entry that was only listed. */
+  readonly given: (listed: Attachment) => Promise<void>;
+  /** For images that stand in a text then: nothing more is said of them. */
+  readonly forText: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachmentId[]>;
+}
+
 /** After this many milliseconds one wonders whether anything happens. */
 const WONDER = 400;
 const SUBJECT = 'attach';
 
-export function useAttach() {
+export function useAttach(): Attach {
   const open = useOpenMeeting();
   const services = useServices();
   const toasts = useToasts();
@@ -39,28 +50,24 @@ export function useAttach() {
       if (problems.length > 0) toasts.show({ text: problems.join(' '), tone: 'warn' });
       return attached;
     };
-    /** To an item, or to the meeting as a whole (`null`). */
-    const files = async (given: readonly File[], item: ItemId | null): Promise<void> => {
+    const files: Attach['files'] = async (given, item) => {
       const attached = await tell(given, keepFiles(open, services, given, item));
       if (attached.some(({ how }) => how !== 'there')) undoable(saidOf(attached, item));
       else if (attached.length > 0) toasts.show({ text: saidOf(attached, item) });
     };
     return {
       files,
-      /** Lets the user choose them. */
-      chosen: async (item: ItemId | null): Promise<void> => {
+      chosen: async (item) => {
         const given = await pickFiles({ multiple: true });
         if (given.length > 0) await files(given, item);
       },
-      /** Lets the user choose the file of an entry that was only listed. */
-      given: async (listed: Attachment): Promise<void> => {
+      given: async (listed) => {
         const [file] = await pickFiles();
         if (!file) return;
         const attached = await tell([file], giveFile(open, services, file, listed));
         if (attached.length > 0) undoable(saidOf(attached, listed.item));
       },
-      /** For images that stand in a text then: nothing more is said of them. */
-      forText: async (given: readonly File[], item: ItemId | null): Promise<readonly AttachmentId[]> =>
+      forText: async (given, item) =>
         (await tell(given, keepFiles(open, services, given, item))).map(({ id }) => id),
     };
 

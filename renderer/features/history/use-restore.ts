@@ -5,16 +5,22 @@ import { useLocked, useOpenMeeting } from '../../session/meeting/meeting-context
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
-/** Restores from a version and offers to take it back. `onProblem` gets what the user is to know. */
-export function useRestore(onProblem: (problem: string) => void) {
-  const { versions, undo } = useOpenMeeting();
+export interface Restore {
+  readonly isBusy: boolean;
   /** The meeting may not be changed here, now. */
+  readonly isReadOnly: boolean;
+  /** All of the meeting, or one item; `confirmation` is shown afterwards. Resolves with whether it worked. */
+  readonly restore: (version: string, confirmation: string, item?: ItemId) => Promise<boolean>;
+}
+
+/** Restores from a version and offers to take it back. `onProblem` gets what the user is to know. */
+export function useRestore(onProblem: (problem: string) => void): Restore {
+  const { versions, undo } = useOpenMeeting();
   const isReadOnly = useLocked();
   const { show } = useToasts();
   const [isBusy, setBusy] = useState(false);
   const showUndo = useUndoToast(undo);
-  /** All of the meeting, or one item; `confirmation` is shown afterwards. Resolves with whether it worked. */
-  const restore = async (version: string, confirmation: string, item?: ItemId): Promise<boolean> => {
+  const restore: Restore['restore'] = async (version, confirmation, item) => {
     setBusy(true);
     onProblem('');
     try {

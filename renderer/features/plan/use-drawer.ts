@@ -8,7 +8,14 @@ import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 
 const NARROW = '(max-width: 1000px)';
 
-export function useDrawer(hasContent: boolean) {
+export interface Drawer {
+  readonly isOpen: boolean;
+  readonly open: () => void;
+  readonly toggle: () => void;
+  readonly close: () => void;
+}
+
+export function useDrawer(hasContent: boolean): Drawer {
   // As it was on opening: the agenda does not move because somebody else proposes a topic.
   const [isWanted] = useState(hasContent);
   const [isOpen, setOpen] = useState(() => isWanted && !window.matchMedia(NARROW).matches);

@@ -1,6 +1,6 @@
 // Keeps the cached titles of one meeting or series up to date: what is new or over an hour old is fetched, one request at a time.
 
-import { createStore } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { TicketDetails } from '../../../shared/domain/tickets/ticket-details.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type Fetched, type FetchProblem, MAX_FETCHED, type Trackers } from '../../../shared/ipc/tickets.ts';
@@ -18,7 +18,15 @@ export interface FetchState extends Pick<Fetched, 'missing' | 'problem'> {
   readonly retryAt?: number | undefined;
 }
 
-export type TicketFetcher = ReturnType<typeof createTicketFetcher>;
+export interface TicketFetcher {
+  readonly state: StoreApi<FetchState>;
+  /** Fetches what is due. Never rejects. */
+  update(): Promise<void>;
+  /** Fetches everything, also after a refusal. */
+  refresh(): Promise<void>;
+  /** Nothing more is fetched or written. */
+  stop(): void;
+}
 
 export const NOT_FETCHING = createStore<FetchState>(() => ({ isBusy: false, missing: [], problem: null }));
 
@@ -38,7 +46,7 @@ export function createTicketFetcher(
   tracker: string,
   cache: TicketCache,
   now: () => Instant,
-) {
+): TicketFetcher {
   const state = createStore<FetchState>(NOT_FETCHING.getState);
   const answeredAt = new Map<string, number>();
   let isStopped = false;
@@ -87,12 +95,9 @@ export function createTicketFetcher(
   };
   return {
     state,
-    /** Fetches what is due. Never rejects. */
-    update: (): Promise<void> => queue(false),
-    /** Fetches everything, also after a refusal. */
-    refresh: (): Promise<void> => queue(true),
-    /** Nothing more is fetched or written. */
-    stop: (): void => {
+    update: () => queue(false),
+    refresh: () => queue(true),
+    stop: () => {
       isStopped = true;
     },
   };

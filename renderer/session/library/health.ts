@@ -3,11 +3,18 @@
 
 import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
+import type { Dispose } from '../../../shared/base/disposer.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { whenIdle } from '../when-idle.ts';
 
-export type Health = ReturnType<typeof watchHealth>;
+export interface Health {
+  /** What is wrong, for people: "missing or overwritten text"; '' while nothing is. */
+  readonly problem: string;
+  /** Looks now. */
+  check(): void;
+  dispose: Dispose;
+}
 
 /** What comes in parts is looked at as a whole, and no later than this after its first part. Milliseconds. */
 const CALM = 1_000;
@@ -20,13 +27,12 @@ export function describeDamage(doc: Y.Doc): string {
 }
 
 /** `isWhole`: all of the document has come. `onChange`: it fell ill, or is well again. */
-export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (problem: string) => void) {
+export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (problem: string) => void): Health {
   let problem = '';
   let ended = false;
   const lookSoon = throttle(look, CALM);
   let since = 0;
 
-  /** Looks now. */
   function check(): void {
     if (ended || !isWhole()) return;
     const next = describeDamage(doc);
@@ -52,12 +58,11 @@ export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (probl
   // It may have been closed before anybody looked.
   whenIdle(check);
   return {
-    /** What is wrong, for people: "missing or overwritten text"; '' while nothing is. */
-    get problem(): string {
+    get problem() {
       return problem;
     },
     check,
-    dispose: (): void => {
+    dispose: () => {
       ended = true;
       doc.off('update', onUpdate);
       lookSoon.cancel();

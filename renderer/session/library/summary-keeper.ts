@@ -8,13 +8,20 @@ import { derive } from '../../storage/lists/derived.ts';
 import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
 import { whenIdle } from '../when-idle.ts';
 
+export interface SummaryKeeper {
+  /** The meeting changed: `soon` for what a list shows at once (title, run), `later` for words in texts. */
+  changed(when: 'soon' | 'later'): void;
+  /** Writes what is still to be written, and stops. */
+  finish(): Promise<void>;
+}
+
 /**
  * Milliseconds. For words in texts all texts are read, which somebody who types would feel: that waits for a pause, but not
  * for ever.
  */
 const WAIT = { soon: 300, pause: 3_000, patience: 20_000 } as const;
 
-export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () => Instant) {
+export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () => Instant): SummaryKeeper {
   const writeWhenIdle = (): void => whenIdle(() => void write());
   const soon = throttle(writeWhenIdle, WAIT.soon);
   const inPause = debounce(writeWhenIdle, WAIT.pause);
@@ -22,7 +29,6 @@ export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () =
   let changedAt: Instant | null = null;
   let writing: Promise<void> = Promise.resolve();
 
-  /** Writes what is still to be written, and stops. */
   function write(): Promise<void> {
     for (const timer of [soon, inPause, atLatest]) timer.cancel();
     if (changedAt === null) return writing;
@@ -42,8 +48,7 @@ export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () =
   }
 
   return {
-    /** The meeting changed: `soon` for what a list shows at once (title, run), `later` for words in texts. */
-    changed: (when: 'soon' | 'later') => {
+    changed: (when) => {
       changedAt = now();
       if (when === 'soon') return soon();
       inPause();

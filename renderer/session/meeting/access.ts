@@ -36,6 +36,13 @@ export interface Spoilt {
   readonly known: boolean;
 }
 
+export interface WatchedAccess {
+  readonly store: StoreApi<Access>;
+  /** Looks anew, after something else than the version changed. */
+  check(): void;
+  dispose: Dispose;
+}
+
 export interface AccessOptions {
   /** A copy to look at: never to be edited. */
   readonly wholeCopy: boolean;
@@ -48,7 +55,7 @@ export interface AccessOptions {
 }
 
 /** Brings an older document up to date as soon as it may be edited. */
-export function watchAccess(doc: Y.Doc, options: AccessOptions) {
+export function watchAccess(doc: Y.Doc, options: AccessOptions): WatchedAccess {
   const { wholeCopy, isDeleted, room, spoilt } = options;
   /** It was a meeting once: what is missing now is not still to come. */
   let was = false;
@@ -78,7 +85,6 @@ export function watchAccess(doc: Y.Doc, options: AccessOptions) {
     }
   }
 
-  /** Looks anew, after something else than the version changed. */
   function check(): void {
     const [before, next] = [store.getState(), look()];
     if (next.kind === 'edit' && checkVersion(doc) === 'older') upgrade(doc);

@@ -1,11 +1,18 @@
 // Reminds the user of due tasks while the app is open.
 
+import type { Dispose } from '../../../shared/base/disposer.ts';
 import { dueActions } from '../../../shared/domain/registers/due-actions.ts';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { SAID_NAME } from './keep-listed.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
+
+export interface Reminders {
+  /** Looks now; resolves when it is done. */
+  readonly check: () => Promise<void>;
+  readonly dispose: Dispose;
+}
 
 const REMINDED = 'tasks.reminded';
 /** Often enough to notice a new day. */
@@ -15,7 +22,7 @@ const INTERVAL = 15 * MINUTE;
 export function startReminders(
   services: () => SeriesServices,
   onDue: (tasks: readonly ActionLine[]) => void,
-) {
+): Reminders {
   const { library } = services();
   const store = registerStoreOf(library);
   let queue = Promise.resolve();
@@ -38,7 +45,6 @@ export function startReminders(
     onDue(due);
   }
 
-  /** Looks now; resolves when it is done. */
   const check = (): Promise<void> => {
     queue = queue.then(remind).catch((error: unknown) => console.warn('A reminder failed', error));
     return queue;
@@ -49,7 +55,7 @@ export function startReminders(
   const timer = setInterval(check, INTERVAL);
   return {
     check,
-    dispose: (): void => {
+    dispose: () => {
       stop();
       release();
       clearInterval(timer);

@@ -10,7 +10,13 @@ import type { Revert } from './change-following.ts';
 import type { Editing, Offer } from './route-change.ts';
 import type { SeriesServices } from './series-services.ts';
 
-export type RepeatChanges = ReturnType<typeof watchRepeatChanges>;
+export interface RepeatChanges {
+  readonly offer: StoreApi<Offer>;
+  keepHere(): void;
+  /** Rejects with a reason for the user. */
+  applyToFollowing(): Promise<Revert>;
+  dispose(): Promise<unknown>;
+}
 
 const PLANNED = ['meta', 'logistics', 'people', 'days'] as const;
 
@@ -40,7 +46,7 @@ export function changesSettled({ library }: Pick<SeriesServices, 'library'>): Pr
 export function watchRepeatChanges(
   services: SeriesServices,
   open: { readonly id: MeetingId; readonly doc: Y.Doc; readonly meeting: StoreApi<Meeting> },
-) {
+): RepeatChanges {
   const { doc, meeting } = open;
   const offer = createStore<Offer>(() => ({ steps: [], parts: [] }));
   const editing: Editing = { ...open, services, offer };
@@ -80,8 +86,7 @@ export function watchRepeatChanges(
   return {
     offer,
     keepHere: () => offer.setState(offer.getInitialState()),
-    /** Rejects with a reason for the user. */
-    applyToFollowing: (): Promise<Revert> => {
+    applyToFollowing: () => {
       const applied = load().then(({ acceptOffer }) => acceptOffer(editing));
       queues.set(
         services.library,
@@ -89,7 +94,7 @@ export function watchRepeatChanges(
       );
       return applied;
     },
-    dispose: (): Promise<unknown> => {
+    dispose: () => {
       doc.off('afterTransaction', onTransaction);
       return changesSettled(services);
     },

@@ -8,28 +8,31 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { getBlob, putBlob, type StoredBlob } from './blobs.ts';
-import { createFilePieces } from './file-pieces.ts';
+import { createFilePieces, type FilePieces } from './file-pieces.ts';
 import { type KeptFiles, readKept } from './kept-files.ts';
 
-export type MeetingShelf = ReturnType<typeof openShelf>;
+export interface MeetingShelf {
+  /** Keeps the bytes of a file by their content. Rejects with the storage's error where it has no room for them. */
+  put(content: Blob | Uint8Array<ArrayBuffer>, type: string): Promise<StoredBlob>;
+  /** `null` when it did not come with this meeting, or is no longer whole. */
+  get(sha256: string): Promise<Blob | null>;
+  /** Calls with what is here of `sha256s`, now and after each change, in every window. */
+  watch(sha256s: readonly string[], onChange: (kept: KeptFiles) => void): Dispose;
+  /** Files on their way here. */
+  readonly pieces: FilePieces;
+}
 
-export function openShelf(db: LibraryDb, meeting: MeetingId, now: () => Instant) {
+export function openShelf(db: LibraryDb, meeting: MeetingId, now: () => Instant): MeetingShelf {
   return {
-    /** Keeps the bytes of a file by their content. Rejects with the storage's error where it has no room for them. */
-    put: (content: Blob | Uint8Array<ArrayBuffer>, type: string): Promise<StoredBlob> =>
-      putBlob(db, meeting, content, type),
-    /** `null` when it did not come with this meeting, or is no longer whole. */
-    get: async (sha256: string): Promise<Blob | null> =>
-      (await db.brought.get([meeting, sha256])) ? getBlob(db, sha256) : null,
-    /** Calls with what is here of `sha256s`, now and after each change, in every window. */
-    watch: (sha256s: readonly string[], onChange: (kept: KeptFiles) => void): Dispose => {
+    put: (content, type) => putBlob(db, meeting, content, type),
+    get: async (sha256) => ((await db.brought.get([meeting, sha256])) ? getBlob(db, sha256) : null),
+    watch: (sha256s, onChange) => {
       const subscription = liveQuery(() => readKept(db, meeting, sha256s)).subscribe({
         next: onChange,
         error: console.error,
       });
       return () => subscription.unsubscribe();
     },
-    /** Files on their way here. */
     pieces: createFilePieces(db, meeting, now),
   };
 }

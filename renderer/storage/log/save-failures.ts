@@ -1,7 +1,7 @@
 // What this window could not save, whichever page it shows by now.
 
 import type * as Y from 'yjs';
-import { createStore } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type SaveProblem, saveProblem } from './save-problem.ts';
 import type { StoredMeeting } from './stored-meeting.ts';
 
@@ -12,16 +12,20 @@ export interface SaveFailure {
   retry(): unknown;
 }
 
-export type SaveFailures = ReturnType<typeof createSaveFailures>;
+export interface SaveFailures {
+  readonly store: StoreApi<readonly SaveFailure[]>;
+  follow(meeting: StoredMeeting): void;
+  /** Runs a write of the preferences. A later one replaces it. */
+  attempt(write: () => Promise<void>): Promise<void>;
+}
 
-export function createSaveFailures() {
+export function createSaveFailures(): SaveFailures {
   const store = createStore<readonly SaveFailure[]>(() => []);
   const report = (doc: Y.Doc | null, problem: SaveProblem | null, retry: () => unknown): void => {
     const others = store.getState().filter((failure) => failure.doc !== doc);
     if (problem) store.setState([...others, { doc, problem, retry }], true);
     else if (others.length < store.getState().length) store.setState(others, true);
   };
-  /** Runs a write of the preferences. A later one replaces it. */
   const attempt = async (write: () => Promise<void>): Promise<void> => {
     const problem = await write().then(() => null, saveProblem);
     report(null, problem, () => attempt(write));
@@ -29,7 +33,7 @@ export function createSaveFailures() {
   return {
     store,
     attempt,
-    follow: (meeting: StoredMeeting): void => {
+    follow: (meeting) => {
       const retry = (): Promise<unknown> => {
         meeting.retry();
         return meeting.settled();

@@ -7,7 +7,21 @@ import type { LibraryDb } from '../library-db.ts';
 import { openSearchEngine, type SearchEngine } from './search-engine.ts';
 import type { EarlierTalk, SearchAnswer, SearchProgress, SearchQuestion, Topic } from './search-types.ts';
 
-export type Search = ReturnType<typeof createSearch>;
+export interface Search {
+  /** Rejects with the signal's reason when it is aborted, and is then not looked for any more. */
+  find(question: SearchQuestion, signal?: AbortSignal): Promise<SearchAnswer>;
+  /** What earlier meetings said of each of these items of `meeting`, in their order; [] where nothing fits well. */
+  earlier(
+    meeting: MeetingId,
+    topics: readonly Topic[],
+    signal?: AbortSignal,
+  ): Promise<readonly (readonly EarlierTalk[])[]>;
+  /** Everybody whom a meeting names, by name. */
+  people(signal?: AbortSignal): Promise<readonly string[]>;
+  /** Calls with how much can be found now and after each change of what can be. */
+  watch(onProgress: (progress: SearchProgress) => void): Dispose;
+  close(): void;
+}
 
 export interface SearchCall {
   readonly ask: keyof SearchEngine;
@@ -28,7 +42,7 @@ interface Clerk {
   close(): void;
 }
 
-export function createSearch(db: LibraryDb) {
+export function createSearch(db: LibraryDb): Search {
   const listeners = new Set<(progress: SearchProgress) => void>();
   let clerk: Clerk | null = null;
   let progress: SearchProgress | null = null;
@@ -82,24 +96,16 @@ export function createSearch(db: LibraryDb) {
   }
 
   return {
-    /** Rejects with the signal's reason when it is aborted, and is then not looked for any more. */
-    find: async (question: SearchQuestion, signal?: AbortSignal): Promise<SearchAnswer> => {
+    find: async (question, signal) => {
       const start = performance.now();
       const answer = await ask('find', [question], signal);
       // For the developer tools, and for `npm run bench -- search`.
       performance.measure('search', { start });
       return answer;
     },
-    /** What earlier meetings said of each of these items of `meeting`, in their order; [] where nothing fits well. */
-    earlier: (
-      meeting: MeetingId,
-      topics: readonly Topic[],
-      signal?: AbortSignal,
-    ): Promise<readonly (readonly EarlierTalk[])[]> => ask('earlier', [meeting, topics], signal),
-    /** Everybody whom a meeting names, by name. */
-    people: (signal?: AbortSignal): Promise<readonly string[]> => ask('people', [], signal),
-    /** Calls with how much can be found now and after each change of what can be. */
-    watch: (onProgress: (progress: SearchProgress) => void): Dispose => {
+    earlier: (meeting, topics, signal) => ask('earlier', [meeting, topics], signal),
+    people: (signal) => ask('people', [], signal),
+    watch: (onProgress) => {
       listeners.add(onProgress);
       clerk ??= hireClerk(db, hear, fail);
       if (progress) onProgress(progress);

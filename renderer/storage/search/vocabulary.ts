@@ -18,9 +18,15 @@ export interface Reading {
   readonly meant: Uint32Array;
 }
 
-export type Vocabulary = ReturnType<typeof createVocabulary>;
+export interface Vocabulary {
+  /** The numbers of the words of `text`, in order. */
+  number(text: string): Uint32Array;
+  /** `near` has a bit for each word of the question that may be misspelt, `loose` for each that may be inside another. */
+  read(words: readonly string[], near: number, loose?: number): Reading;
+  numberOf(word: string): number | undefined;
+}
 
-export function createVocabulary() {
+export function createVocabulary(): Vocabulary {
   const numbers = new Map<string, number>();
   const words: string[] = [];
 
@@ -32,11 +38,9 @@ export function createVocabulary() {
   }
 
   return {
-    /** The numbers of the words of `text`, in order. */
-    number: (text: string): Uint32Array => Uint32Array.from(searchWords(text), ({ word }) => numberFor(word)),
-    numberOf: (word: string): number | undefined => numbers.get(word),
-    /** `near` has a bit for each word of the question that may be misspelt, `loose` for each that may be inside another. */
-    read: (asked: readonly string[], near: number, loose: number = 0): Reading => {
+    number: (text) => Uint32Array.from(searchWords(text), ({ word }) => numberFor(word)),
+    numberOf: (word) => numbers.get(word),
+    read: (asked, near, loose = 0) => {
       const same = new Uint32Array(words.length);
       const inside = new Uint32Array(words.length);
       const meant = new Uint32Array(words.length);

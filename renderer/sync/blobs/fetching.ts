@@ -8,7 +8,24 @@ import { type FileManifest, sizeOfPiece } from '../../../shared/domain/files/fil
 import type { Hello } from '../transport.ts';
 import type { FileProgress, FileShelf, FileTrouble, ListedFile } from './exchange-types.ts';
 
-export type Fetching = ReturnType<typeof createFetching>;
+export interface Fetching {
+  readonly progress: FileProgress;
+  /** What to ask this source for now; `null`: nothing. Pieces that are late elsewhere come after all others. */
+  next(source: Hello, asked: (index: number) => AskedElsewhere): 'manifest' | number | null;
+  takeManifest(source: Hello, manifest: FileManifest): void;
+  takePiece(source: Hello, index: number, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
+  /**
+   * Whether somebody can be asked now. While nobody can, or the file is not wanted any more, another window of this computer
+   * may fetch it.
+   */
+  reach(anybody: boolean): void;
+  /** Sees what another window has fetched, whose turn it is. */
+  look(): void;
+  /** It left, or does not answer: a manifest that only it gave is not waited for while somebody has another. */
+  forget(source: Hello): void;
+  /** Devices that sent something wrong, and the names of their people. */
+  readonly shunned: ReadonlyMap<string, string>;
+}
 
 /** Whether a piece is on its way: `late` is long enough to ask somebody else as well. */
 export type AskedElsewhere = 'no' | 'yes' | 'late';
@@ -30,11 +47,10 @@ interface Claim {
   readonly key: string;
 }
 
-export function createFetching(options: FetchingOptions) {
+export function createFetching(options: FetchingOptions): Fetching {
   const { sha256: file, listed, shelf, hasRoomFor, onWrong, onChange } = options;
   /** By device. */
   const claims = new Map<string, Claim>();
-  /** Devices that sent something wrong, and the names of their people. */
   const shunned = new Map<string, string>();
   const refuted = new Set<string>();
   const held = new Set<string>();
@@ -105,13 +121,12 @@ export function createFetching(options: FetchingOptions) {
   void guarded(readHeld);
 
   return {
-    get progress(): FileProgress {
+    get progress() {
       const { size = 0, pieces = [] } = plan?.manifest ?? {};
       const sizes = pieces.map((piece, index) => (isHeld(piece, index) ? sizeOfPiece(size, index) : 0));
       return { fetched: sizes.reduce((sum, bytes) => sum + bytes, 0), trouble: whyNot() };
     },
-    /** What to ask this source for now; `null`: nothing. Pieces that are late elsewhere come after all others. */
-    next: (source: Hello, asked: (index: number) => AskedElsewhere): 'manifest' | number | null => {
+    next: (source, asked) => {
       if (isClosed || whyNot() || shunned.has(source.device)) return null;
       const claim = claims.get(source.device);
       if (!claim) return 'manifest';
@@ -120,7 +135,7 @@ export function createFetching(options: FetchingOptions) {
       const missing = [...pieces.keys()].filter((at) => !isHeld(pieces[at] ?? '', at));
       return missing.find((at) => asked(at) === 'no') ?? missing.find((at) => asked(at) === 'late') ?? null;
     },
-    takeManifest: (source: Hello, manifest: FileManifest): void => {
+    takeManifest: (source, manifest) => {
       const key = `${manifest.size} ${manifest.pieces.join('')}`;
       // Small files come unasked: one that is larger than the meeting says must not come as one of them. Who is to blame
       // for it, they or who wrote that, is not known.
@@ -130,7 +145,7 @@ export function createFetching(options: FetchingOptions) {
       choose();
       void guarded(joinIfAll);
     },
-    takePiece: (source: Hello, index: number, bytes: Uint8Array<ArrayBuffer>): Promise<void> =>
+    takePiece: (source, index, bytes) =>
       guarded(async () => {
         const sha256 = claims.get(source.device)?.manifest.pieces[index];
         if (sha256 === undefined) return;
@@ -138,11 +153,7 @@ export function createFetching(options: FetchingOptions) {
         else if (!shunned.has(source.device)) shun(source);
         await joinIfAll();
       }),
-    /**
-     * Whether somebody can be asked now. While nobody can, or the file is not wanted any more, another window of this computer
-     * may fetch it.
-     */
-    reach: (anybody: boolean): void => {
+    reach: (anybody) => {
       if (anybody === (leaveTurn !== null)) return;
       leaveTurn?.();
       leaveTurn = null;
@@ -156,12 +167,10 @@ export function createFetching(options: FetchingOptions) {
       const leave = shelf.pieces.takeTurn(file, () => void guarded(begin));
       leaveTurn = leave;
     },
-    /** Sees what another window has fetched, whose turn it is. */
-    look: (): void => {
+    look: () => {
       if (leaveTurn && !isOurTurn) void guarded(readHeld);
     },
-    /** It left, or does not answer: a manifest that only it gave is not waited for while somebody has another. */
-    forget: ({ device }: Hello): void => {
+    forget: ({ device }) => {
       claims.delete(device);
       choose();
     },

@@ -7,6 +7,10 @@ import type { FileMessage } from './file-message.ts';
 
 export type Question = Extract<FileMessage, { kind: 'ask-manifest' | 'ask-piece' }>;
 
+export interface Lender {
+  answer(question: Question): Promise<FileMessage>;
+}
+
 interface Lent {
   readonly blob: Blob;
   manifest: Promise<FileManifest> | null;
@@ -15,7 +19,7 @@ interface Lent {
 /** Files that are asked for at the same time. */
 const MAX_OPEN = 4;
 
-export function createLender(shelf: FileShelf, isLent: (sha256: string) => boolean) {
+export function createLender(shelf: FileShelf, isLent: (sha256: string) => boolean): Lender {
   /** The last used at the end. */
   const open = new Map<string, Promise<Lent | null>>();
 
@@ -46,7 +50,7 @@ export function createLender(shelf: FileShelf, isLent: (sha256: string) => boole
   };
 
   return {
-    answer: async (question: Question): Promise<FileMessage> => {
+    answer: async (question) => {
       try {
         const found = await find(question);
         if (found) return found;

@@ -4,7 +4,12 @@
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import { type MessageKind, PACKET, type Packet } from './messages.ts';
 
-export type Channel = ReturnType<typeof createChannel>;
+export interface Channel {
+  sendPacket(packet: Packet): void;
+  send(kind: MessageKind, body: Uint8Array): void;
+  /** Of large messages that the data channel has not been given yet. */
+  readonly queuedBytes: number;
+}
 
 export interface ChannelOptions {
   readonly maxMessageBytes: () => number;
@@ -19,7 +24,7 @@ type Chunk = Extract<Packet, { type: 'firstChunk' | 'nextChunk' }>;
 const CHUNK_BYTES = 16_000;
 const BUFFER_BYTES = 4 * CHUNK_BYTES;
 
-export function createChannel(rtc: RTCDataChannel, options: ChannelOptions) {
+export function createChannel(rtc: RTCDataChannel, options: ChannelOptions): Channel {
   const queue: Chunk[] = [];
   let queuedBytes = 0;
   let lastId = 0;
@@ -93,8 +98,7 @@ export function createChannel(rtc: RTCDataChannel, options: ChannelOptions) {
   return {
     sendPacket,
     send,
-    /** Of large messages that the data channel has not been given yet. */
-    get queuedBytes(): number {
+    get queuedBytes() {
       return queuedBytes;
     },
   };

@@ -2,8 +2,15 @@
 // not forgery. Released apps compute the same bytes.
 
 import * as Y from 'yjs';
+import type { Dispose } from '../../../shared/base/disposer.ts';
 
-export type Digest = ReturnType<typeof createDigest>;
+export interface Digest {
+  /** 16 bytes: 8 for the state vector, 8 for what is deleted. */
+  bytes(): Uint8Array;
+  /** Recomputes it from the whole document. */
+  recount(): void;
+  readonly dispose: Dispose;
+}
 
 const STATE = [0x243f6a88, 0x85a308d3] as const;
 const DELETED = [0x13198a2e, 0x03707344] as const;
@@ -12,7 +19,7 @@ const DELETED = [0x13198a2e, 0x03707344] as const;
  * Both halves are sums, so that order does not matter and parts can be taken off again. A deleted unit at `clock` counts
  * `at(clock + 1) - at(clock)`; a run of them is then the difference of its ends, however long and however split.
  */
-export function createDigest(doc: Y.Doc) {
+export function createDigest(doc: Y.Doc): Digest {
   const sums = new Int32Array(4);
   const known = new Map<number, number>();
 
@@ -64,10 +71,8 @@ export function createDigest(doc: Y.Doc) {
   addNew();
   doc.on('afterAllTransactions', onDone);
   return {
-    /** 16 bytes: 8 for the state vector, 8 for what is deleted. */
-    bytes: (): Uint8Array => new Uint8Array(sums.slice().buffer),
-    /** Recomputes it from the whole document. */
-    recount: (): void => {
+    bytes: () => new Uint8Array(sums.slice().buffer),
+    recount: () => {
       sums.fill(0);
       known.clear();
       addNew();

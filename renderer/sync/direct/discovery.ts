@@ -7,13 +7,20 @@ import * as Y from 'yjs';
 import type { SignalingMessage } from './signaling.ts';
 import type { SimplePeer, WebsocketClient } from './y-webrtc-adapters.ts';
 
+export interface Discovery {
+  /** Asks everyone in the room who has no link to us for an offer. */
+  announce(): void;
+  receive(message: SignalingMessage): void;
+  close(): void;
+}
+
 /** As many as a relay admits to a topic. */
 const MAX_PEERS = 64;
 
 export function startDiscovery(
   publish: (message: SignalingMessage) => void,
   onPeer: (peer: SimplePeer) => void,
-) {
+): Discovery {
   // y-webrtc shares rooms and sockets by name, also between windows. A random name keeps each of ours apart.
   const name = uuidv4();
   const doc = new Y.Doc();
@@ -32,12 +39,11 @@ export function startDiscovery(
   });
 
   return {
-    /** Asks everyone in the room who has no link to us for an offer. */
-    announce: (): void => {
+    announce: () => {
       if (provider.room) publish({ type: 'announce', from: provider.room.peerId });
     },
-    receive: (data: SignalingMessage) => socket.emit('message', [{ type: 'publish', topic: name, data }]),
-    close: (): void => {
+    receive: (data) => socket.emit('message', [{ type: 'publish', topic: name, data }]),
+    close: () => {
       provider.disconnect();
       doc.destroy();
     },

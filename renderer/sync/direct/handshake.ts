@@ -9,7 +9,13 @@ import type { Hello } from '../transport.ts';
 import { isText, parseObject } from './json.ts';
 import { MAX_NAME } from './messages.ts';
 
-export type Handshake = ReturnType<typeof createHandshake>;
+export interface Handshake {
+  readonly hello: Uint8Array;
+  /** Returns our proof, or `null` to refuse the peer. */
+  receiveHello(bytes: Uint8Array): Uint8Array | null;
+  /** Returns the authenticated peer, or `null` to refuse it. */
+  receiveProof(bytes: Uint8Array): Hello | null;
+}
 
 export interface Fingerprints {
   readonly local: string;
@@ -20,15 +26,14 @@ const LABEL = utf8ToBytes('quorum/link-proof/v1');
 const NONCE_BYTES = 32;
 const MAX_ID = 100;
 
-export function createHandshake(self: Hello, key: Uint8Array, { local, remote }: Fingerprints) {
+export function createHandshake(self: Hello, key: Uint8Array, { local, remote }: Fingerprints): Handshake {
   const json = JSON.stringify({ ...self, name: self.name.slice(0, MAX_NAME) });
   const hello = concatBytes(randomBytes(NONCE_BYTES), utf8ToBytes(json));
   let expected: { readonly peer: Hello; readonly proof: Uint8Array } | null = null;
 
   return {
     hello,
-    /** Returns our proof, or `null` to refuse the peer. */
-    receiveHello: (bytes: Uint8Array): Uint8Array | null => {
+    receiveHello: (bytes) => {
       const peer = readHello(bytes.subarray(NONCE_BYTES));
       // With our own certificate, our own proof could be reflected back to us.
       if (expected || peer?.protocol !== self.protocol || local === remote) return null;
@@ -37,9 +42,7 @@ export function createHandshake(self: Hello, key: Uint8Array, { local, remote }:
       expected = { peer, proof: sign(key, [...theirs, ...ours]) };
       return sign(key, [...ours, ...theirs]);
     },
-    /** Returns the authenticated peer, or `null` to refuse it. */
-    receiveProof: (bytes: Uint8Array): Hello | null =>
-      expected && equalBytes(bytes, expected.proof) ? expected.peer : null,
+    receiveProof: (bytes) => (expected && equalBytes(bytes, expected.proof) ? expected.peer : null),
   };
 }
 

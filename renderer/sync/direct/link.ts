@@ -6,7 +6,14 @@ import { type CloseReason, type Connection, type Credentials, openConnection } f
 import type { MessageKind } from './messages.ts';
 import { createLinkId, type Description, isPolite, type Signal, ufragOf } from './signal.ts';
 
-export type Link = ReturnType<typeof createLink>;
+export interface Link {
+  signal(signal: Signal): void;
+  /** Call once a second. */
+  tick(): void;
+  /** The network has changed: an unanswered offer is made anew, with the present addresses. */
+  retryNow(): void;
+  close(reason: CloseReason): void;
+}
 
 export interface LinkOptions extends Credentials {
   /** Read for each connection, because TURN credentials expire. */
@@ -30,7 +37,7 @@ const ATTEMPT_MS = 10_000;
 /** How long a link may take to open, and how long an open one may be silent. */
 const GIVE_UP_MS = { connecting: 15_000, silent: 150_000 } as const;
 
-export function createLink(options: LinkOptions) {
+export function createLink(options: LinkOptions): Link {
   const id = createLinkId();
   const createdAt = performance.now();
   let remoteId: string | undefined;
@@ -90,7 +97,6 @@ export function createLink(options: LinkOptions) {
     else [pending, active].find((each) => each?.generation === g)?.connection.negotiation.receive(received);
   }
 
-  /** Call once a second. */
   function tick(): void {
     if (isClosed) return;
     const now = performance.now();
@@ -119,8 +125,7 @@ export function createLink(options: LinkOptions) {
   return {
     signal,
     tick,
-    /** The network has changed: an unanswered offer is made anew, with the present addresses. */
-    retryNow: (): void => {
+    retryNow: () => {
       if (!pending?.connection.negotiation.remote) dropPending();
       tick();
     },

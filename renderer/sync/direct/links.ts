@@ -2,7 +2,7 @@
 
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { RoomKeys } from '../../../shared/invite/room-keys.ts';
-import type { Hello } from '../transport.ts';
+import type { Hello, RelayView } from '../transport.ts';
 import type { BanList } from '../validation/ban-list.ts';
 import type { CloseReason, Connection } from './connection.ts';
 import { startDiscovery } from './discovery.ts';
@@ -11,6 +11,17 @@ import type { MessageKind } from './messages.ts';
 import { isOpen, type Peer } from './peer.ts';
 import { openSignaling } from './signaling.ts';
 import type { SimplePeer } from './y-webrtc-adapters.ts';
+
+export interface Links {
+  relays(): readonly RelayView[];
+  /** Call once a second. */
+  tick(): void;
+  retryNow(): void;
+  disconnect(device: string): void;
+  /** Lets those who were refused connect again now. */
+  endCooldowns(): void;
+  close(): void;
+}
 
 export interface LinksOptions {
   readonly hello: Hello;
@@ -38,7 +49,7 @@ const ANNOUNCE_MS = 10_000;
 /** How long y-webrtc remembers a peer that was refused, and so does not connect to it again. */
 const COOLDOWN_MS = 30_000;
 
-export function openLinks(options: LinksOptions, banList: BanList, events: LinkEvents) {
+export function openLinks(options: LinksOptions, banList: BanList, events: LinkEvents): Links {
   const { hello: self, keys } = options;
   /** `null` until the link has opened. */
   const links = new Map<Link, Peer | null>();
@@ -132,21 +143,19 @@ export function openLinks(options: LinksOptions, banList: BanList, events: LinkE
 
   return {
     relays: signaling.relays,
-    /** Call once a second. */
-    tick: (): void => {
+    tick: () => {
       for (const link of links.keys()) link.tick();
       endCooldowns(performance.now());
       prune();
     },
-    retryNow: (): void => {
+    retryNow: () => {
       signaling.retryNow();
       for (const link of links.keys()) link.retryNow();
       announce();
     },
-    disconnect: (device: string) => closeWhere(({ hello }) => hello.device === device, 'refused'),
-    /** Lets those who were refused connect again now. */
+    disconnect: (device) => closeWhere(({ hello }) => hello.device === device, 'refused'),
     endCooldowns: () => endCooldowns(Number.POSITIVE_INFINITY),
-    close: (): void => {
+    close: () => {
       announceLater.cancel();
       for (const link of links.keys()) link.close('left');
       discovery.close();

@@ -3,12 +3,27 @@
 import type { Awareness } from 'y-protocols/awareness';
 import * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
+import type { Dispose } from '../../../shared/base/disposer.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import { PeerChange, RelayChange } from '../validation/peer-change.ts';
 import { MAX_UPDATE } from '../validation/update-validator.ts';
 import { encodeFrame, MAX_PART_BYTES, type Part } from './messages.ts';
 import { needsForwarding, type Peer, type Peers } from './peer.ts';
 import { presenceFor } from './presence.ts';
+
+export interface Outbox {
+  /** Our own changes that no other device has confirmed. */
+  readonly unsent: number;
+  /** Sends the state vector, which asks the peer for all that we lack. */
+  request(peer: Peer): void;
+  answer(peer: Peer, stateVector: Uint8Array): void;
+  /** The peer has our changes up to `version` on its disk, or all of them. */
+  confirm(peer: Peer, version: number | 'all'): void;
+  /** Sends the presence that has changed, unless an update takes it along first. */
+  flushSoon(): void;
+  flush(): void;
+  readonly dispose: Dispose;
+}
 
 export interface OutboxOptions {
   readonly doc: Y.Doc;
@@ -23,9 +38,8 @@ const PRESENCE_DELAY_MS = 100;
 /** The least time between two frames of updates. It grows with each further peer. */
 const BATCH_MS = { perPeer: 5, max: 40 } as const;
 
-export function createOutbox(options: OutboxOptions) {
+export function createOutbox(options: OutboxOptions): Outbox {
   const { doc, awareness, peers } = options;
-  /** Sends the presence that has changed, unless an update takes it along first. */
   const flushSoon = throttle(flush, PRESENCE_DELAY_MS);
   const flushBatch = throttle(flush);
   let version = options.unsent;
@@ -82,26 +96,22 @@ export function createOutbox(options: OutboxOptions) {
   doc.on('update', onUpdate);
   awareness.on('update', flushSoon);
   return {
-    /** Our own changes that no other device has confirmed. */
-    get unsent(): number {
+    get unsent() {
       return version - confirmed;
     },
-    /** Sends the state vector, which asks the peer for all that we lack. */
-    request: (peer: Peer) =>
-      send(peer, [{ type: 'sync', step: 'step1', body: Y.encodeStateVector(doc) }], null),
-    answer: (peer: Peer, stateVector: Uint8Array): void => {
+    request: (peer) => send(peer, [{ type: 'sync', step: 'step1', body: Y.encodeStateVector(doc) }], null),
+    answer: (peer, stateVector) => {
       const body = Y.encodeStateAsUpdate(doc, stateVector);
       if (body.length > MAX_PART_BYTES) return;
       peer.acks.markComplete();
       send(peer, [{ type: 'sync', step: 'step2', body }], version);
     },
-    /** The peer has our changes up to `version` on its disk, or all of them. */
-    confirm: ({ hello }: Peer, upTo: number | 'all'): void => {
+    confirm: ({ hello }, upTo) => {
       if (hello.device !== options.device) confirmed = Math.max(confirmed, upTo === 'all' ? version : upTo);
     },
     flushSoon,
     flush,
-    dispose: (): void => {
+    dispose: () => {
       flush();
       doc.off('update', onUpdate);
       awareness.off('update', flushSoon);

@@ -15,7 +15,19 @@ export interface SyncStatus {
   readonly differs: boolean;
 }
 
-export type Resync = ReturnType<typeof createResync>;
+export interface Resync {
+  status(peer: Peer): SyncStatus;
+  /** Returns whether the peer's digest equals ours. */
+  compare(peer: Peer, digest: Uint8Array): boolean;
+  /** We have requested the peer's state and not received it yet. */
+  isRequested(peer: Peer): boolean;
+  /** The answer to a request, or another large message, is on its way. */
+  isReceiving(peer: Peer): boolean;
+  answered(peer: Peer): void;
+  noteChange(): void;
+  /** Sends the requests that are due. */
+  tick(): void;
+}
 
 export interface ResyncOptions {
   readonly doc: Y.Doc;
@@ -48,7 +60,7 @@ const MAX_IDLE_RETRIES = 4;
 const MAX_DEPENDENCY_RETRIES = 3;
 const NO_RETRIES = { unequalSince: null, retries: 0, idleRetries: 0 } as const;
 
-export function createResync({ doc, digest, peers, validator, banList, request }: ResyncOptions) {
+export function createResync({ doc, digest, peers, validator, banList, request }: ResyncOptions): Resync {
   const progress = new WeakMap<Peer, Progress>();
   let changedAt = Number.NEGATIVE_INFINITY;
 
@@ -65,7 +77,6 @@ export function createResync({ doc, digest, peers, validator, banList, request }
     return state;
   }
 
-  /** The answer to a request, or another large message, is on its way. */
   function isReceiving(peer: Peer): boolean {
     const { isAnswered, requestedAt } = progressOf(peer);
     return (peer.heartbeat?.queuedBytes ?? 0) > 0 || (!isAnswered && since(requestedAt) < ANSWER_TIMEOUT_MS);
@@ -104,12 +115,11 @@ export function createResync({ doc, digest, peers, validator, banList, request }
   }
 
   return {
-    status: (peer: Peer): SyncStatus => {
+    status: (peer) => {
       const { equal, idleRetries } = progressOf(peer);
       return { equal, differs: idleRetries >= MAX_IDLE_RETRIES };
     },
-    /** Returns whether the peer's digest equals ours. */
-    compare: (peer: Peer, theirs: Uint8Array): boolean => {
+    compare: (peer, theirs) => {
       const state = progressOf(peer);
       if (equalBytes(theirs, digest.bytes())) {
         Object.assign(state, NO_RETRIES, { equal: true });
@@ -119,17 +129,15 @@ export function createResync({ doc, digest, peers, validator, banList, request }
       if (since(state.unequalSince) >= GRACE_MS) state.equal = false;
       return false;
     },
-    /** We have requested the peer's state and not received it yet. */
-    isRequested: (peer: Peer): boolean => !progressOf(peer).isAnswered,
+    isRequested: (peer) => !progressOf(peer).isAnswered,
     isReceiving,
-    answered: (peer: Peer): void => {
+    answered: (peer) => {
       progressOf(peer).isAnswered = true;
     },
-    noteChange: (): void => {
+    noteChange: () => {
       changedAt = performance.now();
     },
-    /** Sends the requests that are due. */
-    tick: (): void => {
+    tick: () => {
       for (const peer of peers.values()) {
         const state = progressOf(peer);
         if (!isDue(peer, state)) continue;

@@ -8,6 +8,16 @@ import { isOffline, tryWebSocket } from '../open-socket.ts';
 import type { RelayView } from '../transport.ts';
 import { asObject, isText, parseObject } from './json.ts';
 
+export interface SignalSocket {
+  readonly view: RelayView;
+  /** The STUN and TURN servers that this relay offers. */
+  readonly iceServers: readonly RTCIceServer[];
+  /** Dropped while there is no connection. */
+  publish(data: string): void;
+  retryNow(): void;
+  close(): void;
+}
+
 export interface SignalSocketEvents {
   onData(data: string): void;
   /** `view` has changed. `isBack`: to `up`. */
@@ -23,7 +33,7 @@ const TIMEOUT_MS = 5_000;
 const THROTTLED = { failures: 24, timeoutMs: 15_000 } as const;
 const RETRY_MS = { first: 300, max: 3_000, refused: 15_000 } as const;
 
-export function openSignalSocket(url: string, topic: string, events: SignalSocketEvents) {
+export function openSignalSocket(url: string, topic: string, events: SignalSocketEvents): SignalSocket {
   const openLater = debounce(open);
   const tickLater = debounce(tick, TICK_MS);
   let socket: WebSocket | null = null;
@@ -102,15 +112,13 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
 
   open();
   return {
-    get view(): RelayView {
+    get view() {
       return view;
     },
-    /** The STUN and TURN servers that this relay offers. */
-    get iceServers(): readonly RTCIceServer[] {
+    get iceServers() {
       return iceServers;
     },
-    /** Dropped while there is no connection. */
-    publish: (data: string) => send({ type: 'publish', topic, data }),
+    publish: (data) => send({ type: 'publish', topic, data }),
     retryNow: () => {
       if (isOpen) return send({ type: 'ping' });
       failures = 0;

@@ -16,6 +16,15 @@ export type SignalingMessage =
   | { readonly type: 'announce'; readonly from: string }
   | { readonly type: 'signal'; readonly from: string; readonly to: string; readonly signal: Signal };
 
+export interface Signaling {
+  relays(): readonly RelayView[];
+  iceServers(): readonly RTCIceServer[];
+  /** Through every relay, because the receiver may have lost one. */
+  publish(message: SignalingMessage): void;
+  retryNow(): void;
+  close(): void;
+}
+
 export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange'> {
   readonly relays: readonly string[];
   readonly keys: Pick<RoomKeys, 'topic' | 'signalKey'>;
@@ -29,7 +38,7 @@ const REMEMBERED_NONCES = 8_192;
 /** Messages that are decrypted for one relay. A dozen peers that all connect at once send 200. */
 const RATE = { burst: 500, perSecond: 100 } as const;
 
-export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOptions) {
+export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOptions): Signaling {
   const { topic, signalKey } = keys;
   const nonces = new Set<string>();
 
@@ -51,17 +60,16 @@ export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOp
   });
 
   return {
-    relays: (): readonly RelayView[] => sockets.map(({ view }) => view),
-    iceServers: (): readonly RTCIceServer[] => sockets.flatMap(({ iceServers }) => iceServers),
-    /** Through every relay, because the receiver may have lost one. */
-    publish: (message: SignalingMessage): void => {
+    relays: () => sockets.map(({ view }) => view),
+    iceServers: () => sockets.flatMap(({ iceServers }) => iceServers),
+    publish: (message) => {
       const data = toBase64Url(encrypt(signalKey, topic, utf8ToBytes(JSON.stringify(message))));
       for (const socket of sockets) socket.publish(data);
     },
-    retryNow: (): void => {
+    retryNow: () => {
       for (const socket of sockets) socket.retryNow();
     },
-    close: (): void => {
+    close: () => {
       for (const socket of sockets) socket.close();
     },
   };

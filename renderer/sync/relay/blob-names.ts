@@ -7,10 +7,20 @@ import { deriveKey } from '../../../shared/invite/room-keys.ts';
 import { orNull } from './cipher.ts';
 import type { RelayKeys } from './keys.ts';
 
+export interface BlobNames {
+  /** Encrypts each blob, with its name as the context. */
+  readonly key: Uint8Array;
+  manifestOf(sha256: string): string;
+  /** A prefix: the index of the piece follows. */
+  piecesOf(sha256: string): string;
+  /** From the name of a manifest; none if that is malformed. */
+  hashOf(name: string): string[];
+}
+
 export const MANIFEST = 'm.';
 const NONCE_BYTES = 12;
 
-export function blobNamesOf({ contentKey }: RelayKeys) {
+export function blobNamesOf({ contentKey }: RelayKeys): BlobNames {
   const nameKey = deriveKey(contentKey, 'blob-name');
 
   /** Deterministic encryption of the hash: members agree on the name, and the relay cannot recognise a known file. */
@@ -20,13 +30,10 @@ export function blobNamesOf({ contentKey }: RelayKeys) {
   }
 
   return {
-    /** Encrypts each blob, with its name as the context. */
     key: deriveKey(contentKey, 'blob'),
-    manifestOf: (sha256: string): string => MANIFEST + nameOf(sha256),
-    /** A prefix: the index of the piece follows. */
-    piecesOf: (sha256: string): string => `p.${nameOf(sha256)}.`,
-    /** From the name of a manifest; none if that is malformed. */
-    hashOf: (name: string): string[] => {
+    manifestOf: (sha256) => MANIFEST + nameOf(sha256),
+    piecesOf: (sha256) => `p.${nameOf(sha256)}.`,
+    hashOf: (name) => {
       const bytes = fromBase64Url(name.slice(MANIFEST.length));
       const hash =
         bytes &&

@@ -7,7 +7,13 @@ import { bringsNews, type Run, type UpdateFacts } from '../validation/read-updat
 
 export type Changes = Pick<UpdateFacts, 'runs' | 'deletes'>;
 
-export type Coverage = ReturnType<typeof createCoverage>;
+export interface Coverage {
+  add(changes: Changes): void;
+  has(changes: Changes): boolean;
+  /** An update with all of the document that is not covered; `null` when there is nothing. */
+  missing(doc: Y.Doc): Uint8Array | null;
+  toChanges(): Changes;
+}
 
 /** `null` when it names changes that the document has lost since: then the log must be read again. */
 export function restoreCoverage(changes: Changes, doc: Y.Doc): Coverage | null {
@@ -17,23 +23,22 @@ export function restoreCoverage(changes: Changes, doc: Y.Doc): Coverage | null {
   return coverage;
 }
 
-export function createCoverage() {
+export function createCoverage(): Coverage {
   const [written, deleted] = [createRangeSet(), createRangeSet()];
   const has = ({ runs, deletes }: Changes): boolean => runs.every(written.has) && deletes.every(deleted.has);
   return {
     has,
-    add: ({ runs, deletes }: Changes): void => {
+    add: ({ runs, deletes }) => {
       runs.forEach(written.add);
       deletes.forEach(deleted.add);
     },
-    /** An update with all of the document that is not covered; `null` when there is nothing. */
-    missing: (doc: Y.Doc): Uint8Array | null => {
+    missing: (doc) => {
       if (has(changesOf(doc))) return null;
       const prefixes = written.all().filter(({ from }) => from === 0);
       const vector = new Map(prefixes.map(({ client, to }) => [client, to]));
       return Y.encodeStateAsUpdate(doc, Y.encodeStateVector(vector));
     },
-    toChanges: (): Changes => ({ runs: written.all(), deletes: deleted.all() }),
+    toChanges: () => ({ runs: written.all(), deletes: deleted.all() }),
   };
 }
 

@@ -25,7 +25,15 @@ export interface Delivery {
   readonly done: () => void;
 }
 
-export type UpdateValidator = ReturnType<typeof createUpdateValidator>;
+export interface UpdateValidator {
+  take(delivery: Delivery): void;
+  /** Milliseconds for which something has waited for what it builds on; `null`: nothing waits. */
+  waitingFor(change: PeerChange): number | null;
+  /** Gives up what waits of it. */
+  forget(change: PeerChange): void;
+  /** Changes that were there already. */
+  readonly suppressed: number;
+}
 
 interface UpdateValidatorOptions {
   readonly doc: Y.Doc;
@@ -40,7 +48,7 @@ interface Waiting extends Delivery {
   readonly since: number;
 }
 
-export function createUpdateValidator(options: UpdateValidatorOptions) {
+export function createUpdateValidator(options: UpdateValidatorOptions): UpdateValidator {
   const { doc, banList, now, onChange } = options;
   let waiting: Waiting[] = [];
   let suppressed = 0;
@@ -114,7 +122,7 @@ export function createUpdateValidator(options: UpdateValidatorOptions) {
   const retryWaiting = (): void => queueMicrotask(applyWaiting);
 
   return {
-    take: (delivery: Delivery) => {
+    take: (delivery) => {
       const { change, update, asked, done } = delivery;
       if (update.byteLength > (asked ? MAX_DOCUMENT : MAX_UPDATE)) return banList.refuse('update too large');
       const facts = readUpdate(update);
@@ -135,17 +143,14 @@ export function createUpdateValidator(options: UpdateValidatorOptions) {
       apply(delivery, facts);
       applyWaiting();
     },
-    /** Milliseconds for which something has waited for what it builds on; `null`: nothing waits. */
-    waitingFor: (change: PeerChange): number | null => {
+    waitingFor: (change) => {
       const since = waiting.filter((item) => item.change === change).map((item) => item.since);
       return since.length > 0 ? now() - Math.min(...since) : null;
     },
-    /** Gives up what waits of it. */
-    forget: (change: PeerChange): void => {
+    forget: (change) => {
       waiting = waiting.filter((item) => item.change !== change);
     },
-    /** Changes that were there already. */
-    get suppressed(): number {
+    get suppressed() {
       return suppressed;
     },
   };

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { dateLocale } from '../../../shared/domain/calendar/display.ts';
 import type { DayFormat } from '../../../shared/domain/calendar/time-format.ts';
 import {
@@ -19,8 +19,14 @@ import styles from './rule-field.module.css';
 import { Select } from './select.tsx';
 import { TextField } from './text-field.tsx';
 
+export interface RuleField {
+  readonly field: ReactNode;
+  /** `null`: it does not repeat. `undefined`: what was typed is no rule. `current` itself, if that was chosen. */
+  readonly rule: Recurrence | null | undefined;
+}
+
 /** How often a meeting on `date` repeats. */
-export function useRuleField(day: DayFormat, current: Recurrence | null) {
+export function useRuleField(day: DayFormat, current: Recurrence | null): RuleField {
   const date = day.meetingDate;
   const weekly: Recurrence = { anchor: date, kind: 'weekly', n: 1 };
   const words = (each: Recurrence): string =>
@@ -39,7 +45,6 @@ export function useRuleField(day: DayFormat, current: Recurrence | null) {
   const n = Number(weeks);
   const isCount = Number.isInteger(n) && n >= 1 && n <= MAX_WEEKS;
   const custom = isCount && days.length > 0 ? weeklyOn(date, days, n) : undefined;
-  /** `null`: it does not repeat. `undefined`: what was typed is no rule. `current` itself, if that was chosen. */
   const rule = choice === 'never' ? null : choice === 'custom' ? custom : rules.get(choice);
   const field = (
     <>

@@ -19,11 +19,17 @@ export interface DraftTarget {
   readonly history: DraftHistory | null;
 }
 
-export type FieldDraft = ReturnType<typeof createDraft>;
+export interface FieldDraft {
+  type(text: string): void;
+  /** Ends the edit, or returns why the text was refused. */
+  commit(): string | null;
+  /** Ends the edit, and takes back what was autosaved. */
+  cancel(): void;
+}
 
 const DEBOUNCE_MS = 700;
 
-export function createDraft(target: () => DraftTarget) {
+export function createDraft(target: () => DraftTarget): FieldDraft {
   let edit: { readonly original: string; text: string; steps: unknown[] | null } | null = null;
   const saveSoon = debounce(save, DEBOUNCE_MS);
   let release: Dispose | null = null;
@@ -58,7 +64,7 @@ export function createDraft(target: () => DraftTarget) {
   }
 
   return {
-    type: (text: string): void => {
+    type: (text) => {
       const { value, autosave } = target();
       edit ??= { original: value, text, steps: null };
       edit.text = text.trim();
@@ -67,8 +73,7 @@ export function createDraft(target: () => DraftTarget) {
       if (autosave && edit.text !== '') saveSoon();
       else saveSoon.cancel();
     },
-    /** Ends the edit, or returns why the text was refused. */
-    commit: (): string | null => {
+    commit: () => {
       const { autosave, onCommit } = target();
       const problem = autosave ? save() : edit && onCommit(edit.text);
       if (typeof problem === 'string') return problem;
@@ -76,8 +81,7 @@ export function createDraft(target: () => DraftTarget) {
       edit = null;
       return null;
     },
-    /** Ends the edit, and takes back what was autosaved. */
-    cancel: (): void => {
+    cancel: () => {
       revert();
       settle();
       edit = null;

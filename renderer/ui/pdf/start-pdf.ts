@@ -1,9 +1,15 @@
 // Starts pdf.js with a worker of its own, from the page or from another worker.
 
 import pdfCode from 'pdfjs-dist/legacy/build/pdf.min.mjs?url';
+import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import type { DocumentInitParameters } from 'pdfjs-dist/types/src/display/api.js';
 
 export type PdfJs = typeof import('pdfjs-dist/legacy/build/pdf.mjs');
+
+export interface PdfTask {
+  readonly promise: Promise<PDFDocumentProxy>;
+  destroy(): Promise<void>;
+}
 
 /** What a worker may take to end by itself. One that a file keeps busy for ever would never. */
 const END_MS = 1_000;
@@ -22,7 +28,7 @@ export function startPdf(
   { getDocument, PDFWorker }: PdfJs,
   base: string,
   parameters: DocumentInitParameters,
-) {
+): PdfTask {
   const port = new Worker(new URL('./pdf-worker.ts', import.meta.url), { type: 'module' });
   const worker = PDFWorker.create({ port });
   // Fonts and decoders that files leave to the program (build/pdf-data.ts).
@@ -46,7 +52,7 @@ export function startPdf(
   };
   return {
     promise: task.promise,
-    async destroy(): Promise<void> {
+    async destroy() {
       setTimeout(end, END_MS);
       task.destroy().then(end, end);
     },

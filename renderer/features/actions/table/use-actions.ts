@@ -8,13 +8,27 @@ import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
-import { useEditing } from '../editing/use-editing.ts';
+import { type Edit, useEditing } from '../editing/use-editing.ts';
 import { type ActionEntry, actionEntries } from '../model/action-entry.ts';
-import { arrangeActions } from '../model/arrange-actions.ts';
+import { type ActionGroup, arrangeActions } from '../model/arrange-actions.ts';
 import { findActions, isShown, type Show } from '../model/find-actions.ts';
 import type { Look } from './use-filters.ts';
 
-export type ActionsState = ReturnType<typeof useActions>;
+export interface ActionsState {
+  /** All there are. */
+  readonly entries: readonly ActionEntry[];
+  readonly edit: Edit;
+  /** What the filters let through, for each choice of `show`. */
+  readonly found: readonly ActionEntry[];
+  readonly shown: readonly ActionEntry[];
+  readonly groups: readonly ActionGroup[];
+  /** Those of `shown` that are selected, to be changed together. */
+  readonly selected: readonly ActionEntry[];
+  readonly select: (keys: readonly string[]) => void;
+  /** The one whose details are open. */
+  readonly chosen: ActionEntry | null;
+  readonly choose: (key: string | null) => void;
+}
 
 export function useActions(options: {
   readonly registers: readonly MeetingRegister[];
@@ -27,7 +41,7 @@ export function useActions(options: {
   readonly ownId?: PersonId;
   readonly ownName?: string | undefined;
   readonly today: CalendarDate;
-}) {
+}): ActionsState {
   const { registers, others, write, look, people, me, ownId, ownName, today } = options;
   const { entries, edit } = useEditing(
     useMemo(() => actionEntries(registers, others), [registers, others]),
@@ -36,7 +50,6 @@ export function useActions(options: {
   const [selection, select] = useState<readonly string[]>([]);
   const [chosen, choose] = useState<string | null>(null);
   const { show, text, who, place, due, group, order } = look;
-  /** What the filters let through, for each choice of `show`. */
   const found = useMemo(
     () => findActions(entries, { show, text, who, place, due }, { people, me, ownId, ownName, today }),
     [entries, show, text, who, place, due, people, me, ownId, ownName, today],
@@ -47,13 +60,11 @@ export function useActions(options: {
     () => arrangeActions(shown, group, order, { people, today, listed }),
     [shown, group, order, people, today, listed],
   );
-  /** Those of `shown` that are selected, to be changed together. */
   const selected = useMemo(() => {
     const keys = new Set(selection);
     return keys.size === 0 ? [] : shown.filter(({ key }) => keys.has(key));
   }, [shown, selection]);
   return {
-    /** All there are. */
     entries,
     edit,
     found,
@@ -61,7 +72,6 @@ export function useActions(options: {
     groups,
     selected,
     select,
-    /** The one whose details are open. */
     chosen: useMemo(() => entries.find(({ key }) => key === chosen) ?? null, [entries, chosen]),
     choose,
   };

@@ -10,7 +10,13 @@ import { withBlockAt } from '../../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 import { usePlan } from '../plan-context.tsx';
 
-export function useBlockActs() {
+export interface BlockActs {
+  /** `index` counts the blocks of the day without this one. */
+  readonly move: (day: DayId, block: BlockId, index: number) => void;
+  readonly remove: (block: BlockId, name: string) => void;
+}
+
+export function useBlockActs(): BlockActs {
   const { doc, read, undoable } = usePlan();
   return useMemo(() => {
     const put = (block: BlockId, index: number | null, act: () => boolean) => {
@@ -27,11 +33,10 @@ export function useBlockActs() {
       }, LOCAL);
     };
     return {
-      /** `index` counts the blocks of the day without this one. */
-      move: (day: DayId, block: BlockId, index: number): void => {
+      move: (day, block, index) => {
         put(block, index, () => moveBlock(doc, block, { day, index }));
       },
-      remove: (block: BlockId, name: string) =>
+      remove: (block, name) =>
         undoable(t('plan.deleted', { name }), () => put(block, null, () => removeBlock(doc, block))),
     };
   }, [doc, read, undoable]);

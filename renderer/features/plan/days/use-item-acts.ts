@@ -20,7 +20,16 @@ import { shiftStarts } from '../logic/shift-starts.ts';
 import { usePlan } from '../plan-context.tsx';
 import { focusBeside } from './row-keys.ts';
 
-export function useItemActs() {
+export interface ItemActs {
+  readonly duplicate: (items: readonly ItemId[]) => void;
+  readonly cancel: (items: readonly ItemId[], reason: string) => void;
+  readonly restore: (items: readonly ItemId[]) => void;
+  readonly remove: (items: readonly ItemId[]) => void;
+  /** Minutes; negative is earlier. Returns why nothing was moved. */
+  readonly shift: (items: readonly ItemId[], by: number) => string | null;
+}
+
+export function useItemActs(): ItemActs {
   const { doc, newId, read, undoable } = usePlan();
   return useMemo(() => {
     const nameOf = (items: readonly ItemId[]) => {
@@ -35,7 +44,7 @@ export function useItemActs() {
         return items.filter(act);
       }, LOCAL);
     return {
-      duplicate: (items: readonly ItemId[]): void => {
+      duplicate: (items) => {
         const last = items.at(-1);
         const at = last ? findPlace(read().days, last) : null;
         const copies = doc.transact(() => {
@@ -46,20 +55,20 @@ export function useItemActs() {
         }, LOCAL);
         announce(t('plan.status.duplicated', { name: nameOf(copies) }));
       },
-      cancel: (items: readonly ItemId[], reason: string): void => {
+      cancel: (items, reason) => {
         const { days } = read();
         const pins = pinsAfterMove(days, withCancelled(days, items, reason), []);
         const name = nameOf(items);
         const done = each(pins, items, (item) => cancelItem(doc, item, reason));
         if (done.length > 0) announce(t('plan.status.cancelled', { name }));
       },
-      restore: (items: readonly ItemId[]): void => {
+      restore: (items) => {
         const { days } = read();
         const pins = pinsAfterMove(days, withCancelled(days, items, null), items);
         const done = each(pins, items, (item) => restoreItem(doc, item));
         if (done.length > 0) announce(t('plan.status.restored', { name: nameOf(done) }));
       },
-      remove: (items: readonly ItemId[]): void => {
+      remove: (items) => {
         const focusNext = focusBeside(items);
         const { days } = read();
         const pins = pinsAfterMove(days, withoutItems(days, items), []);
@@ -69,8 +78,7 @@ export function useItemActs() {
         );
         focusNext();
       },
-      /** Minutes; negative is earlier. Returns why nothing was moved. */
-      shift: (items: readonly ItemId[], by: number): string | null => {
+      shift: (items, by) => {
         const { days, meta } = read();
         const lines = items.filter((item) => !findPlace(days, item)?.round);
         const [first] = lines;

@@ -37,7 +37,28 @@ import { useServices } from '../../../session/services.tsx';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import type { FocusMinutes } from './use-typing-focus.ts';
 
-export type RunControls = ReturnType<typeof useRunControls>;
+export interface RunControls {
+  /** Starts `item`, or asks first where its day is another; with something live, moves on to it. */
+  readonly start: (item: ItemId, isAsked?: boolean) => void;
+  readonly next: () => void;
+  /** Makes a move whose gap was asked about: the live item ended at `endedAt`, or without it just now. */
+  readonly answer: (move: Move, endedAt?: Instant) => void;
+  /** Returns to the item that was left last. */
+  readonly back: () => void;
+  /** Passes over an item that had no time, or brings back one that was passed over. */
+  readonly skip: (item: ItemId) => void;
+  readonly pauseOrResume: () => void;
+  /** More minutes for the live item, or with a negative number less. */
+  readonly extend: (minutes: number) => void;
+  /** New lengths, and what else `act` does to the agenda, as one thing to undo. */
+  readonly replan: (changes: readonly LengthChange[], act: (() => void) | null) => void;
+  /** Runs a day so many minutes later than planned; 0 keeps its planned times. */
+  readonly shift: (day: DayId, minutes: number) => void;
+  readonly handOver: (role: RunRole, person: PersonId, name: string) => void;
+  readonly endDay: () => void;
+  /** Clears the times of the day that was timed last, and starts `item` if one is given. */
+  readonly reset: (item?: ItemId) => void;
+}
 
 /** `start`: whether an item is meant that is of another date, or of a day that was rehearsed. `move`: when the live item ended. */
 export type RunQuestion =
@@ -52,7 +73,7 @@ export function useRunControls(deps: {
   readonly show: (item: ItemId) => void;
   readonly ask: (question: RunQuestion) => void;
   readonly focusMinutes: FocusMinutes;
-}) {
+}): RunControls {
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useUndoToast(open.undo);
@@ -97,7 +118,6 @@ export function useRunControls(deps: {
       if (gap) ask({ move: wanted, gap, turn: state.startEvent });
       else make(wanted);
     };
-    /** Starts `item`, or asks first where its day is another; with something live, moves on to it. */
     const start = (item: ItemId, isAsked = false) => {
       if (blocked() || item === state.item) return;
       if (state.item !== null) return move({ type: 'next', to: item });
@@ -114,11 +134,9 @@ export function useRunControls(deps: {
       start,
       endDay,
       // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
-      /** Makes a move whose gap was asked about: the live item ended at `endedAt`, or without it just now. */
-      answer: (asked: Move, endedAt?: Instant) =>
+      answer: (asked, endedAt) =>
         make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
-      /** Clears the times of the day that was timed last, and starts `item` if one is given. */
-      reset: (item?: ItemId): void => {
+      reset: (item) => {
         if (blocked()) return;
         const timed = sittingsByDay(days, state, zone).at(-1)?.day;
         doc.transact(() => {
@@ -129,23 +147,21 @@ export function useRunControls(deps: {
         const first = item ?? runOrder(timed ? [timed] : [])[0]?.item.id;
         if (first) show(first);
       },
-      next: (): void => {
+      next: () => {
         if (justMoved()) return;
         if (next) start(next.item.id);
         else endDay();
       },
-      pauseOrResume: (): void => {
+      pauseOrResume: () => {
         if (blocked()) return;
         if (state.phase === 'running') append({ type: 'pause', from: state.item });
         else if (state.phase === 'paused') move({ type: 'resume' });
         else if (next) start(next.item.id);
       },
-      /** Returns to the item that was left last. */
-      back: (): void => {
+      back: () => {
         if (!justMoved() && previous) move({ type: 'back', to: previous.item.id });
       },
-      /** Passes over an item that had no time, or brings back one that was passed over. */
-      skip: (item: ItemId): void => {
+      skip: (item) => {
         if (blocked()) return;
         const skipped = state.skipped.get(item);
         append(skipped === undefined ? { type: 'skip', item } : { type: 'undo', event: skipped });
@@ -153,8 +169,7 @@ export function useRunControls(deps: {
           t(skipped === undefined ? 'run.toast.skipped' : 'run.toast.unskipped', { title: titleOf(item) }),
         );
       },
-      /** More minutes for the live item, or with a negative number less. */
-      extend: (minutes: number): void => {
+      extend: (minutes) => {
         if (blocked() || !live || minutes === 0) return;
         append({ type: 'extend', item: live.item.id, minutes });
         // Its undo does not stand in for that of moving on, a moment before.
@@ -165,8 +180,7 @@ export function useRunControls(deps: {
           { subject: 'length' },
         );
       },
-      /** New lengths, and what else `act` does to the agenda, as one thing to undo. */
-      replan: (changes: readonly LengthChange[], act: (() => void) | null): void => {
+      replan: (changes, act) => {
         if (blocked()) return;
         const before = undo.last();
         doc.transact(() => {
@@ -175,13 +189,12 @@ export function useRunControls(deps: {
         }, LOCAL);
         if (undo.last() !== before) tell(t('run.toast.replanned'));
       },
-      /** Runs a day so many minutes later than planned; 0 keeps its planned times. */
-      shift: (day: DayId, minutes: number): void => {
+      shift: (day, minutes) => {
         if (blocked()) return;
         append({ type: 'shift', day, minutes });
         tell(t('run.toast.shifted', { count: minutes }), { subject: 'shift' });
       },
-      handOver: (role: RunRole, person: PersonId, name: string): void => {
+      handOver: (role, person, name) => {
         if (blocked()) return;
         append({ type: 'hand-over', role, person });
         tell(handOverWords(role, name), { subject: role });

@@ -1,11 +1,17 @@
 // Whoever writes minutes and moves on by a key goes on writing: the caret goes from the minutes of the one item to the
 // end of the next one's. Somebody who was elsewhere stays there.
 
-import { useCallback, useEffect, useRef } from 'react';
+import { type RefObject, useCallback, useEffect, useRef } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { listen } from '../../../stores/listen.ts';
 
-export function useCaretKept(item: ItemId) {
+export interface CaretKept {
+  readonly place: RefObject<HTMLElement | null>;
+  /** To be called once the text in `place` can be typed into. */
+  readonly onReady: () => void;
+}
+
+export function useCaretKept(item: ItemId): CaretKept {
   const place = useRef<HTMLElement>(null);
   const written = useRef<ItemId | 'moving' | null>(null);
 
@@ -19,7 +25,6 @@ export function useCaretKept(item: ItemId) {
     return listen(document, { focusin: look });
   }, [item]);
 
-  /** To be called once the text in `place` can be typed into. */
   const onReady = useCallback(() => {
     const text = place.current?.querySelector<HTMLElement>('[contenteditable="true"]');
     const before = written.current;

@@ -31,10 +31,22 @@ import { useRun } from '../run-context.tsx';
 import { useRoom } from './room-context.tsx';
 import { isHere, presencesIn, type Sitting } from './sitting.ts';
 
-export type Taking = ReturnType<typeof useTaking>;
+export interface Taking {
+  readonly presencesOf: (person: Person) => readonly Presence[];
+  readonly isHere: (person: Person) => boolean;
+  /** Says that they are here, or, for one who is, that they leave. */
+  readonly toggle: (person: Person) => void;
+  /** Those of the lists, and names that are on none. */
+  readonly allHere: (people: readonly Person[], names: readonly string[]) => void;
+  /** Somebody who is on no list: a guest for `item`, or an attendee. */
+  readonly newcomer: (name: string, item: ItemId | null) => void;
+  readonly setTimes: (person: Person, typed: TypedTimes) => void;
+  readonly setNote: (person: Person, note: string) => void;
+  readonly edit: (person: Person, patch: PersonFields) => void;
+}
 
 /** `since` is the moment that first ticks count from; `null` is now. */
-export function useTaking(sitting: Sitting, since: Instant | null) {
+export function useTaking(sitting: Sitting, since: Instant | null): Taking {
   const { doc, sync } = useOpenMeeting();
   const { newId } = useServices();
   const { times } = useRun();
@@ -89,9 +101,8 @@ export function useTaking(sitting: Sitting, since: Instant | null) {
 
   return {
     presencesOf,
-    isHere: (person: Person): boolean => isHere(presencesOf(person), sitting),
-    /** Says that they are here, or, for one who is, that they leave. */
-    toggle: (person: Person): void => {
+    isHere: (person) => isHere(presencesOf(person), sitting),
+    toggle: (person) => {
       if (isHere(presencesOf(person), sitting)) {
         if (sitting.state === 'over') wasAway(person);
         else go(person);
@@ -100,8 +111,7 @@ export function useTaking(sitting: Sitting, since: Instant | null) {
       doc.transact(() => come(person, countVotes(doc)), LOCAL);
       announce(t('people.arrived', { name: person.name }));
     },
-    /** Those of the lists, and names that are on none. */
-    allHere: (people: readonly Person[], names: readonly string[]): void => {
+    allHere: (people, names) => {
       doc.transact(() => {
         const votes = countVotes(doc);
         for (const person of people) come(person, votes);
@@ -109,13 +119,12 @@ export function useTaking(sitting: Sitting, since: Instant | null) {
       }, LOCAL);
       announce(t('people.markedPresent', { count: people.length + names.length }));
     },
-    /** Somebody who is on no list: a guest for `item`, or an attendee. */
-    newcomer: (name: string, item: ItemId | null): void => {
+    newcomer: (name, item) => {
       doc.transact(() => add(name, item), LOCAL);
       announce(t('people.arrived', { name }));
     },
-    setTimes: (person: Person, typed: TypedTimes) => record(person, (now) => retime(now, typed)),
-    setNote: (person: Person, note: string) => record(person, (now) => now.map((one) => ({ ...one, note }))),
-    edit: (person: Person, patch: PersonFields) => editPerson(doc, person.id, patch),
+    setTimes: (person, typed) => record(person, (now) => retime(now, typed)),
+    setNote: (person, note) => record(person, (now) => now.map((one) => ({ ...one, note }))),
+    edit: (person, patch) => editPerson(doc, person.id, patch),
   };
 }

@@ -18,13 +18,19 @@ import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 
-export function useAgendaEdits() {
+export interface AgendaEdits {
+  /** `text` as in Plan: "Budget 10m @sam". Returns why it was not added. */
+  readonly add: (day: DayId, text: string) => string | null;
+  readonly canMove: (item: ItemId, step: 'up' | 'down') => boolean;
+  readonly move: (item: ItemId, step: 'up' | 'down') => void;
+}
+
+export function useAgendaEdits(): AgendaEdits {
   const { doc, meeting } = useOpenMeeting();
   const { newId } = useServices();
   const times = useTimeFormat();
   return {
-    /** `text` as in Plan: "Budget 10m @sam". Returns why it was not added. */
-    add: (dayId: DayId, text: string): string | null => {
+    add: (dayId, text) => {
       const { days, people } = meeting.getState();
       const day = days.find(({ id }) => id === dayId);
       if (!day) return null;
@@ -45,9 +51,8 @@ export function useAgendaEdits() {
       announce(t('run.agenda.added', { title }));
       return null;
     },
-    canMove: (item: ItemId, step: 'up' | 'down'): boolean =>
-      stepTarget(meeting.getState().days, [item], step) !== null,
-    move: (item: ItemId, step: 'up' | 'down'): void => {
+    canMove: (item, step) => stepTarget(meeting.getState().days, [item], step) !== null,
+    move: (item, step) => {
       const { days } = meeting.getState();
       const place = stepTarget(days, [item], step);
       if (!place) return;

@@ -13,8 +13,15 @@ const SHOWN_FOR = 12_000;
 const TICK = 500;
 const ORDER: readonly SyncStrip['kind'][] = ['offline', 'merged', 'dropped', 'version'];
 
+export interface ShownStrip {
+  readonly strip: SyncStrip | null;
+  /** The time stands still while the strip is hovered or has the focus. */
+  readonly hold: (held: boolean) => void;
+  readonly close: () => void;
+}
+
 /** The strip that is due, by what happens to the room while it is on screen. */
-export function useSyncStrip() {
+export function useSyncStrip(): ShownStrip {
   const { sync, doc, meeting } = useOpenMeeting();
   const [due, setDue] = useState<readonly { readonly strip: SyncStrip; readonly left: number }[]>([]);
   const held = useRef(false);
@@ -62,7 +69,6 @@ export function useSyncStrip() {
   const strip =
     due.map((entry) => entry.strip).toSorted((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))[0] ??
     null;
-  /** The time stands still while the strip is hovered or has the focus. */
   const hold = useCallback((now: boolean) => {
     held.current = now;
   }, []);

@@ -15,17 +15,25 @@ import type { Services } from '../../services.tsx';
 
 type SentServices = Pick<Services, 'library' | 'now' | 'ownZone'>;
 
+export interface SentEvents {
+  readonly before: readonly SentEvent[];
+  remember(sent: readonly SentEvent[]): void;
+}
+
 export function sentKey(scope: string): string {
   return `calendar.sent.${scope}`;
 }
 
 /** `scope` is a series, a meeting without one, or "tasks". An export does not fail with the storage. */
-export async function openSentEvents({ library, now, ownZone }: SentServices, scope: string) {
+export async function openSentEvents(
+  { library, now, ownZone }: SentServices,
+  scope: string,
+): Promise<SentEvents> {
   const key = sentKey(scope);
   const stored = await library.settings.get(key).catch(console.warn);
   return {
     before: readSentEvents(stored, wallTime(now(), ownZone).date),
-    remember: (sent: readonly SentEvent[]) => void library.settings.put(key, sent).catch(console.warn),
+    remember: (sent) => void library.settings.put(key, sent).catch(console.warn),
   };
 }
 

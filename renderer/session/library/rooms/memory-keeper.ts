@@ -9,17 +9,23 @@ import { type RoomMemory, readRoomMemory, roomKey } from './room-memory.ts';
 
 export type MemoryChange = (memory: RoomMemory) => RoomMemory;
 
-export type MemoryKeeper = ReturnType<typeof keepMemory>;
+export interface MemoryKeeper {
+  /** `now` begins to write before it returns; `soon` gathers what comes within a second. Resolves when it is written. */
+  change(change: MemoryChange, when: 'now' | 'soon'): Promise<void>;
+  /** Writes what waits. */
+  flush(): Promise<void>;
+  /** Calls with what is kept now and after each change, in every window. */
+  watch(onChange: (memory: RoomMemory) => void): Dispose;
+}
 
 const SOON = 1_000;
 
-export function keepMemory(settings: Settings, meeting: MeetingId) {
+export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper {
   const key = roomKey(meeting);
   let waiting: MemoryChange[] = [];
   const flushSoon = throttle(() => flush().catch(console.error), SOON);
   let writing: Promise<void> = Promise.resolve();
 
-  /** Writes what waits. */
   function flush(): Promise<void> {
     flushSoon.cancel();
     if (waiting.length === 0) return writing;
@@ -37,16 +43,13 @@ export function keepMemory(settings: Settings, meeting: MeetingId) {
   }
 
   return {
-    /** `now` begins to write before it returns; `soon` gathers what comes within a second. Resolves when it is written. */
-    change: (change: MemoryChange, when: 'now' | 'soon'): Promise<void> => {
+    change: (change, when) => {
       waiting.push(change);
       if (when === 'now') return flush();
       flushSoon();
       return writing;
     },
     flush,
-    /** Calls with what is kept now and after each change, in every window. */
-    watch: (onChange: (memory: RoomMemory) => void): Dispose =>
-      settings.watch(key, (kept) => onChange(readRoomMemory(kept, meeting))),
+    watch: (onChange) => settings.watch(key, (kept) => onChange(readRoomMemory(kept, meeting))),
   };
 }

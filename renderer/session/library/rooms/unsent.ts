@@ -4,7 +4,12 @@
 import type * as Y from 'yjs';
 import { EXPIRED, LOADED, LOCAL, NUMBERED, PARTED, UPGRADE, WRITER } from '../../../../shared/doc/origins.ts';
 
-export type Unsent = ReturnType<typeof countUnsent>;
+export interface Unsent {
+  readonly count: number;
+  /** Another computer has everything that is here. */
+  confirm(): void;
+  dispose(): void;
+}
 
 export interface UnsentOptions {
   /** What earlier sessions left. */
@@ -31,7 +36,7 @@ export function isOwnEdit(origin: unknown, local: boolean): boolean {
   return local && !BOOKKEEPING.has(origin);
 }
 
-export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions) {
+export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions): Unsent {
   let count = carried;
   let typedAt = Number.NEGATIVE_INFINITY;
 
@@ -47,11 +52,10 @@ export function countUnsent(doc: Y.Doc, { carried, onChange }: UnsentOptions) {
 
   doc.on('update', onUpdate);
   return {
-    get count(): number {
+    get count() {
       return count;
     },
-    /** Another computer has everything that is here. */
-    confirm: (): void => {
+    confirm: () => {
       if (count === 0) return;
       count = 0;
       onChange(0);

@@ -11,11 +11,11 @@ import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../../shared/invite
 import type { StoredMeeting } from '../../../storage/log/stored-meeting.ts';
 import { waitsForSeries } from '../../access/series-link.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
-import { followFiles } from '../../library/files/files.ts';
+import { followFiles, type MeetingFiles } from '../../library/files/files.ts';
 import { keepMemory } from '../../library/rooms/memory-keeper.ts';
 import { type RoomMemory, sameInvite } from '../../library/rooms/room-memory.ts';
 import { readMemory } from '../../library/rooms/shared-meetings.ts';
-import type { Services } from '../../services.tsx';
+import type { Me, Services } from '../../services.tsx';
 import type { MeetingSync, Merge, Room } from '../../sync-types.ts';
 import { createConnectionLifecycle } from './connection-lifecycle.ts';
 import { countUnsentFiles } from './file-copies.ts';
@@ -24,6 +24,17 @@ import { createStatusMonitor } from './status-monitor.ts';
 import { createSyncLog, mergeWords } from './sync-log.ts';
 
 export type SyncServices = Pick<Services, 'library' | 'host' | 'now' | 'newId' | 'me' | 'relays'>;
+
+export interface SessionSync {
+  readonly sync: MeetingSync;
+  readonly files: MeetingFiles;
+  /** Who sits here, by their name of now. */
+  me(): Me;
+  /** Stays out of the room, as long as the document is not to be sent on. */
+  pause(paused: boolean): void;
+  /** Says goodbye, keeps what is to be kept. */
+  close(): Promise<void>;
+}
 
 export interface SyncOptions {
   readonly stored: StoredMeeting;
@@ -41,7 +52,7 @@ export interface SyncOptions {
 const MAX_RELAYS = 8;
 const MERGES_KEPT = 20;
 
-export function openSync(services: SyncServices, options: SyncOptions) {
+export function openSync(services: SyncServices, options: SyncOptions): SessionSync {
   const { library, host, now, newId, me } = services;
   const { stored, memory, wholeCopy, meeting, waiting } = options;
   const { id, doc } = stored;
@@ -223,15 +234,12 @@ export function openSync(services: SyncServices, options: SyncOptions) {
   return {
     sync,
     files: files.files,
-    /** Who sits here, by their name of now. */
     me: lifecycle.me,
-    /** Stays out of the room, as long as the document is not to be sent on. */
-    pause: (paused: boolean): void => {
+    pause: (paused) => {
       if (paused) log.add(t('share.log.paused'));
       lifecycle.pause(paused);
     },
-    /** Says goodbye, keeps what is to be kept. */
-    close: async (): Promise<void> => {
+    close: async () => {
       await lifecycle.close();
       off.dispose();
       // Never in the way of the document's own closing, which keeps what the disk refuses.

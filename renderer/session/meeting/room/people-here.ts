@@ -1,7 +1,7 @@
 // The list of people of one open meeting over time: who is here now, who was, and when somebody who came back had been
 // lost.
 
-import { createStore } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type PeerColour, pickColour } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { SeenPerson } from '../../library/rooms/room-memory.ts';
@@ -16,7 +16,18 @@ export interface Apart {
   readonly wasAway: boolean;
 }
 
-export function followPeople(known: readonly SeenPerson[], now: Instant) {
+export interface PeopleHere {
+  readonly store: StoreApi<People>;
+  update(facts: PeopleFacts): void;
+  /** The room was left: nobody is known any more. */
+  clear(): void;
+  /** Before this person came (back). */
+  apart(user: string): Apart;
+  /** Whoever is live counts as seen `now`. */
+  seen(now: Instant): readonly SeenPerson[];
+}
+
+export function followPeople(known: readonly SeenPerson[], now: Instant): PeopleHere {
   let book: PeopleBook = recallPeople(known, now);
   const store = createStore<People>(() => ({ people: book.people }));
   let awayAt = now;
@@ -30,7 +41,7 @@ export function followPeople(known: readonly SeenPerson[], now: Instant) {
 
   return {
     store,
-    update: (facts: PeopleFacts): void => {
+    update: (facts) => {
       const before = new Map(book.people.map((person) => [person.user, person]));
       const next = nextPeople(book, facts);
       const { user, name, sessions } = facts;
@@ -47,18 +58,15 @@ export function followPeople(known: readonly SeenPerson[], now: Instant) {
         else if (!before.has(user)) lost.delete(user);
       }
     },
-    /** The room was left: nobody is known any more. */
-    clear: (): void => {
+    clear: () => {
       lost.clear();
       set(recallPeople([], now));
     },
-    /** Before this person came (back). */
-    apart: (user: string): Apart => {
+    apart: (user) => {
       const since = lost.get(user) ?? null;
       return { since, wasAway: since !== null && since <= awayAt };
     },
-    /** Whoever is live counts as seen `now`. */
-    seen: (now: Instant): readonly SeenPerson[] =>
+    seen: (now) =>
       book.people.map(({ user, name, liveness, lastSeen }) => ({
         user,
         name,

@@ -15,7 +15,16 @@ export interface Place {
   readonly item: ItemId | null;
 }
 
-export type Presence = ReturnType<typeof createPresence>;
+export interface Presence {
+  setName(name: string): void;
+  setColour(colour: PeerColour | undefined): void;
+  setPlace(place: Place): void;
+  setCaret(caret: Caret | null): void;
+  noteTyping(): void;
+  /** Whether anybody is there. When somebody comes, all that was held back is said. */
+  setHeard(heard: boolean): void;
+  dispose(): void;
+}
 
 export interface PresenceOptions {
   readonly identity: Identity;
@@ -29,7 +38,7 @@ const TYPING_FOR = 3_000;
 export function createPresence(
   awareness: Pick<Awareness, 'setLocalState'>,
   { identity, name, place }: PresenceOptions,
-) {
+): Presence {
   let state: PresenceState = { ...identity, name, ...place, typing: false, caret: null };
   let heard = false;
   let saidAt = Number.NEGATIVE_INFINITY;
@@ -52,33 +61,32 @@ export function createPresence(
   awareness.setLocalState({ ...writePresence(state) });
 
   return {
-    setName: (next: string): void => {
+    setName: (next) => {
       if (next !== state.name) change({ name: next });
     },
-    setColour: (colour: PeerColour | undefined): void => {
+    setColour: (colour) => {
       if (colour !== state.colour) change({ colour });
     },
-    setPlace: (next: Place): void => {
+    setPlace: (next) => {
       if (next.view !== state.view || next.item !== state.item) change(next);
     },
-    setCaret: (caret: Caret | null): void => {
+    setCaret: (caret) => {
       if (sameCaret(caret, state.caret)) return;
       state = { ...state, caret };
       const wait = saidAt + CARET_EVERY - performance.now();
       if (wait <= 0) say();
       else sayLater.after(wait);
     },
-    noteTyping: (): void => {
+    noteTyping: () => {
       stopTyping();
       if (!state.typing) change({ typing: true });
     },
-    /** Whether anybody is there. When somebody comes, all that was held back is said. */
-    setHeard: (next: boolean): void => {
+    setHeard: (next) => {
       const come = next && !heard;
       heard = next;
       if (come) say();
     },
-    dispose: (): void => {
+    dispose: () => {
       sayLater.cancel();
       stopTyping.cancel();
     },

@@ -1,14 +1,14 @@
 // Connection status monitor of one open meeting: looks at the connection, the computer's network and the time, now,
 // when one of them changes, and twice a second while the meeting is in a room.
 
-import { createStore } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
 import { SERVER, type TransportState } from '../../../sync/transport.ts';
 import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
-import type { SyncDetails, SyncStatus } from '../../sync-types.ts';
+import type { People, SyncDetails, SyncStatus } from '../../sync-types.ts';
 import type { Connection } from './connection.ts';
 import { isCutOffFrom, type Reach } from './people.ts';
 import { type Apart, followPeople, samePeople } from './people-here.ts';
@@ -18,7 +18,27 @@ import { detailsOf } from './sync-details.ts';
 import { meshWords, peopleWords, type SyncLog, statusWords } from './sync-log.ts';
 import { createUnsentKeeper, type UnsentKeeperOptions } from './unsent-keeper.ts';
 
-export type StatusMonitor = ReturnType<typeof createStatusMonitor>;
+export interface StatusMonitor {
+  readonly status: StoreApi<SyncStatus>;
+  readonly people: StoreApi<People>;
+  /** The connection that speaks from now on. */
+  connected(connection: Connection | null): void;
+  /** Stays out of the room because the document is spoilt. */
+  paused(paused: boolean): void;
+  /** Looks now. */
+  changed(): void;
+  /** Another room, or none. */
+  moved(inRoom: boolean): void;
+  /** Looking for the others begins anew. */
+  startOver(): void;
+  unsent(): number;
+  /** `null`: nothing here is this computer's own, nor was it ever known to be equal to another's. */
+  apart(user: string): Apart | null;
+  details(): SyncDetails;
+  /** Writes down what the next opening is to know. */
+  remember(): Promise<void>;
+  dispose: Dispose;
+}
 
 export interface StatusMonitorOptions extends UnsentKeeperOptions {
   readonly me: Me;
@@ -35,7 +55,7 @@ const KEEP_SEEN_EVERY = 30_000;
 /** Through a shorter drop, people are still typing together, and may be back in the middle of a word. */
 const APART_AFTER = 60_000;
 
-export function createStatusMonitor(options: StatusMonitorOptions) {
+export function createStatusMonitor(options: StatusMonitorOptions): StatusMonitor {
   const { me, memory, keeper, room, clock, log } = options;
   const { now } = clock.shared;
   let connection: Connection | null = null;
@@ -58,7 +78,6 @@ export function createStatusMonitor(options: StatusMonitorOptions) {
     if (confirmedAt === null || at - confirmedAt >= CONFIRMED_EVERY) confirmedAt = at;
   }
 
-  /** Looks now. */
   function changed(): void {
     unsent.countFiles();
     const mesh = connection?.transport.state.getState() ?? null;
@@ -161,19 +180,16 @@ export function createStatusMonitor(options: StatusMonitorOptions) {
   return {
     status,
     people: people.store,
-    /** The connection that speaks from now on. */
-    connected: (next: Connection | null): void => {
+    connected: (next) => {
       connected(next);
       changed();
     },
-    /** Stays out of the room because the document is spoilt. */
-    paused: (next: boolean): void => {
+    paused: (next) => {
       paused = next;
       changed();
     },
     changed,
-    /** Another room, or none. */
-    moved: (inRoom: boolean): void => {
+    moved: (inRoom) => {
       // What was connected has no say in the new room while it is still being left.
       connected(null);
       confirmedAt = null;
@@ -182,24 +198,21 @@ export function createStatusMonitor(options: StatusMonitorOptions) {
       people.clear();
       keeper.change((kept) => ({ ...kept, confirmedAt: null, people: [] }), 'soon').catch(console.error);
     },
-    /** Looking for the others begins anew. */
-    startOver: (): void => {
+    startOver: () => {
       state = { ...state, triedSince: null, unreachedSince: null };
     },
     unsent: unsent.edits,
-    /** `null`: nothing here is this computer's own, nor was it ever known to be equal to another's. */
-    apart: (user: string): Apart | null => {
+    apart: (user) => {
       if (confirmedAt === null && unsent.edits() === 0 && (user !== SERVER.user || options.waiting()))
         return null;
       return user === SERVER.user ? { since: confirmedAt, wasAway: true } : people.apart(user);
     },
-    details: (): SyncDetails => detailsOf(connection),
-    /** Writes down what the next opening is to know. */
-    remember: async (): Promise<void> => {
+    details: () => detailsOf(connection),
+    remember: async () => {
       if (room.getState().room) keepSeen();
       await keeper.flush();
     },
-    dispose: (): void => {
+    dispose: () => {
       offRoom();
       clearInterval(timer);
       offMesh?.();

@@ -21,13 +21,31 @@ export interface SteadyClockOptions {
   readonly memory?: { read(): ClockMemory | null; write(memory: ClockMemory | null): void };
 }
 
-export type SteadyClock = ReturnType<typeof createSteadyClock>;
+export interface SteadyClock {
+  /** The system clock; while the timer runs, as if nobody had set it. */
+  now(): number;
+  offset(): number;
+  /** Monotonic milliseconds that include sleeps. */
+  elapsed(): number;
+  /** How often the system clock has jumped. */
+  jumps(): number;
+  /** Takes over the time of the room. */
+  set(time: number): void;
+  /** `pressed`: the timer's latest press, `null` while nothing runs. `isOwn`: it was made by this clock. */
+  setTimer(pressed: number | null, isOwn: boolean): void;
+  /** The time that it is at least: the running timer's latest press. */
+  floor(): number;
+  isIdle(): boolean;
+  /** Whether the running timer was stamped by this clock, or by one that this has been set to. */
+  isSource(): boolean;
+  markSource(): void;
+}
 
 /** Less is taken for jitter: some browsers round their clocks. */
 export const JUMP = 2_000;
 const REMEMBER_EVERY = 15_000;
 
-export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions) {
+export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions): SteadyClock {
   let saved = memory?.read() ?? null;
   let offset = saved?.offset ?? 0;
   let isSource = saved?.isSource ?? false;
@@ -66,7 +84,6 @@ export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions) {
     memory?.write(saved);
   }
 
-  /** The system clock; while the timer runs, as if nobody had set it. */
   function now(): number {
     const time = read();
     if (isIdle) return time;
@@ -77,28 +94,24 @@ export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions) {
 
   return {
     now,
-    offset: (): number => {
+    offset: () => {
       now();
       return isIdle ? 0 : offset;
     },
-    /** Monotonic milliseconds that include sleeps. */
-    elapsed: (): number => {
+    elapsed: () => {
       read();
       return mono() + slept;
     },
-    /** How often the system clock has jumped. */
-    jumps: (): number => {
+    jumps: () => {
       read();
       return jumps;
     },
-    /** Takes over the time of the room. */
-    set: (time: number): void => {
+    set: (time) => {
       const system = read();
       offset = time - system;
       remember(time);
     },
-    /** `pressed`: the timer's latest press, `null` while nothing runs. `isOwn`: it was made by this clock. */
-    setTimer: (pressed: number | null, isOwn: boolean): void => {
+    setTimer: (pressed, isOwn) => {
       read();
       if (isIdle !== (pressed === null)) offset = 0;
       isIdle = pressed === null;
@@ -108,12 +121,10 @@ export function createSteadyClock({ mono, wall, memory }: SteadyClockOptions) {
       saved = null;
       memory?.write(null);
     },
-    /** The time that it is at least: the running timer's latest press. */
-    floor: (): number => floor,
-    isIdle: (): boolean => isIdle,
-    /** Whether the running timer was stamped by this clock, or by one that this has been set to. */
-    isSource: (): boolean => isSource,
-    markSource: (): void => {
+    floor: () => floor,
+    isIdle: () => isIdle,
+    isSource: () => isSource,
+    markSource: () => {
       isSource = !isIdle;
     },
   };

@@ -4,11 +4,12 @@ import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { deriveRoomKeys } from '../../../../shared/invite/room-keys.ts';
 import { encode } from '../../../../shared/relay/codec.ts';
 import { POLICY } from '../../../../shared/relay/messages.ts';
-import { joinMesh, type MeshOptions } from '../../../sync/direct/mesh.ts';
+import { joinMesh, type Mesh, type MeshOptions } from '../../../sync/direct/mesh.ts';
 import { relayKeysOf } from '../../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../../sync/relay/relay-pool.ts';
 import { createRelayTransport } from '../../../sync/relay/relay-transport.ts';
 import { readRotation } from '../../../sync/relay/rotation-policy.ts';
+import type { Transport } from '../../../sync/transport.ts';
 import { createTransportGroup } from '../../../sync/transport-group.ts';
 import { adoptRotation } from '../../access/membership.ts';
 import { openReplica, type ReplicaOptions } from '../../access/replica.ts';
@@ -17,18 +18,23 @@ import type { SyncHub } from '../../access/sync-hub.ts';
 import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
 import { checkKeys } from './key-check.ts';
 
-export type Transports = ReturnType<typeof openTransports>;
+export interface Transports {
+  readonly transport: Transport;
+  /** `null` for a viewer, in a closed room, and in a browser without WebRTC. */
+  readonly mesh: Pick<Mesh, 'counters' | 'allow'> | null;
+  retryNow(): void;
+  leave(): Promise<void>;
+}
 
 export function openTransports(
   hub: SyncHub | null,
   source: ReplicaOptions,
   self: Pick<MeshOptions, 'awareness' | 'hello' | 'unsent'>,
-) {
+): Transports {
   const { stored, room } = source;
   const { secret, relays, writeKey } = room.invite;
   const group = createTransportGroup();
   const canLink = !writeKey && !pendingRotation(room) && (!hub || typeof RTCPeerConnection === 'function');
-  /** `null` for a viewer, in a closed room, and in a browser without WebRTC. */
   const mesh = canLink
     ? joinMesh({
         ...self,
@@ -89,11 +95,11 @@ export function openTransports(
   return {
     transport: group,
     mesh,
-    retryNow: (): void => {
+    retryNow: () => {
       mesh?.retryNow();
       hub?.pool.retryNow();
     },
-    leave: async (): Promise<void> => {
+    leave: async () => {
       stopRelays?.();
       mesh?.leave();
       await closing;

@@ -2,11 +2,25 @@
 
 import type * as Y from 'yjs';
 import type { StoreApi } from 'zustand/vanilla';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { TransportState } from '../../../sync/transport.ts';
 import type { MemoryKeeper } from '../../library/rooms/memory-keeper.ts';
 import { isReadOnly, type RoomMemory, unsentIn } from '../../library/rooms/room-memory.ts';
 import { countUnsent, type Unsent } from '../../library/rooms/unsent.ts';
 import type { Room } from '../../sync-types.ts';
+
+export interface UnsentKeeper {
+  edits(): number;
+  /** As last counted. */
+  files(): number;
+  /** False while the count is not known. */
+  countFiles(): boolean;
+  /** The transport has nothing unsent. False when that confirms nothing. */
+  confirm(state: TransportState): boolean;
+  /** Another room, or none. */
+  moved(inRoom: boolean): void;
+  readonly dispose: Dispose;
+}
 
 export interface UnsentKeeperOptions {
   readonly doc: Y.Doc;
@@ -18,7 +32,7 @@ export interface UnsentKeeperOptions {
   readonly unsentFiles: () => number | null;
 }
 
-export function createUnsentKeeper(options: UnsentKeeperOptions, onChange: () => void) {
+export function createUnsentKeeper(options: UnsentKeeperOptions, onChange: () => void): UnsentKeeper {
   const { doc, session, memory, keeper, room } = options;
   const taken = new Set(Object.keys(memory.unsent));
   let files = 0;
@@ -44,7 +58,6 @@ export function createUnsentKeeper(options: UnsentKeeperOptions, onChange: () =>
     keeper.change(change, 'now').catch(console.error);
   }
 
-  /** False while the count is not known. */
   function countFiles(): boolean {
     const next = unsent && !isReadOnly(room.getState().room) ? options.unsentFiles() : 0;
     if (next !== null && next !== files) {
@@ -55,18 +68,15 @@ export function createUnsentKeeper(options: UnsentKeeperOptions, onChange: () =>
   }
 
   return {
-    edits: (): number => unsent?.count ?? 0,
-    /** As last counted. */
-    files: (): number => files,
+    edits: () => unsent?.count ?? 0,
+    files: () => files,
     countFiles,
-    /** The transport has nothing unsent. False when that confirms nothing. */
-    confirm: ({ forwarded }: TransportState): boolean => {
+    confirm: ({ forwarded }) => {
       if (!unsent || (unsent.count === 0 && !forwarded) || !countFiles()) return false;
       unsent.confirm();
       return true;
     },
-    /** Another room, or none. */
-    moved: (inRoom: boolean): void => {
+    moved: (inRoom) => {
       unsent?.dispose();
       unsent = inRoom ? count(1) : null;
       keep(inRoom ? 1 : 0);

@@ -4,12 +4,18 @@ import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 
-export type Ticker = ReturnType<typeof createTicker>;
+export interface Ticker {
+  /** The time of the last tick: everything on screen speaks of the same moment. */
+  readonly read: () => Instant;
+  readonly subscribe: (listener: () => void) => Dispose;
+  /** Seconds are counted from this moment: a tick comes as each begins, on all screens at once. */
+  readonly countFrom: (moment: Instant) => void;
+}
 
 const SECOND = 1_000;
 
 /** One look a second and none between: an idle window rests. */
-export function createTicker(now: () => Instant) {
+export function createTicker(now: () => Instant): Ticker {
   let at = now();
   let from = 0 as Instant;
   const nextTick = debounce(() => tick());
@@ -26,9 +32,8 @@ export function createTicker(now: () => Instant) {
   };
 
   return {
-    /** The time of the last tick: everything on screen speaks of the same moment. */
-    read: (): Instant => at,
-    subscribe: (listener: () => void): Dispose => {
+    read: () => at,
+    subscribe: (listener) => {
       listeners.add(listener);
       if (!nextTick.isPending()) {
         at = now();
@@ -39,8 +44,7 @@ export function createTicker(now: () => Instant) {
         if (listeners.size === 0) nextTick.cancel();
       };
     },
-    /** Seconds are counted from this moment: a tick comes as each begins, on all screens at once. */
-    countFrom: (moment: Instant): void => {
+    countFrom: (moment) => {
       if (moment === from) return;
       from = moment;
       if (nextTick.isPending()) tick();

@@ -2,7 +2,7 @@
 // writes, so the timers ask it: what time it is there, and to move on. It answers by how much the room's time is ahead of
 // this computer's clock, which is the same for both however long the answer takes. Without timers it costs nothing.
 
-import { createStore } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
@@ -38,11 +38,17 @@ export function answerTimers(id: MeetingId, answers: TimerAnswers): Dispose {
   return () => line.close();
 }
 
-export type TimerLine = ReturnType<typeof openTimerLine>;
-
-export function openTimerLine(id: MeetingId, wall: () => Instant) {
-  const line = lineOf(id);
+export interface TimerLine {
+  /** The room's time; this computer's while nothing was heard. */
+  now(): Instant;
   /** Whether the meeting is open in another window; `null` until that is known. */
+  readonly heard: StoreApi<{ readonly heard: boolean | null }>;
+  next(from: ItemId | null): void;
+  dispose: Dispose;
+}
+
+export function openTimerLine(id: MeetingId, wall: () => Instant): TimerLine {
+  const line = lineOf(id);
   const heard = createStore<{ readonly heard: boolean | null }>(() => ({ heard: null }));
   const wish = (what: Wish) => line.postMessage(what);
   let offset = clockMemory(id).read()?.offset ?? 0;
@@ -57,11 +63,10 @@ export function openTimerLine(id: MeetingId, wall: () => Instant) {
   wish({ wish: 'time' });
   listen();
   return {
-    /** The room's time; this computer's while nothing was heard. */
-    now: (): Instant => Math.round(wall() + offset) as Instant,
+    now: () => Math.round(wall() + offset) as Instant,
     heard,
-    next: (from: ItemId | null) => wish({ wish: 'next', from }),
-    dispose: (): void => {
+    next: (from) => wish({ wish: 'next', from }),
+    dispose: () => {
       clearInterval(timer);
       listen.cancel();
       line.close();

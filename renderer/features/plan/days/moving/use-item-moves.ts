@@ -18,7 +18,15 @@ import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../../plan-context.tsx';
 
-export type ItemMoves = ReturnType<typeof useItemMoves>;
+export interface ItemMoves {
+  /** Says so and returns false where there is nowhere to go. */
+  readonly step: (items: readonly ItemId[], step: Step) => boolean;
+  /** `start` is pinned to the first of them instead of what the move makes of its own. */
+  readonly moveTo: (items: readonly ItemId[], place: Place, start?: TimeOfDay | null) => void;
+  readonly placeOf: (item: ItemId) => Place | null;
+  /** "Position 2 of 9, starts 09:30." */
+  readonly describe: (item: ItemId) => string;
+}
 
 const EDGE: Readonly<Record<Step, MessageKey>> = {
   up: 'plan.move.atTop',
@@ -30,11 +38,10 @@ const EDGE: Readonly<Record<Step, MessageKey>> = {
 };
 
 /** `onDay` is told when items went to another day, so that it can be shown. */
-export function useItemMoves(onDay: (day: number) => void) {
+export function useItemMoves(onDay: (day: number) => void): ItemMoves {
   const { doc, read } = usePlan();
   const times = useTimeFormat();
 
-  /** "Position 2 of 9, starts 09:30." */
   const describe = useCallback(
     (item: ItemId) => {
       const { days, meta } = read();
@@ -57,7 +64,6 @@ export function useItemMoves(onDay: (day: number) => void) {
     [read, times],
   );
 
-  /** `start` is pinned to the first of them instead of what the move makes of its own. */
   const moveTo = useCallback(
     (items: readonly ItemId[], place: Place, start?: TimeOfDay | null) => {
       const before = read().days;
@@ -87,15 +93,14 @@ export function useItemMoves(onDay: (day: number) => void) {
 
   return useMemo(
     () => ({
-      /** Says so and returns false where there is nowhere to go. */
-      step: (items: readonly ItemId[], step: Step): boolean => {
+      step: (items, step) => {
         const target = stepTarget(read().days, items, step);
         if (target) moveTo(items, target);
         else announce(t(EDGE[step]));
         return target !== null;
       },
       moveTo,
-      placeOf: (item: ItemId): Place | null => {
+      placeOf: (item) => {
         const at = findPlace(read().days, item);
         if (!at) return null;
         const { round, block, index } = at;
