@@ -97,7 +97,7 @@ export function isNewMotion(line: string, isKnown: (name: string) => boolean): b
 }
 
 const DESCRIBED = words(
-  `${anyOf('motion')} (${anyOf('about', 'reason', 'with', 'for')} .{3,200}?) ${anyOf('was', 'carried', 'lost', 'withdrawn', 'postponed')}`,
+  `${anyOf('motion')} (?!(?:not )?to |that )(${anyOf('about', 'reason', 'with', 'for')} .{3,200}?) ${anyOf('was', 'carried', 'lost', 'withdrawn', 'postponed')}`,
 );
 
 /** "The motion at the county AGM failed" tells of another one, unless it names a known person or something in `wording`. */
@@ -106,9 +106,7 @@ export function isOtherMotion(
   wording: string,
   isKnown: (name: string) => boolean,
 ): boolean {
-  const described = BARE_APPROVAL.test(sentence.replace(/\b(?:the|this) /gi, ''))
-    ? null
-    : DESCRIBED.exec(sentence);
+  const described = DESCRIBED.exec(sentence);
   const own = (described?.[1]?.match(/\p{L}{3,}/gu) ?? []).filter((word) => kindsOf(word)[0] === 'other');
   const isOurs = (word: string): boolean =>
     isKnown(word) || wording.toLowerCase().includes(word.toLowerCase().slice(0, 5));
