@@ -84,13 +84,15 @@ export function readOwners(line: string, context: People): Head {
   const head = openingHead(line, context);
   const told = context.isLikely ? toldOwners(line, context, head) : null;
   if (told) return told;
+  // A name in brackets at the end says more than one that only opens the line.
+  const signed = signedHead(line, context);
+  if (head?.isSubject && signed.assignees.length > 0 && /[)\]]\.?$/.test(line)) return signed;
   if (head && !head.isGuess) return head.isSubject || BY_SURNAME.test(line) ? { ...head, end: 0 } : head;
   const enclosed = ENCLOSED.exec(line)?.[1];
   const first = enclosed
     ? readHead(enclosed, context)?.assignees
     : knownNames(WITH_GROUP.exec(line)?.[1] ?? '', context);
   if (first) return { ...NOBODY, assignees: first };
-  const signed = signedHead(line, context);
   return signed.assignees.length > 0 ? signed : (head ?? NOBODY);
 }
 
@@ -202,7 +204,8 @@ function leadingPeople(line: string, context: People, needsDuty = false): Head |
     if (!assignees) continue;
     if (PASSIVE.test(after) && !written.startsWith('@')) break;
     const isUnsure =
-      (isWord && ORDINARY.test(written)) || (isBare && !written.startsWith('@') && OBJECT.test(after));
+      (isWord && (ORDINARY.test(written) || (!isTask && / to be \p{Ll}+ed\b/u.test(after)))) ||
+      (isBare && !written.startsWith('@') && OBJECT.test(after));
     if (isUnsure) return { assignees, helpers: [], end: 0, isGuess: true };
     return { assignees, helpers: [], end, isSubject: isWord && !isTask };
   }

@@ -31,6 +31,7 @@ const NOT_DUE =
   / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
 const SINCE = new RegExp(`\\b${anyOf('since')} ((?:\\S+ ){0,3}?\\S+) ?$`, 'i');
 const UNTIL = new RegExp(`^ ?${anyOf('until')}`, 'i');
+const NO_DEADLINE = new RegExp(anyOf('noDeadline'), 'i');
 const AMOUNT = /\b(?:reduce|cut|increase|raise|lower)\b.* by \d\/\d\.?$/i;
 /** Where a deadline may end before its line does. */
 const PHRASE_END = new RegExp(
@@ -69,7 +70,9 @@ export function findDue(line: string, from: number, context: DueContext): Due | 
     .map((date) => dueAt(line, from, resolve(date), meeting))
     .filter((due) => due !== null);
   const due = dates.findLast(({ named }) => named) ?? dates.at(-1) ?? dueInWords(line, from, context);
-  return due && !endsPeriod(line, due, meeting) ? due : null;
+  if (!due) return null;
+  const around = `${line.slice(0, due.start).trimEnd().slice(-200)}\n${line.slice(due.start).trimStart()}`;
+  return NO_DEADLINE.test(around) || endsPeriod(line, due, meeting) ? null : due;
 }
 
 /** "Von Montag bis Freitag", but not "das Angebot von Müller bis Freitag". */

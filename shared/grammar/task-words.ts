@@ -16,7 +16,14 @@ export const TASK_WORDS = {
   /** Behind a name that is the object, as in "Petra anrufen" and "Petra eine Mail schicken". */
   afterObject: [
     '',
-    '(?:eine?[mnr]?|d(?:ie|e[mnr]|as)|um|wegen|nach|über|zu[mr]?|für|bis|noch|nochmals?) |\\p{Ll}+e[lr]?n(?=$|[.,]| bis | wegen )',
+    '(?:eine?[mnr]?|d(?:ie|e[mnr]|as)|um|wegen|nach|über|zu[mr]?|für|bis|noch|nochmals?) |\\p{Ll}+e[lr]?n(?=$|[.,]| bis | wegen | \\()',
+  ],
+  /** The date, which begins at the line break, is what the task is about, or it is denied, or it may be a name. */
+  noDeadline: [
+    '\\bnot\\n|(?:ed|en|de|nt)\\nby (?:April|May|June|August)\\W*$',
+    '\\bnicht\\n|(?:verlänger|verschieb|vertr[ei]t|gültig).*\\nbis|\\nbis.*(?:verlänger|verschieb)',
+    '\\bpas\\n|(?:réserv|\\blou[eé]|ach[eè]t|prolong).*\\n(?:pour|jusqu)',
+    '\\bno\\n|(?:reserv|\\bcompr[aeó]|alquil|prorrog).*\\n(?:para|hasta)',
   ],
   /** Around the first date of a period. */
   since: ['from', 'vo[mn]|ab', 'd[eu]', 'desde|del?'],

@@ -7,6 +7,7 @@ import type { Writing } from '../../../shared/grammar/writing.ts';
 import type { VotingHost } from '../motions/motions.ts';
 import { applyVote } from '../motions/typed-votes.ts';
 import { undoableByBackspace } from '../typed/auto-convert.ts';
+import { findPrefix } from '../typed/line-prefix.ts';
 import { applyReading } from '../typed/read-lines.ts';
 
 interface Host extends VotingHost {
@@ -63,8 +64,19 @@ function readPasted(editor: Editor, host: Host, pasted: readonly Transaction[]):
       ),
     );
     if (!isWhole) continue;
+    applyAmendment(tr, host.newId);
     applyReading(tr, reader);
     applyVote(tr, host, reader.writing, true);
   }
   if (tr.docChanged) undoableByBackspace(editor, () => editor.view.dispatch(tr));
+}
+
+/** "Amendment: …" below a motion. Typing converts it at the colon. */
+function applyAmendment(tr: Transaction, newId: NewId): void {
+  const { $from } = tr.selection;
+  const label = /^[^:]{1,30}: (?=\S)/.exec($from.parent.textContent)?.[0] ?? '';
+  const attrs = $from.depth === 1 && findPrefix(tr.doc.resolve($from.start()), label)?.amendment;
+  if (!attrs) return;
+  tr.delete($from.start(), $from.start() + label.length);
+  tr.setNodeMarkup($from.before(), tr.doc.type.schema.nodes.motion, { ...attrs, id: newId() });
 }

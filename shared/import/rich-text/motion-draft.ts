@@ -12,6 +12,7 @@ import {
   sentenceStarts,
 } from '../../grammar/motion-text.ts';
 import { readVote, resultOf, type Vote } from '../../grammar/result.ts';
+import { kindsOf } from '../../grammar/vote-clause.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
 import type { PeopleBook } from '../recognise/people/people-book.ts';
 
@@ -105,6 +106,9 @@ export function continues(draft: Draft, said: MotionText, sentence: string, { me
 
 /** An amendment stays text, and its vote is not the motion's. Quorum's own amendments hold the whole new wording. */
 export function isAmendment(draft: Draft, sentence: string, said: MotionText | null): boolean {
+  // Where the user made a motion of the amendment itself, it is the main motion's vote that is not its own.
+  if (draft.isMarked && AMENDMENT.test(plainText(draft.blocks.slice(-1))))
+    return !said?.hasWording && kindsOf(sentence).includes('motion');
   if (isSettled(draft) || /as amended|(?:main|original|amended) motion/i.test(sentence)) return false;
   // What nobody moved cannot be amended: "Motion to amend the rules" is a motion of its own.
   if (draft.blocks.at(-1)?.type === 'decision' && said && !draft.mover && !draft.seconder) return false;

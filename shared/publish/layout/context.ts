@@ -9,12 +9,13 @@ import {
 } from '../../domain/attendance/attendance-days.ts';
 import { describeAttendance, roomOfDecision } from '../../domain/attendance/room-words.ts';
 import { formatClockAs } from '../../domain/calendar/display.ts';
-import { wallTime } from '../../domain/calendar/zones.ts';
+import { formatDate, wallTime } from '../../domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
 import type { Person, RecordItem } from '../../domain/meeting.ts';
 import { namesakeHint } from '../../domain/people/namesakes.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
+import { datesOfItems } from '../../domain/run/held-dates.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
@@ -43,7 +44,7 @@ export interface Context extends Copy {
   referTo(id: ItemId | null): ItemReference | null;
   /** `null` where attendance was not taken. */
   attendanceOf(person: Person): DaysOfPerson | null;
-  /** Who was in the room; '' where attendance was not taken. */
+  /** Who was in the room, where attendance was taken, and the date, where that is not the item's. */
   roomOf(item: RecordItem, decision: DecisionNode): string;
 }
 
@@ -80,6 +81,7 @@ export function createContext(copy: Copy): Context {
   const attendance = readAttendance(record, run.stays);
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
   const sittings = attendedByDay(attendance, record.people, held, zone ?? ('UTC' as TimeZone));
+  const dates = datesOfItems(record);
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
@@ -111,7 +113,11 @@ export function createContext(copy: Copy): Context {
     },
     roomOf: (item, decision) => {
       const room = zone && roomOfDecision(record, attendance, item, decision);
-      return room ? describeAttendance(room, clock, phrases) : '';
+      // The heading above has the item's date.
+      const [date, ofItem] = [decision.attrs.id, undefined].map((line) => dates.get(item.id)?.(line));
+      const when =
+        date && date !== ofItem && copy.options.actualTimes ? formatDate(date, 'long', copy.locale) : '';
+      return [when, room && describeAttendance(room, clock, phrases)].filter(Boolean).join(' · ');
     },
   };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import type { Role } from '../../../shared/import/tree/corrected.ts';
 import { importDocument, summaryOf } from './documents.ts';
@@ -175,4 +176,22 @@ test('a warning below a corrected line of its paragraph keeps its line number', 
   const wall = (await read([])).lines?.find((line) => line.text === 'Wall')?.id ?? '';
   const { report } = await read([{ role: 'topic', by: 'id', values: [wall] }]);
   expect(report.findings.find((finding) => finding.text === 'paint it')?.line).toBe(8);
+});
+
+test('an amendment that is marked as a motion gets its own count', async () => {
+  const lines = [
+    'Motion: Drop it',
+    'Amendment: Limit it',
+    'The amendment was carried 3-1.',
+    'The motion as amended was carried 4-0.',
+  ];
+  const text = `${HEAD}## Roof\n\n${lines.join('\n\n')}`;
+  const read = (corrections: Correction[]) => importDocument('a.md', text, { corrections });
+  const id = (await read([])).lines?.find((line) => line.text === lines[1])?.id ?? '';
+  const { record } = await read([{ role: 'motion', by: 'id', values: [id] }]);
+  expect(collectRegisters(record).motions.at(-1)?.motion.attrs.result?.count).toEqual({
+    yes: 3,
+    no: 1,
+    abstain: 0,
+  });
 });

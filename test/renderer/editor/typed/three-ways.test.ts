@@ -2,6 +2,8 @@
 // A line means the same when it is typed, pasted or imported.
 
 import { describe, expect, test } from 'vitest';
+import { motionsIn, plainText } from '../../../../shared/domain/registers/registers.ts';
+import type { RichDoc } from '../../../../shared/text/rich-text.ts';
 import { picker } from '../at-random/hands.ts';
 import { Peer, sync } from '../merge/peer.ts';
 import { fieldsIn, importLines, pasteLines, threeWays, typeLines, writer } from './three-ways.ts';
@@ -57,6 +59,8 @@ test.each([
   ['Motion: buy a gate\nMotion passed.', 'motion carried', 'buy a gate'],
   ['Motion: buy a gate\ncarried 5 to 2', 'motion carried 5-2-0', 'buy a gate'],
   ['Motion: buy a gate\nThe motion on the gate was defeated.', 'motion lost', 'buy a gate'],
+  ['Aufgabe: Ann anrufen (Bo)', 'action Bo Ek', 'Ann anrufen'],
+  ['Action: Ann portrait for the hall to be framed (Bo)', 'action Bo Ek', 'Ann portrait'],
   ['Aufgabe: Ann ölt das Tor', 'action Ann Lee', 'ölt das Tor'],
   ['Aufgabe: Angebot von Müller bis Freitag', 'action 2026-05-08', 'Angebot von Müller'],
   ['Action: Mr Ek to oil the gate', 'action Bo Ek', 'Mr Ek to oil'],
@@ -85,6 +89,11 @@ test.each([
   ['Aufgabe: Halle reservieren vom 3. bis 5. Juni', 'action'],
   ['Tarea: reservar la sala desde el lunes hasta el viernes', 'action'],
   ['Action: book the hall from Monday until Friday', 'action'],
+  ['Aufgabe: Mietvertrag verlängern bis 31.12.2028', 'action'],
+  ['Action: réserver la salle pour le 14 juin', 'action'],
+  ['Tarea: comprar las entradas para el 14 de junio', 'action'],
+  ['Action: send the letter, not by Friday', 'action'],
+  ['Action: replace the report written by August', 'action'],
   ['Action: cut the fee by 1/2', 'action'],
   ['Action: ring two weeks before 31 Oct', 'action'],
   ['Action: get it signed by June', 'action'],
@@ -124,6 +133,15 @@ test.each([
   expect(fieldsIn(await importLines(SCENE, `Motion: buy a gate\n${line}\nMotion carried.`))).toEqual([
     'motion carried',
   ]);
+});
+
+test('an amendment is the same typed and pasted', () => {
+  const text = 'Motion: buy ten gates\nAmendment: buy five gates 4-2-0\nMotion carried 5-1-0';
+  for (const way of [typeLines, pasteLines]) {
+    const doc = way(writer(SCENE), text).editor.getJSON() as RichDoc;
+    expect(fieldsIn(doc)).toEqual(['motion carried 5-1-0', 'motion carried 4-2-0']);
+    expect(plainText(motionsIn(doc)[0]?.worded ?? [])).toBe('buy five gates');
+  }
 });
 
 describe('the three ways agree on lines put together at random', () => {

@@ -58,7 +58,8 @@ test.for([
     const found = passagesOf(record).filter(({ kind }) => kind === 'decision' || kind === 'action');
     expect(found.map((each) => each.date)).toEqual([date, date]);
     const printed = createContext(redact(record, defaultPublishOptions('minutes', NOW)));
-    expect(printed.roomOf(item('a'), line)).toBe(`${count} in the room`);
+    const when = date === planned ? '' : `${Number(date.slice(-2))} March 2027 · `;
+    expect(printed.roomOf(item('a'), line)).toBe(`${when}${count} in the room`);
   }
 });
 
