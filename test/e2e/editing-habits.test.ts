@@ -86,7 +86,7 @@ test.each([
   await page.getByRole('menuitemradio', { name: 'Normal text', checked: true }).waitFor();
   await press('ArrowDown', 'Enter');
   await expect.poll(() => minutes().evaluate((field) => field === document.activeElement)).toBe(true);
-  await press('Control+Space');
+  await press('Alt+Shift+D');
   await expect.poll(() => minutes().getByRole('heading', { name: words }).innerHTML()).toBe(words);
 
   await press('Home', ...Array<string>(25).fill('ArrowUp'));

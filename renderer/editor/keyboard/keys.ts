@@ -4,6 +4,7 @@ import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
+import { KEYS } from '../../ui/keyboard/shortcuts.ts';
 import { lineAt } from '../line-nodes.ts';
 import { clearFormatting } from '../nodes/marks.ts';
 import { cellAt } from '../table/place.ts';
@@ -16,7 +17,7 @@ export const Keys = Extension.create({
   addKeyboardShortcuts() {
     return {
       'Mod-Shift-x': () => this.editor.commands.toggleStrike(),
-      'Ctrl-Space': () => clearFormatting(this.editor),
+      [KEYS.clearFormatting.replaceAll(' ', '-').replace(/D$/, 'd')]: () => clearFormatting(this.editor),
       Tab: () =>
         this.editor.commands.sinkListItem('listItem') ||
         insertTab(this.editor.view) ||

@@ -33,7 +33,7 @@ export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
     attendance: either('Ctrl Shift P', 'U'),
     liveItem: either('Ctrl L', 'L'),
     comment: own('J'),
-    clearFormatting: isMac ? 'Control Space' : 'Ctrl Space',
+    clearFormatting: own('D'),
     find: 'Ctrl F',
     replace: isMac ? own('R') : either('Ctrl H', 'R'),
     next: 'Ctrl Enter',
