@@ -59,10 +59,10 @@ export function removeColumn(tr: Transaction, place: CellPlace): void {
   enterCell(tr, place.pos, place.row, Math.max(0, column - 1));
 }
 
-/** A paragraph stands where it was. */
+/** A paragraph stands where it was only if nothing else does: the text model would make that of the first cell. */
 export function removeTable(tr: Transaction, { table, pos }: CellPlace): void {
-  tr.replaceWith(pos, pos + table.nodeSize, tr.doc.type.schema.node('paragraph'));
-  tr.setSelection(TextSelection.create(tr.doc, pos + 1));
+  tr.delete(pos, pos + table.nodeSize);
+  tr.setSelection(TextSelection.near(tr.doc.resolve(pos)));
 }
 
 /** Selects what the next cell (1) or the one before (-1) says; after the last one there is a new row. `false`: there is none before. */

@@ -24,6 +24,7 @@ import { disputedDeletion, keepAction } from './write/actions.ts';
 import { insertRuns } from './write/chars.ts';
 import { hideChars } from './write/deletions.ts';
 import { writeField } from './write/fields.ts';
+import { keepCells } from './write/keep-cells.ts';
 import { keepVersions, settle, settling } from './write/settle.ts';
 import { OTHER_TEXT } from './write/undo.ts';
 
@@ -91,6 +92,7 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
     writeField(index, segment, field, reading.value);
     return;
   }
+  if (conflict.kind === 'deleted-line' && reading.chars.length > 0) keepCells(index, segment);
   const strand = index.strand(segment.strand);
   const others = strand.overlaps.filter(
     (overlap) => !overlap.chars.some((char) => chars.some((one) => keyOf(one) === keyOf(char))),
