@@ -13,12 +13,30 @@ export function readAddress(text: string): string | null {
   );
 }
 
-/** With its scheme, and not shortened by an ellipsis. "notes.txt" may be a name. */
-const WHOLE_ADDRESS = /^https?:\/\/(?!.*(?:…|\.{3}))\S*$/i;
+/** Only endings that no common file has: "plan.md" is a name. */
+const HOST =
+  /^(?:www\.\S+|[\w.+@-]+\.(?:com|org|net|edu|gov|info|eu|at|be|ca|ch|de|es|fr|io|it|nl|uk)(?:[/?#]\S*)?)$/;
+
+/** Whether the words can only be an address, and are not a shortened form of `href`. */
+function isWholeAddress(text: string, href: string): boolean {
+  if (/…|\.{3}/.test(text)) return false;
+  return /^https?:\/\/\S*$/i.test(text) || (HOST.test(text) && !shortens(text, href));
+}
+
+/** "example.org/2026" for "https://docs.example.org/2026/plan". */
+function shortens(text: string, href: string): boolean {
+  const bare = (address: string) =>
+    `.${address
+      .toLowerCase()
+      .replace(/^(?:https?:\/\/|mailto:)?(?:www\.)?|\/$/g, '')
+      .replace(/[?#]/g, '/')}/`;
+  const at = bare(href).indexOf(bare(text));
+  return at >= 0 && at < bare(href).indexOf('/');
+}
 
 /** Whether the words of a link are an address rather than a name for one. */
 export function showsAddress(text: string, href: string): boolean {
-  return WHOLE_ADDRESS.test(text) || spells(text, href);
+  return isWholeAddress(text, href) || spells(text, href);
 }
 
 /** Where a link leads that shows the address `text`, and has led to `href`. `null`: it is no address. */
@@ -33,7 +51,7 @@ export function withShownAddresses(runs: readonly Run[]): readonly Run[] {
     let text = '';
     while (runs[to]?.formats.link) text += runs[to++]?.text;
     const { href = '' }: { href?: string } = runs[from]?.formats.link ?? {};
-    const shown = WHOLE_ADDRESS.test(text) && hrefShownBy(text, href);
+    const shown = isWholeAddress(text, href) && hrefShownBy(text, href);
     if (!shown) continue;
     fixed = fixed.map((run, i) =>
       i >= from && i < to ? { ...run, formats: { ...run.formats, link: { href: shown } } } : run,

@@ -46,10 +46,30 @@ test('Up and Down keep the column of a table, and its button adds a row', async 
   await expect.poll(() => minutes().locator('tr').allTextContents()).toEqual(['a1b1', 'new', 'a2b2b3']);
 });
 
+test('dragging down a column selects it, and columns share a narrow text', async () => {
+  await minutes().getByText('b1').hover();
+  await page.mouse.down();
+  await minutes().getByText('b2').hover();
+  await page.mouse.up();
+  await expect.poll(() => minutes().locator('td[class]').allTextContents()).toEqual(['b1', '', 'b2b3']);
+  await press('Delete');
+  await expect.poll(() => minutes().locator('tr').allTextContents()).toEqual(['a1', 'new', 'a2']);
+  for (const words of ['Responsible', 'Cost']) {
+    await button('Rows and columns').click();
+    await page.getByRole('menuitem', { name: /^Column.* right/ }).click();
+    await page.keyboard.type(words);
+  }
+  await page.setViewportSize({ width: 455, height: 700 });
+  const table = minutes().locator('table');
+  await expect.poll(() => table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  await page.setViewportSize({ width: 1280, height: 700 });
+});
+
 test('Ctrl K links selected words, and searches without any', async () => {
   await minutes().getByText('line50').click();
   await press('End', 'Shift+Home', 'ControlOrMeta+k');
   await page.keyboard.type('example.org');
+  expect(await page.evaluate(() => [...(CSS.highlights.get('linking') ?? [])].join())).toBe('line50');
   await press('Enter');
   await expect.poll(() => minutes().locator('a[href="https://example.org"]').textContent()).toBe('line50');
   await press('ControlOrMeta+k');

@@ -7,8 +7,9 @@ import { hrefShownBy, readAddress, showsAddress } from '../../../shared/text/lin
 
 /** What can be typed on. Punctuation at its end belongs to the sentence. */
 const TAIL = /^[\w/?#=&%~+@.:-]*[\w/#=]/;
-/** What Tiptap does not link, because it lacks a scheme. */
-const BARE = /(?<=^|[\s(])((?:www\.|\w[\w.+-]*@)[\w-]+\.\S*[\w/])[.,;:!?)]*$/;
+/** What Tiptap does not link, because it lacks a scheme or stands in punctuation. */
+const BARE =
+  /(?<=^|[\s("'\p{Pi}\p{Pf}„])((?:https?:\/\/|www\.|\w[\w.+-]*@)[\w-]+\.\S*(?:[\p{L}\w/]|(?<=\w\([^\s()]*)\)))[.,;:!?)"'\p{Pi}\p{Pf}]*$/u;
 const REACH = 200;
 
 export function followText(type: MarkType): Plugin {
@@ -25,6 +26,7 @@ export function followText(type: MarkType): Plugin {
             relink(tr, type, change.mapping.map(link.from), change.mapping.map(link.to, -1), link.href);
         }
       for (const { newRange } of ranges) if (newRange.from < newRange.to) linkBare(tr, type, newRange.from);
+      for (const { newRange } of ranges) leadThere(tr, type, newRange.from, newRange.to);
       return tr.docChanged ? tr : null;
     },
   });
@@ -56,8 +58,18 @@ function relink(tr: Transaction, type: MarkType, from: number, to: number, old: 
   tr.removeMark(href ? Math.min(to, from + text.length) : from, to, type);
 }
 
-/** Links "www.example.org" or a mail address, when a space or Enter ends it at `pos`. */
-function linkBare(tr: Transaction, type: MarkType, pos: number): void {
+/** For links whose words were pasted, or have only now become an address. */
+function leadThere(tr: Transaction, type: MarkType, from: number, to: number): void {
+  const { doc } = tr;
+  doc.nodesBetween(Math.max(0, from - 1), Math.min(to + 1, doc.content.size), (node, pos) => {
+    const link = type.isInSet(node.marks) && addressAt(doc, pos, type);
+    const href = link && hrefShownBy(textOf(doc, link.from, link.to), link.href);
+    if (href) tr.addMark(link.from, link.to, type.create({ href }));
+  });
+}
+
+/** Links "www.example.org" or a mail address, when a space, Enter or Tab ends it at `pos`. */
+export function linkBare(tr: Transaction, type: MarkType, pos: number): void {
   const { doc } = tr;
   const $pos = doc.resolve(Math.max(0, Math.min(pos, doc.content.size)));
   if (!$pos.parent.isTextblock || (pos < $pos.end() && textOf(doc, pos, pos + 1).trim() !== '')) return;

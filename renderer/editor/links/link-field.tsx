@@ -1,5 +1,5 @@
 import { type Editor, posToDOMRect } from '@tiptap/core';
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -7,6 +7,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { useUnsubmitted } from '../../ui/editing/use-draft.ts';
 import styles from '../editor.module.css';
+import { highlightOf } from '../highlight.ts';
 import { setLink } from './set-link.ts';
 
 /** Asks, below the caret, for the address of a link: of the selected text, of the link at the caret, or of a new one. */
@@ -17,6 +18,15 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
   const [address, setAddress] = useState(current);
   const [error, setError] = useState('');
   useUnsubmitted(address.trim() !== current);
+  // The field takes the browser's selection.
+  useEffect(() => {
+    const { from, to } = editor.state.selection;
+    const [start, end, words] = [editor.view.domAtPos(from), editor.view.domAtPos(to), new Range()];
+    words.setStart(start.node, start.offset);
+    words.setEnd(end.node, end.offset);
+    highlightOf('linking').add(words);
+    return () => highlightOf('linking').clear();
+  }, [editor]);
 
   const close = () => {
     props.onClose();

@@ -9,14 +9,15 @@ export function setLink(editor: Editor, typed: string): boolean {
   if (editor.isActive('link')) editor.commands.extendMarkRange('link');
   const { empty, to } = editor.state.selection;
   const chain = editor.chain().focus().setMeta('preventAutolink', true);
-  if (empty || selectsAddress(editor.state))
+  if (empty || selectsAddress(editor.state, href))
     chain.insertContent([{ type: 'text', text: typed.trim(), marks: [{ type: 'link', attrs: { href } }] }]);
   else chain.setLink({ href }).setTextSelection(to);
   chain.run();
   return true;
 }
 
-export function selectsAddress({ doc, selection: { $from, from, to } }: EditorState): boolean {
+/** Words that are no link yet are held against `href`, of which they may be a shortened form. */
+export function selectsAddress({ doc, selection: { $from, from, to } }: EditorState, href = ''): boolean {
   const link = $from.nodeAfter?.marks.find(({ type }) => type.name === 'link');
-  return from < to && showsAddress(doc.textBetween(from, to, ' '), link?.attrs.href ?? '');
+  return from < to && showsAddress(doc.textBetween(from, to, ' '), link?.attrs.href ?? href);
 }

@@ -6,12 +6,17 @@ import { BulletList, OrderedList } from '@tiptap/extension-list';
 import type { Node, NodeType } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
 import { isDayBefore } from '../../../shared/text/list-numbers.ts';
+import { isList } from '../keyboard/take-out.ts';
 import { nextNumber, renumber } from './renumber.ts';
 
 /** Not "+": in "+ 3 guests" it says something. */
 export const Bullets: AnyExtension = BulletList.extend({
   addInputRules() {
-    return [wrappingInputRule({ find: /^\s*[-*•]\s$/, type: this.type })];
+    const find = /^\s*[-*•]\s$/;
+    return [
+      new InputRule({ find, handler: changeKind(this.type) }),
+      wrappingInputRule({ find, type: this.type }),
+    ];
   },
 });
 
@@ -32,19 +37,26 @@ export const Numbers: AnyExtension = OrderedList.extend({
       getAttributes: ([, number]) => ({ start: Number(number) }),
       joinPredicate: ([, number], list) => list.attrs.start + list.childCount === Number(number),
     });
+    /** Whether the last "1. " was typed in a bullet, which a date gets back. */
+    let wasBullet = false;
     // Any other number than 1, or the next of a list above, may be a date or a year.
     const begin = new InputRule({
       find,
       handler: (props) => {
         const $at = props.state.doc.resolve(props.range.from);
         const number = Number(props.match[1]);
+        wasBullet = number === 1 && changeKind(this.type)(props) !== null;
+        if (wasBullet) return undefined;
         return number === 1 || number === nextNumber($at.node(-1), $at.index(-1)) ? handler(props) : null;
       },
     });
     return [
       begin,
-      unwrapRule(this.type, /^\p{L}+\.? $/u, ({ attrs: { start } }, typed) =>
-        isDayBefore(start, typed) ? `${start}. ` : null,
+      unwrapRule(
+        this.type,
+        /^\p{L}+\.? $/u,
+        ({ attrs: { start } }, typed) => (isDayBefore(start, typed) ? `${start}. ` : null),
+        () => wasBullet,
       ),
     ];
   },
@@ -57,11 +69,26 @@ export const Quote: AnyExtension = Blockquote.extend({
   },
 }).configure({ HTMLAttributes: { dir: 'auto' } });
 
+/** The marker of another kind of list makes an empty point one of that kind. The other points stay what they are. */
+function changeKind(type: NodeType): InputRule['handler'] {
+  return ({ state: { doc, tr }, range }) => {
+    const $at = doc.resolve(range.to);
+    const list = $at.depth > 2 && $at.index(-1) === 0 && $at.pos === $at.end() && $at.node(-2);
+    if (!list || !isList(list) || list.type === type) return null;
+    if ($at.indexAfter(-2) < list.childCount) tr.split($at.after(-1));
+    if ($at.index(-2) > 0) tr.split($at.before(-1));
+    tr.setNodeMarkup(tr.selection.$from.before(-2), type, {});
+    tr.delete(tr.selection.$from.start(), tr.selection.$from.end());
+    return undefined;
+  };
+}
+
 /** Takes back a list or quotation of one line when its first word shows that it was none: "1. März", "> 50". */
 function unwrapRule(
   type: NodeType,
   find: RegExp,
   prefixOf: (node: Node, typed: string) => string | null,
+  wasBullet = () => false,
 ): InputRule {
   return new InputRule({
     find,
@@ -73,6 +100,10 @@ function unwrapRule(
       const prefix = node?.type === type && isOneLine ? prefixOf(node, typed) : null;
       if (prefix === null) return null;
       const [from, text] = [$at.before(depth), prefix + typed];
+      if (wasBullet()) {
+        tr.insertText(text, range.from, range.to).setNodeMarkup(from, type.schema.nodes.bulletList);
+        return undefined;
+      }
       tr.replaceWith(
         from,
         $at.after(depth),

@@ -8,6 +8,7 @@ import type * as Y from 'yjs';
 import { hasLine } from '../../../shared/doc/line-ids.ts';
 import { sharedTextOf } from '../binding/sync-state.ts';
 import { lineAt } from '../line-nodes.ts';
+import { CellSelection } from '../table/cell-selection.ts';
 
 const cut = new WeakMap<Y.Doc, ReadonlySet<string>>();
 
@@ -19,7 +20,7 @@ const cut = new WeakMap<Y.Doc, ReadonlySet<string>>();
 export function wholeLines(slice: Slice, { state }: EditorView): Slice {
   const { selection, doc } = state;
   const { $from, $to, from, to } = selection;
-  if (!(selection instanceof TextSelection)) return slice;
+  if (!(selection instanceof TextSelection) || selection instanceof CellSelection) return slice;
   const next = $from.sharedDepth(to) + 1;
   const endsAtStart = $to.depth >= next && to === $to.start(next) + $to.depth - next;
   const end = endsAtStart ? $to.before(next) : to;

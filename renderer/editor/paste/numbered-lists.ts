@@ -1,4 +1,5 @@
 // Pasted lists keep the numbers that they showed: a list that skips is split, and letters or "2.1" stay in the text.
+// Only sub-points that count from "a." or "i." get numbers.
 
 import { LIST_LABEL, listLabels, numberOfLabel } from '../../../shared/text/list-numbers.ts';
 import { LINE_SELECTOR } from '../nodes/attributes.ts';
@@ -15,6 +16,12 @@ export function labelItems(page: Document): void {
 
 export function listsByLabel(page: Document): void {
   for (const list of [...page.querySelectorAll('ol, ul[data-word-list]')].reverse()) {
+    const items = [...list.children].filter(({ tagName }) => tagName === 'LI');
+    if (
+      list.parentElement?.closest('ol, ul') &&
+      /^\(?[ai][.)]$/i.test(items[0]?.getAttribute(LIST_LABEL) ?? '')
+    )
+      for (const [index, item] of items.entries()) item.setAttribute(LIST_LABEL, String(index + 1));
     const parts: Element[] = [];
     let item: Element | null = null;
     for (const child of [...list.childNodes]) {

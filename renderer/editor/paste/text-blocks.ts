@@ -29,7 +29,7 @@ export function textBlocks(text: string): PastedNode[] | null {
     readonly start: number;
   }[] = [];
   const dates = dateLines(lines);
-  for (const [index, line] of lines.entries()) {
+  for (const [index, line] of withoutLetters(lines).entries()) {
     const [head = '', indent = '', bullet, number] = (!dates.has(index) && BULLET.exec(line)) || [];
     const words = line.slice(head.length).trim();
     const task = tickOf(words);
@@ -53,6 +53,17 @@ export function textBlocks(text: string): PastedNode[] | null {
     open.at(-1)?.list.push({ type: 'listItem', content: [paragraph(words)] });
   }
   return blocks;
+}
+
+/** Lines that count from "a." below a point are its sub-points, also without an indent. */
+function withoutLetters(lines: readonly string[]): readonly string[] {
+  let next = 0;
+  return lines.map((line) => {
+    const [head = '', indent, letter = ''] = /^([ \t]*)([a-z])[.)][ \t]+(?=\S)/.exec(line) ?? [];
+    if (letter.charCodeAt(0) - 96 === next) return `${indent} ${next++}. ${line.slice(head.length)}`;
+    next = Number(BULLET.test(line));
+    return line;
+  });
 }
 
 /** The indexes of the lines that begin with a date such as "3. März". */

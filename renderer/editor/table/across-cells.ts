@@ -3,12 +3,16 @@
 
 import { type EditorState, Plugin, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { CellSelection } from './cell-selection.ts';
 import { cellAt } from './place.ts';
 
 export function acrossCells(): Plugin {
   return new Plugin({
     props: {
-      handleKeyDown: (view, { key }) => (key === 'Backspace' || key === 'Delete') && clear(view),
+      handleKeyDown: (view, { key, ctrlKey, metaKey }) => {
+        if (key === 'Enter' && !ctrlKey && !metaKey) clear(view);
+        return (key === 'Backspace' || key === 'Delete') && clear(view);
+      },
       handleTextInput: (view, _from, _to, text) => {
         if (!clear(view)) return false;
         view.dispatch(view.state.tr.insertText(text));
@@ -48,6 +52,13 @@ function emptied({ selection, doc, tr }: EditorState): Transaction | null {
   const [start, end] = [cellAt($from), cellAt($to)];
   const isOne = start?.pos === end?.pos && start?.row === end?.row && start?.column === end?.column;
   if (empty || isOne) return null;
+  if (selection instanceof CellSelection) {
+    for (const { $from: $cell } of selection.ranges.toReversed()) {
+      const inset = Number($cell.parent.childCount === 1 && $cell.nodeAfter?.type.name === 'paragraph');
+      tr.delete($cell.pos + inset, $cell.end() - inset);
+    }
+    return tr.setSelection(TextSelection.near(tr.doc.resolve(selection.ranges[0]?.$from.pos ?? from)));
+  }
   const parts: (readonly [number, number])[] = [];
   doc.nodesBetween(from, to, (node, pos) => {
     if (node.isTextblock) parts.push([Math.max(from, pos + 1), Math.min(to, pos + node.nodeSize - 1)]);

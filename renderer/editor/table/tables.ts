@@ -5,7 +5,9 @@ import { Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { takeOut } from '../keyboard/take-out.ts';
 import { lineAt } from '../line-nodes.ts';
+import { linkBare } from '../links/follow-text.ts';
 import { acrossCells } from './across-cells.ts';
+import { cellSelections } from './cell-selection.ts';
 import * as change from './change-table.ts';
 import { type CellPlace, cellAt } from './place.ts';
 
@@ -45,8 +47,12 @@ export const Tables = Extension.create({
       },
     stepCell:
       (step) =>
-      ({ tr, dispatch }) =>
-        dispatch ? change.stepCell(tr, step) : cellAt(tr.selection.$head) !== null,
+      ({ tr, dispatch, state: { schema } }) => {
+        const { $head, empty } = tr.selection;
+        if (!dispatch || !cellAt($head)) return cellAt($head) !== null;
+        if (empty) linkBare(tr, schema.mark('link').type, $head.pos);
+        return change.stepCell(tr, step);
+      },
   }),
   addKeyboardShortcuts() {
     /** At the start of a bullet Tab is about the bullet, as everywhere, where that can be nested or lifted. */
@@ -62,7 +68,7 @@ export const Tables = Extension.create({
       Delete: () => this.editor.commands.command(stopAtTable(1)),
     };
   },
-  addProseMirrorPlugins: () => [acrossCells()],
+  addProseMirrorPlugins: () => [acrossCells(), cellSelections()],
 });
 
 /** Backspace below a table goes into it, and Delete above it stops. ProseMirror would select it, for the next key to delete. */

@@ -7,7 +7,8 @@ import type { Act } from './acts.ts';
 
 export function mayGo(takes: Act['takes'], editor: Editor): ReadonlySet<string> {
   const { doc, selection } = editor.state;
-  const { $from, $to, from, to } = selection;
+  const { $from, $to, ranges } = selection;
+  const [from, to] = [ranges[0]?.$from.pos ?? 0, ranges.at(-1)?.$to.pos ?? 0];
   const within = (start: number, end: number) => {
     const ids = new Set<string>();
     doc.nodesBetween(start, Math.min(end, doc.content.size), ({ attrs }) => {

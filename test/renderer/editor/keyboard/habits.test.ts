@@ -35,6 +35,12 @@ describe('in a numbered list', () => {
     ['Backspace at the first', (p) => p.before('a').press('Backspace'), '^a¶1 b¶2 c¶3 d'],
     ['Shift Tab', (p) => p.before('b').press('Shift-Tab'), '1 a¶^b¶2 c¶3 d'],
     ['Tab', (p) => p.before('b').press('Tab'), '1 a¶  1 ^b¶2 c¶3 d'],
+    [
+      '"- " in a new sub-point',
+      (p) => p.after('d').press('Enter', 'Tab').type('- '),
+      '1 a¶2 b¶3 c¶4 d¶  - ^',
+    ],
+    ['"- " in a new point', (p) => p.after('b').press('Enter').type('- '), '1 a¶2 b¶- ^¶3 c¶4 d'],
     ['a heading', (p) => p.before('c').editor.commands.setHeading({ level: 1 }), '1 a¶2 b¶# ^c¶3 d'],
     ['a decision', (p) => p.before('c').type('d: '), '1 a¶2 b¶! ^c¶3 d'],
     ['pasted lines', (p) => paste(p.after('c').press('Enter'), 'k\nl'), '1 a¶2 b¶3 c¶4 k¶5 l^¶6 d'],
@@ -102,6 +108,16 @@ describe('in an outline', () => {
       ['Delete above it', (p) => p.after('x').press('Delete'), 'x^a¶- b¶  - c¶- d'],
       ['Delete above a nested bullet', (p) => p.after('a').press('Delete'), 'x¶- a^b¶  - c¶  - d'],
       ['Enter twice above one', (p) => p.after('b').press('Enter', 'Enter'), 'x¶- a¶  - b¶- ^¶  - c¶  - d'],
+      [
+        '"1. " in a new bullet',
+        (p) => p.after('d').press('Enter').type('1. '),
+        'x¶- a¶  - b¶    - c¶  - d¶  1 ^',
+      ],
+      [
+        'a date in one',
+        (p) => p.after('d').press('Enter').type('1. Mai '),
+        'x¶- a¶  - b¶    - c¶  - d¶  - 1. Mai ^',
+      ],
       ['"• "', (p) => p.before('x').type('• '), '- ^x¶- a¶  - b¶    - c¶  - d'],
       ['"1) "', (p) => p.before('x').type('1) '), '1 ^x¶- a¶  - b¶    - c¶  - d'],
     ],
@@ -122,6 +138,40 @@ describe('at a table', () => {
     ['Shift Tab selects the cell', (p) => p.press('Shift-Tab'), 'a¶|^|l||¶||||¶||||¶z'],
     ['Enter', (p) => p.press('Enter'), 'a¶|k|l/^||¶||||¶||||¶z'],
   ]);
+});
+
+test.each([
+  ['text/plain', '1. k\n   a. l\n   b. m\n2. n'],
+  ['text/plain', '1. k\na) l\nb) m\n2. n'],
+  ['text/html', '<ol><li>k<ol type="a"><li>l</li><li>m</li></ol></li><li>n</li></ol>'],
+])('lettered sub-points are pasted as a list: %s %j', (type, data) => {
+  const peer = open('');
+  peer.clipboard.setData(type, data);
+  expect(shown(peer.clip('paste'))).toBe('1 k¶  1 l¶  2 m¶2 n');
+});
+
+describe('from cell to cell', () => {
+  const column = () => {
+    const peer = open('');
+    paste(peer, 'a\tb\tc\nd\te\tf\ng\th\ti');
+    return peer.selectRange(peer.find('b'), peer.find('h'));
+  };
+  check(column, [
+    ['typing', () => {}, '|a|^|c|¶|d||f|¶|g||i|¶'],
+    ['Delete', (p) => p.press('Delete'), '|a|^|c|¶|d||f|¶|g||i|¶'],
+    ['Enter', (p) => p.press('Enter'), '|a|/^|c|¶|d||f|¶|g||i|¶'],
+    ['up and to the right', (p) => p.selectRange(p.find('d'), p.find('b')), '|^||c|¶|||f|¶|g|h|i|¶'],
+    ['cut and paste', (p) => p.clip('cut').after('c').clip('paste'), '|a||^c/b|¶|d||f/e|¶|g||i/h|¶'],
+  ]);
+
+  test('the rectangle is copied and formatted', () => {
+    const peer = column().clip('copy');
+    expect(peer.clipboard.getData('text/plain')).toBe('b\ne\nh');
+    peer.editor.commands.toggleBold();
+    expect([...peer.editor.view.dom.querySelectorAll('strong')].map((b) => b.textContent)).toEqual([
+      ...'beh',
+    ]);
+  });
 });
 
 describe('at a heading', () => {

@@ -71,11 +71,40 @@ test.each<[string, string, (peer: Peer) => unknown, string]>([
     (p) => setLink(p.select('a.txt').editor, PLAN) && p.after('a').type('b'),
     `[ab.txt](${PLAN}) now`,
   ],
+  [
+    'a paste with another target',
+    'see',
+    (p) => {
+      p.clipboard.setData('text/html', 'a <a href="https://example.net/o3">example.org/x</a> b');
+      p.select('see').press('Backspace').clip('paste');
+    },
+    'a [example.org/x](https://example.org/x) b now',
+  ],
+  [
+    'a shortened address became another',
+    'example.org',
+    (p) => setLink(p.select('example.org').editor, PLAN) && p.select('x').type('y'),
+    '[eyample.org](https://eyample.org) now',
+  ],
+  [
+    'quotation marks',
+    `"${PLAN}", 'www.a.org'`,
+    () => {},
+    `"<${PLAN}>", '[www.a.org](https://www.a.org)' now`,
+  ],
+  ['brackets', `(${PLAN}) ${PLAN}_(b)`, () => {}, `(<${PLAN}>) <${PLAN}_(b)> now`],
   ['Remove link', PLAN, (p) => p.after('2026').editor.commands.unsetLink(), `${PLAN} now`],
 ])('a link after %s', (_, text, act, result) => {
   const peer = typed(text);
   act(peer);
   expect(shown(peer)).toBe(result);
+});
+
+test('Tab ends an address in a cell', () => {
+  const peer = new Peer(startWith(['']), 1);
+  peer.editor.commands.insertTable();
+  peer.type(PLAN).press('Tab');
+  expect(JSON.stringify(peer.content)).toContain(`"href":"${PLAN}"`);
 });
 
 test('an address that two people change leads to what both made of it', () => {
@@ -95,6 +124,15 @@ test.each([
   ['https://example.org/2027', PLAN, 'https://example.org/2027'],
   ['https://example.org/20…', PLAN, PLAN],
   ['example.org', PLAN, PLAN],
+  ['www.example.org/2026/', PLAN, PLAN],
+  ['Example.org', 'https://docs.example.org/a', 'https://docs.example.org/a'],
+  ['plan.md', PLAN, PLAN],
+  ['ASP.NET', PLAN, PLAN],
+  ['example.com', PLAN, 'https://example.com'],
+  ['example.org', 'https://example.org.example.net', 'https://example.org'],
+  ['example.org', 'https://example.net/.example.org', 'https://example.org'],
+  ['www.example.pl/x', PLAN, 'https://www.example.pl/x'],
+  ['mara@example.org', 'mailto:jo@example.org', 'mailto:mara@example.org'],
   ['https://example.org/Bär', 'https://example.org/B%C3%A4r/', 'https://example.org/B%C3%A4r/'],
 ])('a stored link that shows %s', (text, href, target) => {
   expect(withShownAddresses([{ text, formats: { link: { href } } }])).toEqual([
