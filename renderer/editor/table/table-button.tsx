@@ -82,7 +82,8 @@ function followCell(editor: Editor, frame: HTMLElement, button: HTMLElement): ()
   };
   const soon = () => {
     cancelAnimationFrame(request);
-    request = requestAnimationFrame(place);
+    // Typing outside a table costs no frame.
+    if (!button.hidden || cellAt(editor.state.selection.$head)) request = requestAnimationFrame(place);
   };
   const resized = new ResizeObserver(soon);
   resized.observe(frame);
