@@ -40,8 +40,11 @@ test.for(BROWSERS)(
     const expectShown = (text: string) =>
       expect.poll(() => guest.evaluate('document.body.innerText')).toContain(text);
     await guest.goto(await inviteLink(host));
-    await guest.click('//label[contains(., "Your name")]');
+    // The field has the focus, whether the app has replaced it yet or not.
+    await expectShown('Your name');
     await guest.type('ines');
+    await expectShown('Invite');
+    expect(await guest.evaluate('document.querySelector("input").value')).toBe('ines');
     await guest.click('//button[normalize-space() = "Join"]');
     await guest.click('//nav//a[contains(., "Run")]');
     await expectShown('written by the host');

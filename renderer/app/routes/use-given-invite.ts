@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { DEVICES, JOIN } from './paths.ts';
 
 const PLACES = [JOIN, DEVICES] as const;
@@ -33,9 +33,12 @@ export function useGivenInvite(path: string, go: Go): GivenInvite {
     if (isShown) go(place, { replace: true });
     else give(inPath, place);
   }, [path, place, inPath, isShown, go, give]);
+  const last = useRef(place);
   useEffect(() => {
     // On leaving: the secret is not kept for the next visit.
-    setGiven((old) => (old.text && old.to !== place ? { ...old, text: '', key: old.key + 1 } : old));
+    const left = last.current === place ? undefined : last.current;
+    last.current = place;
+    setGiven((old) => (old.text && old.to === left ? { ...old, text: '', key: old.key + 1 } : old));
   }, [place]);
   return { text: given.to === place ? given.text : '', key: given.key, give };
 }
