@@ -66,6 +66,7 @@ test.each([
   ['Action: Mr Ek to oil the gate', 'action Bo Ek', 'Mr Ek to oil'],
   ['Action: Ann to sweep up. Bo to lock up by Monday.', 'action Ann Lee', 'Bo to lock up by Monday.'],
   ['Motion: buy a gate 5-2-1', 'motion carried 5-2-1', 'buy a gate'],
+  ['Motion: buy a gate. All in favour?', 'motion', 'All in favour?'],
   ['Antrag: Tor kaufen\nJa: 5, Nein: 2, Enthaltungen: 1', 'motion carried 5-2-1', 'Tor kaufen'],
   ['Motion : acheter un portail\n5 voix pour, 2 voix contre', 'motion carried 5-2-0', 'un portail'],
   ['Motion: buy a gate\nSeconded by Bo.\nDefeated.', 'motion lost Bo Ek', 'Seconded by Bo.'],
@@ -102,6 +103,7 @@ test.each([
   ['Motion: that the report be read and approved', 'motion'],
   ['Motion: lost and found goes to the shed', 'motion'],
   ['Motion: buy the gate, approved by the insurer', 'motion'],
+
   ['Motion: none', ''],
   ['Motion to buy a gate will be put next week.', ''],
   ['Action: none. It can wait.', ''],
