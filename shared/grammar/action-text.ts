@@ -11,6 +11,8 @@ import { anyOf } from './words.ts';
 
 export interface ActionContext extends DueContext {
   isKnown(name: string): boolean;
+  /** It may mean somebody else than the known person. */
+  isUnsure?(name: string): boolean;
 }
 
 export type Progress = Pick<ActionItemNode['attrs'], 'status' | 'deferredTo'>;
@@ -62,7 +64,9 @@ function partsOf(line: string, context: ActionContext, given?: Head): Omit<Actio
     const notes = [...own.notes, { from: end + REMARKS.length, to: line.length }];
     return { ...own, notes, read: [...own.read, REMARKS] };
   }
-  const head = given ?? readOwners(line, context);
+  const owners = given ?? readOwners(line, context);
+  const isUnsure = owners.assignees.some((name) => context.isUnsure?.(name));
+  const head: Head = isUnsure ? { ...owners, end: 0, isGuess: true } : owners;
   // Names alone are the text too.
   const from = WORD.test(line.slice(head.end)) ? head.end : 0;
   const due = findDue(line, from, context);

@@ -22,8 +22,6 @@ const TOLD = new RegExp(`^${anyOf('told')}\\b`);
 const TOLD_DUTY = new RegExp(`${anyOf('toldDuty')}|\\)`);
 const [EVERYBODY, OFFICE] = [only(anyOf('everybody')), only(anyOf('office'))];
 const OBJECT = new RegExp(`^ ${anyOf('afterObject')}`, 'u');
-/** "Mr Becker" may be the husband of the only Becker on the list. */
-const BY_SURNAME = /^(?:Mrs?|Ms|Miss|Herr|Frau|Mme|Sra?)\.? \S+ (?!\p{Lu})/u;
 const ORDINARY = only(anyOf('ordinaryName'));
 /** "(AL)", "(owner: Ann)", and at the very end "– Ann", "Owner: Ann" and ". @ann". */
 const SIGNED = new RegExp(
@@ -87,7 +85,7 @@ export function readOwners(line: string, context: People): Head {
   // A name in brackets at the end says more than one that only opens the line.
   const signed = signedHead(line, context);
   if (head?.isSubject && signed.assignees.length > 0 && /[)\]]\.?$/.test(line)) return signed;
-  if (head && !head.isGuess) return head.isSubject || BY_SURNAME.test(line) ? { ...head, end: 0 } : head;
+  if (head && !head.isGuess) return head.isSubject ? { ...head, end: 0 } : head;
   const enclosed = ENCLOSED.exec(line)?.[1];
   const first = enclosed
     ? readHead(enclosed, context)?.assignees

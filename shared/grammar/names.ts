@@ -18,6 +18,8 @@ export const ORGANISATION: RegExp =
   / (?:Inc|LL[CP]|Ltd|Limited|Corp\w*|Company|GmbH|Associat\w+|Partners|University|College|Club|Society|Foundation|Police|District|Engineering|Consulting)\b/;
 export const HONORIFIC: RegExp =
   /^(?:(?:Cllr|Councill?or|Council ?(?:member|man|woman)|(?:Board )?Member|Mayor|Trustee|Director|Commissioner|Attorney|Mrs?|Ms|Miss|Dr|Herr|Frau|Mme|Sra?)\.? )+/;
+/** "Mr Becker" may be the husband of the only Becker on the list. */
+export const BY_SURNAME: RegExp = /^(?:Mrs?|Ms|Miss|Herr|Frau|Mme|Sra?)\.? \S+$/;
 /** A state, an organisation or a degree, unless it is somebody's initials. */
 export const CODE: RegExp = /^(?:\p{Lu}\.?){2,4}$/u;
 const SEPARATORS = /\s*(?:[,;/&+]|\n|\band\b|(?<=\p{Ll})\s\|\s)\s*/u;

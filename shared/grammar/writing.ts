@@ -7,6 +7,7 @@ import type { CalendarDate } from '../domain/time.ts';
 import type { ActionContext } from './action-text.ts';
 import { inOrder, type ResolveDate } from './dates.ts';
 import { personNamed, withPart } from './known-name.ts';
+import { BY_SURNAME } from './names.ts';
 
 export interface Writing extends ActionContext {
   idOf(name: string): PersonId | undefined;
@@ -25,5 +26,7 @@ export function writingOn(
   const idOf = (name: string): PersonId | undefined => personNamed(name, people)?.id;
   const isKnown = (name: string): boolean => /^\p{Lu}| /u.test(name) && idOf(name) !== undefined;
   const isAmbiguous = (name: string): boolean => !idOf(name) && withPart(name, people).length > 1;
-  return { isAmbiguous, from: today, isToday: true, resolve: byRegion, idOf, isKnown };
+  const isUnsure = (name: string): boolean =>
+    BY_SURNAME.test(name) && !people.some((one) => one.name === name);
+  return { isUnsure, isAmbiguous, from: today, isToday: true, resolve: byRegion, idOf, isKnown };
 }

@@ -3,7 +3,7 @@ import type { CalendarDate } from '../../domain/time.ts';
 import { type Progress, progressIn, readActionText } from '../../grammar/action-text.ts';
 import { type Head, NEXT_TASK } from '../../grammar/assignees.ts';
 import { findDates, type ResolveDate, WEEKDAY } from '../../grammar/dates.ts';
-import { isPersonal } from '../../grammar/names.ts';
+import { BY_SURNAME, isPersonal } from '../../grammar/names.ts';
 import { message } from '../../i18n/message.ts';
 import type { ActionItemNode, ProgressNote, RichInline } from '../../text/rich-text.ts';
 import type { MentionRole, PeopleBook } from '../recognise/people/people-book.ts';
@@ -46,6 +46,8 @@ export function actionNode(
   const text = inlineText(line);
   const isKnown = (name: string): boolean => people.isKnown(people.meant(name));
   const parts = readActionText(text, { isKnown, from: context.from, resolve: context.resolve }, head);
+  for (const name of parts.assignees.filter((one) => BY_SURNAME.test(one) && people.meant(one) !== one))
+    report.find('person', at, name, message('import.finding.shortName', { other: people.meant(name) }));
   for (const words of parts.read) report.read(at, words, 'action item');
   // "Lee, Ann" may be one person.
   const pair = /^@(\S+), @(\S+) — /.exec(text)?.slice(1);

@@ -195,3 +195,8 @@ test('an amendment that is marked as a motion gets its own count', async () => {
     abstain: 0,
   });
 });
+
+test('the review asks whether "Mr Lee" is the Lee on the list', async () => {
+  const { report } = await importDocument('a.md', `${HEAD}## Roof\n\nAction: Mr Lee to call the roofer`);
+  expect(report.findings.find(({ text }) => text === 'Mr Lee')?.reason.key).toBe('import.finding.shortName');
+});

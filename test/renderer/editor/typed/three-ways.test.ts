@@ -3,6 +3,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { motionsIn, plainText } from '../../../../shared/domain/registers/registers.ts';
+import { readActionText } from '../../../../shared/grammar/action-text.ts';
+import { writingOn } from '../../../../shared/grammar/writing.ts';
 import type { RichDoc } from '../../../../shared/text/rich-text.ts';
 import { picker } from '../at-random/hands.ts';
 import { Peer, sync } from '../merge/peer.ts';
@@ -63,7 +65,6 @@ test.each([
   ['Action: Ann portrait for the hall to be framed (Bo)', 'action Bo Ek', 'Ann portrait'],
   ['Aufgabe: Ann ölt das Tor', 'action Ann Lee', 'ölt das Tor'],
   ['Aufgabe: Angebot von Müller bis Freitag', 'action 2026-05-08', 'Angebot von Müller'],
-  ['Action: Mr Ek to oil the gate', 'action Bo Ek', 'Mr Ek to oil'],
   ['Action: Ann to sweep up. Bo to lock up by Monday.', 'action Ann Lee', 'Bo to lock up by Monday.'],
   ['Motion: buy a gate 5-2-1', 'motion carried 5-2-1', 'buy a gate'],
   ['Motion: buy a gate. All in favour?', 'motion', 'All in favour?'],
@@ -136,6 +137,19 @@ test.each([
     'motion carried',
   ]);
 });
+
+test.each(['Mr Lee to oil the gate', 'Herr Lee ölt das Tor', 'oil the gate (Mr Lee)'])(
+  'in %j, Ann Lee is only offered',
+  (words) => {
+    for (const way of [typeLines, pasteLines]) {
+      const { content } = way(writer(SCENE), `Action: ${words}`);
+      expect([fieldsIn(content), plainText(content)]).toEqual([['action'], expect.stringContaining(words)]);
+    }
+    expect(
+      readActionText(words, writingOn(null, [{ id: 'a' as never, name: 'Ann Lee' }])).guessed,
+    ).toHaveLength(1);
+  },
+);
 
 test('an amendment is the same typed and pasted', () => {
   const text = 'Motion: buy ten gates\nAmendment: buy five gates 4-2-0\nMotion carried 5-1-0';
