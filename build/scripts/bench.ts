@@ -24,12 +24,23 @@ async function main(): Promise<void> {
   // Libraries log to stdout, which is for the JSON alone.
   const print = process.stdout.write.bind(process.stdout);
   process.stdout.write = process.stderr.write.bind(process.stderr);
-  for (const name of wanted.length > 0 ? wanted : names) {
-    console.error(`bench ${name} ...`);
-    const { bench }: { bench: Bench } = await import(`../../test/bench/${name}.bench.ts`);
-    results.push(...(await bench()));
-  }
+  for (const name of wanted.length > 0 ? wanted : names) results.push(...(await runBench(name)));
   print(`${JSON.stringify({ machine: machine(), versions: versions(), results }, null, 2)}\n`);
+}
+
+/** A whole run is long, so figures are shown as they come, and a benchmark that fails does not end the others. */
+async function runBench(name: string): Promise<readonly BenchResult[]> {
+  console.error(`bench ${name} ...`);
+  try {
+    const { bench }: { bench: Bench } = await import(`../../test/bench/${name}.bench.ts`);
+    const results = await bench();
+    for (const result of results) console.error(`  ${result.name}: ${result.value} ${result.unit}`);
+    return results;
+  } catch (error) {
+    console.error(`bench ${name} failed:`, error);
+    process.exitCode = 1;
+    return [];
+  }
 }
 
 function machine(): Record<string, string | number> {
