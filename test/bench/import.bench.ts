@@ -11,16 +11,11 @@ import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { documentBytes, importDocument } from '../shared/import/documents.ts';
 import { OVER_LIMIT } from '../shared/import/over-limit.ts';
+import { REPORT_MEMORY } from './peak-memory.ts';
 
 const TOPICS = Number(process.env.QUORUM_TOPICS ?? 200);
 const FILES = Number(process.env.QUORUM_FILES ?? 358);
 const CLI = fileURLToPath(new URL('../../electron/cli/main.ts', import.meta.url));
-/** In kilobytes. On Linux, `maxRSS` starts at the size of the parent process. */
-const REPORT_MEMORY = `data:text/javascript,${encodeURIComponent(`
-  import { readFileSync } from 'node:fs';
-  const onLinux = () => readFileSync('/proc/self/status', 'utf8').match(/VmHWM:\\s*(\\d+)/)[1];
-  process.on('exit', () => console.log(process.platform === 'linux' ? onLinux() : process.resourceUsage().maxRSS));
-`)}`;
 const PROSE =
   'The harbour master reported on the state of the moorings and the cost of their repair. '.repeat(4);
 const ACTION = 'Action: Ann Lee to get a quote by 2025-04-01';

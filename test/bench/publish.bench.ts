@@ -9,11 +9,10 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { pagesOf } from '../cli/pdf-reading.ts';
+import { REPORT_MEMORY } from './peak-memory.ts';
 import { releaseCheckout } from './release.ts';
 
 const RELEASE = '881e2861';
-const REPORT_MEMORY =
-  'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
 
 export const bench: Bench = async () => {
   const release = releaseCheckout(RELEASE);

@@ -89,7 +89,8 @@ async function putRegisters(page: Page, registers: readonly MeetingRegister[]): 
       const transaction = db.transaction(['meetings', 'summaries', 'registers'], 'readwrite');
       for (const { meeting: id, ...register } of list) {
         const { title, series, firstDay } = register;
-        const summary = { id, title, series, firstDay, lastDay: firstDay, live: null, updatedAt: 0 };
+        const when = { firstDay, lastDay: firstDay, timeZone: null, startMinutes: null };
+        const summary = { id, title, series, ...when, live: null, updatedAt: 0 };
         transaction.objectStore('meetings').put({ id, createdAt: 0, deletedAt: null });
         transaction.objectStore('summaries').put({ id, through: 0, form, summary });
         transaction.objectStore('registers').put({ id, through: 0, form, register });

@@ -44,7 +44,8 @@ function build(release: Release, folder: string): void {
   // Standard output is reserved for the benchmark's JSON.
   execFileSync(process.execPath, ['build/scripts/ready.mjs', 'build/scripts/build.ts'], {
     cwd: folder,
-    env: { ...process.env, INIT_CWD: folder },
+    // Building today's app sets NODE_ENV, with which npm would leave out the build tools.
+    env: { ...process.env, INIT_CWD: folder, NODE_ENV: undefined },
     stdio: ['ignore', 2, 2],
   });
 }
