@@ -48,7 +48,7 @@ export interface PublishOptions {
   readonly legacyDates?: boolean;
   /** For versions that were published with the quorum that the list of attendance alone gives. */
   readonly quorumByTicks?: boolean;
-  /** For versions that were published with "Quorum" twice in a line, and with separators after empty parts. */
+  /** For versions that were published with "Quorum" or "online" twice in a line, and with separators after empty parts. */
   readonly legacyWords?: boolean;
   /** `false`: who was absent is named, but not why. */
   readonly absenceReasons?: boolean;

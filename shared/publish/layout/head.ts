@@ -16,12 +16,13 @@ import { meetingDates, meetingTimes } from './times.ts';
 const LONGEST_PLACE = 40;
 
 export function subtitleOf(context: Context): string {
-  const { record, t, days } = context;
+  const { record, t, days, options } = context;
   const places = record.logistics
     .filter((way) => way.kind === 'place')
     .map((way) => way.value || way.label)
     .filter((place) => place.length <= LONGEST_PLACE);
   const online = record.logistics.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
+  const isSaid = !options.legacyWords && places.some((place) => place.toLowerCase().includes(t('online')));
   const theme = days.size === 1 ? (record.days[0]?.title ?? '') : '';
   return words(
     ' · ',
@@ -29,7 +30,7 @@ export function subtitleOf(context: Context): string {
     meetingDates(context),
     meetingTimes(context),
     ...places,
-    online ? t('online') : '',
+    online && !isSaid ? t('online') : '',
   );
 }
 

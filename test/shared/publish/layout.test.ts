@@ -35,6 +35,16 @@ const held = {
   ] as never,
 };
 
+test('a place that says "online" is not followed by that word', async () => {
+  const way = (kind: string, value: string) => ({ id: kind, kind, label: '', value, details: '' });
+  const head = async (place: string) => {
+    const logistics = [way('place', place), way('link', 'https://meet.example.org/1')] as never;
+    return wordsOf(await exportedText('html', { ...held, logistics }));
+  };
+  expect(await head('Room 4')).toContain('Room 4 · online');
+  expect(await head('Online only')).not.toContain('· online');
+});
+
 test('namesakes are told apart, never by their email address', async () => {
   const twins = (organisation: string) =>
     held.people.map((person, at) =>
