@@ -1,6 +1,9 @@
 import type { Editor } from '@tiptap/core';
 
-/** Focuses the editor inside `place` at once: where the caret was, else at the end. False if it cannot be focused yet. */
+/**
+ * Focuses the editor inside `place` at once: where the caret was, else at the end. False if it cannot be focused yet.
+ * An empty text is not scrolled to until a key is typed: what stands above it, such as a review, is to be read first.
+ */
 export function focusText(place: Element | null): boolean {
   const field = place?.querySelector<HTMLElement & { readonly editor?: Editor }>('[contenteditable="true"]');
   const editor = field?.editor;
@@ -9,6 +12,6 @@ export function focusText(place: Element | null): boolean {
   const { $to } = editor.state.selection;
   // Tiptap's own command takes the focus a frame later, which is too late for the key that is being pressed.
   editor.view.focus();
-  if ($to.pos === $to.depth) editor.commands.focus('end');
+  if ($to.pos === $to.depth) editor.commands.focus('end', { scrollIntoView: !editor.isEmpty });
   return document.activeElement === field;
 }

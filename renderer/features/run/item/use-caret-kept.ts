@@ -31,7 +31,7 @@ export function useCaretKept(item: ItemId): CaretKept {
     if (!text || before === null || before === item) return;
     // Whoever is at the page itself, or at what stands around the text, is nowhere else.
     if (!document.activeElement?.contains(text)) return;
-    text.focus();
+    text.focus({ preventScroll: text.textContent === '' });
     const selection = getSelection();
     selection?.selectAllChildren(text);
     selection?.collapseToEnd();
