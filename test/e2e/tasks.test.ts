@@ -46,6 +46,11 @@ const tick = (text: string) => page.getByRole('checkbox', { name: `Done: ${text}
 const undo = (text: string) =>
   button('Undo', region('Messages').locator('div').filter({ hasText: text }).last()).click();
 
+test('Home asks who I am, since nobody has my name', async () => {
+  await region('Which action items are yours?').getByRole('combobox', { name: 'You' }).waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+});
+
 test('the review edits a task in the minutes where it arose, and keeps one that was ticked', async () => {
   await region('Upcoming')
     .getByRole('link', { name: /^Meeting/ })

@@ -8,6 +8,7 @@ import { ComboBox } from '../../../ui/controls/combo-box.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { InPlace } from '../../../ui/editing/in-place.tsx';
 import { rich } from '../../../ui/rich-message.ts';
+import { ConfidentialMark } from '../details/confidential-mark.tsx';
 import { FromLink } from '../details/from-link.tsx';
 import { LineText } from '../details/task-tickets.tsx';
 import { meetingTitle } from '../model/action-entry.ts';
@@ -46,6 +47,7 @@ export function DecisionRow(props: Props) {
           <span className={styles.words}>
             <LineText of={entry.of} text={entry.text || t('actions.untitled')} />
           </span>
+          <ConfidentialMark of={entry} />
         </div>
         {by && (
           <span className={styles.aside}>

@@ -12,6 +12,7 @@ import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { Tick } from '../../../ui/controls/tick.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { settledLabel } from '../../../ui/text/line-looks.ts';
+import { ConfidentialMark } from '../details/confidential-mark.tsx';
 import { FromLink } from '../details/from-link.tsx';
 import { LineText } from '../details/task-tickets.tsx';
 import { useLineEdit } from '../editing/use-line-edit.ts';
@@ -119,6 +120,7 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
           <span className={table.words}>
             <LineText of={entry.of} text={text || t('actions.untitled')} />
           </span>
+          <ConfidentialMark of={entry} />
         </div>
       </td>
       <td>

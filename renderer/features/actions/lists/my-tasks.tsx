@@ -1,9 +1,9 @@
 // On Home: the open tasks of the person who sits here, from all meetings. Nothing while they have none, here or in a
-// calendar file.
+// calendar file. Somebody whom a series does not know by their name is asked who they are.
 
 import { CalendarArrowDown } from 'lucide-react';
 import { type ReactNode, useCallback } from 'react';
-import type { Task } from '../../../../shared/domain/registers/tasks.ts';
+import { type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { readSentEvents } from '../../../../shared/publish/calendar/cancellations.ts';
 import { useSetting } from '../../../session/access/use-setting.ts';
@@ -16,6 +16,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { isOpen, isTaskList, meetingTitle, taskReference } from '../model/action-entry.ts';
 import { isMine } from '../model/mine.ts';
+import { PickSelf } from '../pick-self.tsx';
 import type { LineHref } from '../register-context.ts';
 import { useSelf } from '../use-self.ts';
 import { AddTaskButton } from './add-task-dialog.tsx';
@@ -48,7 +49,10 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
   const isListed = useCallback((task: Task) => isOpen(task) && isMine(task, task.assignees, self), [self]);
   const { keep, ...tasks } = useOpenTasks(all.registers, isListed);
   const isInCalendar = useHasSentTasks();
-  if (tasks.entries.length === 0 && !isInCalendar) return null;
+  if (tasks.entries.length === 0 && !isInCalendar) {
+    const asks = self.me === null && tasksOf(all.registers).some(isAssignedInSeries);
+    return asks && <TaskSection title={t('actions.mine.whose')} tools={<PickSelf {...self} />} />;
+  }
   const tools = (
     <>
       <AddTaskButton onAdded={(key) => keep([key])} />
@@ -68,6 +72,11 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
       />
     </TaskSection>
   );
+}
+
+/** A single meeting may be somebody else's, such as an import or the sample. */
+function isAssignedInSeries(task: Task): boolean {
+  return isOpen(task) && task.assignees.length > 0 && Boolean(task.of.seriesId);
 }
 
 /** Whether a saved calendar file has a coming task that no later one has cancelled. */

@@ -23,7 +23,7 @@ export function TaskSection(props: {
   readonly title: string;
   /** Beside the heading. */
   readonly tools?: ReactNode;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }): ReactNode {
   const title = useId();
   return (

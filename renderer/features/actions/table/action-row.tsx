@@ -2,6 +2,7 @@ import { memo } from 'react';
 import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
+import { ConfidentialMark } from '../details/confidential-mark.tsx';
 import { DueCell } from '../details/due-cell.tsx';
 import { FromLink } from '../details/from-link.tsx';
 import { PeopleCell } from '../details/people-cell.tsx';
@@ -54,6 +55,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
             {isReport ? taskReference(entry, today) : `A${numberText(entry)}`}
           </span>
           <span className={styles.words}>{text || t('actions.untitled')}</span>
+          <ConfidentialMark of={entry} />
         </button>
         <TaskTickets entry={entry} />
       </td>

@@ -3,10 +3,10 @@
 import { CircleUserRound, SquareCheck } from 'lucide-react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/controls/button.tsx';
-import { ComboBox } from '../../../ui/controls/combo-box.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { keyNames } from '../../../ui/keyboard/kbd.tsx';
 import { isOpen } from '../model/action-entry.ts';
+import { PickSelf } from '../pick-self.tsx';
 import { useRegister } from '../register-context.ts';
 import type { ActionsState } from './use-actions.ts';
 import { type Look, NO_FILTER } from './use-filters.ts';
@@ -50,22 +50,12 @@ export function NothingShown(props: {
 /** Asked where no meeting knows the name of the person who sits here. */
 export function WhoAmI() {
   const { people, sayWho } = useRegister();
-  const names = [...people.names].map(([id, label]) => ({ id, label }));
   return (
     <Empty
       icon={<CircleUserRound size={20} />}
       title={t('actions.whoAmI')}
       text={t('actions.whoAmIHint')}
-      action={
-        <ComboBox
-          label={t('common.you')}
-          hideLabel
-          placeholder={t('actions.findYourName')}
-          items={names}
-          value={null}
-          onChange={(key) => key !== null && sayWho(people.names.get(key) ?? '')}
-        />
-      }
+      action={<PickSelf people={people} sayWho={sayWho} />}
     />
   );
 }
