@@ -37,8 +37,9 @@ export const SERIAL_TESTS: readonly string[] = ['test/e2e/mesh.test.ts', 'test/n
 /** Slow tests of the desktop app. They share a display, so they run one at a time. */
 export const SHELL_TESTS: readonly string[] = ['test/electron/*.test.ts'];
 
-/** `npm run test:release`: proxies, PostgreSQL, packages and the network lab. A short case of each is in `test:slow`. */
+/** `npm run test:release`: proxies, PostgreSQL, packages, the last release and the network lab. */
 export const RELEASE_TESTS: readonly string[] = [
+  'test/e2e/last-release.test.ts',
   'test/electron/{proxy,radicale}.test.ts',
   'test/electron/relay/{caddy,pgbouncer,postgres}.test.ts',
   'test/install/*.test.ts',
