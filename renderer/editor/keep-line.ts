@@ -22,7 +22,8 @@ function keepLine(): Plugin {
       view.dom.style.overflowAnchor = 'none';
       const anchor = anchorScroll(view.dom);
       const release = anchor?.hold({
-        hasFocus: () => view.hasFocus(),
+        // A caret that only waits in an empty text must not push out of view what loads above it.
+        hasFocus: () => view.hasFocus() && view.state.doc.textContent !== '',
         top: () => (view.isDestroyed ? null : view.coordsAtPos(view.state.selection.head, -1).top),
       });
       return {

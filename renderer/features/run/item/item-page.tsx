@@ -34,6 +34,7 @@ import { Preparation } from './preparation.tsx';
 import { RoundOffer } from './round-offer.tsx';
 import { useCaretKept } from './use-caret-kept.ts';
 import { useCaretSource } from './use-caret-source.ts';
+import { useShownFromTop } from './use-shown-from-top.ts';
 
 export function ItemPage({ found }: { readonly found: FoundItem }) {
   const { item } = found;
@@ -47,9 +48,10 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const carets = useCaretSource(item.id, 'minutes');
   const title = shownTitle(item);
   const { listOf } = useFilesView();
+  const page = useShownFromTop(item.id);
   useOffered(useItemCommands(found));
   return (
-    <article className={styles.sheet} data-files-of={item.id}>
+    <article ref={page} className={styles.sheet} data-files-of={item.id}>
       <ItemDetails item={item} prep={prep}>
         <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
         <Facts found={found} people={people} />
