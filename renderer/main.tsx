@@ -89,7 +89,8 @@ async function start(root: Root): Promise<void> {
     zoneChoice: preferences.getState().zoneChoice,
     chooseZone: (zoneChoice) => preferences.setState({ zoneChoice }),
   };
-  const services = { library, relays, host, newId, now, ...zones, me, suggests: true };
+  const chooseName = (name: string): void => preferences.setState({ name });
+  const services = { library, relays, host, newId, now, ...zones, me, chooseName, suggests: true };
   if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);
   // A guest may be typing a name already, and the first render takes that field away.
   if (isOpenedByInvite) await JOINING.fetch().catch(console.warn);

@@ -33,6 +33,8 @@ export interface Services {
   /** Holds for all windows, and is remembered. */
   readonly chooseZone: (choice: ZoneChoice) => void;
   readonly me: Me;
+  /** Sets their name, as Settings does. */
+  readonly chooseName: (name: string) => void;
   /** Whether this person wants lines offered to be made decisions and action items. */
   readonly suggests: boolean;
 }

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
-import { openView } from './support/meeting.ts';
+import { minutesOf, openView } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
@@ -140,4 +140,53 @@ test('the series’ page adds a task for somebody who was only named last week',
   await page.getByRole('textbox', { name: 'Add a note' }).fill('Paint is ordered');
   await page.keyboard.press('Enter');
   await row('Open action items', 'paint the hall').getByText('Paint is ordered').waitFor();
+});
+
+test('Next shows a long review from its start, to the note taker too', async () => {
+  for (let count = 0; count < 12; count += 1) {
+    await page.getByRole('textbox', { name: 'Add an action item' }).fill(`@me count shelf ${count}`);
+    await page.keyboard.press('Enter');
+    await row('Open action items', `count shelf ${count}`).first().waitFor();
+  }
+  await link('Home').click();
+  await row('My action items', 'count shelf').first().waitFor();
+  await region('Upcoming')
+    .getByRole('link', { name: /^Meeting/ })
+    .first()
+    .click();
+  await openView(page, 'Run');
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await page.getByRole('radio', { name: 'One item' }).click();
+  await button(/^Start: Discussion/).click();
+  await page.getByRole('button', { name: /^Next/ }).waitFor();
+  await page.getByText('Saved on this device').waitFor();
+  // The review then arrives after the minutes have the caret.
+  await page.reload();
+  await minutesOf(page).click();
+  await page.keyboard.type('Fine\n'.repeat(25));
+  await page.clock.fastForward('01:00');
+  await button(/^Next/).click();
+  await row('Open action items', 'count shelf 11').waitFor();
+  await minutesOf(page).and(page.locator(':focus')).waitFor();
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  expect(await page.getByRole('main').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
+});
+
+test('picking oneself gives a name to somebody who has none', async () => {
+  const other = await startApp();
+  onTestFinished(() => other.close());
+  page = await other.open();
+  await button(/^Start now/).click();
+  await minutesOf(page).and(page.locator(':focus')).waitFor();
+  await page.keyboard.type('a: @ana ring the bank\n');
+  await openView(page, 'Plan');
+  await button('Repeat: Does not repeat').click();
+  await button('Save').click();
+  await button(/^Repeat: (?!Does not)/).waitFor();
+  await link('Home').click();
+  await region('Which action items are yours?').getByRole('combobox').fill('An');
+  await page.getByRole('option', { name: 'Ana' }).click();
+  await row('My action items', 'ring the bank').waitFor();
+  await page.evaluate(() => location.assign('#/settings'));
+  expect(await page.getByRole('textbox', { name: 'Name', exact: true }).inputValue()).toBe('Ana');
 });

@@ -5,13 +5,13 @@ import { useServices } from '../../session/services.tsx';
 
 /**
  * The key of the person who sits here: by their claim, by the name they gave, or by what they said when asked
- * (`sayWho`), which is kept on this computer. `null` where no meeting knows them.
+ * (`sayWho`), which is kept on this computer and becomes their name if they have none. `null` where no meeting knows them.
  */
 export function useMe(people: KnownPeople): {
   readonly me: string | null;
   readonly sayWho: (name: string) => void;
 } {
-  const { library, me } = useServices();
+  const { library, me, chooseName } = useServices();
   const { settings } = library;
   const [said, setSaid] = useState('');
   useEffect(
@@ -22,8 +22,10 @@ export function useMe(people: KnownPeople): {
     (name: string) => {
       setSaid(name);
       settings.put(SAID_NAME, name).catch(console.error);
+      // A label that tells namesakes apart is no name.
+      if (me.name === '' && people.keyOfName(name) !== null) chooseName(name);
     },
-    [settings],
+    [settings, me.name, people, chooseName],
   );
   return { me: people.keyOfUser(me, said), sayWho };
 }

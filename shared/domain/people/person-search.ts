@@ -64,3 +64,8 @@ export function shortName(name: string): string {
   if (first === undefined || last === undefined || parts.length === 1 || first.endsWith('.')) return name;
   return `${first.slice(0, 1)}. ${parts.slice(1).join(' ')}`;
 }
+
+/** "me", in the app's languages. */
+export function meansWriter(typed: string): boolean {
+  return /^(?:me|ich|moi|yo)$/i.test(typed);
+}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
 import type { PersonLine } from '../../../../shared/domain/registers/register-lines.ts';
 import { taskListId } from '../../../../shared/domain/series/next-id.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
@@ -39,7 +40,9 @@ export function useAddTask(series: MeetingId | null): {
     try {
       const { ambiguousName, readTask } = await import('../model/read-task.ts');
       const people = peopleOf(teamRegisters(all, series));
-      const read = readTask(line, people, today, services.newId);
+      const own = { id: ownPersonId(services.me.user), name: services.me.name, email: '' };
+      const writer = people.find(({ id, name }) => id === own.id || name === own.name) ?? own;
+      const read = readTask(line, people, today, services.newId, writer);
       const assignees = read.assignees.length === 0 && assignee ? [assignee] : read.assignees;
       const due = chosen ?? read.due;
       const id = await addTask(services, series, { text: read.text, assignees, due });

@@ -1,6 +1,7 @@
 // "@sam book the room by Friday", read as the minutes would read it. Import the grammar on demand.
 
 import type { NewId, PersonId } from '../../../../shared/domain/ids.ts';
+import { meansWriter } from '../../../../shared/domain/people/person-search.ts';
 import type { PersonLine } from '../../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { readActionText } from '../../../../shared/grammar/action-text.ts';
@@ -9,14 +10,23 @@ import { readName, withPart } from '../../../../shared/grammar/known-name.ts';
 import { writingOn } from '../../../../shared/grammar/writing.ts';
 import type { NewTask } from '../../../session/series/task-list.ts';
 
-/** An unknown name at the start is a new person. Any other that is unknown, or that several have, stays in the words. */
+/**
+ * An unknown name at the start is a new person, and "@me" there is the `writer`. Any other that is unknown, or that several
+ * have, stays in the words.
+ */
 export function readTask(
   line: string,
   known: readonly PersonLine[],
   today: CalendarDate,
   newId: NewId,
+  writer?: PersonLine,
 ): NewTask {
   const whole = line.replace(/\s+/gu, ' ').trim();
+  const [, first = '', rest = ''] = /^@(\p{L}+)[ ,:]+(.+)/u.exec(whole) ?? [];
+  if (writer && meansWriter(first) && withPart(first, known).length === 0) {
+    const task = readTask(rest, known, today, newId);
+    return { ...task, assignees: [...new Set([writer, ...task.assignees])] };
+  }
   const people = [...known, ...newcomerIn(whole, known, newId)];
   const assignees = new Set<PersonLine>();
   let [text, from] = ['', 0];

@@ -34,7 +34,7 @@ export function ItemTitle(props: {
       placeholder={shownTitle({ ...item, title: '' })}
       autosave={item.title !== ''}
       onCommit={(text) => {
-        const problem = nameItem(doc, services.newId, item, text, services);
+        const problem = nameItem(doc, services.newId, item, text, services, services.me);
         if (problem !== null) toasts.show({ text: t('plan.notSaved', { problem }), tone: 'warn' });
       }}
       onKeyExit={props.onRenamed}

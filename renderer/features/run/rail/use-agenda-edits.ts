@@ -2,7 +2,6 @@
 
 import { addItem, editItem } from '../../../../shared/doc/commands/items.ts';
 import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
-import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { lastBlockOf } from '../../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
@@ -14,6 +13,7 @@ import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.t
 import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
 import { moveDay, typedStart } from '../../../session/meeting/agenda/typed-start.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { addTyped } from '../../../session/meeting/people/add-typed.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
@@ -27,7 +27,7 @@ export interface AgendaEdits {
 
 export function useAgendaEdits(): AgendaEdits {
   const { doc, meeting } = useOpenMeeting();
-  const { newId } = useServices();
+  const { newId, me } = useServices();
   const times = useTimeFormat();
   return {
     add: (dayId, text) => {
@@ -44,7 +44,7 @@ export function useAgendaEdits(): AgendaEdits {
       command(doc, () => {
         if (typed) moveDay(doc, day, typed.value.date);
         const block = lastBlockOf(doc, newId, day);
-        const added = named.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'named' }));
+        const added = named.newPeople.map((name) => addTyped(doc, newId, { name, kind: 'named' }, me));
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
         if (block) addItem(doc, newId, block, fields, place.index);
       });

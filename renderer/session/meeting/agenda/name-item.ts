@@ -1,13 +1,15 @@
 import type * as Y from 'yjs';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
-import { addPerson, setPresenters } from '../../../../shared/doc/commands/people.ts';
+import { setPresenters } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import type { Reader } from '../../../../shared/domain/calendar/time-format.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { NewId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { addTyped } from '../people/add-typed.ts';
 import { parseQuickEntry, splitLength } from './quick-entry.ts';
 import { moveDay, typedStart } from './typed-start.ts';
 
@@ -22,6 +24,7 @@ export function nameItem(
   item: AgendaItem,
   line: string,
   reader: Reader,
+  writer?: User,
 ): string | null {
   if (item.title !== '') {
     editItem(doc, item.id, { title: line });
@@ -42,7 +45,7 @@ export function nameItem(
   if (typed && !typed.ok) return typed.error;
   doc.transact(() => {
     if (day && typed) moveDay(doc, day, typed.value.date);
-    const added = entry.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'attendee' }));
+    const added = entry.newPeople.map((name) => addTyped(doc, newId, { name, kind: 'attendee' }, writer));
     editItem(doc, item.id, {
       title: entry.title,
       kind: item.kind === 'topic' ? entry.kind : item.kind,

@@ -1,5 +1,4 @@
 import { useMemo } from 'react';
-import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { listedName } from '../../../../shared/doc/people/read-claims.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
@@ -8,19 +7,20 @@ import { timedId } from '../../../../shared/domain/run/line-time.ts';
 import { findLaterIn } from '../../series/later-action.ts';
 import { useServices } from '../../services.tsx';
 import { useOpenMeeting } from '../meeting-context.tsx';
+import { addTyped } from '../people/add-typed.ts';
 import { isPresent } from '../people/use-people.ts';
 
 /** What each text of the open meeting asks of the outside while it is written. */
 export function useTextServices() {
   const { id, doc, meeting, sync } = useOpenMeeting();
-  const { library, newId, host, now, ownZone, suggests } = useServices();
+  const { library, newId, host, now, ownZone, suggests, me } = useServices();
   return useMemo(
     () => ({
       newId: () => timedId(newId(), sync.clock.now()),
       suggests,
       openLink: (url: string) => host.openExternal(url),
       readTitle: host.readTitle,
-      addPerson: (name: string) => addPerson(doc, newId, { name, kind: 'named' }),
+      addPerson: (name: string) => addTyped(doc, newId, { name, kind: 'named' }, me),
       findLater: findLaterIn(library, id, { ownZone, zoneChoice: 'own' }),
       here: () => {
         const { people } = meeting.getState();
@@ -36,6 +36,6 @@ export function useTextServices() {
         return { date: wallTime(now(), ownZone).date, time: times.time(sync.clock.now()) };
       },
     }),
-    [id, doc, meeting, sync, library, newId, host, now, ownZone, suggests],
+    [id, doc, meeting, sync, library, newId, host, now, ownZone, suggests, me],
   );
 }

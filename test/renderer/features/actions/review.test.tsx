@@ -46,7 +46,13 @@ async function secondWeek() {
   onTestFinished(() => root.unmount());
   root.render(
     <ServicesProvider
-      services={{ ...desk.services, suggests: false, zoneChoice: 'own', chooseZone: () => {} }}
+      services={{
+        ...desk.services,
+        suggests: false,
+        zoneChoice: 'own',
+        chooseZone: () => {},
+        chooseName: () => {},
+      }}
     >
       <ToastProvider>
         <MeetingProvider open={open}>

@@ -53,7 +53,15 @@ async function meeting() {
     const root = createRoot(document.body.appendChild(document.createElement('div')));
     onTestFinished(() => root.unmount());
     root.render(
-      <ServicesProvider services={{ ...services, suggests: false, zoneChoice: 'own', chooseZone: () => {} }}>
+      <ServicesProvider
+        services={{
+          ...services,
+          suggests: false,
+          zoneChoice: 'own',
+          chooseZone: () => {},
+          chooseName: () => {},
+        }}
+      >
         <ToastProvider>
           <MeetingProvider open={open}>
             <CommentsProvider>{view}</CommentsProvider>

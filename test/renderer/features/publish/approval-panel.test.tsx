@@ -61,7 +61,15 @@ async function nextMeeting() {
     const root = createRoot(document.body.appendChild(document.createElement('div')));
     onTestFinished(() => root.unmount());
     root.render(
-      <ServicesProvider services={{ ...services, suggests: false, zoneChoice: 'own', chooseZone: () => {} }}>
+      <ServicesProvider
+        services={{
+          ...services,
+          suggests: false,
+          zoneChoice: 'own',
+          chooseZone: () => {},
+          chooseName: () => {},
+        }}
+      >
         <ToastProvider>
           <MeetingProvider open={open}>{view}</MeetingProvider>
         </ToastProvider>

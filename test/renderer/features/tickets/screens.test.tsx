@@ -59,6 +59,7 @@ async function start(tracker: string) {
           suggests: false,
           zoneChoice: 'own',
           chooseZone: () => {},
+          chooseName: () => {},
           host: { ...desk.services.host, openExternal, ...host },
         }}
       >

@@ -17,6 +17,7 @@ import { t } from '../../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
 import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
 import { useIsReviewItem, useReview } from '../../../../session/meeting/use-review.ts';
+import { useServices } from '../../../../session/services.tsx';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
@@ -60,6 +61,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const { item, round, together, isNew } = props;
   const isSlot = round !== null;
   const { doc, newId, readOnly } = usePlan();
+  const { me } = useServices();
   const { startTitle } = useDayActs();
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
@@ -114,7 +116,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             startEditing={isNew}
             findNext={() => document.querySelector(`[data-adds-to="${CSS.escape(round ?? props.block)}"]`)}
             autosave={item.title !== ''}
-            onCommit={(title) => nameItem(doc, newId, item, title, props.format.times)}
+            onCommit={(title) => nameItem(doc, newId, item, title, props.format.times, me)}
             readOnly={readOnly}
             placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
           >

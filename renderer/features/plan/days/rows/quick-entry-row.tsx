@@ -5,7 +5,6 @@ import { Plus } from 'lucide-react';
 import { type ClipboardEvent, type KeyboardEvent, memo, useId, useState } from 'react';
 import type { Result } from '../../../../../shared/base/result.ts';
 import { addItem } from '../../../../../shared/doc/commands/items.ts';
-import { addPerson } from '../../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import type { DayFormat, TimeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
@@ -16,7 +15,9 @@ import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../../shared/i18n/translate.ts';
 import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
 import { moveDay, type TypedStart, typedStart } from '../../../../session/meeting/agenda/typed-start.ts';
+import { addTyped } from '../../../../session/meeting/people/add-typed.ts';
 import { useKeptEntry } from '../../../../session/meeting/saving/use-kept-entry.ts';
+import { useServices } from '../../../../session/services.tsx';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
@@ -192,6 +193,7 @@ function placeEntry(
 /** The function returns why an entry was not added. */
 function useAddEntry(block: BlockId, times: TimeFormat): (entry: QuickEntry) => string | null {
   const { doc, newId, read } = usePlan();
+  const { me } = useServices();
   return ({ newPeople, unclear: _, ...entry }) => {
     const { days, meta } = read();
     const { day, index, start: typed } = placeEntry(read(), times, block, entry);
@@ -199,7 +201,7 @@ function useAddEntry(block: BlockId, times: TimeFormat): (entry: QuickEntry) => 
     const start = typed?.value.start ?? (day ? firstStart(days, day, meta.timeZone) : null);
     doc.transact(() => {
       if (day && typed) moveDay(doc, day, typed.value.date);
-      const added = newPeople.map((name) => addPerson(doc, newId, { name, kind: 'attendee' }));
+      const added = newPeople.map((name) => addTyped(doc, newId, { name, kind: 'attendee' }, me));
       addItem(doc, newId, block, { ...entry, start, presenters: [...entry.presenters, ...added] }, index);
     }, LOCAL);
     return null;

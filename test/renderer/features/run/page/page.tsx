@@ -41,6 +41,7 @@ const services = {
   suggests: true,
   zoneChoice: 'meeting' as const,
   chooseZone: () => {},
+  chooseName: () => {},
   me: { name: 'Mara Okafor', user: 'mara', device: 'mara-desk' },
 };
 const record = springReview({

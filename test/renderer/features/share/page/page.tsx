@@ -61,6 +61,7 @@ const services = {
   suggests: true,
   zoneChoice: 'own' as const,
   chooseZone: () => {},
+  chooseName: () => {},
   me: { user: 'me', device: 'here', name: asked.has('unnamed') ? '' : (bare ?? 'Ines Maur') },
 };
 const record = springReview({ run: 'running' });

@@ -33,6 +33,7 @@ const services = {
   suggests: true,
   zoneChoice: 'meeting' as const,
   chooseZone: () => {},
+  chooseName: () => {},
   me: { name: 'Mara Okafor', user: 'mara', device: 'mara-desk' },
 };
 const amount = asked.has('many') ? 'many' : asked.has('empty') ? 'none' : 'few';
