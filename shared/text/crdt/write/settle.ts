@@ -160,7 +160,8 @@ function retype(index: TextIndex, strand: Strand, chars: readonly Char[]): void 
     const key = 'spans' in point ? point.id : keyOf(point);
     if (!runs.get(key)?.chars.push(char)) runs.set(key, { point, chars: [char] });
   }
-  for (const run of runs.values()) insertRuns(index, run.point, spansOf(run.chars));
+  // From the end: a run may go behind the hidden character that it replaces, which can be the next run's place.
+  for (const run of [...runs.values()].reverse()) insertRuns(index, run.point, spansOf(run.chars));
 }
 
 function pointBefore({ spans, segments }: Strand, ghost: Char): InsertionPoint {
