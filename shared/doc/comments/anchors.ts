@@ -46,6 +46,9 @@ export function findPassage(doc: Y.Doc, comment: Entity, isShown: (item: ItemId)
     // Equal words nearby may be the very ones that a suggestion to delete a repetition means to keep.
     const ranges = own.length > 0 || comment.has('replacement') ? own : findRetyped(text, ids, quote);
     const words = wordsIn(layoutOf(text), ranges);
+    // Only a space that was selected with the words is left. Without it they count as changed, so nothing is overwritten.
+    const retyped = /^\s+$/.test(words) ? findRetyped(text, ids, quote.trim()) : [];
+    if (retyped.length > 0) return { item, field, ranges: retyped, words: quote.trim(), isChanged: true };
     return { item, field, ranges, words, isChanged: words === '' || words !== quote };
   });
   const shown = passages.filter(({ item }) => isShown(item));

@@ -101,3 +101,13 @@ test('words that stay keep their formatting and their comments', () => {
   expect(JSON.stringify(ana.content)).toContain('"text":"roofer","marks":[{"type":"bold"}]');
   expect(threadOf(ana, other).passage).toMatchObject({ words: 'roofer', isChanged: false });
 });
+
+test('one on a correction that two made stays with the word, also if a space was selected with it', () => {
+  const { ana, ben, id } = suggested('roofer', 'tiler');
+  const later = [ana, ben].map((peer) => {
+    accept(peer, id);
+    return suggest(peer.select('tiler '), 'slater ');
+  });
+  sync(ana, ben);
+  expect(later.map((one) => threadOf(ana, one).passage?.words.trim())).toEqual(['tiler', 'tiler']);
+});
