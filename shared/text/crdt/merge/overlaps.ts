@@ -109,6 +109,13 @@ function decide(
     const sum = spaced(sequence, range, all);
     // An undo brings back words, which must not be cut by what was typed in their place.
     const changes = all.filter((one) => one.head.isUndo || corrects(one));
+    // The version of several undos is that of the last. What the others brought back would run into its words.
+    const isStray = (char: Char): boolean =>
+      !char.ghost &&
+      !char.marker &&
+      char.text.trim() !== '' &&
+      all.every(({ chars }) => !chars.includes(char));
+    if (all.some(({ head }) => head.isUndo) && sum.some(isStray)) return null;
     return changes.every((one) => keepsEndings(sum, one, base)) ? show(sum) : null;
   };
   const free = !mayBeRivals(sequence, range, all, baseOf) && sideBySide();
