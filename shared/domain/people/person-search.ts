@@ -65,7 +65,7 @@ export function shortName(name: string): string {
   return `${first.slice(0, 1)}. ${parts.slice(1).join(' ')}`;
 }
 
-/** "me", in the app's languages. */
+/** Only in English: "Yo" and "Moi" are names too. */
 export function meansWriter(typed: string): boolean {
-  return /^(?:me|ich|moi|yo)$/i.test(typed);
+  return typed.toLowerCase() === 'me';
 }

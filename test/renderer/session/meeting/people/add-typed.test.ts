@@ -20,7 +20,7 @@ function meeting() {
 
 test('"@me" is whoever types it, and lists them once', () => {
   const { add, names } = meeting();
-  expect([add('Me', ANA), add('me', BEN), add('ich', ANA)]).toEqual(['ana', 'ben', 'ana'].map(ownPersonId));
+  expect([add('Me', ANA), add('me', BEN), add('me', ANA)]).toEqual(['ana', 'ben', 'ana'].map(ownPersonId));
   expect(names()).toEqual(['Ana Ruiz', 'Ben Ode']);
 });
 
@@ -28,6 +28,6 @@ test('"@me" finds a writer whom somebody else listed, and other names are other 
   const { add, names } = meeting();
   const listed = add('Ana Ruiz', BEN);
   expect(add('me', ANA)).toBe(listed);
-  add('Mel', ANA);
-  expect(names()).toEqual(['Ana Ruiz', 'Mel']);
+  for (const name of ['Mel', 'Yo', 'Moi']) add(name, ANA);
+  expect(names()).toEqual(['Ana Ruiz', 'Mel', 'Yo', 'Moi']);
 });
