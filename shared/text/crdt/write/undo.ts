@@ -58,12 +58,20 @@ function isChangedSince(type: Y.Text, step: UndoStep): boolean {
   const { clientID } = type.doc as Y.Doc;
   const startOf = ({ insertions }: UndoStep): number => insertions.clients.get(clientID)?.[0]?.clock ?? -1;
   const later = (managers.get(type.doc as Y.Doc) ?? [])
-    .filter(({ undoing, redoing }) => !undoing && !redoing)
+    .filter(
+      ({ undoing, redoing, undoStack, redoStack }) =>
+        !undoing && !redoing && !undoStack.includes(step) && !redoStack.includes(step),
+    )
     .flatMap(({ undoStack }) => undoStack.filter((other) => startOf(other) > startOf(step)));
   if (later.length === 0) return false;
-  const items = [...type._map].flatMap(([key, item]) => (key[0] === DELETION ? item : []));
-  for (let item = type._start; item; item = item.right)
-    if (item.content instanceof Y.ContentString) items.push(item);
+  // A line from schema 1 has an overlay of each person who first edited it apart.
+  const texts = cachedIndexOf(type.parent as SharedText).find(strandIdOf(type))?.texts ?? [];
+  const items = texts.flatMap(({ _map }) =>
+    [..._map].flatMap(([key, item]) => (key[0] === DELETION ? item : [])),
+  );
+  for (const { _start } of texts)
+    for (let item = _start; item; item = item.right)
+      if (item.content instanceof Y.ContentString) items.push(item);
   return items.some(({ lastId }) => later.some(({ insertions }) => Y.isDeleted(insertions, lastId)));
 }
 
@@ -74,6 +82,7 @@ function isChangedSince(type: Y.Text, step: UndoStep): boolean {
 export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: UndoStep): boolean {
   const stack = `${way}Stack` as const;
   const { doc } = manager;
+  leaveErased(doc, step);
   returnToVersion(doc, step);
   const [steps, clock] = [manager[stack], Y.getState(doc.store, doc.clientID)];
   manager[stack] = [step];
@@ -85,6 +94,23 @@ export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: Und
   if (other) manager[way === 'undo' ? 'redoStack' : 'undoStack'].at(-1)?.meta.set(OTHER_TEXT, other);
   manager[stack] = steps.filter((other) => other !== step);
   return isDone || Y.getState(doc.store, doc.clientID) > clock;
+}
+
+/** Yjs brings back what a step erased without asking `undoInsertion`, also in a strand that the step is to leave alone. */
+function leaveErased(doc: Y.Doc, step: UndoStep): void {
+  for (const [client, ranges] of step.deletions.clients) {
+    const kept: typeof ranges = [];
+    for (const { clock, len } of ranges) {
+      for (let from = clock, to = clock; from < clock + len; from = to) {
+        const item: Y.Item | Y.GC = Y.getItem(doc.store, Y.createID(client, from));
+        to = Math.min(clock + len, item.id.clock + item.length);
+        const strand = item instanceof Y.Item && item.countable && !item.parentSub && item.parent;
+        if (!isStrandText(strand) || !isChangedSince(strand, step))
+          kept.push({ clock: from, len: to - from });
+      }
+    }
+    step.deletions.clients.set(client, kept);
+  }
 }
 
 /** Yjs brings an erased typo back as new text. In a conflict, that belongs to the version in which it was typed. */
