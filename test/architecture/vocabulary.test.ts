@@ -7,26 +7,26 @@ import { MESSAGES as es } from '../../shared/i18n/messages/es.ts';
 import { MESSAGES as fr } from '../../shared/i18n/messages/fr.ts';
 
 const ENGLISH =
-  /\btasks?\b|\bactions?\b(?! item)|\b(?:a|the|add|untitled|two) blocks?\b|^blocks?\b|\brelay\b|(?:version|copy) of Quorum|(?:newer|older) version\b|(?:working|safety|your|their|this|export a) cop(?:y|ies)/i;
+  /\btasks?\b|\bactions?\b(?! item)|\b(?:a|the|add|untitled|two) blocks?\b|^blocks?\b|\brelay\b|\blibrary|(?:version|copy) of Quorum|(?:newer|older) version\b|(?:working|safety|your|their|this|export a) cop(?:y|ies)/i;
 const LANGUAGES = [
   ['en', en, ENGLISH, /\btopic/i],
   ['en-US', AMERICAN_TERMS, ENGLISH, /\btopic/i],
   [
     'de',
     de,
-    /\b(?:Aktion|Task|Block\b|Blöcke|Relay|Backup|Fassung)|Quorum-Version|Version von Quorum|(?:Arbeits|Sicherheits|Ihre )kopie/i,
+    /\b(?:Aktion|Task|Block\b|Blöcke|Relay|Bibliothek|Backup|Fassung)|Quorum-Version|Version von Quorum|(?:Arbeits|Sicherheits|Ihre )kopie/i,
     /\bthem(?:a|en)/i,
   ],
   [
     'fr',
     fr,
-    /tâche|\bblocs?\b|\brelais\b|exemplaire|version (?:de Quorum|plus récente)|(?:votre|sa|cette) copie|copie de travail/i,
+    /tâche|bibliothèque|\bblocs?\b|\brelais\b|exemplaire|version (?:de Quorum|plus récente)|(?:votre|sa|cette) copie|copie de travail/i,
     /\bsujet/i,
   ],
   [
     'es',
     es,
-    /\bacciones\b|\bbloques?(?![a-zó])|\brelé|versión (?:de Quorum|más reciente)|(?:su|esta) copia(?! de seguridad)|copia de trabajo/i,
+    /\bacciones\b|\bbloques?(?![a-zó])|\brelé|biblioteca|versión (?:de Quorum|más reciente)|(?:su|esta) copia(?! de seguridad)|copia de trabajo/i,
     /\btemas?\b/i,
   ],
 ] as const;

@@ -82,7 +82,7 @@ test('an export of c126677e is listed with its dates, restored, and never writte
   await press(page, 'Restore…');
   await answerOpenDialog(app, source);
   await press(page, 'Restore from another folder');
-  const dated = page.getByRole('dialog').getByText(/\d{4} · Not in your library/);
+  const dated = page.getByRole('dialog').getByText(/\d{4} · Not among your meetings/);
   await expect.poll(async () => new Set(await dated.allTextContents()).size).toBe(2);
   expect(await page.getByRole('button', { name: 'Delete…' }).count()).toBe(0);
   await press(page, 'Restore all missing (2)');
