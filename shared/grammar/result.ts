@@ -41,6 +41,8 @@ const SET_OFF = /(?:[,;:.(–—]|\s-)\s*$/;
 /** "Must be approved unanimously" is a part of the motion. */
 const IN_SENTENCE = words(`${anyOf('unreal', 'was', 'not', 'onlyIf')}$`);
 const BEFORE_DATE = words(`${anyOf('beforeDate')}$`);
+/** "Play a 4-4-2" needs its figures. Only in lower case: "Plan A" is a name. */
+const BEFORE_NOUN = /(?:^|\s)(?:an?|the|to|ein(?:e[mnr]?)?|das|une?|una)$/;
 /** Words that a result cannot hold. */
 const MORE: readonly Kind[] = [
   'other',
@@ -171,7 +173,7 @@ function isUnmistakable(
   isSetOff: boolean,
   present: number | null,
 ): boolean {
-  if (THREE_FIGURES.test(text)) return isSetOff || !BEFORE_DATE.test(wording);
+  if (THREE_FIGURES.test(text)) return isSetOff || !(BEFORE_DATE.test(wording) || BEFORE_NOUN.test(wording));
   const count = countOf(text, outcome);
   if (count === 'unanimous' && !isSetOff) {
     const kinds = kindsOf(text);

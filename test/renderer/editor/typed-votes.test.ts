@@ -49,6 +49,11 @@ test.each(Object.entries(ENDINGS).flatMap(([result, all]) => all.map((ending) =>
   (ending, result) => expect(read(`Sell${ending}`)).toEqual(['Sell', result]),
 );
 
+test.each(['Adopt plan A 3-1-1', 'Play a 4-4-2 3-1-1', 'Play a 4-4-2, 3-1-1'])(
+  '"%s" ends in a count',
+  (line) => expect(read(line)).toEqual([line.replace(/,? 3-1-1$/, ''), read('Sell 3-1-1')[1]]),
+);
+
 test.each([
   ...['Bar, nicht einstimmig', 'Wahl des Vorstands erfolgt einstimmig', 'Bar nicht einstimmig angenommen'],
   ...['Sell, lost 3-1-1', 'Sell lost 3-1-1', 'Sell, carried 1-3-1', 'Sell, rejected by the board 3-1-1'],
@@ -56,6 +61,7 @@ test.each([
   ...['Vendre, rejetée 3-1-1', 'Vender, rechazada 3-1-1', 'Verkauf, abgelehnt 3:1:1'],
   ...['Loans must be approved unanimously', 'Keep the offer withdrawn', 'Raise it to 40 euros 4-1'],
   ...['Open, 9-5', 'Admit children, 2-3', 'Start, 10:30:15', 'Pay by 12-11-27'],
+  ...['Play a 4-4-2', 'Drop the 3-5-2', 'Switch to 4-3-3', 'Wir spielen ein 4-4-2', 'Jouer un 4-3-3'],
 ])('"%s" stays words', (line) => expect(read(line)).toEqual([line, '']));
 
 test.each(['That the offer be rejected', 'Replace the lost keys', 'Accounts approved'])(
