@@ -300,6 +300,17 @@ describe('moving on', () => {
     expect((await log()).slice(-4)).toEqual(['skip', 'undo', 'back', 'undo']);
   });
 
+  test('marks the item as confidential in its menu, and takes that back', async () => {
+    await open();
+    const mark = page.getByRole('article').getByText('Confidential', { exact: true });
+    await button(/^Options for Search index trial/).click();
+    await page.getByRole('menuitem', { name: 'Mark this item as confidential' }).click();
+    await mark.waitFor();
+    await button(/^Options for Search index trial/).click();
+    await page.getByRole('menuitem', { name: 'Mark this item as not confidential' }).click();
+    await mark.waitFor({ state: 'detached' });
+  });
+
   test('a double click moves on once', async () => {
     await open();
     await button(/^Next:/).dblclick();

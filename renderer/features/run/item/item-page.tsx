@@ -1,8 +1,7 @@
 // The item on screen: its facts, the preparation, the minutes. Shows one item at a time, so at most two editors live.
 
 import { CircleSlash, Clock, Lock, Play, Ticket } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
-import { editItem } from '../../../../shared/doc/commands/items.ts';
+import type { ReactNode } from 'react';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -20,7 +19,7 @@ import { useTextServices } from '../../../session/meeting/text/use-text-services
 import { Button } from '../../../ui/controls/button.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
-import { useOffered, type ViewCommand } from '../../../ui/keyboard/view-commands.tsx';
+import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { TicketName, useTicketsIn } from '../../../ui/text/tickets.tsx';
 import { RoomFact } from '../people/room-fact.tsx';
 import { useRun } from '../run-context.tsx';
@@ -34,6 +33,7 @@ import { Preparation } from './preparation.tsx';
 import { RoundOffer } from './round-offer.tsx';
 import { useCaretKept } from './use-caret-kept.ts';
 import { useCaretSource } from './use-caret-source.ts';
+import { useItemCommands } from './use-item-commands.ts';
 import { useShownFromTop } from './use-shown-from-top.ts';
 
 export function ItemPage({ found }: { readonly found: FoundItem }) {
@@ -49,7 +49,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const title = shownTitle(item);
   const { listOf } = useFilesView();
   const page = useShownFromTop(item.id);
-  useOffered(useItemCommands(found));
+  useOffered(useItemCommands(item.id));
   return (
     <article ref={page} className={styles.sheet} data-files-of={item.id}>
       <ItemDetails item={item} prep={prep}>
@@ -84,21 +84,6 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
       {listOf(item.id)}
     </article>
   );
-}
-
-/** For the palette: what is confidential is often found out while it is said. */
-function useItemCommands({ item, block }: FoundItem): readonly ViewCommand[] {
-  const { doc } = useOpenMeeting();
-  const { readOnly } = useRun();
-  const { id, confidential } = item;
-  const isTalk = block.items.includes(item) && (item.kind === 'topic' || item.kind === 'round');
-  return useMemo(() => {
-    if (readOnly || !isTalk) return [];
-    const label = confidential ? t('run.unmarkConfidential') : t('run.markConfidential');
-    return [
-      { id: 'item-confidential', label, run: () => editItem(doc, id, { confidential: !confidential }) },
-    ];
-  }, [doc, readOnly, isTalk, id, confidential]);
 }
 
 function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {

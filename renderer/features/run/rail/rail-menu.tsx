@@ -5,6 +5,7 @@ import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
+import { useItemCommands } from '../item/use-item-commands.ts';
 import { type Run, useRun } from '../run-context.tsx';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';
@@ -13,6 +14,7 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
   const run = useRun();
   const { state, readOnly, controls } = run;
   const { canMove, move } = useAgendaEdits();
+  const commands = useItemCommands(item);
   if (readOnly) return null;
   const start = {
     label: state.item === null ? t('run.startItem') : t('run.moveToItem'),
@@ -38,6 +40,7 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
           disabled: !canMove(item, step),
           onAction: () => move(item, step),
         })),
+        ...commands.map(({ id, label, run: onAction }) => ({ id, label, onAction })),
       ]}
     />
   );
