@@ -205,8 +205,16 @@ function wholeChanges({ history, chars, scope }: Sequence, [from, to]: Range, he
         ...(char.edits ?? []).filter((edit) => edit.kind !== 'undo' && history.isLive(edit, scope)),
       ];
       const isLater = ops.some((op) => heads.every((head) => history.viewOf(op).sees(head.op)));
-      if (shown === heads.length || (shown > 0 && (char.marker || isLater))) break;
-      if (shown > 0) last = at;
+      // Who has not seen a choice may still have its conflict, and that can only be read back whole.
+      const isInChoice = char.edits?.some(
+        (edit) =>
+          edit.kind === 'settle' &&
+          chars[last]?.edits?.includes(edit) &&
+          history.isLive(edit, scope) &&
+          heads.some(({ view }) => !view.sees(edit)),
+      );
+      if (!isInChoice && (shown === heads.length || (shown > 0 && (char.marker || isLater)))) break;
+      if (isInChoice || shown > 0) last = at;
     }
     return last;
   };

@@ -66,7 +66,7 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
 /** Meetings of long runs that reach cases which the first seeds do not. */
 const RARE = {
   corrections: [48, 5054, 5108, 5162],
-  words: [44, 63, 284, 381, 420, 497, 620, 636, 1305, 7161, 400109],
+  words: [44, 63, 284, 381, 420, 497, 620, 636, 1305, 7161, 400109, 2000601],
   bullets: [281],
   actions: [42, 114, 441, 476, 487, 499, 967, 988, 1048, 1049, 1453],
   conversions: [448, 2505, 3121, 3310, 3539],
