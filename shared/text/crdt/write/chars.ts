@@ -30,7 +30,8 @@ export function insertRuns(
 
 /** Inserts without noting what was seen since the last edit. */
 export function insertAfter(index: TextIndex, point: InsertionPoint, runs: readonly Run[]): CharId {
-  const { segment, offset } = resolve(index, point);
+  const { segment, offset: asked } = resolve(index, point);
+  const offset = replacedAt(index.doc, segment, asked);
   const [next] = charsOf(segment.spans, offset, offset + 1);
   // A replacement goes inside what it replaces, so that what others add on either side stays on that side.
   const [deletion, ...others] = next?.hiddenBy ?? [];
@@ -69,6 +70,28 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
     at += run.text.length;
   }
   return Y.createRelativePositionFromTypeIndex(text, at, -1).item as CharId;
+}
+
+/**
+ * Where the hidden characters begin that an insertion at `offset` replaces: those of the writer's last deletion, if they have
+ * typed nothing here since. Those of earlier deletions may come first.
+ */
+function replacedAt({ clientID }: Y.Doc, { spans }: Segment, offset: number): number {
+  const typed = spans.reduce((last, span) => Math.max(last, span.client === clientID ? span.clock : -1), -1);
+  let latest = { start: offset, clock: -1 };
+  let at = 0;
+  /** Of a word that is deleted letter by letter. */
+  let start: number | null = null;
+  for (const { text, hiddenBy } of spans) {
+    const [edit, other] = hiddenBy;
+    if (at + text.length > offset && !edit) break;
+    const isOwn = at >= offset && !other && edit?.client === clientID && edit.kind === 'delete';
+    const isReplaced = isOwn && edit.clock > typed;
+    if (isReplaced && edit.clock > latest.clock) latest = { start: start ?? at, clock: edit.clock };
+    start = isReplaced && /^\S$/.test(text) ? (start ?? at) : null;
+    at += text.length;
+  }
+  return latest.start;
 }
 
 /**
