@@ -83,14 +83,13 @@ export class EditWriter {
     if (performance.now() - this.#lastAt >= PAUSE) this.#last = null;
     if (isPlain) {
       const { line = 0, offset = 0 } = toPlace(shown, step.from) ?? {};
-      const near = charsOf(
-        shown.layout.lines[line]?.spans ?? [],
-        offset - 2,
-        offset + step.to - step.from + 1,
-      );
+      const spans = shown.layout.lines[line]?.spans ?? [];
+      const near = charsOf(spans, offset - 2, offset + step.to - step.from + 1);
+      // The space at a seam depends on every letter of the words beside it.
+      const mayCloseSeam = step.to > step.from && spans.some(({ ghost }) => ghost === 'seam');
       // Only the typist in front of a made-up space stores it, so that it is stored once.
       const isTypingOn = this.#last && step.from === step.to && !near[Math.min(2, offset)]?.ghost;
-      if (!isTypingOn) store([{ spans: near }]);
+      if (!isTypingOn) store([{ spans: mayCloseSeam ? spans : near }]);
     }
     if (isClipboard) this.endTyping();
     else this.#typingSince ??= nextId(index).clock;

@@ -23,6 +23,19 @@ export function changedParts(before: string, after: string): readonly Stretch[] 
     ...diffWords(was, is),
     stretch('same', old.slice(old.length - tail)),
   ];
+  return withOwnStops(parts.filter(({ text }) => text !== ''));
+}
+
+/** A sentence that comes or goes takes its own full stop along, and not that of the sentence before it. */
+function withOwnStops(parts: Stretch[]): Stretch[] {
+  for (let i = 1; i < parts.length - 1; i += 1) {
+    const [before, part, after] = parts.slice(i - 1, i + 2) as [Stretch, Stretch, Stretch];
+    const [stop] = /^\p{P}/u.exec(part.text) ?? [];
+    if (!stop || before.kind !== 'same' || after.kind !== 'same' || !after.text.startsWith(stop)) continue;
+    parts[i - 1] = { ...before, text: before.text + stop };
+    parts[i] = { ...part, text: part.text.slice(stop.length) + stop };
+    parts[i + 1] = { ...after, text: after.text.slice(stop.length) };
+  }
   return parts.filter(({ text }) => text !== '');
 }
 

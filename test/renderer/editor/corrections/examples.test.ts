@@ -240,6 +240,26 @@ describe.each([
     },
   );
 
+  test('a space that a merge put at a joint stays when a letter further on is erased', () => {
+    const [a, b] = two('Pay now', 'not 1,500');
+    a.before('not').press('Backspace');
+    add('not', 'e')(b);
+    expect(meet(a, b)).toEqual(['Pay now note 1,500']);
+    erase(a.after('note'), 2);
+    expect(meet(a, b)).toEqual(['Pay now no 1,500']);
+  });
+
+  test('a word added to a sentence that a restore takes out is disputed with that sentence', () => {
+    const [a, b] = two('The comittee met. Fine.');
+    const version = new Peer(a.saved, 3).doc;
+    replace('comittee', 'board')(b);
+    add('met.', ' Gus later.')(b);
+    meet(a, b);
+    restoreVersion(a.doc, version, () => 'new');
+    add('later', ' on')(b);
+    expect(meet(a, b)).toEqual(['The comittee met.« Gus later on.» Fine.']);
+  });
+
   test('sentences added at one place both stay', () => {
     const [a, b] = two('Done. ');
     add('Done. ', 'We pay now')(a);
