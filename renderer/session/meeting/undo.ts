@@ -6,7 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
-import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
+import { isNextInText, takeStep } from '../../../shared/text/crdt/write/undo.ts';
 import { isLocked } from '../library/lock.ts';
 import { isOwnEdit } from '../library/rooms/unsent.ts';
 
@@ -33,7 +33,10 @@ export interface Undo {
   /** Takes `step` back as if it had never been made: redo does not offer it. */
   discard(step: UndoStep): void;
   redo(): boolean;
-  /** Whether nothing was typed since what `way` would take: typing has an undo of its own, in its text. */
+  /**
+   * Whether nothing was typed since what `way` would take: typing has an undo of its own, in its text. A step that changed
+   * a text, as a restore does, also has its turn once that typing is undone.
+   */
   isNewest(way: 'undo' | 'redo'): boolean;
   readonly state: StoreApi<UndoState>;
   /** Whether anything was done or typed in this document. */
@@ -117,7 +120,7 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
     },
     isUsed: () => typed > 0 || manager.canUndo() || manager.canRedo(),
     redo: () => takeLast('redo'),
-    isNewest: (way) => manager[`${way}Stack`].at(-1)?.meta.get(TYPED) === typed,
+    isNewest: (way) => manager[`${way}Stack`].at(-1)?.meta.get(TYPED) === typed || isNextInText(manager, way),
     goOn: (step, act) => {
       const before = manager.undoStack.at(-1) ?? null;
       manager.captureTimeout = step !== null && step === before ? Number.POSITIVE_INFINITY : 0;

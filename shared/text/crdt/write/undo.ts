@@ -15,7 +15,11 @@ export type UndoStep = Y.UndoManager['undoStack'][number];
 /** Meta of a transaction, and of its undo step: a second text that the step changes. */
 export const OTHER_TEXT = 'otherText';
 
+/** Meta of a step: when it was first made, which its undo and redo inherit, and whether it changed a text. */
+const [TURN, IN_TEXT] = ['turn', 'inText'];
+
 const managers = new WeakMap<Y.Doc, readonly Y.UndoManager[]>();
+let turns = 0;
 
 /** A Y.UndoManager's `deleteFilter`: takes back one inserted item of a text, and says whether Yjs may delete it. */
 export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
@@ -51,18 +55,32 @@ export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
 /** A text has its editor's undo and the meeting's, which takes back a restore. */
 export function registerUndo(manager: Y.UndoManager): void {
   managers.set(manager.doc, [...(managers.get(manager.doc) ?? []), manager]);
+  manager.on('stack-item-added', ({ stackItem, changedParentTypes }) => {
+    stackItem.meta.set(TURN, ++turns);
+    if ([...changedParentTypes.keys()].some(isStrandText)) stackItem.meta.set(IN_TEXT, true);
+  });
+}
+
+const turnOf = (step: UndoStep): number => step.meta.get(TURN);
+
+/** Whether the step on top of a stack changed a text, and is the next to take among those of all stacks. */
+export function isNextInText(manager: Y.UndoManager, way: 'undo' | 'redo'): boolean {
+  const step = manager[`${way}Stack`].at(-1);
+  if (!step?.meta.has(IN_TEXT)) return false;
+  const others = (managers.get(manager.doc) ?? []).filter((other) => other !== manager);
+  return others.every(
+    ({ undoStack, redoStack }) =>
+      undoStack.every((other) => turnOf(other) < turnOf(step)) &&
+      (way === 'undo' || redoStack.every((other) => turnOf(other) > turnOf(step))),
+  );
 }
 
 /** Whether a later step of another undo stack changed the words of a strand. Going back past it would mix the two. */
 function isChangedSince(type: Y.Text, step: UndoStep): boolean {
-  const { clientID } = type.doc as Y.Doc;
-  const startOf = ({ insertions }: UndoStep): number => insertions.clients.get(clientID)?.[0]?.clock ?? -1;
   const later = (managers.get(type.doc as Y.Doc) ?? [])
-    .filter(
-      ({ undoing, redoing, undoStack, redoStack }) =>
-        !undoing && !redoing && !undoStack.includes(step) && !redoStack.includes(step),
-    )
-    .flatMap(({ undoStack }) => undoStack.filter((other) => startOf(other) > startOf(step)));
+    .filter(({ undoing, redoing }) => !undoing && !redoing)
+    .flatMap(({ undoStack, redoStack }) => ([...undoStack, ...redoStack].includes(step) ? [] : undoStack))
+    .filter((other) => turnOf(other) > turnOf(step));
   if (later.length === 0) return false;
   // A line from schema 1 has an overlay of each person who first edited it apart.
   const texts = cachedIndexOf(type.parent as SharedText).find(strandIdOf(type))?.texts ?? [];
@@ -85,13 +103,17 @@ export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: Und
   leaveErased(doc, step);
   returnToVersion(doc, step);
   const [steps, clock] = [manager[stack], Y.getState(doc.store, doc.clientID)];
+  const back = manager[way === 'undo' ? 'redoStack' : 'undoStack'];
+  const { length } = back;
   manager[stack] = [step];
   const { scope } = manager;
   const other: SharedText | undefined = step.meta.get(OTHER_TEXT);
   if (other) manager.scope = [...scope, other];
   const isDone = manager[way]() !== null;
   manager.scope = scope;
-  if (other) manager[way === 'undo' ? 'redoStack' : 'undoStack'].at(-1)?.meta.set(OTHER_TEXT, other);
+  const [reverse] = back.slice(length);
+  reverse?.meta.set(TURN, turnOf(step));
+  if (other) back.at(-1)?.meta.set(OTHER_TEXT, other);
   manager[stack] = steps.filter((other) => other !== step);
   return isDone || Y.getState(doc.store, doc.clientID) > clock;
 }

@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
-// The editor's undo leaves a line alone once the restore of a saved version has rewritten it.
+// Undo among typing and the restore of a saved version, which are on different stacks.
 import { expect, test } from 'vitest';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
+import { openUndo } from '../../../../renderer/session/meeting/undo.ts';
 import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import { Peer, startWith, sync } from '../merge/peer.ts';
@@ -33,4 +34,32 @@ test.each([
   b.select('now').type('later');
   sync(a, b);
   expectRestoreToStay(a, start);
+});
+
+test('the keys take typing and a restore back in their order, and bring them again', async () => {
+  const peer = new Peer(startWith(['First']), 1);
+  const undo = openUndo(peer.doc, () => false);
+  const press = (way) => (undo.isNewest(way) ? undo[way]() : peer.editor.commands[way]());
+  const seen = [peer.marked];
+  const step = async (act) => {
+    asOneStep(peer.editor.state, act);
+    seen.push(peer.marked);
+    await Promise.resolve();
+  };
+  await step(() => peer.after('First').type(' kept'));
+  await step(() => peer.press('Enter').type('Second'));
+  const version = new Peer(peer.saved, 9).doc;
+  await step(() => peer.type(' later').press('Enter').type('Third'));
+  await step(() => restoreVersion(peer.doc, version, () => 'new'));
+  await step(() => peer.after('Second').type(' fresh'));
+
+  const visit = (way) => {
+    const states = [peer.marked];
+    while (press(way)) states.push(peer.marked);
+    return states.filter((state) => seen.some((one) => `${one}` === `${state}`));
+  };
+  for (let round = 0; round < 2; round += 1) {
+    expect(visit('undo')).toEqual(seen.toReversed());
+    expect(visit('redo')).toEqual(seen);
+  }
 });
