@@ -28,3 +28,10 @@ export function countIn(text: string, hasScore: boolean): Count | null {
     ? { yes: Number(figures[0]) || 0, no: Number(figures[1]) || 0, abstain: Number(abstained) || 0 }
     : null;
 }
+
+const BEFORE_DATE = words(`${anyOf('beforeDate')}$`);
+/** It heeds case: "Plan A" ends in no article. */
+const BEFORE_NAME = new RegExp(`(?:^|\\s)${anyOf('beforeName')}$`);
+
+/** Whether figures after these words complete them, as in "pay by 12-11-27", "play a 4-4-2" and "order part 10-20-30". */
+export const needsFigures = (text: string): boolean => BEFORE_DATE.test(text) || BEFORE_NAME.test(text);

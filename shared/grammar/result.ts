@@ -2,7 +2,7 @@
 
 import { parseCount } from '../domain/voting/record-vote.ts';
 import type { Count, Outcome } from '../domain/voting/result.ts';
-import { ABSTAINS, COUNTS, countIn, SCORE } from './counts.ts';
+import { ABSTAINS, COUNTS, countIn, needsFigures, SCORE } from './counts.ts';
 import { MOTION_LABEL, readMotionText, sentenceStarts } from './motion-text.ts';
 import { isAll, isAllAlone, isStated, type Kind, kindsOf, type Stated, statedIn } from './vote-clause.ts';
 import { anyOf, words } from './words.ts';
@@ -40,9 +40,6 @@ const TIME = /^\d+:\d+$|^\d+:\d\d:\d\d$/;
 const SET_OFF = /(?:[,;:.(–—]|\s-)\s*$/;
 /** "Must be approved unanimously" is a part of the motion. */
 const IN_SENTENCE = words(`${anyOf('unreal', 'was', 'not', 'onlyIf')}$`);
-const BEFORE_DATE = words(`${anyOf('beforeDate')}$`);
-/** "Play a 4-4-2" needs its figures. Only in lower case: "Plan A" is a name. */
-const BEFORE_NOUN = /(?:^|\s)(?:an?|the|to|ein(?:e[mnr]?)?|das|une?|una)$/;
 /** Words that a result cannot hold. */
 const MORE: readonly Kind[] = [
   'other',
@@ -173,7 +170,7 @@ function isUnmistakable(
   isSetOff: boolean,
   present: number | null,
 ): boolean {
-  if (THREE_FIGURES.test(text)) return isSetOff || !(BEFORE_DATE.test(wording) || BEFORE_NOUN.test(wording));
+  if (THREE_FIGURES.test(text)) return isSetOff || !needsFigures(wording);
   const count = countOf(text, outcome);
   if (count === 'unanimous' && !isSetOff) {
     const kinds = kindsOf(text);

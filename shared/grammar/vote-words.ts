@@ -121,6 +121,12 @@ export const VOTE_WORDS = {
   with: ['by|with', 'mit|bei', 'par|avec', 'por|con'],
   zero: ['no|none|nil|zero|without', 'keine|ohne', 'sans', 'sin'],
   beforeDate: ['on|at|by|of|from|until', 'am|um|bis|ab|vom|zum', 'le|du|au', 'el|del|al'],
+  beforeName: [
+    'an?|the|to|plays?|formation|part|number|model|version',
+    'ein(?:e[mnr]?)?|das|Teil|Nummer|Modell|Version',
+    'une?|pièce|numéro|modèle',
+    'una?|pieza|número|modelo|versión',
+  ],
   onlyIf: ['when|only', 'nur'],
 
   /** States a motion. */

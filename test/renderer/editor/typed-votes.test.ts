@@ -62,6 +62,7 @@ test.each([
   ...['Loans must be approved unanimously', 'Keep the offer withdrawn', 'Raise it to 40 euros 4-1'],
   ...['Open, 9-5', 'Admit children, 2-3', 'Start, 10:30:15', 'Pay by 12-11-27'],
   ...['Play a 4-4-2', 'Drop the 3-5-2', 'Switch to 4-3-3', 'Wir spielen ein 4-4-2', 'Jouer un 4-3-3'],
+  ...['Order part 10-20-30', 'Our team plays 4-4-2', 'Use formation 3-5-2', 'Bestellt wird Modell 3-1-1'],
 ])('"%s" stays words', (line) => expect(read(line)).toEqual([line, '']));
 
 test.each(['That the offer be rejected', 'Replace the lost keys', 'Accounts approved'])(
