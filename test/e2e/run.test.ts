@@ -306,6 +306,7 @@ describe('moving on', () => {
     await button(/^Options for Search index trial/).click();
     await page.getByRole('menuitem', { name: 'Mark this item as confidential' }).click();
     await mark.waitFor();
+    await page.getByRole('link', { name: /Search index trial.*Confidential/ }).waitFor();
     await button(/^Options for Search index trial/).click();
     await page.getByRole('menuitem', { name: 'Mark this item as not confidential' }).click();
     await mark.waitFor({ state: 'detached' });

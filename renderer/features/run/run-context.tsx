@@ -5,6 +5,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react
 import { useLocation } from 'wouter';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
@@ -24,6 +25,8 @@ import { useFollowLive } from './use-follow-live.ts';
 export interface Run extends RunFacts {
   /** Open items that come only when somebody picks them. */
   readonly passed: ReadonlySet<ItemId>;
+  /** With the slots of confidential rounds. */
+  readonly confidential: ReadonlySet<ItemId>;
   /** What *Back* returns to. */
   readonly previous: RunItem | null;
   /** The item on screen. */
@@ -61,6 +64,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const ticker = useRunTicker(sync.clock.now, state);
   const order = useMemo(() => runOrder(days), [days]);
   const passed = useMemo(() => passedOver(days, state), [days, state]);
+  const confidential = useMemo(() => confidentialItems(days), [days]);
   const previous = useMemo(() => previousItem(order, live, state), [order, live, state]);
   const asked = useMemo(() => findItem(days, props.item ?? null), [days, props.item]);
   // Whoever writes in an item that somebody removes would go on writing in another one.
@@ -91,6 +95,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const run = useStable<Run>({
     ...facts,
     passed,
+    confidential,
     previous,
     shown,
     gone,

@@ -8,6 +8,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../../editor/use-is-empty.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { useRun } from '../run-context.tsx';
 import { useWidth } from '../use-columns.ts';
 import { useIsFinding } from './find-in-run.tsx';
 import styles from './item-page.module.css';
@@ -22,6 +23,7 @@ export function ItemDetails(props: {
 }): ReactNode {
   const { item, prep } = props;
   const [isOpen, setOpen] = useState(false);
+  const { confidential } = useRun();
   const isFinding = useIsFinding();
   const folds = useWidth() === 'small' && !isFinding;
   return (
@@ -38,7 +40,7 @@ export function ItemDetails(props: {
           >
             {t('run.details')}
             {prep && <PrepMark text={prep} />}
-            {item.confidential && <Lock size={14} role="img" aria-label={t('run.confidential')} />}
+            {confidential.has(item.id) && <Lock size={14} role="img" aria-label={t('run.confidential')} />}
           </Button>
         </div>
       )}

@@ -89,7 +89,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
 function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {
   const { item, day } = found;
   const named = useTicketsIn(item.title);
-  const { state, plans, zone, floating, times } = useRun();
+  const { state, plans, zone, floating, times, confidential } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const asPlanned = plannedDay(times, day);
   const planned = slot && asPlanned.slot(slot.from, slot.to);
@@ -126,7 +126,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
             : t('run.startedAt', { start })}
         </Fact>
       )}
-      {item.confidential && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
+      {confidential.has(item.id) && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
       {[...new Set([...item.tickets, ...named])].map((ticket) => (
         <li key={ticket}>

@@ -25,6 +25,7 @@ interface SectionProps {
   readonly item: AgendaItem;
   readonly isSelected: boolean;
   readonly isLive: boolean;
+  readonly isConfidential: boolean;
   readonly scroller: RefObject<HTMLElement | null>;
   readonly onSelect: (item: ItemId) => void;
   readonly focusMinutes: FocusMinutes;
@@ -73,7 +74,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
   );
 });
 
-function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): ReactNode {
+function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }: SectionProps): ReactNode {
   const { doc } = useOpenMeeting();
   const services = useTextServices();
   const readOnly = useLocked();
@@ -89,7 +90,7 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
         <ItemTitle as="h2" item={item} onRenamed={() => focusMinutes(true)} />
         {presenters && <span className={styles.presenters}>{presenters}</span>}
         {isLive && <Chip tone="accent">{t('run.now')}</Chip>}
-        {item.confidential && <Chip>{t('run.confidential')}</Chip>}
+        {isConfidential && <Chip>{t('run.confidential')}</Chip>}
       </div>
       {prep && <Preparation item={item} text={prep} people={people} isCompact />}
       <ReviewSlot item={item.id} />

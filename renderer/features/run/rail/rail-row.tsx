@@ -1,7 +1,7 @@
 // One line of the agenda rail. What it shows is worked out as plain text first, so that a tick of the clock renders
 // no line again.
 
-import { Check, Pin } from 'lucide-react';
+import { Check, Lock, Pin } from 'lucide-react';
 import { memo } from 'react';
 import { Link } from 'wouter';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
@@ -27,7 +27,7 @@ export function RailRow(props: {
 }) {
   const { item, day, projected } = props;
   const { id } = useOpenMeeting();
-  const { state, passed, plans, zone, times, shown } = useRun();
+  const { state, passed, plans, zone, times, shown, confidential } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   // The rail names the zone once, above its rows.
   const format = runDay({ times: times.bare, state, zone }, day);
@@ -40,6 +40,7 @@ export function RailRow(props: {
         id={item.id}
         href={`/m/${id}/run/${item.id}`}
         isSlot={props.isSlot}
+        isConfidential={confidential.has(item.id)}
         isShown={shown?.item.id === item.id}
       />
       {shown?.item.id === item.id && <RailMenu item={item.id} title={line.title} />}
@@ -51,6 +52,7 @@ interface RowProps extends RailLine {
   readonly id: ItemId;
   readonly href: string;
   readonly isSlot: boolean;
+  readonly isConfidential: boolean;
   readonly isShown: boolean;
 }
 
@@ -71,6 +73,9 @@ const Row = memo(function Row(props: RowProps) {
       <span className={styles.time}>{props.time}</span>
       <span className={styles.title}>
         {state === 'cancelled' ? <s>{props.title}</s> : props.title}
+        {props.isConfidential && (
+          <Lock size={12} className={styles.lock} role="img" aria-label={t('run.confidential')} />
+        )}
         <PeopleThere item={props.id} />
       </span>
       <span className={styles.end}>
