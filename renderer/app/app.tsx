@@ -42,6 +42,7 @@ import {
   meetingPath,
   openingPath,
   readMeetingPath,
+  SETTINGS,
   TEMPLATES,
 } from './routes/paths.ts';
 import { Places, preloadMeeting } from './routes/places.tsx';
@@ -50,6 +51,7 @@ import { useGivenInvite } from './routes/use-given-invite.ts';
 import { useIsJoining } from './routes/use-is-joining.ts';
 import { OtherSaveFailures } from './saving/save-failure.tsx';
 import { useAutomaticBackups } from './saving/use-automatic-backups.ts';
+import { useOwnEntries } from './use-own-entries.ts';
 
 const PALETTE = lazyCode(async () => (await import('./commands/command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
@@ -113,6 +115,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const isJoining = useIsJoining(path);
   useEffect(() => (isJoining ? undefined : whenIdle(preload)), [isJoining]);
   useAutomaticBackups();
+  useOwnEntries(path.startsWith(SETTINGS));
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);
   const [pdfWished, setPdfWished] = useState(false);

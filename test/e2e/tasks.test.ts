@@ -190,3 +190,19 @@ test('picking oneself gives a name to somebody who has none', async () => {
   await page.evaluate(() => location.assign('#/settings'));
   expect(await page.getByRole('textbox', { name: 'Name', exact: true }).inputValue()).toBe('Ana');
 });
+
+test('"@me" in a meeting that has ended gets the name that is given afterwards', async () => {
+  const fresh = await startApp();
+  onTestFinished(() => fresh.close());
+  const own = await fresh.open();
+  await button(/^Start now/, own).click();
+  await minutesOf(own).and(own.locator(':focus')).waitFor();
+  await own.keyboard.type('a: @me call the roofer\n');
+  await button(/^End meeting/, own).click();
+  await own.getByText('Saved on this device').waitFor();
+  const meeting = own.url();
+  await own.goto(`${fresh.url}#/settings`);
+  await own.getByRole('textbox', { name: 'Name', exact: true }).pressSequentially('Fay Moss');
+  await own.goto(meeting);
+  await minutesOf(own).getByText('Fay Moss').waitFor();
+});

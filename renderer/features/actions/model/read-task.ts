@@ -25,7 +25,8 @@ export function readTask(
   const [, first = '', rest = ''] = /^@(\p{L}+)[ ,:]+(.+)/u.exec(whole) ?? [];
   if (writer && meansWriter(first) && withPart(first, known).length === 0) {
     const task = readTask(rest, known, today, newId);
-    return { ...task, assignees: [...new Set([writer, ...task.assignees])] };
+    const own = writer.name ? writer : { ...writer, name: first.replace('m', 'M') };
+    return { ...task, assignees: [...new Set([own, ...task.assignees])] };
   }
   const people = [...known, ...newcomerIn(whole, known, newId)];
   const assignees = new Set<PersonLine>();
