@@ -5,9 +5,9 @@ import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { openUndo } from '../../../../renderer/session/meeting/undo.ts';
 import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
-import { Peer, startWith, sync } from '../merge/peer.ts';
+import { Peer, type Start, startWith, sync } from '../merge/peer.ts';
 
-function expectRestoreToStay(peer, start) {
+function expectRestoreToStay(peer: Peer, start: Start) {
   createUndoManager(peer.doc);
   const version = new Peer(start, 9);
   restoreVersion(peer.doc, version.doc, () => 'new');
@@ -27,9 +27,9 @@ test('an erased typo does not come back into the restored words', () => {
 test.each([
   [1, 2],
   [2, 1],
-])('a line from schema 1 that clients %i and %i first edited apart stays restored', (...clients) => {
+])('a line from schema 1 that clients %i and %i first edited apart stays restored', (first, second) => {
   const start = startWith(['Pay 4000 now'], 1);
-  const [a, b] = clients.map((client) => new Peer(start, client).offline());
+  const [a, b] = [new Peer(start, first).offline(), new Peer(start, second).offline()];
   a.select('Pay').type('Spend');
   b.select('now').type('later');
   sync(a, b);
@@ -39,9 +39,9 @@ test.each([
 test('the keys take typing and a restore back in their order, and bring them again', async () => {
   const peer = new Peer(startWith(['First']), 1);
   const undo = openUndo(peer.doc, () => false);
-  const press = (way) => (undo.isNewest(way) ? undo[way]() : peer.editor.commands[way]());
+  const press = (way: 'undo' | 'redo') => (undo.isNewest(way) ? undo[way]() : peer.editor.commands[way]());
   const seen = [peer.marked];
-  const step = async (act) => {
+  const step = async (act: () => unknown) => {
     asOneStep(peer.editor.state, act);
     seen.push(peer.marked);
     await Promise.resolve();
@@ -53,7 +53,7 @@ test('the keys take typing and a restore back in their order, and bring them aga
   await step(() => restoreVersion(peer.doc, version, () => 'new'));
   await step(() => peer.after('Second').type(' fresh'));
 
-  const visit = (way) => {
+  const visit = (way: 'undo' | 'redo') => {
     const states = [peer.marked];
     while (press(way)) states.push(peer.marked);
     return states.filter((state) => seen.some((one) => `${one}` === `${state}`));

@@ -3,6 +3,7 @@ import { readRegisters } from '../../../../../renderer/session/library/read-libr
 import { nameOwnEntries } from '../../../../../renderer/session/meeting/people/name-own-entries.ts';
 import { writeRecord } from '../../../../../shared/doc/record.ts';
 import { ownPersonId } from '../../../../../shared/domain/people/claims.ts';
+import { present } from '../../../../shared/doc/peers.ts';
 import { action, person } from '../../../../shared/publish/sample-record.ts';
 import { startDesk, weekly } from '../../series/desk.ts';
 import { ME, testPage } from '../../test-session.ts';
@@ -18,10 +19,12 @@ test.each([
   ['somebody else’s "Me" stays', [person('other', 'Me')], ['Me']],
 ])('in a past meeting, %s', async (_, people, names) => {
   const { library, services } = await startDesk('2026-10-28');
-  const record = weekly('2026-10-20', {}, [action('call', 'Call', { assignees: [people.at(-1).id] })]);
+  const record = weekly('2026-10-20', {}, [
+    action('call', 'Call', { assignees: [present(people.at(-1)).id] }),
+  ]);
   await library.create((doc) => writeRecord(doc, { ...record, people }));
   await nameOwnEntries(services, await readRegisters(library));
-  const [register] = (await readRegisters(library)).registers;
+  const register = present((await readRegisters(library)).registers[0]);
   expect(register.people.map(({ name }) => name)).toEqual(names);
-  expect(register.actions[0].assignees).toEqual([register.people[0].id]);
+  expect(register.actions[0]?.assignees).toEqual([register.people[0]?.id]);
 });
