@@ -51,7 +51,6 @@ import { useGivenInvite } from './routes/use-given-invite.ts';
 import { useIsJoining } from './routes/use-is-joining.ts';
 import { OtherSaveFailures } from './saving/save-failure.tsx';
 import { useAutomaticBackups } from './saving/use-automatic-backups.ts';
-import { useOwnEntries } from './use-own-entries.ts';
 
 const PALETTE = lazyCode(async () => (await import('./commands/command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
@@ -115,7 +114,6 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const isJoining = useIsJoining(path);
   useEffect(() => (isJoining ? undefined : whenIdle(preload)), [isJoining]);
   useAutomaticBackups();
-  useOwnEntries(path.startsWith(SETTINGS));
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);
   const [pdfWished, setPdfWished] = useState(false);
@@ -190,7 +188,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   });
   useShortcuts(commands);
   useRestoreFocus();
-  useFollowUp(preferences, isJoining);
+  useFollowUp(preferences, isJoining, path.startsWith(SETTINGS));
   useHostEvents(host, commands, toImport);
 
   return (

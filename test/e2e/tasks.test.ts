@@ -194,6 +194,7 @@ test('picking oneself gives a name to somebody who has none', async () => {
 test('"@me" in a meeting that has ended gets the name that is given afterwards', async () => {
   const fresh = await startApp();
   onTestFinished(() => fresh.close());
+  await fresh.context.clock.install();
   const own = await fresh.open();
   await button(/^Start now/, own).click();
   await minutesOf(own).and(own.locator(':focus')).waitFor();
@@ -202,7 +203,9 @@ test('"@me" in a meeting that has ended gets the name that is given afterwards',
   await own.getByText('Saved on this device').waitFor();
   const meeting = own.url();
   await own.goto(`${fresh.url}#/settings`);
-  await own.getByRole('textbox', { name: 'Name', exact: true }).pressSequentially('Fay Moss');
+  await own.getByRole('textbox', { name: 'Name', exact: true }).pressSequentially('Fay');
+  await own.clock.runFor(5_000);
+  await own.keyboard.type(' Moss');
   await own.goto(meeting);
   await minutesOf(own).getByText('Fay Moss').waitFor();
 });

@@ -13,7 +13,7 @@ import { REPORT } from '../routes/paths.ts';
 const NAME_DEBOUNCE = 1_000;
 
 /** For as long as this window is open: reminds of due tasks, gives series documents to meetings that lack one, and keeps the user listed. */
-export function useFollowUp(preferences: PreferencesStore, isJoining: boolean): void {
+export function useFollowUp(preferences: PreferencesStore, isJoining: boolean, isInSettings: boolean): void {
   const current = useServices();
   const toasts = useToasts();
   const services = useEffectEvent(() => current);
@@ -46,6 +46,8 @@ export function useFollowUp(preferences: PreferencesStore, isJoining: boolean): 
   const { name } = current.me;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new name is carried into the meetings anew
   useEffect(() => {
+    // Half a name would stay in past meetings, which take only the first.
+    if (isInSettings) return;
     let stop: Dispose | null = null;
     const timer = setTimeout(() => {
       stop = keepListed(services());
@@ -54,5 +56,5 @@ export function useFollowUp(preferences: PreferencesStore, isJoining: boolean): 
       clearTimeout(timer);
       stop?.();
     };
-  }, [name]);
+  }, [name, isInSettings]);
 }

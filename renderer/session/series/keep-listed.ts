@@ -1,8 +1,9 @@
 // Carries the user's claims and name into the documents that are not open: series, and meetings that are still to come.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import { editPerson } from '../../../shared/doc/commands/people.ts';
+import { editPerson, mergePeople } from '../../../shared/doc/commands/people.ts';
 import { applyClaim } from '../../../shared/doc/people/write-claims.ts';
+import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import {
   claimIn,
   latestClaim,
@@ -10,6 +11,7 @@ import {
   ownPersonId,
   renamed,
 } from '../../../shared/domain/people/claims.ts';
+import { findByName, meansWriter } from '../../../shared/domain/people/person-search.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { isPast, type Registers } from '../../../shared/domain/series/series-registers.ts';
 import { cleanName } from '../identity.ts';
@@ -34,14 +36,7 @@ export async function spreadClaims(
     scopes.set(each.seriesId ?? each.meeting, scope);
     scope.push(each);
   }
-  const own = ownPersonId(user);
-  // A task can be added, and is the user's own, before they have a name.
-  for (const { meeting, kind, people } of cleanName(name) === '' ? [] : registers) {
-    const isNameless = kind === 'tasks' && people.some((person) => person.id === own && person.name === '');
-    if (!isNameless || tried.has(meeting)) continue;
-    tried.add(meeting);
-    await editStored(services)(meeting, (doc) => editPerson(doc, own, { name: cleanName(name) }));
-  }
+  await nameOwnEntries(services, [...series, ...registers], tried);
   for (const rosters of scopes.values()) {
     const latest = latestClaim(rosters, user);
     if (!latest) continue;
@@ -58,6 +53,25 @@ export async function spreadClaims(
       const listing = listingOf(rosters, user, claim);
       await editStored(services)(meeting, (doc) => applyClaim(doc, listing));
     }
+  }
+}
+
+/** Whoever wrote "@me" without a name is listed under that word. Their name replaces it, in past meetings too. */
+async function nameOwnEntries(
+  services: SeriesServices,
+  all: readonly MeetingRegister[],
+  tried: Set<string>,
+): Promise<void> {
+  const [own, name] = [ownPersonId(services.me.user), cleanName(services.me.name)];
+  if (name === '' || meansWriter(name)) return;
+  for (const { meeting, people } of all) {
+    const entry = people.find(({ id }) => id === own);
+    if (!entry || tried.has(meeting) || (entry.name !== '' && !meansWriter(entry.name))) continue;
+    tried.add(meeting);
+    await editStored(services)(meeting, (doc) => {
+      const listed = findByName(readMeeting(doc).people, name);
+      return listed ? mergePeople(doc, own, listed.id) : editPerson(doc, own, { name });
+    });
   }
 }
 

@@ -1,12 +1,12 @@
 import { beforeEach, expect, test } from 'vitest';
-import { readRegisters } from '../../../../../renderer/session/library/read-library.ts';
-import { nameOwnEntries } from '../../../../../renderer/session/meeting/people/name-own-entries.ts';
-import { writeRecord } from '../../../../../shared/doc/record.ts';
-import { ownPersonId } from '../../../../../shared/domain/people/claims.ts';
-import { present } from '../../../../shared/doc/peers.ts';
-import { action, person } from '../../../../shared/publish/sample-record.ts';
-import { startDesk, weekly } from '../../series/desk.ts';
-import { ME, testPage } from '../../test-session.ts';
+import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import { spreadClaims } from '../../../../renderer/session/series/keep-listed.ts';
+import { writeRecord } from '../../../../shared/doc/record.ts';
+import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
+import { present } from '../../../shared/doc/peers.ts';
+import { action, person } from '../../../shared/publish/sample-record.ts';
+import { ME, testPage } from '../test-session.ts';
+import { startDesk, weekly } from './desk.ts';
 
 const OWN = ownPersonId(ME.user);
 
@@ -23,7 +23,7 @@ test.each([
     action('call', 'Call', { assignees: [present(people.at(-1)).id] }),
   ]);
   await library.create((doc) => writeRecord(doc, { ...record, people }));
-  await nameOwnEntries(services, await readRegisters(library));
+  await spreadClaims(services, await readRegisters(library));
   const register = present((await readRegisters(library)).registers[0]);
   expect(register.people.map(({ name }) => name)).toEqual(names);
   expect(register.actions[0]?.assignees).toEqual([register.people[0]?.id]);
