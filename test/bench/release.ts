@@ -9,6 +9,7 @@ const COMMITS = {
   '4f8ff74': '4f8ff74b7c0837321174dc81256fbc817621fec8',
   c126677e: 'c126677eb58fba77c91140971ebdf3501f0a95b0',
   '881e2861': '881e28611e6596dbff0678ac90ec3ff1b1a44bf8',
+  d6bd50ea: 'd6bd50ea93e8027f5dbe47fb470ee688bfed1b7e',
 };
 export type Release = keyof typeof COMMITS;
 
