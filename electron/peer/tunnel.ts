@@ -1,20 +1,29 @@
 // Carries WebSockets to the relay in another desktop app, over hole-punched UDP.
 // page -> gateway (loopback) -> peer-to-peer stream -> the host's relay (loopback)
 
-import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { PeerAddress } from '../../shared/invite/peer-address.ts';
-import { type DhtNode, keyPairOf } from './hyperdht.ts';
+import type { Dialer } from './dialer.ts';
+import { type DhtNode, type DhtServer, keyPairOf } from './hyperdht.ts';
 
 const TOKEN_TIMEOUT_MS = 10_000;
-const SPARE_MS = 60_000;
+const ANSWER_TIMEOUT_MS = 5_000;
+/** The most that is buffered from either side before the two are connected. */
+const MAX_EARLY_BYTES = 64 * 1024;
+/** Both values are from RFC 6455. */
+const WEBSOCKET_GUID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
+const CLOSE_FRAME = Buffer.from([0x88, 0]);
+const UPGRADE = 'Connection: Upgrade\r\nUpgrade: websocket';
+const END_OF_HEAD = '\r\n\r\n';
 const GATEWAY_PATH = /^\/([0-9a-f]{32})\/([0-9a-f]{64})\/([0-9a-f]{32})\/(signal|sync)$/;
 
 export interface HostedRelay extends PeerAddress {
   readonly port: number;
+  announce(node: DhtNode): DhtServer;
 }
 
 /** An error is always followed by `close`. */
@@ -35,11 +44,11 @@ function connectLocally(port: number): Duplex {
   return connect({ host: '127.0.0.1', port, noDelay: true });
 }
 
-/** Announces the relay on the network. The same seed always gives the same address. */
-export function exposeRelay(node: DhtNode, seed: Buffer, port: number): HostedRelay {
+/** The same seed always gives the same address. */
+export function exposeRelay(seed: Buffer, port: number): HostedRelay {
   const keyPair = keyPairOf(seed);
   const token = createHmac('sha256', seed).update('quorum/peer/token').digest().subarray(0, 16);
-  const server = node.createServer((stream) => {
+  const accept = (stream: Duplex): void => {
     const timer = setTimeout(() => stream.destroy(), TOKEN_TIMEOUT_MS);
     stream.on('error', ignore).once('data', (given: Buffer) => {
       clearTimeout(timer);
@@ -51,64 +60,75 @@ export function exposeRelay(node: DhtNode, seed: Buffer, port: number): HostedRe
         splice(stream, relay);
       });
     });
-  });
-  // Not awaited: a computer that is offline keeps its address, and is announced when it comes online.
-  server.listen(keyPair).catch(console.error);
-  return { key: keyPair.publicKey.toString('hex'), token: token.toString('hex'), port };
+  };
+  const announce = (node: DhtNode): DhtServer => {
+    const server = node.createServer(accept);
+    server.listen(keyPair).catch(console.error);
+    return server;
+  };
+  return { key: keyPair.publicKey.toString('hex'), token: token.toString('hex'), port, announce };
+}
+
+/**
+ * Accepts the page's WebSocket at once, and returns a function that connects it to a relay later. Chromium makes one
+ * handshake with an address at a time and slows down after failures, so an absent computer would hold up all the others.
+ */
+function park(socket: Duplex, route: string, nonce: string): (relay: Duplex) => void {
+  const accept = createHash('sha1').update(`${nonce}${WEBSOCKET_GUID}`).digest('base64');
+  socket.write(
+    `HTTP/1.1 101 Switching Protocols\r\n${UPGRADE}\r\nSec-WebSocket-Accept: ${accept}${END_OF_HEAD}`,
+  );
+  let early = Buffer.alloc(0);
+  const hangUp = (): void => void socket.destroy();
+  const hold = (chunk: Buffer): void => {
+    early = Buffer.concat([early, chunk]);
+    if (chunk[0] === CLOSE_FRAME[0] || early.length > MAX_EARLY_BYTES) socket.end(CLOSE_FRAME, hangUp);
+  };
+  socket.on('data', hold).on('end', hangUp);
+
+  return (relay) => {
+    const timer = setTimeout(hangUp, ANSWER_TIMEOUT_MS);
+    let answer = Buffer.alloc(0);
+    const readHead = (chunk: Buffer): void => {
+      answer = Buffer.concat([answer, chunk]);
+      const end = answer.indexOf(END_OF_HEAD);
+      if (end < 0 && answer.length < MAX_EARLY_BYTES) return;
+      if (end < 0 || answer.indexOf('HTTP/1.1 101 ') !== 0) return void hangUp();
+      const first = answer.subarray(end + END_OF_HEAD.length);
+      // The page's own watchdog starts with the relay's first message.
+      if (first.length > 0) clearTimeout(timer);
+      else relay.once('data', () => clearTimeout(timer));
+      socket.write(first);
+      if (early.length > 0) relay.write(early);
+      socket.off('data', hold).off('end', hangUp);
+      relay.off('data', readHead);
+      splice(socket, relay);
+    };
+    socket.on('close', () => relay.destroy());
+    relay.on('error', ignore).on('close', hangUp).on('data', readHead);
+    const headers = `Host: peer\r\n${UPGRADE}\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${nonce}`;
+    relay.write(Buffer.from(`GET /${route} HTTP/1.1\r\n${headers}${END_OF_HEAD}`));
+  };
 }
 
 /** Resolves with its base URL, which holds a secret so that web pages and other users on this computer cannot use it. */
-export async function startGateway(node: DhtNode, own: HostedRelay | null): Promise<string> {
+export async function startGateway(dialer: Dialer, own: HostedRelay | null): Promise<string> {
   const secret = randomBytes(16).toString('hex');
-  /** Hole punching can outlast a client's patience. The attempt then goes on, and its next try takes it over. */
-  const attempts = new Map<string, Promise<Duplex | null>>();
-
-  const dial = (path: string, { key, token }: PeerAddress): Promise<Duplex | null> => {
-    const stream = node.connect(Buffer.from(key, 'hex')).on('error', ignore);
-    stream.write(Buffer.from(token, 'hex'));
-    const attempt = new Promise<Duplex | null>((resolve) => {
-      const isUnclaimed = (): boolean => attempts.get(path) === attempt;
-      setTimeout(() => isUnclaimed() && stream.destroy(), SPARE_MS);
-      stream.once('open', () => resolve(stream));
-      stream.once('close', () => {
-        if (isUnclaimed()) attempts.delete(path);
-        resolve(null);
-      });
+  const upgrade = ({ url = '', headers }: IncomingMessage, socket: Duplex): void => {
+    socket.on('error', ignore);
+    const [, given, key = '', token = '', route = ''] = GATEWAY_PATH.exec(url) ?? [];
+    if (given !== secret) return void socket.destroy();
+    const connectTo = park(socket, route, String(headers['sec-websocket-key']));
+    if (own?.key === key) return void connectTo(connectLocally(own.port));
+    const cancel = dialer.request(key, route === 'sync', (stream) => {
+      stream.write(Buffer.from(token, 'hex'));
+      connectTo(stream);
     });
-    attempts.set(path, attempt);
-    return attempt;
-  };
-
-  const claim = async (path: string, address: PeerAddress, socket: Duplex): Promise<Duplex | null> => {
-    if (own?.key === address.key) return connectLocally(own.port);
-    const attempt = attempts.get(path) ?? dial(path, address);
-    const stream = await attempt;
-    if (stream === null || !socket.readable) return null;
-    if (attempts.get(path) !== attempt) return claim(path, address, socket);
-    attempts.delete(path);
-    return stream;
-  };
-
-  const upgrade = async ({ url = '', headers }: IncomingMessage, socket: Duplex): Promise<void> => {
-    // Flowing, so that a hang-up is noticed. A client sends nothing before the handshake is answered.
-    socket.on('error', ignore).resume();
-    const [, given, key = '', token = '', route] = GATEWAY_PATH.exec(url) ?? [];
-    const stream = given === secret ? await claim(url, { key, token }, socket) : null;
-    if (stream === null) return void socket.destroy();
-    const request = [
-      `GET /${route} HTTP/1.1`,
-      'Host: peer',
-      'Connection: Upgrade',
-      'Upgrade: websocket',
-      'Sec-WebSocket-Version: 13',
-      `Sec-WebSocket-Key: ${headers['sec-websocket-key']}`,
-    ];
-    stream.write(Buffer.from(`${request.join('\r\n')}\r\n\r\n`));
-    splice(socket, stream);
+    socket.on('close', cancel);
   };
 
   const server = createServer((_, response) => response.writeHead(404).end());
-  server.on('upgrade', (request, socket) => void upgrade(request, socket).catch(() => socket.destroy()));
+  server.on('upgrade', upgrade);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return `ws://127.0.0.1:${(server.address() as AddressInfo).port}/${secret}/`;
 }

@@ -21,6 +21,8 @@ export interface Child<Report> {
   readonly ready: Promise<Result<Report, { readonly portTaken: boolean; readonly reason: string }>>;
   /** Resolves when it has ended, for whatever reason. */
   readonly ended: Promise<unknown>;
+  /** The last report, from a process that goes on reporting. */
+  latest?(): Report | undefined;
   stop(): void;
 }
 
@@ -47,7 +49,7 @@ type Answer = Promise<Result<LanState, IpcError>>;
 export interface LanService {
   /** Remembered for the next start of the app, if it succeeds. */
   set(change: Partial<Hosting>): Answer;
-  /** Starts what should be running, and notices new addresses. To be called at launch and every few seconds. */
+  /** Starts what should be running, and notices new addresses and reports. To be called at launch and every few seconds. */
   refresh(): Answer;
   /** For quitting: the settings stay. */
   close(): void;
@@ -89,7 +91,7 @@ export function createLanHost(effects: LanEffects): LanService {
   const state = (): LanState => {
     const port = relay.running?.key === '::' ? relay.running.report?.listening : undefined;
     const storeId = relay.running?.report?.storeId;
-    const peer = tunnel.running?.report;
+    const peer = tunnel.running?.child.latest?.() ?? tunnel.running?.report;
     return {
       running: port !== undefined,
       addresses: port ? addressesAt(effects, port) : [],

@@ -1,4 +1,4 @@
-// Starts the built relay and the peer-to-peer tunnel as processes of their own, and reads the line that each reports.
+// Starts the built relay and the peer-to-peer tunnel as processes of their own, and reads the lines that each reports.
 
 import { join } from 'node:path';
 import type { UtilityProcess } from 'electron';
@@ -49,6 +49,7 @@ export function hostingProcesses(
 
 function supervise<T>(child: Process): Child<T> {
   let errors = '';
+  let latest: T | undefined;
   child.stderr?.on('data', (chunk) => {
     errors = `${errors}${String(chunk)}`.slice(-500);
   });
@@ -60,11 +61,13 @@ function supervise<T>(child: Process): Child<T> {
     }, START_MS);
     let output = '';
     child.stdout?.on('data', (chunk) => {
-      output += String(chunk);
-      const line = /^\{.*\}$/m.exec(output)?.[0];
+      const lines = `${output}${String(chunk)}`.split(/\r?\n/);
+      output = lines.pop() ?? '';
+      const line = lines.findLast((each) => /^\{.*\}$/.test(each));
       if (line === undefined) return;
       clearTimeout(late);
-      resolve(ok(JSON.parse(line)));
+      latest = JSON.parse(line) as T;
+      resolve(ok(latest));
     });
     void ended.then((code) => {
       clearTimeout(late);
@@ -76,5 +79,5 @@ function supervise<T>(child: Process): Child<T> {
       );
     });
   });
-  return { ready, ended, stop: () => child.kill() };
+  return { ready, ended, latest: () => latest, stop: () => child.kill() };
 }

@@ -1,6 +1,6 @@
 // Opens the WebSockets of both transports, through the peer-to-peer tunnel where an address needs it.
 
-import { throughGateway } from '../../shared/invite/peer-address.ts';
+import { isPeerAddress, throughGateway } from '../../shared/invite/peer-address.ts';
 
 let peerGateway: string | null = null;
 
@@ -14,8 +14,9 @@ export function isOffline(): boolean {
   return navigator.onLine === false;
 }
 
-/** `null` where the browser forbids it: a `ws:` address on an HTTPS page. */
+/** `null` for a peer address without a gateway, and where the browser forbids it: a `ws:` address on an HTTPS page. */
 export function tryWebSocket(url: string): WebSocket | null {
+  if (peerGateway === null && isPeerAddress(url)) return null;
   try {
     return new WebSocket(peerGateway === null ? url : throughGateway(url, peerGateway));
   } catch (error) {

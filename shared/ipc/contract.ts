@@ -87,7 +87,19 @@ export interface PeerState {
   readonly gateway: string;
   /** This computer's own peer address; `null` for a guest. */
   readonly address: string | null;
+  readonly network?: PeerNetworkState;
+  /** Why computers that the page waits for are not reached, by their public key. */
+  readonly failures?: Readonly<Record<string, DialFailure>>;
 }
+
+/**
+ * `offline`: the peer-to-peer network has stopped answering. `blocked`: it has never answered on this local network.
+ * `unannounced`: it answers, but others cannot look this computer up.
+ */
+export type PeerNetworkState = 'connecting' | 'online' | 'offline' | 'blocked' | 'unannounced';
+
+/** `no-route`: the other computer answers through the network, but hole punching fails. */
+export type DialFailure = 'absent' | 'no-route';
 
 export type SaveOutcome = 'saved' | 'cancelled';
 

@@ -1,6 +1,7 @@
 // One WebSocket to a relay: handshake, framing, a watchdog for silence, and reconnection with jittered backoff.
 
 import { exponentialBackoff } from '../base/backoff.ts';
+import { isPeerAddress, PEER_WAIT_MS } from '../invite/peer-address.ts';
 import { decode, encode } from './codec.ts';
 import { createReassembler, toFrames } from './frames.ts';
 import { CLIENT_MESSAGE, type ClientMessage, SERVER_MESSAGE, type ServerMessage } from './messages.ts';
@@ -99,12 +100,15 @@ export function connect(
 
   const timeoutMs = (): number => {
     if (greeted) return MISSED_HEARTBEATS * (alert ? ALERT_HEARTBEAT_MS : heartbeatMs);
+    if (isPeerAddress(address)) return PEER_WAIT_MS;
     return isEager() ? eagerConnectMs : CONNECT_TIMEOUT_MS;
   };
 
   /** Counts ticks and not time, so that a page which was frozen does not blame the line. */
   const tick = (): void => {
     silentMs += TICK_MS;
+    // Waiting at the gateway is backoff enough.
+    if (silentMs >= PEER_WAIT_MS) failures = 0;
     if (silentMs >= timeoutMs()) drop('unreachable');
     else schedule(tick, TICK_MS);
   };

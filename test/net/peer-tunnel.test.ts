@@ -2,9 +2,11 @@
 import { expect } from 'vitest';
 import { throughGateway } from '../../shared/invite/peer-address.ts';
 import { removeTemporaryDatabases, temporaryDatabase } from '../relay/support/temporary.ts';
+import { HANG_MS } from './app/until.ts';
 import { FULL, labTest } from './lab/available.ts';
 import { type Computer, openLab } from './lab/lab.ts';
 import type { NatKind } from './lab/router.ts';
+import { openPair } from './peer/pair.ts';
 import { runOn, startTestnet } from './peer/programs.ts';
 
 const PEER = 'dist/electron/peer.js';
@@ -39,6 +41,23 @@ for (const nat of GUEST_NATS) {
     },
   );
 }
+
+// peer-recovery.test.ts has the other kinds of outage.
+labTest(
+  'a host knows that it was dropped, and is found again behind new mappings',
+  180_000,
+  async ({ onTestFinished }) => {
+    const { lab, host, inStep } = await openPair('internet');
+    onTestFinished(() => lab.close().then(removeTemporaryDatabases));
+    const network = (): unknown => host.state()?.network;
+    await inStep();
+    await lab.router.set({ down: [1] });
+    await expect.poll(network, { timeout: HANG_MS }).toBe('offline');
+    await lab.router.set({ down: [], nats: { 1: 'cone' } });
+    await inStep();
+    await expect.poll(network, { timeout: HANG_MS }).toBe('online');
+  },
+);
 
 labTest(
   'without bootstrap nodes it exits, and does not fall back to the public network',

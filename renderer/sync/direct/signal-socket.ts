@@ -3,6 +3,7 @@
 
 import { exponentialBackoff } from '../../../shared/base/backoff.ts';
 import { debounce } from '../../../shared/base/debounce.ts';
+import { isPeerAddress, PEER_WAIT_MS } from '../../../shared/invite/peer-address.ts';
 import { isClosing, OFFLINE_RETRY_MS } from '../../../shared/relay/connection.ts';
 import { isOffline, tryWebSocket } from '../open-socket.ts';
 import type { RelayView } from '../transport.ts';
@@ -73,12 +74,16 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
     setView(refusal ?? (failures > 1 ? 'down' : 'trying'));
   }
 
+  function timeoutMs(): number {
+    if (view.state !== 'up' && isPeerAddress(url)) return socket ? PEER_WAIT_MS : TICK_MS;
+    return isOpen || failures < THROTTLED.failures ? TIMEOUT_MS : THROTTLED.timeoutMs;
+  }
+
   /** Counts ticks and not time, so that a page which was frozen does not blame the line. */
   function tick(): void {
-    const timeoutMs = isOpen || failures < THROTTLED.failures ? TIMEOUT_MS : THROTTLED.timeoutMs;
     silentMs += TICK_MS;
     if (silentMs === PING_AFTER_MS) send({ type: 'ping' });
-    if (silentMs < timeoutMs) tickLater();
+    if (silentMs < timeoutMs()) tickLater();
     else drop();
   }
 

@@ -20,6 +20,9 @@ import { type Conditions, type Router, startRouter } from './router.ts';
 /** More than any scenario needs; two cores cannot carry more browsers. */
 const MOST_COMPUTERS = 12;
 
+/** Numbers the namespaces and devices of this process, so that it can have several laboratories at once. */
+let nextSlot = 0;
+
 export const PERFECT: Omit<Conditions, 'addresses'> = {
   delayMs: 0,
   jitterMs: 0,
@@ -58,8 +61,10 @@ export async function openLab(count: number, seed = 1): Promise<Lab> {
   removeStaleNamespaces();
   const folder = mkdtempSync(join(tmpdir(), 'quorum-lab-'));
   const numbers = Array.from({ length: count }, (_, number) => number);
+  const firstSlot = nextSlot;
+  nextSlot += count;
   const removeAll = (): void => {
-    for (const number of numbers) removeNamespace(namespaceName(number));
+    for (const number of numbers) removeNamespace(namespaceName(firstSlot + number));
     rmSync(folder, { recursive: true, force: true });
   };
   process.once('exit', removeAll);
@@ -70,9 +75,13 @@ export async function openLab(count: number, seed = 1): Promise<Lab> {
     removeAll();
   };
   try {
-    router = await startRouter(numbers.map(deviceName), seed);
+    router = await startRouter(
+      numbers.map((number) => deviceName(firstSlot + number)),
+      seed,
+    );
     const computers: Computer[] = [];
-    for (const number of numbers) computers.push(await addComputer(number, router, folder));
+    for (const number of numbers)
+      computers.push(await addComputer(number, firstSlot + number, router, folder));
     return { computers, router, close };
   } catch (error) {
     await close();
@@ -80,9 +89,9 @@ export async function openLab(count: number, seed = 1): Promise<Lab> {
   }
 }
 
-async function addComputer(number: number, router: Router, folder: string): Promise<Computer> {
-  const namespace = namespaceName(number);
-  const device = deviceName(number);
+async function addComputer(number: number, slot: number, router: Router, folder: string): Promise<Computer> {
+  const namespace = namespaceName(slot);
+  const device = deviceName(slot);
   const inside = (...args: readonly string[]) => ip('-n', namespace, ...args);
   let address = `10.77.${number}.2`;
   const setAdapter = async (state: 'up' | 'down'): Promise<void> => {
