@@ -57,7 +57,7 @@ async function start(root: Root): Promise<void> {
   const name = host.backupFolder ? libraryName() : DATABASE_NAME;
   const library = await openLibrary({ name, preload: place?.id, vault, newId, now });
   guardWindow(host, library.failures);
-  const put = (key: string, value: unknown) =>
+  const put: typeof library.settings.put = (key, value) =>
     library.failures.attempt(() => library.settings.put(key, value));
   const [preferences, identity] = await Promise.all([
     loadPreferences({ ...library.settings, put }, console.error),

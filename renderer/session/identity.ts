@@ -11,22 +11,10 @@ export interface Identity {
 }
 
 export const MAX_NAME = 120;
-const KEY = 'identity';
 
 /** The same for all windows, also when two start for the first time at once. */
 export async function loadIdentity(settings: Pick<Settings, 'update'>, newId: NewId): Promise<Identity> {
-  return settings.update(KEY, (kept) => readIdentity(kept) ?? { user: newId(), device: newId() });
-}
-
-function readIdentity(kept: unknown): Identity | null {
-  if (typeof kept !== 'object' || kept === null) return null;
-  const { user, device }: Partial<Record<string, unknown>> = { ...kept };
-  return isId(user) && isId(device) ? { user, device } : null;
-}
-
-/** What `newId` gives, and nothing that could stand for something else in a list or an attribute. */
-export function isId(value: unknown): value is string {
-  return typeof value === 'string' && /^[A-Za-z0-9_-]{1,64}$/.test(value);
+  return settings.update('identity', ({ user = newId(), device = newId() }) => ({ user, device }));
 }
 
 /** One line of readable letters: no controls, no marks that turn the text around them. */

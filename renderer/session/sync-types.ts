@@ -6,49 +6,12 @@ import type { Replaced } from '../../shared/doc/replaced-values.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { PeerColour } from '../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import type { Invite, MemberRole, RoomAccess } from '../../shared/invite/invite.ts';
+import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
+import type { Room } from '../../shared/settings/sharing.ts';
 import type { Member } from '../sync/relay/records.ts';
 import type { BanReason, SignallingState } from '../sync/transport.ts';
 
-/** Device scope: which room this copy of the meeting is in. */
-export interface Room {
-  readonly invite: Invite;
-  readonly joinedAt: Instant;
-  /** The user chose to work offline. */
-  readonly offline: boolean;
-  /** The meeting came here by an invite. */
-  readonly guest?: true;
-  /** Devices that have joined, as the relays list them. */
-  readonly members?: readonly Member[];
-  /** The key under which this device is listed. */
-  readonly self?: string;
-  /** Access is over: this device was removed, its link was reset before it joined, or the owner stopped sharing. */
-  readonly ended?: 'removed' | 'expired' | 'deleted';
-  /** The key rotations that closed the earlier rooms of the meeting and of its series, in base64url. Releases store these names. */
-  readonly seals?: readonly string[];
-  readonly seriesSeals?: readonly string[];
-  /** It was in a series whose link stopped working for this device. It comes back with a new link. */
-  readonly lostSeries?: true | undefined;
-  /** Its rooms from before that can no longer be erased. */
-  readonly wasHandedOver?: true;
-  /** Somebody else gave this device another role. Until the user has read that. */
-  readonly newRole?: MemberRole | 'owner' | 'none' | undefined;
-  /** Some members are in another room, after rival key rotations. Until the user has read that, or the links are reset. */
-  readonly isSplit?: true | undefined;
-  /** Names the rival rotation that was last reported, until a link leads to another room. */
-  readonly rival?: string;
-  /** This device became a viewer while it had changes that nobody else has. */
-  readonly hasUnsendable?: true | undefined;
-  /** The keys of a series link that was shown. The series is shared once the link is copied or used. */
-  readonly offered?: RoomAccess | undefined;
-  /** Keys of the members who are still to be sent the series. */
-  readonly toGrant?: readonly string[] | undefined;
-  readonly relaysRevision?: number;
-  /** The address at which this device last read the log. The first release's relay keeps none. */
-  readonly logRelay?: string;
-}
-
-export type { BanReason, Member };
+export type { BanReason, Member, Room };
 
 /** Any change of access gives new keys to all who stay, so earlier links stop working. An empty one does only that. */
 export interface AccessChange {

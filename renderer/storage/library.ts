@@ -55,7 +55,7 @@ export interface Library extends Deletions {
   read(id: MeetingId): Promise<MeetingRecord>;
   /** The same meeting as a draft that has not run. Throws, with a reason for the user, where a copy would hold less. */
   duplicate(id: MeetingId): Promise<MeetingId>;
-  /** For good, with what this computer knows of its room. */
+  /** Deletes a meeting or series for good, with the settings that it owns. */
   purge(id: MeetingId): Promise<void>;
   /** `kept` is its document from an earlier opening, which is used again where that is safe. */
   open(id: MeetingId, how?: OpenMode, kept?: Y.Doc): Promise<Result<StoredMeeting, OpenError>>;

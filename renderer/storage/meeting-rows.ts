@@ -5,29 +5,25 @@ import type { Table } from 'dexie';
 import * as Y from 'yjs';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { readSetting } from '../../shared/settings/settings.ts';
+import type { RoomMemory } from '../../shared/settings/sharing.ts';
 import { forgetEntries } from './kept-entries.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { deleteDerived, derive, derivedTables, putDerived } from './lists/derived.ts';
+import { purgeSettings } from './settings.ts';
 
 /** How the settings about rooms begin. */
 export const ROOMS = 'room:';
-/** Prefix of the settings that say how far a meeting is synced with each relay. */
-export const CHECKPOINTS = 'checkpoints:';
-
-/** The setting with the addresses at which this computer last hosted. */
-export const HOSTED_AT = 'hosting.addresses';
-/** The setting with restored meetings that this computer is yet to host: their earlier addresses, by id. */
-export const TO_HOST = 'hosting.restored';
 
 /** The setting that says which room this computer's copy of a meeting is in. */
-export function roomKey(id: MeetingId): string {
+export function roomKey(id: MeetingId): `room:${string}` {
   return `${ROOMS}${id}`;
 }
 
 export interface Joining {
   readonly title: string;
   /** Gives what is to be kept of its room, from what is kept now; `had`: something of the meeting is here. */
-  readonly room: (kept: unknown, had: boolean) => unknown;
+  readonly room: (kept: RoomMemory, had: boolean) => RoomMemory;
   readonly now: Instant;
 }
 
@@ -49,7 +45,7 @@ export function joinMeeting(db: LibraryDb, id: MeetingId, { title, room, now }: 
     ]);
     const had = written.some((row) => row !== undefined);
     // First, as it may throw: what is written beside it would be left without anybody waiting for it.
-    const value = room(db.vault.open(key, kept?.value), had);
+    const value = room(readSetting(key, db.vault.open(key, kept?.value)), had);
     const fresh = { id, createdAt: now, invitedAs: title };
     await Promise.all([
       db.meetings.put({ ...fresh, ...known, deletedAt: null }),
@@ -74,16 +70,7 @@ export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> 
     await versions.delete();
     await damaged.where('meeting').equals(id).delete();
     await brought.where('[meeting+sha256]').between([id, ''], [id, '\uffff']).delete();
-    await Promise.all([
-      deleteDerived(db, id),
-      meetings.delete(id),
-      settings.bulkDelete([roomKey(id), purgeKey(id), CHECKPOINTS + id]),
-    ]);
+    await Promise.all([deleteDerived(db, id), meetings.delete(id), purgeSettings(db, id)]);
   });
   forgetEntries(id);
-}
-
-/** The setting that says which of a meeting's deletions are next to be purged. */
-export function purgeKey(id: MeetingId): string {
-  return `purge.${id}`;
 }

@@ -1,39 +1,51 @@
 import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
+import type { MeetingId } from '../../shared/domain/ids.ts';
+import {
+  OWNED_KEYS,
+  readSetting,
+  type SettingKey,
+  type SettingValue,
+} from '../../shared/settings/settings.ts';
 import type { LibraryDb } from './library-db.ts';
 import { watchRows } from './watch-rows.ts';
 
-/** Kept on this device, not synced. Values are whatever structured clone can carry; readers check what they get. */
+/** The settings of this device, which are not synced. `shared/settings/settings.ts` declares them. */
 export interface Settings {
-  get(key: string): Promise<unknown>;
-  put(key: string, value: unknown): Promise<void>;
-  /** Reads, changes and writes as one: two windows that do so at once both count. Gives what was written. */
-  update<T>(key: string, change: (value: unknown) => T): Promise<T>;
+  get<K extends SettingKey>(key: K): Promise<SettingValue<K>>;
+  put<K extends SettingKey>(key: K, value: SettingValue<K>): Promise<void>;
+  /** Reads, changes and writes in one transaction, so that no other window's change is lost. Returns the new value. */
+  update<K extends SettingKey, T extends SettingValue<K>>(
+    key: K,
+    change: (value: SettingValue<K>) => T,
+  ): Promise<T>;
   /** Calls with the value now and after each change, in every window. */
-  watch(key: string, onChange: (value: unknown) => void): Dispose;
-  /** The same for all keys with a prefix, by the rest of the key. Unchanged values keep their identity. */
-  watchAll(prefix: string, onChange: (values: ReadonlyMap<string, unknown>) => void): Dispose;
-  getAll(prefix: string): Promise<ReadonlyMap<string, unknown>>;
+  watch<K extends SettingKey>(key: K, onChange: (value: SettingValue<K>) => void): Dispose;
+  /** Watches all stored settings with a prefix. Unchanged values keep their identity. */
+  watchAll<P extends SettingKey | 'secret:'>(prefix: P, onChange: (values: BySuffix<P>) => void): Dispose;
+  getAll<P extends SettingKey>(prefix: P): Promise<BySuffix<P>>;
 }
 
+type BySuffix<P> = ReadonlyMap<string, P extends SettingKey ? SettingValue<P> : unknown>;
+
 export function createSettings(db: LibraryDb): Settings {
-  const get = async (key: string): Promise<unknown> =>
-    db.vault.open(key, (await db.settings.get(key))?.value);
-  const getAll = async (prefix: string): Promise<ReadonlyMap<string, unknown>> => {
+  const open = <T>(key: string, stored: unknown): T =>
+    readSetting(key as SettingKey, db.vault.open(key, stored)) as T;
+  const get: Settings['get'] = async (key) => open(key, (await db.settings.get(key))?.value);
+  const getAll = async <P extends string>(prefix: P): Promise<BySuffix<P>> => {
     const rows = await db.settings.where('key').startsWith(prefix).toArray();
-    return new Map(rows.map(({ key, value }) => [key.slice(prefix.length), db.vault.open(key, value)]));
+    return new Map(rows.map(({ key, value }) => [key.slice(prefix.length), open(key, value)]));
   };
   return {
     get,
     getAll,
     watchAll: (prefix, onChange) => {
-      let held: ReadonlyMap<string, unknown> = new Map();
-      const read = async (changed: string[] | null): Promise<ReadonlyMap<string, unknown>> => {
+      let held: BySuffix<typeof prefix> = new Map();
+      const read = async (changed: string[] | null): Promise<typeof held> => {
         const next = new Map(changed ? held : await getAll(prefix));
         const rows = changed ? await db.settings.bulkGet(changed) : [];
         for (const key of changed ?? []) next.delete(key.slice(prefix.length));
-        for (const row of rows)
-          if (row) next.set(row.key.slice(prefix.length), db.vault.open(row.key, row.value));
+        for (const row of rows) if (row) next.set(row.key.slice(prefix.length), open(row.key, row.value));
         held = next;
         return next;
       };
@@ -53,6 +65,14 @@ export function createSettings(db: LibraryDb): Settings {
       return () => subscription.unsubscribe();
     },
   };
+}
+
+/** Deletes the settings that a meeting or a series owns. */
+export async function purgeSettings({ settings }: LibraryDb, id: MeetingId): Promise<void> {
+  for (const key of OWNED_KEYS) {
+    if (key.endsWith('*')) await settings.delete(key.slice(0, -1) + id);
+    else await settings.update(key, ({ value }) => id in Object(value) && delete Object(value)[id]);
+  }
 }
 
 const asked = new WeakSet<LibraryDb>();

@@ -2,7 +2,6 @@
 import type { Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
-import { CHECKPOINTS } from '../../renderer/storage/meeting-rows.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';
 import { occurrenceId } from '../../shared/domain/series/next-id.ts';
 import type { CalendarDate } from '../../shared/domain/time.ts';
@@ -48,7 +47,7 @@ async function measure(weeks: number): Promise<number> {
     await press(page, 'Share all');
     await until('every meeting is on the relay', PATIENCE_MS, async () => {
       await page.waitForTimeout(1_000);
-      return (await page.evaluate(countSettings, CHECKPOINTS)) >= weeks;
+      return (await page.evaluate(countSettings, 'checkpoints:')) >= weeks;
     });
     await press(page, 'Remove Ben');
     await press(page, 'Remove');

@@ -5,28 +5,24 @@ import { useLocation } from 'wouter';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
-import { REPLACEMENTS, replacementsIn } from '../../session/access/lost-keys.ts';
-import { isOwned, PERSONAL, personalIn } from '../../session/access/personal/personal-state.ts';
-import { CHANGES, changesIn } from '../../session/access/stored-changes.ts';
-import { useSetting } from '../../session/access/use-setting.ts';
+import { isOwned } from '../../session/access/personal/personal-state.ts';
 import { updateMemory } from '../../session/library/rooms/shared-meetings.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { useSetting } from '../../session/library/use-setting.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { DEVICES } from '../routes/paths.ts';
 
-const OFFER_CLOSED = 'personal.offerClosed';
-
 export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[] }): ReactNode {
   const { library } = useServices();
   const { settings } = library;
   const memoryOf = useSharingStates();
-  const [changes] = useSetting(CHANGES, changesIn);
-  const [replacements] = useSetting(REPLACEMENTS, replacementsIn);
-  const [personal, isKnown] = useSetting(PERSONAL, personalIn);
-  const [isOfferClosed, isOfferKnown] = useSetting(OFFER_CLOSED, Boolean);
+  const [changes] = useSetting('secret:access-changes');
+  const [replacements] = useSetting('secret:replacements');
+  const [personal, isKnown] = useSetting('secret:personal');
+  const [isOfferClosed, isOfferKnown] = useSetting('personal.offerClosed');
   const byName = (): Map<string, MeetingId[]> => new Map();
   const affected = { lostSeries: byName(), isSplit: byName(), newRole: byName() };
   let ownsSeries = false;
@@ -49,8 +45,8 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
       ),
     );
   const markTold = (id: string): Promise<unknown> =>
-    settings.update(REPLACEMENTS, (kept) =>
-      replacementsIn(kept).map((each) => (each.id === id ? { ...each, names: [] } : each)),
+    settings.update('secret:replacements', (kept) =>
+      kept.map((each) => (each.id === id ? { ...each, names: [] } : each)),
     );
   const named = (title: string): string => title || t('common.untitledMeeting');
   return (
@@ -92,7 +88,7 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
         </Notice>
       )}
       {ownsSeries && isKnown && !personal && isOfferKnown && !isOfferClosed && (
-        <Notice isCalm leadsToDevices onClose={() => settings.put(OFFER_CLOSED, true)}>
+        <Notice isCalm leadsToDevices onClose={() => settings.put('personal.offerClosed', true)}>
           {t('share.devices.recovery.offer')}
         </Notice>
       )}
@@ -102,7 +98,7 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
 
 /** For an empty Home, which would look as if adding or recovering the device had failed. */
 export function useArrivalNotice(): ReactNode {
-  const [personal] = useSetting(PERSONAL, personalIn);
+  const [personal] = useSetting('secret:personal');
   return (
     personal &&
     !personal.isShutOut &&

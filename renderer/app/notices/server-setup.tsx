@@ -9,15 +9,12 @@ import { DesktopLink } from '../../features/settings/server-offer.tsx';
 import { ServerForm } from '../../features/share/network/server-form.tsx';
 import { useOwnServer } from '../../features/share/network/use-own-server.ts';
 import { relayName } from '../../platform/relay-places.ts';
-import { useSetting } from '../../session/access/use-setting.ts';
 import { useIsSharingKnown, useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { useSetting } from '../../session/library/use-setting.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
-
-/** The stored address at the time of Not now, so that a token that stops working later is asked for again. */
-const DECLINED = 'server.setupDeclined';
 
 export function ServerSetup(props: {
   readonly preferences: PreferencesStore;
@@ -26,7 +23,7 @@ export function ServerSetup(props: {
   const { settings } = useServices().library;
   const relay = useStore(props.preferences, (chosen) => chosen.relay);
   const { own, ownState } = useOwnServer(relay);
-  const [isDeclined, isKnown] = useSetting(DECLINED, (kept) => kept === relay);
+  const [declined, isKnown] = useSetting('server.setupDeclined');
   const memoryOf = useSharingStates();
   const isSharingKnown = useIsSharingKnown();
   const [isDone, setDone] = useState(false);
@@ -44,7 +41,7 @@ export function ServerSetup(props: {
       </Strip>
     );
   }
-  if (!own || ownState !== 'no-word' || !isKnown || !isSharingKnown || isDeclined) return null;
+  if (!own || ownState !== 'no-word' || !isKnown || !isSharingKnown || declined === relay) return null;
   const isGuest = props.all.some(({ id }) => memoryOf(id).room?.invite.relays.some(isHere));
   if (relay === '' ? isGuest : !isHere(relay)) return null;
   const keep = async (verified: string): Promise<void> => {
@@ -55,7 +52,10 @@ export function ServerSetup(props: {
     <Strip boxed icon={<Server />}>
       <p>{t('settings.server.setup', { server })}</p>
       <ServerForm purpose="connect" suggested={own.relay} wantsToken="only" onServer={keep}>
-        <Button variant="quiet" onPress={() => void settings.put(DECLINED, relay).catch(console.error)}>
+        <Button
+          variant="quiet"
+          onPress={() => void settings.put('server.setupDeclined', relay).catch(console.error)}
+        >
           {t('settings.server.setup.later')}
         </Button>
       </ServerForm>

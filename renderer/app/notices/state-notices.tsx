@@ -4,8 +4,7 @@ import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { PERSONAL, personalIn } from '../../session/access/personal/personal-state.ts';
-import { useSetting } from '../../session/access/use-setting.ts';
+import { useSetting } from '../../session/library/use-setting.ts';
 import {
   useAccess,
   useMeeting,
@@ -33,7 +32,7 @@ export function StateNotices(props: {
   const isDemoted = useStore(sync.room, ({ room }) => room?.newRole === 'view');
   const isSplit = useStore(sync.room, ({ room }) => room?.isSplit);
   const name = useMeeting(({ meta }) => meta.title) || t('common.untitledMeeting');
-  const [personal] = useSetting(PERSONAL, personalIn);
+  const [personal] = useSetting('secret:personal');
   const { drop } = useToasts();
   // An undo that is offered after the meeting was left would reach nothing.
   useEffect(() => () => drop('meeting'), [drop]);

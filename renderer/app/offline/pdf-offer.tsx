@@ -11,8 +11,6 @@ import { Notice } from '../../ui/notices/notice.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { downloadPdfTools, type PdfTools, pdfToolsStore } from './offline-store.ts';
 
-const DECLINED = 'offline.pdfDeclined';
-
 export function PdfOffer() {
   const state = useStore(pdfToolsStore);
   return state === 'unknown' || state === 'cached' ? null : <Offer state={state} />;
@@ -22,14 +20,14 @@ function Offer({ state }: { readonly state: Exclude<PdfTools, 'unknown' | 'cache
   const { settings } = useServices().library;
   const { show } = useToasts();
   const [isHidden, setHidden] = useState(true);
-  useEffect(() => settings.watch(DECLINED, (value) => setHidden(value === true)), [settings]);
+  useEffect(() => settings.watch('offline.pdfDeclined', setHidden), [settings]);
   if (isHidden) return null;
   const accept = async (): Promise<void> => {
     if (await downloadPdfTools()) show({ text: t('publish.offline.done'), tone: 'ok' });
   };
   const decline = (): void => {
     setHidden(true);
-    settings.put(DECLINED, true).catch(console.warn);
+    settings.put('offline.pdfDeclined', true).catch(console.warn);
   };
   return (
     <Notice kind="pdf-offer">

@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { KnownPeople } from '../../../shared/domain/people/known-people.ts';
-import { SAID_NAME } from '../../session/series/keep-listed.ts';
 import { useServices } from '../../session/services.tsx';
 
 /**
@@ -14,14 +13,11 @@ export function useMe(people: KnownPeople): {
   const { library, me, chooseName } = useServices();
   const { settings } = library;
   const [said, setSaid] = useState('');
-  useEffect(
-    () => settings.watch(SAID_NAME, (name) => setSaid(typeof name === 'string' ? name : '')),
-    [settings],
-  );
+  useEffect(() => settings.watch('actions.me', setSaid), [settings]);
   const sayWho = useCallback(
     (name: string) => {
       setSaid(name);
-      settings.put(SAID_NAME, name).catch(console.error);
+      settings.put('actions.me', name).catch(console.error);
       // A label that tells namesakes apart is no name.
       if (me.name === '' && people.keyOfName(name) !== null) chooseName(name);
     },

@@ -6,16 +6,9 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { CalendarStatus } from '../../../shared/ipc/calendar.ts';
 import { sameValue } from '../../../shared/text/flatten.ts';
-import { useSetting } from '../../session/access/use-setting.ts';
+import { useSetting } from '../../session/library/use-setting.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import {
-  EVENT_LINKS,
-  type EventLink,
-  eventOfLink,
-  linkTo,
-  readLinks,
-  saveLink,
-} from '../../session/series/event-links.ts';
+import { type EventLink, eventOfLink, linkTo, saveLink } from '../../session/series/event-links.ts';
 import { startsWithEvent, takeEventTime } from '../../session/series/event-time.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -26,7 +19,7 @@ import { useListing } from './use-listing.ts';
 
 export function EventNotice({ status }: { readonly status: CalendarStatus }): ReactNode {
   const { id } = useOpenMeeting();
-  const [links] = useSetting(EVENT_LINKS, readLinks);
+  const [links] = useSetting('calendar.links');
   const hasBegun = useMeeting(
     ({ run, publications }) => deriveRun(run).phase !== 'before' || publications.length > 0,
   );

@@ -4,13 +4,11 @@ import { ChevronLeft } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
-import { LOST_KEYS, lostKeysIn } from '../../session/access/lost-keys.ts';
 import { shutOut } from '../../session/access/personal/manage-devices.ts';
-import { PERSONAL, personalIn } from '../../session/access/personal/personal-state.ts';
 import { type ExposedLink, exposedLinks, isOwnLink } from '../../session/access/replace-lost-keys.ts';
-import { useSetting } from '../../session/access/use-setting.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { useSetting } from '../../session/library/use-setting.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -32,8 +30,8 @@ export interface DevicesViewProps {
 }
 
 export function DevicesView({ given, settingsHref, onInvite, onEntered }: DevicesViewProps): ReactNode {
-  const [kept] = useSetting(PERSONAL, personalIn);
-  const [lostKeys] = useSetting(LOST_KEYS, lostKeysIn);
+  const [kept] = useSetting('secret:personal');
+  const [lostKeys] = useSetting('secret:lost-keys');
   const memoryOf = useSharingStates();
   const meetings = (useKeptMeetings()?.all ?? []).map((summary) => ({
     ...memoryOf(summary.id),

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
+import type { RoomMemory } from '../../../shared/settings/sharing.ts';
 import { isSameRoom } from '../../session/access/with-invite.ts';
-import { readRoomMemory, roomKey } from '../../session/library/rooms/room-memory.ts';
 import { useServices } from '../../session/services.tsx';
 
 /** What of an invite's meeting is on this computer already. */
@@ -26,7 +26,7 @@ export function useCopyHere(invite: Invite | null): CopyHere {
     let left = false;
     const off = library.watch((list) => {
       const entry = list.find(({ id }) => id === invite.meeting);
-      findCopy(entry, invite, (id) => library.settings.get(roomKey(id))).then(
+      findCopy(entry, invite, (id) => library.settings.get(`room:${id}`)).then(
         (copy) => {
           if (!left) setFound({ of: invite, copy });
         },
@@ -48,11 +48,11 @@ export function useCopyHere(invite: Invite | null): CopyHere {
 async function findCopy(
   entry: { readonly deletedAt: number | null; readonly waiting: boolean } | undefined,
   invite: Invite,
-  kept: (id: MeetingId) => Promise<unknown>,
+  kept: (id: MeetingId) => Promise<RoomMemory>,
 ): Promise<CopyHere> {
   if (!entry) return 'none';
   if (entry.deletedAt !== null) return entry.waiting ? 'none' : 'deleted';
-  const { room } = readRoomMemory(await kept(invite.meeting), invite.meeting);
+  const { room } = await kept(invite.meeting);
   if (!room) return entry.waiting ? 'none' : 'unshared';
   if (isSameRoom(room.invite, invite)) return 'same-room';
   if (room.ended) return entry.waiting ? 'none' : 'unshared';

@@ -8,7 +8,7 @@ import { isLanguage } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { isRedacted } from '../../../shared/publish/export-formats.ts';
+import { FORMAT_IDS, isRedacted } from '../../../shared/publish/export-formats.ts';
 import { hasMinutes } from '../../../shared/publish/publish-options.ts';
 import { seriesWhenRead, useRegisters } from '../../session/library/use-registers.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -107,7 +107,7 @@ function Publish(
     if (await saving.save(...what)) withdrawConfidential();
   };
   const [sending, setSending] = useState<'minutes' | 'chosen' | null>(props.sendsMinutes ? 'minutes' : null);
-  const format = choices.meeting.format ?? 'pdf';
+  const format = FORMAT_IDS.find((id) => id === choices.meeting.format) ?? 'pdf';
   const { paper, clock, dateOrder } = currentRegion();
   const language = displayLanguage();
   const working = useMemo(() => {

@@ -2,11 +2,12 @@ import { useEffect, useMemo, useState } from 'react';
 import { whenSettled } from '../../../shared/base/disposer.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { meetingChoicesKey, seriesChoicesKeys } from '../../session/library/exports/publish-settings.ts';
+import type { SettingKey } from '../../../shared/settings/settings.ts';
+import { type SeriesChoicesKey, seriesChoicesKeys } from '../../session/library/exports/publish-settings.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
-import { type Choices, readChoices } from './choices.ts';
+import type { Choices } from './choices.ts';
 
 export type Choose = <Scope extends keyof Choices>(scope: Scope, change: Choices[Scope]) => void;
 
@@ -16,14 +17,17 @@ export function useChoices(name: string, series: Series | null): readonly [Choic
   const { settings } = useServices().library;
   const { show } = useToasts();
   const [choices, setChoices] = useState<Choices | null>(null);
-  const meetingKey = meetingChoicesKey(id);
+  const meetingKey = `publish.meeting.${id}` as const;
   const listed = JSON.stringify(seriesChoicesKeys(id, name, series));
-  const keys = useMemo((): readonly string[] => JSON.parse(listed), [listed]);
-  const [seriesKey = ''] = keys;
+  const keys = useMemo(
+    (): readonly [SeriesChoicesKey, ...SeriesChoicesKey[]] => JSON.parse(listed),
+    [listed],
+  );
+  const [seriesKey] = keys;
   useEffect(() => {
-    const read = (key: string) => settings.get(key).catch(console.warn);
-    return whenSettled(Promise.all([meetingKey, ...keys].map(read)), ([meeting, ...shared]) =>
-      setChoices(readChoices(shared.find(Boolean), meeting)),
+    const read = <K extends SettingKey>(key: K) => settings.get(key).catch(console.warn);
+    return whenSettled(Promise.all([read(meetingKey), ...keys.map(read)]), ([meeting, ...shared]) =>
+      setChoices({ series: shared.find(Boolean) ?? {}, meeting: meeting ?? {} }),
     );
   }, [settings, keys, meetingKey]);
 
@@ -32,7 +36,7 @@ export function useChoices(name: string, series: Series | null): readonly [Choic
     settings
       .update(scope === 'series' ? seriesKey : meetingKey, (kept) => ({
         ...choices?.[scope],
-        ...readChoices(kept, kept)[scope],
+        ...kept,
         ...change,
       }))
       .catch(() => show({ text: t('publish.optionNotSaved'), tone: 'warn' }));

@@ -15,7 +15,7 @@ import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { ticketSummary, useTickets } from '../../ui/text/tickets.tsx';
 import { type FetchState, LASTING, NOT_FETCHING, type TicketFetcher } from './ticket-fetcher.ts';
-import { type OptIn, optInKey, type TicketSource } from './ticket-source.ts';
+import type { OptIn, TicketSource } from './ticket-source.ts';
 import styles from './tickets.module.css';
 
 interface Props {
@@ -83,7 +83,7 @@ function Controls(
       .then(() => trackers.connections())
       .then(setConnections, (error: unknown) => setFailure(errorText(error)));
   };
-  const optIn = (line: string): Promise<void> => library.settings.put(optInKey(source.scope), line);
+  const optIn = (line: string): Promise<void> => library.settings.put(`fetch-tickets/${source.scope}`, line);
   const start = async (): Promise<void> => {
     await trackers.connect({ tracker: source.line, email: email.trim(), token: token.trim() });
     setToken('');

@@ -22,18 +22,11 @@ export interface TicketSource extends Omit<TicketCache, 'read'> {
   onEdit?(listener: () => void): Dispose;
 }
 
-/** The setting of this device that holds the tracker line for which the user has turned fetching on. */
-export function optInKey(scope: MeetingId): string {
-  return OPT_INS + scope;
-}
-
-export const OPT_INS = 'fetch-tickets/';
-
 /** `on`, `off`, or why fetching has stopped although the user did not turn it off. */
 export type OptIn = 'on' | 'off' | 'changed' | 'series';
 
 /** From the settings of the scope and of the meeting itself. Turning it off stores ''. */
-export function optInOf(line: string, ofScope: unknown, ofMeeting: unknown): OptIn {
+export function optInOf(line: string, ofScope?: string | null, ofMeeting?: string | null): OptIn {
   if (line === '') return 'off';
   if (ofScope) return ofScope === line ? 'on' : 'changed';
   return ofScope !== '' && ofMeeting ? 'series' : 'off';

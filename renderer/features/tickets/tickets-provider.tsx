@@ -13,7 +13,7 @@ import { lazyCode } from '../../ui/lazy-view.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { TicketsContext, TrackerDialogContext } from '../../ui/text/tickets.tsx';
 import { createTicketFetcher, LASTING, type TicketFetcher } from './ticket-fetcher.ts';
-import { OPT_INS, type OptIn, optInOf, type TicketSource } from './ticket-source.ts';
+import { type OptIn, optInOf, type TicketSource } from './ticket-source.ts';
 
 const DIALOG = lazyCode(async () => (await import('./tracker-dialog.tsx')).TrackerDialog);
 
@@ -55,10 +55,10 @@ export function TicketsProvider(props: {
 /** The opt-in holds for this very line: whoever changes address or projects cannot have the user's token read more. */
 function useOptIn({ scope, ownScope = scope, line, mayCache }: TicketSource): OptIn {
   const { host, library } = useServices();
-  const [stored, setStored] = useState<ReadonlyMap<string, unknown>>();
+  const [stored, setStored] = useState<ReadonlyMap<string, string | null>>();
   const mayFetch = Boolean(host.trackers) && mayCache && line !== '';
   useEffect(
-    () => (mayFetch ? library.settings.watchAll(OPT_INS, setStored) : undefined),
+    () => (mayFetch ? library.settings.watchAll('fetch-tickets/', setStored) : undefined),
     [library, mayFetch],
   );
   return mayFetch ? optInOf(line, stored?.get(scope), stored?.get(ownScope)) : 'off';

@@ -2,16 +2,15 @@
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { debounce } from '../../../shared/base/debounce.ts';
+import { readSetting, type SettingKey, type SettingValue } from '../../../shared/settings/settings.ts';
 import { SECRETS } from '../../storage/keys/vault.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 import type { BackgroundContext } from './background-pass.ts';
 import { finishChange } from './change-access.ts';
-import { LOST_KEYS, lostKeysIn, SUCCESSORS, successorsIn } from './lost-keys.ts';
 import type { Job, MeetingWatcher } from './meeting-watcher.ts';
-import { PERSONAL, personalIn, personalRelays } from './personal/personal-state.ts';
+import { personalRelays } from './personal/personal-state.ts';
 import { watchPersonal } from './personal/personal-sync.ts';
 import { exposedLinks, replaceLostKeys } from './replace-lost-keys.ts';
-import { CHANGES, changesIn } from './stored-changes.ts';
 
 /** By the rest of their keys. */
 export type Secrets = ReadonlyMap<string, unknown>;
@@ -25,9 +24,10 @@ export function accessJobs(
   secrets: Secrets,
   revision: string,
 ): Map<string, Job> {
-  const setting = (key: string): unknown => secrets.get(key.slice(SECRETS.length));
+  const setting = <K extends SettingKey>(key: K): SettingValue<K> =>
+    readSetting(key, secrets.get(key.slice(SECRETS.length)));
   const jobs = new Map<string, Job>();
-  const changes = changesIn(setting(CHANGES));
+  const changes = setting('secret:access-changes');
   for (const change of changes)
     jobs.set(bytesToHex(change.seed), {
       relays: change.invite.relays,
@@ -35,10 +35,7 @@ export function accessJobs(
       watch: () => keepTrying(() => finishChange(context.hub, change)),
     });
 
-  const lost = new Set([
-    ...lostKeysIn(setting(LOST_KEYS)),
-    ...Object.keys(successorsIn(setting(SUCCESSORS))),
-  ]);
+  const lost = new Set([...setting('secret:lost-keys'), ...Object.keys(setting('secret:successors'))]);
   for (const link of lost.size > 0 ? exposedLinks(meetings, (key) => lost.has(key)) : [])
     jobs.set(`${link.id} ${bytesToHex(link.room.invite.secret)} ${changes.length} ${lost.size}`, {
       relays: link.room.invite.relays,
@@ -46,7 +43,7 @@ export function accessJobs(
       watch: ({ client }) => keepTrying(() => replaceLostKeys(context, link, client)),
     });
 
-  const personal = personalIn(setting(PERSONAL));
+  const personal = setting('secret:personal');
   if (personal && !personal.isShutOut) {
     const relays = personalRelays(
       personal,

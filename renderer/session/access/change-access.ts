@@ -9,7 +9,7 @@ import { RelayError } from '../../sync/relay/room-admin.ts';
 import type { Me } from '../services.tsx';
 import type { AccessChange, OnProgress, Room } from '../sync-types.ts';
 import { rotateKeys } from './rotate-keys.ts';
-import { forgetChange, readChanges, type StoredChange, storeChange } from './stored-changes.ts';
+import { forgetChange, type StoredChange, storeChange } from './stored-changes.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export async function changeAccess(
@@ -44,7 +44,8 @@ export function finishChange(hub: SyncHub, change: StoredChange, onProgress?: On
   if (onProgress) listeners.push(onProgress);
   const run = async (): Promise<void> => {
     const { settings } = hub.library;
-    if (!(await readChanges(settings)).some(({ seed }) => equalBytes(seed, change.seed))) return;
+    if (!(await settings.get('secret:access-changes')).some(({ seed }) => equalBytes(seed, change.seed)))
+      return;
     const own = await hub.inRoom({ invite: change.invite, self: change.self.key });
     await rotateKeys(own, change, (progress) => listeners.forEach((listener) => void listener(progress)));
     await forgetChange(settings, change);

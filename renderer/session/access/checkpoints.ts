@@ -1,30 +1,12 @@
 // How far a meeting is synced with each relay. A cache: without it the log is read again, and nothing is lost.
 
-import * as v from 'valibot';
+import type { Checkpoint } from '../../../shared/settings/sharing.ts';
 import type { Library } from '../../storage/library.ts';
-import { CHECKPOINTS } from '../../storage/meeting-rows.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
 
-const RUNS = v.pipe(
-  v.array(v.object({ client: v.number(), from: v.number(), to: v.number() })),
-  v.readonly(),
-);
-const CHECKPOINT = v.object({
-  cursor: v.object({ seq: v.number(), hash: v.string() }),
-  coverage: v.object({ runs: RUNS, deletes: RUNS }),
-  /** The relay has all of the local log up to this row. */
-  through: v.number(),
-  erasures: v.optional(v.number()),
-  /** The attachments that the meeting listed then. */
-  files: v.optional(v.array(v.string())),
-  /** The name under which this device is in the log's member list. */
-  registeredAs: v.nullable(v.string()),
-  /** The user who last made sure of being in that list. */
-  registeredBy: v.optional(v.string()),
-});
-export type Checkpoint = v.InferOutput<typeof CHECKPOINT>;
+export type { Checkpoint };
 
 const MAX_CHECKPOINTS = 8;
 
@@ -33,9 +15,8 @@ export async function loadCheckpoint(
   room: Room,
   relay: OnlineRelay,
 ): Promise<Checkpoint | null> {
-  const all = await settings.get(CHECKPOINTS + room.invite.meeting);
-  const kept: unknown = all instanceof Map ? all.get(nameOf(room, relay)) : null;
-  return v.is(CHECKPOINT, kept) ? kept : null;
+  const all = await settings.get(`checkpoints:${room.invite.meeting}`);
+  return all?.get(nameOf(room, relay)) ?? null;
 }
 
 export async function saveCheckpoint(
@@ -45,8 +26,8 @@ export async function saveCheckpoint(
   checkpoint: Checkpoint,
 ): Promise<void> {
   const name = nameOf(room, relay);
-  await settings.update(CHECKPOINTS + room.invite.meeting, (all) => {
-    const others = all instanceof Map ? [...all].filter(([other]) => other !== name) : [];
+  await settings.update(`checkpoints:${room.invite.meeting}`, (all) => {
+    const others = [...(all ?? [])].filter(([other]) => other !== name);
     return new Map([...others.slice(1 - MAX_CHECKPOINTS), [name, checkpoint]]);
   });
 }

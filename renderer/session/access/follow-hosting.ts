@@ -3,15 +3,11 @@
 
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import type { LanState } from '../../../shared/ipc/contract.ts';
-import { HOSTED_AT, TO_HOST } from '../../storage/meeting-rows.ts';
 import { setPeerGateway } from '../../sync/open-socket.ts';
 import { listMeetings } from '../library/read-library.ts';
-import { fieldsOf } from '../library/rooms/read-room.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';
 import type { Services } from '../services.tsx';
 import type { RelayService } from './relay-service.ts';
-
-const addressesOf = (kept: unknown): readonly string[] => (Array.isArray(kept) ? kept : []);
 
 export function followHosting(
   { library, host, now }: Pick<Services, 'library' | 'host' | 'now'>,
@@ -20,14 +16,13 @@ export function followHosting(
   let last = Promise.resolve();
 
   const updateMeetings = async (current: readonly string[]): Promise<void> => {
-    const previous = addressesOf(await library.settings.get(HOSTED_AT));
-    const restored = fieldsOf(await library.settings.get(TO_HOST));
+    const previous = await library.settings.get('hosting.addresses');
+    const restored = await library.settings.get('hosting.restored');
     const hasRestored = Object.keys(restored).length > 0;
     if (current.length === 0 || (previous.join() === current.join() && !hasRestored)) return;
     const kinds = new Map((await listMeetings(library)).map(({ id, kind }) => [id, kind]));
     for (const [id, { room }] of await readMemories(library)) {
-      const moved =
-        room && withNewAddresses(room.invite.relays, addressesOf(restored[id] ?? previous), current);
+      const moved = room && withNewAddresses(room.invite.relays, restored[id] ?? previous, current);
       if (!moved || moved.join() === room.invite.relays.join()) continue;
       const { setRelays } = await import('./manage-access.ts');
       await setRelays(
@@ -38,10 +33,10 @@ export function followHosting(
         kinds.get(id) === 'series' ? 'series' : 'meeting',
       );
     }
-    await library.settings.put(HOSTED_AT, current);
+    await library.settings.put('hosting.addresses', current);
     if (hasRestored)
-      await library.settings.update(TO_HOST, (kept) =>
-        Object.fromEntries(Object.entries(fieldsOf(kept)).filter(([id]) => !(id in restored))),
+      await library.settings.update('hosting.restored', (kept) =>
+        Object.fromEntries(Object.entries(kept).filter(([id]) => !(id in restored))),
       );
   };
 
@@ -53,8 +48,8 @@ export function followHosting(
   if (!lan) return;
   lan.onChange(follow);
   lan.state().then(follow, console.warn);
-  library.settings.watch(TO_HOST, (restored) => {
-    if (Object.keys(fieldsOf(restored)).length > 0) lan.start().then(follow, console.warn);
+  library.settings.watch('hosting.restored', (restored) => {
+    if (Object.keys(restored).length > 0) lan.start().then(follow, console.warn);
   });
 }
 

@@ -10,12 +10,11 @@ import { relayKeysOf } from '../../sync/relay/keys.ts';
 import type { SeriesEntry } from '../../sync/relay/series-entry.ts';
 import { type SeriesLog, validEntries } from '../../sync/relay/series-log.ts';
 import { untilRestored } from '../library/restoring.ts';
-import { NO_ROOM, type RoomMemory, readRoomMemory } from '../library/rooms/room-memory.ts';
+import { NO_ROOM, type RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { BackgroundContext } from './background-pass.ts';
 import { RANKS } from './download-order.ts';
-import { asList, isInSeries, roomOf } from './series-keys.ts';
-import { TAKEN } from './series-link.ts';
+import { isInSeries, roomOf } from './series-keys.ts';
 import type { SyncHub } from './sync-hub.ts';
 import { withInvite } from './with-invite.ts';
 
@@ -48,7 +47,7 @@ export async function joinListed(
   { series, relays, log, isLive }: Listing,
 ): Promise<void> {
   await untilRestored();
-  const taken = new Set(asList(await library.settings.get(TAKEN)));
+  const taken = new Set(await library.settings.get('series.taken'));
   const all = await readMemories(library);
   if (![...all.values()].some(({ room }) => isInSeries(room, series))) return;
   const { owner } = relayKeysOf(series).policy;
@@ -97,7 +96,7 @@ export async function joinListed(
       await updateMemory(library, meeting, (memory) => (isOutdated(memory) ? {} : enter(memory, true)));
     else
       await library.join(meeting, title, (kept, had) => ({
-        ...enter(readRoomMemory(kept, meeting), had),
+        ...enter(kept, had),
         rank: rankOf(meeting),
       }));
   }
@@ -113,6 +112,6 @@ export async function joinListed(
     }
   } finally {
     if (joined.length > 0)
-      await library.settings.update(TAKEN, (kept) => [...new Set([...asList(kept), ...joined])]);
+      await library.settings.update('series.taken', (kept) => [...new Set([...kept, ...joined])]);
   }
 }

@@ -12,7 +12,6 @@ import { appendAll } from '../../sync/relay/rotate-room.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import type { BackgroundContext } from './background-pass.ts';
-import { REPLACEMENTS, replacementsIn } from './lost-keys.ts';
 import { storeChange } from './stored-changes.ts';
 
 export interface ExposedLink {
@@ -69,13 +68,13 @@ export async function replaceLostKeys(
     .map(({ name }) => name);
   // A link of the first release has no owner, so whoever lost the device resets it.
   if (ownerSigner(invite, device) && (own.length > 0 || (invite.owner && names.length > 0))) {
-    if (replacementsIn(await library.settings.get(REPLACEMENTS)).some((each) => each.id === id)) return;
+    if ((await library.settings.get('secret:replacements')).some((each) => each.id === id)) return;
     const self = { key: device.id, user: me().user, name: me().name, role: 'edit' } as const;
     // Derived, so that the owner's devices all make the same rotation.
     const seed = deriveKey(device.seed, `replacement/${id}`);
     if (!(await storeChange(library.settings, { invite, self, seed }))) throw new RelayError('stale-policy');
-    await library.settings.update(REPLACEMENTS, (kept) => [
-      ...replacementsIn(kept).map((each) =>
+    await library.settings.update('secret:replacements', (kept) => [
+      ...kept.map((each) =>
         each.title === title && each.names.join() === names.join() ? { ...each, names: [] } : each,
       ),
       { id, title, names },

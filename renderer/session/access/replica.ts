@@ -16,7 +16,6 @@ import type { Replica } from '../../sync/relay/relay-transport.ts';
 import { openRoomLog } from '../../sync/relay/room-log.ts';
 import { SERVER, type StoreProblem } from '../../sync/transport.ts';
 import { NO_COPY } from '../library/files/files.ts';
-import { readRoomMemory, roomKey } from '../library/rooms/room-memory.ts';
 import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
@@ -163,8 +162,8 @@ export async function openReplica(
         .then(() => applyRoomEnd(hub, room, end))
         .catch(console.warn),
   });
-  const offMemory = library.settings.watch(roomKey(id), (value) => {
-    marks = Object.entries(readRoomMemory(value, id).unsent).filter(([by]) => by !== session?.id);
+  const offMemory = library.settings.watch(`room:${id}`, (value) => {
+    marks = Object.entries(value.unsent).filter(([by]) => by !== session?.id);
   });
   const timer = setInterval(() => {
     blobs.poll();

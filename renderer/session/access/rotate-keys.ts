@@ -22,7 +22,7 @@ import {
 import { listMeetings } from '../library/read-library.ts';
 import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { OnProgress, Room } from '../sync-types.ts';
-import { SUCCESSORS, type Successors, successorsIn } from './lost-keys.ts';
+import type { Successors } from './lost-keys.ts';
 import { deleteFromRelays } from './manage-access.ts';
 import { replaceSeries, roomOf } from './series-keys.ts';
 import { readSeriesMembers } from './series-members.ts';
@@ -148,7 +148,7 @@ async function coveredRooms({ library }: SyncHub, change: StoredChange): Promise
 
 /** Every rotation drops the lost keys that this device knows of. What others say of this person's keys does not count. */
 async function successorsFor({ library, device }: SyncHub): Promise<Successors> {
-  const { [device.id]: _, ...others } = successorsIn(await library.settings.get(SUCCESSORS));
+  const { [device.id]: _, ...others } = await library.settings.get('secret:successors');
   return { ...others, ...Object.fromEntries((device.lost ?? []).map(({ id }) => [id, device.id])) };
 }
 

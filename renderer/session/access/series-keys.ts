@@ -8,13 +8,11 @@ import { membersAfter } from '../../sync/relay/rotation-policy.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
-import { TAKEN } from './series-link.ts';
-import { membersIn, readSeriesMembers, seriesMembersKey } from './series-members.ts';
+import { readSeriesMembers, seriesMembersKey } from './series-members.ts';
 import { withRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export const roomOf = (access: RoomAccess): string => relayKeysOf(access).room;
-export const asList = (kept: unknown): readonly unknown[] => (Array.isArray(kept) ? kept : []);
 
 export function isInSeries(room: Room | null | undefined, series: RoomAccess): room is Room {
   const own = room?.invite.series;
@@ -30,7 +28,7 @@ export async function replaceSeries(
   if (moved) {
     const members = membersAfter(moved.rotation, await readSeriesMembers(library.settings, old));
     await library.settings.update(seriesMembersKey(moved.next), (kept) =>
-      mergeMembers([...members, ...membersIn(kept)]),
+      mergeMembers([...members, ...kept]),
     );
   }
   const replace = ({ room }: RoomMemory): Partial<RoomMemory> => {
@@ -43,7 +41,5 @@ export async function replaceSeries(
   const covered = [...(await readMemories(library))].filter(([, { room }]) => isInSeries(room, old));
   await library.together(() => Promise.all(covered.map(([id]) => updateMemory(library, id, replace))));
   const prefix = `${roomOf(old)} `;
-  await library.settings.update(TAKEN, (kept) =>
-    asList(kept).filter((name) => !`${name}`.startsWith(prefix)),
-  );
+  await library.settings.update('series.taken', (kept) => kept.filter((name) => !name.startsWith(prefix)));
 }

@@ -3,9 +3,6 @@ import type { Library } from '../../storage/library.ts';
 import { readMemory, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 
-/** Ids of the meetings and rooms already taken from a series, so that what the user left or deleted stays away. */
-export const TAKEN = 'series.taken';
-
 /**
  * Marks `next` to be shared with the series of `previous`, if that is shared. Its keys are chosen only once a relay has
  * confirmed the series' keys (series-sync.ts): someone may have been removed while this device was offline.

@@ -5,17 +5,12 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import type { Settings } from '../../storage/settings.ts';
-import { readMember } from '../library/rooms/read-room.ts';
 import type { Member } from '../sync-types.ts';
 
-export function seriesMembersKey(series: RoomAccess): string {
+export function seriesMembersKey(series: RoomAccess): `series.members.${string}` {
   return `series.members.${bytesToHex(sha256(readSecretOf(series)))}`;
 }
 
-export function membersIn(kept: unknown): readonly Member[] {
-  return Array.isArray(kept) ? kept.flatMap(readMember) : [];
-}
-
-export async function readSeriesMembers(settings: Settings, series: RoomAccess): Promise<readonly Member[]> {
-  return membersIn(await settings.get(seriesMembersKey(series)));
+export function readSeriesMembers(settings: Settings, series: RoomAccess): Promise<readonly Member[]> {
+  return settings.get(seriesMembersKey(series));
 }

@@ -21,7 +21,7 @@ import { joinListed } from './join-listed.ts';
 import type { MeetingWatcher } from './meeting-watcher.ts';
 import { withLatestKeys } from './personal/follow-loss.ts';
 import { isInSeries, replaceSeries, roomOf } from './series-keys.ts';
-import { membersIn, seriesMembersKey } from './series-members.ts';
+import { seriesMembersKey } from './series-members.ts';
 import { followSeriesMove } from './series-move.ts';
 
 export interface SharedSeries {
@@ -67,9 +67,7 @@ export function watchSeries(
 
   function keepMembers(): Promise<readonly Member[]> {
     const members = known.members.map((member) => ({ ...member, name: cleanName(member.name) }));
-    return library.settings.update(seriesMembersKey(series), (kept) =>
-      mergeMembers([...membersIn(kept), ...members]),
-    );
+    return library.settings.update(seriesMembersKey(series), (kept) => mergeMembers([...kept, ...members]));
   }
 
   /** The keys under which the log is still to list a meeting. */

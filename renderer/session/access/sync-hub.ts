@@ -11,7 +11,6 @@ import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
 import { type GuestWatch, watchGuests } from './guest-watch.ts';
-import { readLostKeys } from './lost-keys.ts';
 
 export interface SyncHub {
   readonly library: Library;
@@ -30,9 +29,7 @@ export async function createSyncHub(
   host: Pick<Host, 'allowRelays' | 'lan'>,
   openSocket: RelayEnvironment['openSocket'] = openWebSocket,
 ): Promise<SyncHub> {
-  const seed = await library.settings.update('identity.key', (kept) =>
-    isSeed(kept) ? kept : bytesToHex(randomBytes(32)),
-  );
+  const seed = await library.settings.update('identity.key', (kept) => kept ?? bytesToHex(randomBytes(32)));
   const signers = new Map<string, DeviceKey>();
   const signerOf = (each: string): DeviceKey => {
     signers.set(each, signers.get(each) ?? createDeviceKey(hexToBytes(each)));
@@ -44,7 +41,10 @@ export async function createSyncHub(
     guests: watchGuests(host.lan),
     device: signerOf(seed),
     inRoom: async (room) => {
-      const [keys, lostIds] = await Promise.all([library.signingKeys(), readLostKeys(library.settings)]);
+      const [keys, lostIds] = await Promise.all([
+        library.signingKeys(),
+        library.settings.get('secret:lost-keys'),
+      ]);
       const lost = keys
         .filter(isSeed)
         .map(signerOf)

@@ -5,10 +5,10 @@ import type { Reader } from '../../../shared/domain/calendar/time-format.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { MAX_LABEL_LENGTH, MAX_RECENT, type PageState } from '../../../shared/ipc/shell.ts';
+import type { RoomMemory } from '../../../shared/settings/sharing.ts';
 import type { Shell } from '../../platform/host.ts';
 import type { Library } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
-import { ROOMS } from '../../storage/meeting-rows.ts';
 import { listedDay } from '../library/meeting-times.ts';
 import { enabledCommands } from './menu-commands.ts';
 
@@ -48,7 +48,7 @@ function runningItem(meetings: readonly MeetingSummary[], now: number): PageStat
 
 export function reportPage(shell: Shell, library: Library, now: () => number, reader: Reader): Dispose {
   let meetings: readonly MeetingSummary[] | null = null;
-  let rooms: ReadonlyMap<string, unknown> = new Map();
+  let rooms: ReadonlyMap<string, RoomMemory> = new Map();
   let sent = '';
 
   function report(): void {
@@ -59,7 +59,7 @@ export function reportPage(shell: Shell, library: Library, now: () => number, re
       recent: meetings
         .slice(0, MAX_RECENT)
         .map((meeting) => ({ title: meetingLabel(meeting, reader), route: `/m/${meeting.id}` })),
-      hasShared: meetings.some(({ id }) => Object(rooms.get(id)).room),
+      hasShared: meetings.some(({ id }) => rooms.get(id)?.room),
     };
     const json = JSON.stringify(state);
     if (json !== sent) shell.report(state).catch(console.error);
@@ -75,7 +75,7 @@ export function reportPage(shell: Shell, library: Library, now: () => number, re
   // One render removes commands and adds others.
   off.add(enabledCommands.subscribe(() => queueMicrotask(report)));
   off.add(
-    library.settings.watchAll(ROOMS, (all) => {
+    library.settings.watchAll('room:', (all) => {
       rooms = all;
       report();
     }),

@@ -12,7 +12,7 @@ import type { Services } from '../services.tsx';
 import { describeDamage } from './health.ts';
 import { type Act, breaksLock } from './lock.ts';
 import { noteOwnWriting } from './note-writer.ts';
-import { isReadOnly, readRoomMemory, roomKey } from './rooms/room-memory.ts';
+import { isReadOnly } from './rooms/room-memory.ts';
 import { readMemory } from './rooms/shared-meetings.ts';
 import { BOOKKEEPING } from './rooms/unsent.ts';
 
@@ -116,12 +116,10 @@ async function noteUnsent(
   id: MeetingId,
   hasWork: boolean,
 ): Promise<boolean> {
-  const isShared = (kept: unknown) => readRoomMemory(kept, id).room !== null;
-  if (!isShared(await library.settings.get(roomKey(id)))) return false;
+  if (!(await readMemory(library, id)).room) return false;
   if (!hasWork) return true;
-  await library.settings.update(roomKey(id), (kept) => {
-    const memory = readRoomMemory(kept, id);
-    return memory.room ? { ...memory, unsent: { ...memory.unsent, [newId()]: 1 } } : kept;
-  });
+  await library.settings.update(`room:${id}`, (memory) =>
+    memory.room ? { ...memory, unsent: { ...memory.unsent, [newId()]: 1 } } : memory,
+  );
   return true;
 }

@@ -1,6 +1,5 @@
-import { useEffect, useState } from 'react';
-import { BROUGHT_BACK } from '../../storage/safety/bring-back.ts';
 import { useServices } from '../services.tsx';
+import { useSetting } from './use-setting.ts';
 
 export interface BroughtBack {
   readonly count: number;
@@ -11,10 +10,9 @@ export interface BroughtBack {
 /** How many meetings came back from their safety copies, until the user was told; else `null`. */
 export function useBroughtBack(): BroughtBack | null {
   const { settings } = useServices().library;
-  const [count, setCount] = useState<unknown>(null);
-  useEffect(() => settings.watch(BROUGHT_BACK, setCount), [settings]);
+  const [count] = useSetting('safety.brought-back');
   const close = () => {
-    settings.put(BROUGHT_BACK, null).catch(console.error);
+    settings.put('safety.brought-back', null).catch(console.error);
   };
-  return typeof count === 'number' ? { count, close } : null;
+  return count !== null ? { count, close } : null;
 }

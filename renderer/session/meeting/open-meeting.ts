@@ -19,7 +19,7 @@ import type { MeetingFiles } from '../library/files/files.ts';
 import { type Health, watchHealth } from '../library/health.ts';
 import { amendingOf } from '../library/lock.ts';
 import { noteOwnWriting } from '../library/note-writer.ts';
-import { isReadOnly, NO_ROOM, readRoomMemory, roomKey } from '../library/rooms/room-memory.ts';
+import { isReadOnly, NO_ROOM } from '../library/rooms/room-memory.ts';
 import { createSummaryKeeper } from '../library/summary-keeper.ts';
 import { followSeries } from '../series/follow-series.ts';
 import { prepareOccurrence } from '../series/occurrences.ts';
@@ -75,15 +75,14 @@ export async function openMeeting(
   await changesSettled(services);
   await prepareOccurrence(zoned, id).catch(console.warn);
   const kept = await takeDocument(library, id);
-  const [opened, remembered, wasDeleted] = await Promise.all([
+  const [opened, memory, wasDeleted] = await Promise.all([
     library.open(id, how, kept),
-    wholeCopy ? undefined : library.settings.get(roomKey(id)),
+    wholeCopy ? NO_ROOM : library.settings.get(`room:${id}`),
     library.isDeleted(id).catch(() => false),
   ]);
   if (!opened.ok) return opened;
   const stored = opened.value;
   const { doc } = stored;
-  const memory = wholeCopy ? NO_ROOM : readRoomMemory(remembered, id);
   let joined = memory.room;
   const release = services.relays?.claim(id);
   let spoilt: Spoilt | null = null;

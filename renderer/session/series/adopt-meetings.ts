@@ -10,7 +10,7 @@ import { nextMeetingId, seriesIdFrom, unusedMeetingId } from '../../../shared/do
 import { parseRecurrence } from '../../../shared/domain/series/recurrence.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
-import { canExtendSeries, TAKEN } from '../access/series-link.ts';
+import { canExtendSeries } from '../access/series-link.ts';
 import { editStored } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { untilRestored } from '../library/restoring.ts';
@@ -18,9 +18,6 @@ import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';
 import { createSeries } from './create-series.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
-
-/** By predecessor, the meetings that an older release has planned here. */
-const PLANNED = 'series.planned';
 
 type Memories = ReadonlyMap<MeetingId, RoomMemory>;
 
@@ -94,14 +91,14 @@ export function adoptMeetings(services: SeriesServices): Promise<void> {
     const [all, memories, taken] = await Promise.all([
       listMeetings(library),
       readMemories(library),
-      library.settings.get(TAKEN),
+      library.settings.get('series.taken'),
     ]);
     for (const group of groupDocuments(all, memories)) {
       const rooms = group.documents.map(({ id }) => ({ id, room: memories.get(id)?.room }));
       // A guest waits for the series' list of meetings: it may hold the document.
       const isComing =
         group.documents.some(({ waiting }) => waiting) ||
-        rooms.some(({ id, room }) => room?.guest && !(Array.isArray(taken) && taken.includes(id)));
+        rooms.some(({ id, room }) => room?.guest && !taken.includes(id));
       if (isComing || (group.link && !rooms.some(({ room }) => canExtendSeries(room) && !room?.ended)))
         continue;
       await adopt(services, group, all).catch((error: unknown) =>
@@ -134,7 +131,7 @@ async function adopt(services: SeriesServices, group: Group, all: readonly Meeti
   // Deleting the next meeting was how to end a series.
   const hasEnded =
     all.some(({ id }) => id === nextMeetingId(latest.id)) ||
-    latest.id in Object(await library.settings.get(PLANNED));
+    latest.id in (await library.settings.get('series.planned'));
   const today = todayIn(services, latest.timeZone);
   const repeats = rule !== null && !hasEnded;
   await createSeries(services, {
@@ -168,7 +165,7 @@ export function keepAdopting(services: () => SeriesServices): Dispose {
       : '';
     if (state !== before) adopt();
   });
-  const offTaken = library.settings.watch(TAKEN, adopt);
+  const offTaken = library.settings.watch('series.taken', adopt);
   return () => {
     offList();
     offTaken();

@@ -1,29 +1,11 @@
 // Which calendar event a meeting was opened from, and what has become of that event. Kept on this device only.
 
-import * as v from 'valibot';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarStatus, FeedEvent, FeedListing } from '../../../shared/ipc/calendar.ts';
+import type { SettingValue } from '../../../shared/settings/settings.ts';
 import type { Services } from '../services.tsx';
 
-export const EVENT_LINKS = 'calendar.links';
-
-const LINK = v.object({
-  /** The id of the calendar that last had the event, and its start there. */
-  calendar: v.string(),
-  start: v.number(),
-  uid: v.string(),
-  date: v.string(),
-  repeats: v.boolean(),
-  /** The times of the event that the meeting has taken, or the user has dismissed. */
-  settled: v.nullable(v.object({ start: v.number(), end: v.number() })),
-});
-
-export type EventLink = v.InferOutput<typeof LINK>;
-export type EventLinks = Readonly<Record<MeetingId, EventLink>>;
-
-export function readLinks(kept: unknown): EventLinks {
-  return v.is(v.record(v.string(), LINK), kept) ? kept : {};
-}
+export type EventLink = SettingValue<'calendar.links'>[string];
 
 export function linkTo(event: FeedEvent, calendar: string, settled: EventLink['settled']): EventLink {
   const { uid, date, repeats, start } = event;
@@ -47,7 +29,7 @@ export async function saveLink(
   id: MeetingId,
   link: EventLink,
 ): Promise<void> {
-  await settings.put(EVENT_LINKS, { ...readLinks(await settings.get(EVENT_LINKS)), [id]: link });
+  await settings.update('calendar.links', (links) => ({ ...links, [id]: link }));
 }
 
 /** `listing` answers the query for the linked event. `unknown` where its absence says nothing. */

@@ -18,7 +18,7 @@ import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
 import { createSeries } from './create-series.ts';
-import { EVENT_LINKS, isLinkTo, linkTo, readLinks, saveLink } from './event-links.ts';
+import { isLinkTo, linkTo, saveLink } from './event-links.ts';
 import { eventRecord, inSeries } from './event-record.ts';
 import { addMeeting } from './occurrences.ts';
 import { createDerived, editDocument, type SeriesServices } from './series-services.ts';
@@ -42,7 +42,7 @@ export function openEvent(
 async function targetOf(services: SeriesServices, event: FeedEvent, calendar: string): Promise<EventTarget> {
   const { library, me } = services;
   const all = await listMeetings(library);
-  const links = readLinks(await library.settings.get(EVENT_LINKS));
+  const links = await library.settings.get('calendar.links');
   const here = all.filter(({ deletedAt }) => deletedAt === null);
   const find = (id: MeetingId | undefined): MeetingSummary | undefined => here.find((each) => each.id === id);
   const deleted = new Set(all.flatMap(({ id, deletedAt }) => (deletedAt === null ? [] : id)));

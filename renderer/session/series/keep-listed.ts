@@ -19,9 +19,6 @@ import { editStored } from '../library/edit-stored.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 
-/** The setting with the name that the user picked as theirs in the task report. */
-export const SAID_NAME = 'actions.me';
-
 /** `tried` holds the writes that were made or refused, so that each is tried once. */
 export async function spreadClaims(
   services: SeriesServices,

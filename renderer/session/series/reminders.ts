@@ -5,7 +5,6 @@ import { dueActions } from '../../../shared/domain/registers/due-actions.ts';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { registerStoreOf } from '../library/register-store.ts';
-import { SAID_NAME } from './keep-listed.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 
 export interface Reminders {
@@ -14,7 +13,6 @@ export interface Reminders {
   readonly dispose: Dispose;
 }
 
-const REMINDED = 'tasks.reminded';
 /** Often enough to notice a new day. */
 const INTERVAL = 15 * MINUTE;
 
@@ -29,19 +27,14 @@ export function startReminders(
 
   async function remind(): Promise<void> {
     const today = todayIn(services(), null);
-    const said = await library.settings.get(SAID_NAME);
+    const said = await library.settings.get('actions.me');
     const { series = [], registers = [] } = store.getState().all ?? {};
-    const due = dueActions(
-      [...series, ...registers],
-      services().me,
-      today,
-      typeof said === 'string' ? said : '',
-    );
+    const due = dueActions([...series, ...registers], services().me, today, said);
     if (due.length === 0) return;
     const keys = due.map(({ id }) => `${today}/${id}`);
-    const reminded = await library.settings.get(REMINDED);
-    if (Array.isArray(reminded) && keys.every((key) => reminded.includes(key))) return;
-    await library.settings.put(REMINDED, keys);
+    const reminded = await library.settings.get('tasks.reminded');
+    if (keys.every((key) => reminded.includes(key))) return;
+    await library.settings.put('tasks.reminded', keys);
     onDue(due);
   }
 

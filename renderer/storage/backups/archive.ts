@@ -7,10 +7,6 @@ import { message, UserError } from '../../../shared/i18n/message.ts';
 const FORMAT = 1;
 /** Attachments are stored in parts of this size, so that none is in memory whole. */
 export const PART_BYTES = 8 * 1024 * 1024;
-/** With the signing key, this setting makes a computer the same member, or owner, of a shared meeting. */
-export const IDENTITY = 'identity';
-/** The setting that holds the user's name. */
-export const PREFERENCES = 'preferences';
 
 const number = v.pipe(v.number(), v.finite());
 const instant = v.custom<Instant>(Number.isFinite);

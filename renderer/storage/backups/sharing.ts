@@ -4,12 +4,14 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { isPeerAddress } from '../../../shared/invite/peer-address.ts';
 import type { BackupTarget } from '../../../shared/ipc/backups.ts';
+import { readSetting } from '../../../shared/settings/settings.ts';
 import { chooseSigningKey } from '../keys/choose-key.ts';
 import { keepEarlierKey, readSigningKeys } from '../keys/signing-keys.ts';
 import { SIGNING_KEY } from '../keys/vault.ts';
 import type { LibraryDb } from '../library-db.ts';
-import { HOSTED_AT, ROOMS, roomKey, TO_HOST } from '../meeting-rows.ts';
-import { type Archive, IDENTITY, PREFERENCES } from './archive.ts';
+import { ROOMS, roomKey } from '../meeting-rows.ts';
+import { createSettings } from '../settings.ts';
+import type { Archive } from './archive.ts';
 
 type Sharing = Pick<Archive, 'room' | 'identity' | 'signingKey' | 'userName' | 'hostedAt'>;
 
@@ -33,14 +35,15 @@ export async function readSharing(db: LibraryDb, id: MeetingId, target: BackupTa
   const { room } = Object(memory);
   const keys = await readSigningKeys(db);
   const key = chooseSigningKey(keys, Object(room)) ?? keys[0];
-  const own = textsOf(Object(await setting(db, TO_HOST))[id] ?? (await setting(db, HOSTED_AT)));
+  const { get } = createSettings(db);
+  const own = (await get('hosting.restored'))[id] ?? (await get('hosting.addresses'));
   return {
     // An export is for another device, whose keychain could not open the keys.
     room: target === 'export' ? memory : stored,
     signingKey: target === 'export' ? key : db.vault.encrypt(SIGNING_KEY, key),
-    identity: await setting(db, IDENTITY),
-    userName: textsOf([Object(await setting(db, PREFERENCES)).name])[0] ?? '',
-    hostedAt: relaysOf(room).includes(own[0] ?? '') ? own : [],
+    identity: await setting(db, 'identity'),
+    userName: (await get('preferences')).name,
+    hostedAt: relaysOf(room).includes(own[0] ?? '') ? [...own] : [],
   };
 }
 
@@ -61,7 +64,9 @@ export async function prepareSharing(
   return async () => {
     const memory = hasKeys ? db.vault.open(roomKey(id), archive.room) : undefined;
     const { room } = Object(memory);
-    await restoreName(db, archive.userName ?? memberName(room));
+    const name = archive.userName ?? memberName(room);
+    if (name)
+      await createSettings(db).update('preferences', (kept) => ({ ...kept, name: kept.name || name }));
     if (!hasKeys) return !isCopy && Object(archive.room).room ? { lostKeys: true } : {};
     if (!memory) return {};
     await restoreIdentity(db, archive, known, isCopy);
@@ -75,11 +80,6 @@ function memberName(room: unknown): string {
   const { members, self } = Object(room);
   const own = Array.isArray(members) ? members.find((member) => Object(member).key === self) : undefined;
   return textsOf([Object(own).name])[0] ?? '';
-}
-
-async function restoreName(db: LibraryDb, name: string): Promise<void> {
-  const present = Object(await setting(db, PREFERENCES));
-  if (name && !present.name) await db.settings.put({ key: PREFERENCES, value: { ...present, name } });
 }
 
 /** The backup's identity becomes this device's only while no shared meeting depends on the present one. No key is lost. */
@@ -97,8 +97,8 @@ async function restoreIdentity(
     return;
   }
   // The device id stays: the computer that made the backup may still be in use.
-  const identity = { ...Object(await setting(db, IDENTITY)), user: Object(archive.identity).user };
-  await db.settings.put({ key: IDENTITY, value: identity });
+  const { user } = readSetting('identity', archive.identity);
+  await createSettings(db).update('identity', (kept) => ({ ...kept, user }));
   if (!isNew) return;
   const present = await setting(db, SIGNING_KEY);
   if (present) await keepEarlierKey(db, present);
@@ -115,7 +115,7 @@ async function restoreHosting(
   const isOwner = invite?.owner instanceof Uint8Array && bytesToHex(invite.owner) === self;
   const hostedAt = archive.hostedAt ?? (isOwner ? desktopAddresses(relaysOf(room)) : []);
   if (hostedAt.length > 0)
-    await db.settings.put({ key: TO_HOST, value: { ...Object(await setting(db, TO_HOST)), [id]: hostedAt } });
+    await createSettings(db).update('hosting.restored', (kept) => ({ ...kept, [id]: hostedAt }));
   return {
     ...(hostedAt.length > 0 && { resumesHosting: true }),
     ...(isOwner && relaysOf(room).some(isPeerAddress) && { wasPeerHosted: true }),

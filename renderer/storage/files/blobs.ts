@@ -6,12 +6,10 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { MAX_FILE_SIZE } from '../../../shared/domain/files/file-pieces.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { BlobRow, LibraryDb } from '../library-db.ts';
+import { createSettings } from '../settings.ts';
 import { forgetUnused } from './unused-blobs.ts';
 
 export type StoredBlob = Pick<BlobRow, 'sha256' | 'size'>;
-
-/** In the settings, because marking a row of `blobs` would write its bytes anew. By hash. */
-const DAMAGED = 'blobs.damaged';
 
 /**
  * Resolves when the bytes are on the disk, as a file that came with `meeting`. Rejects with the storage's error
@@ -46,7 +44,7 @@ export async function keepBlob(
 
 /** Hashes of files that were found to be no longer what their name says. What is left of them stays until they are put again. */
 export async function readDamaged(db: LibraryDb): Promise<ReadonlySet<string>> {
-  return new Set(((await db.settings.get(DAMAGED))?.value ?? []) as readonly string[]);
+  return new Set(await createSettings(db).get('blobs.damaged'));
 }
 
 async function markDamaged(db: LibraryDb, sha256: string, isDamaged: boolean): Promise<void> {
@@ -54,7 +52,7 @@ async function markDamaged(db: LibraryDb, sha256: string, isDamaged: boolean): P
     const before = await readDamaged(db);
     if (before.has(sha256) === isDamaged) return;
     const others = [...before].filter((other) => other !== sha256);
-    await db.settings.put({ key: DAMAGED, value: isDamaged ? [...others, sha256] : others });
+    await createSettings(db).put('blobs.damaged', isDamaged ? [...others, sha256] : others);
   });
 }
 

@@ -5,22 +5,15 @@
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type LibraryDb, rowsAfter } from '../library-db.ts';
 import { DERIVED_FORM } from '../lists/derived.ts';
+import { createSettings } from '../settings.ts';
 import { isShown } from '../versions/version-policy.ts';
 
-/** In the settings, because marking a row of `blobs` would write its bytes anew. */
 const UNUSED = 'blobs.unused-since';
-
-/** Since when each was found to be listed by no meeting; by hash. */
-type Unused = Readonly<Record<string, Instant>>;
-
-async function readUnused(db: LibraryDb): Promise<Unused> {
-  return ((await db.settings.get(UNUSED))?.value ?? {}) as Unused;
-}
 
 /** For whoever puts bytes, in the same transaction: they are wanted again. */
 export async function forgetUnused(db: LibraryDb, sha256: string): Promise<void> {
-  const { [sha256]: since, ...others } = await readUnused(db);
-  if (since !== undefined) await db.settings.put({ key: UNUSED, value: others });
+  const { [sha256]: since, ...others } = await createSettings(db).get(UNUSED);
+  if (since !== undefined) await createSettings(db).put(UNUSED, others);
 }
 
 /**
@@ -31,7 +24,7 @@ export async function forgetUnused(db: LibraryDb, sha256: string): Promise<void>
 export async function sweepBlobs(db: LibraryDb, now: Instant, keptFor: number): Promise<void> {
   const { blobs, brought, settings, updates } = db;
   const end = await lastWrite(db);
-  const [lists, marked] = [await readLists(db), await readUnused(db)];
+  const [lists, marked] = [await readLists(db), await createSettings(db).get(UNUSED)];
   if (!lists) return;
   const unlisted = (await blobs.toCollection().primaryKeys()).filter(
     (sha256) => !lists.ofMeetings.has(sha256),
@@ -43,7 +36,7 @@ export async function sweepBlobs(db: LibraryDb, now: Instant, keptFor: number): 
   await db.transaction('rw', blobs, brought, settings, updates, async () => {
     if ((await lastWrite(db)) !== end) return;
     // What was put again meanwhile is not marked any more.
-    const still = await readUnused(db);
+    const still = await createSettings(db).get(UNUSED);
     const gone = new Set(old.filter((sha256) => still[sha256] !== undefined && !ofVersions.has(sha256)));
     await blobs.bulkDelete([...gone]);
     await brought
@@ -52,7 +45,7 @@ export async function sweepBlobs(db: LibraryDb, now: Instant, keptFor: number): 
       .delete();
     const left = unlisted.filter((sha256) => !gone.has(sha256));
     const value = Object.fromEntries(left.map((sha256) => [sha256, still[sha256] ?? now]));
-    await settings.put({ key: UNUSED, value });
+    await createSettings(db).put(UNUSED, value);
   });
 }
 

@@ -3,7 +3,7 @@ import { createSigner } from '../../../shared/relay/signing.ts';
 
 interface KeyedRoom {
   readonly invite?: { readonly owner?: Uint8Array };
-  readonly self?: string;
+  readonly self?: string | undefined;
 }
 
 export const isSeed = (value: unknown): value is string =>

@@ -3,7 +3,6 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb, SettingRow } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
-import { COPIED } from '../safety/copy-meetings.ts';
 import { EARLIER_KEYS, keepEarlierKey } from './signing-keys.ts';
 import { isEncrypted, SECRETS, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
 
@@ -63,7 +62,7 @@ function encryptAll(db: LibraryDb, vault: Vault, current: string): Promise<void>
       if (!isEncrypted(value)) encrypted.push({ key, value: vault.encrypt(SIGNING_KEY, value) });
     await db.settings.bulkPut([...encrypted, { key: CURRENT, value: current }]);
     // The safety copies still hold them in the clear; this has them written again.
-    if (encrypted.length > 0) await db.settings.delete(COPIED);
+    if (encrypted.length > 0) await db.settings.delete('safety.copied');
   });
 }
 

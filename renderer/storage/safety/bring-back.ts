@@ -1,12 +1,9 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { crc32 } from '../log/checksum.ts';
+import { createSettings } from '../settings.ts';
 import { aloneWithCopies, type CopyFolder } from './copy-folder.ts';
 import { decodeCopy, type SafetyCopy } from './copy-format.ts';
-import { OWN } from './copy-meetings.ts';
-
-/** The setting that says how many meetings were brought back, until the user has read it. */
-export const BROUGHT_BACK = `${OWN}brought-back`;
 
 /**
  * Puts meetings into the database that only their copies know: it was lost. A browser that finds it damaged deletes it
@@ -24,7 +21,7 @@ export async function bringBack(db: LibraryDb, folder: CopyFolder): Promise<void
       await putBack(db, copy);
       count += 1;
     }
-    if (count > 0) await db.settings.put({ key: BROUGHT_BACK, value: count });
+    if (count > 0) await createSettings(db).put('safety.brought-back', count);
   });
 }
 

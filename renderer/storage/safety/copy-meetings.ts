@@ -6,19 +6,18 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
 import { loadMeeting } from '../log/load-meeting.ts';
-import { CHECKPOINTS, ROOMS, roomKey } from '../meeting-rows.ts';
+import { ROOMS, roomKey } from '../meeting-rows.ts';
+import { createSettings } from '../settings.ts';
 import type { CopyFolder } from './copy-folder.ts';
 import { encodeCopy } from './copy-format.ts';
 
 /** Settings of these copies themselves: part of none. */
-export const OWN = 'safety.';
-/** Says what of each meeting is copied. It is lost with the database, and then all are copied anew. */
-export const COPIED = `${OWN}copied`;
+const OWN = 'safety.';
 
 /** Copies what changed since the last time, one meeting after the other. Rejects with the storage's error. */
 export async function copyMeetings(db: LibraryDb, folder: CopyFolder): Promise<void> {
   const there = new Set(await folder.names());
-  const before = ((await db.settings.get(COPIED))?.value ?? {}) as Readonly<Record<string, string>>;
+  const before = await createSettings(db).get('safety.copied');
   const copied: Record<string, string> = {};
   for (const meeting of await db.meetings.toArray()) {
     const { id, deletedAt } = meeting;
@@ -26,7 +25,7 @@ export async function copyMeetings(db: LibraryDb, folder: CopyFolder): Promise<v
     const isCopied = there.has(id) && before[id] === state;
     if (isCopied || (await copyMeeting(db, folder, meeting))) copied[id] = state;
   }
-  await db.settings.put({ key: COPIED, value: copied });
+  await createSettings(db).put('safety.copied', copied);
 }
 
 /** False for a damaged meeting: its last copy may have more of it. */
@@ -37,7 +36,9 @@ async function copyMeeting(db: LibraryDb, folder: CopyFolder, meeting: MeetingRo
   const at = rows.at(-1)?.at ?? base?.at ?? meeting.createdAt;
   const room = roomKey(meeting.id);
   const settings = await db.settings
-    .filter(({ key }) => key === room || ![ROOMS, CHECKPOINTS, OWN].some((prefix) => key.startsWith(prefix)))
+    .filter(
+      ({ key }) => key === room || ![ROOMS, 'checkpoints:', OWN].some((prefix) => key.startsWith(prefix)),
+    )
     .toArray();
   const update = through > 0 ? new Uint8Array(Y.encodeStateAsUpdate(doc)) : null;
   doc.destroy();

@@ -2,7 +2,6 @@
 
 import type { Schedule } from '../../domain/series/from-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
-import { isCalendarDate } from '../../text/rich-text-attrs.ts';
 import { calendarEvents } from './recurrence.ts';
 
 export interface SentEvent {
@@ -22,13 +21,9 @@ export interface Cancellations {
   readonly sent: readonly SentEvent[];
 }
 
-/** From a stored setting. A single event that is past is left in peace. */
-export function readSentEvents(stored: unknown, today: CalendarDate): readonly SentEvent[] {
-  return (Array.isArray(stored) ? stored : []).filter((each): each is SentEvent => {
-    const { uid, date, repeats, meeting } = Object(each);
-    const isValid = typeof uid === 'string' && typeof meeting === 'string' && isCalendarDate(date);
-    return isValid && (repeats === true || date >= today);
-  });
+/** Leaves out single events that are past, which no file cancels. */
+export function comingEvents(sent: readonly SentEvent[], today: CalendarDate): readonly SentEvent[] {
+  return sent.filter(({ date, repeats }) => repeats || date >= today);
 }
 
 /** `mayCancel` says whether an earlier event would be in this file if it still existed. */

@@ -3,7 +3,6 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { crc32 } from '../../../renderer/storage/log/checksum.ts';
-import { BROUGHT_BACK } from '../../../renderer/storage/safety/bring-back.ts';
 import { rootOf } from '../../../shared/doc/schema.ts';
 import { byRole, checkScreen, own, startTour, t, tourView } from '../support/tour.ts';
 
@@ -83,7 +82,7 @@ test('missing and damaged meetings, and storage failures', async () => {
   await page.getByText(own('Budget')).waitFor();
   await checkScreen(page, 'read-only', ['Alt']);
 
-  await addRow(page, 'settings', { key: BROUGHT_BACK, value: 1 });
+  await addRow(page, 'settings', { key: 'safety.brought-back', value: 1 });
   await byRole(page, 'link', 'common.home').click();
   await byRole(page.getByRole('status'), 'button', 'common.close').waitFor();
   await checkScreen(page, 'recovered-phone');

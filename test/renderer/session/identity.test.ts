@@ -14,7 +14,13 @@ test('two windows that start for the first time at once are one person on one co
 
 test('an identity that cannot be read is made anew', async () => {
   const settings = createSettings(await openTestDb());
-  await settings.put('identity', { user: 'not an id', device: 7 });
+  await settings.put('identity', { user: 'not an id', device: 7 as never });
   const made = await loadIdentity(settings, newId);
   expect(await loadIdentity(settings, newId)).toEqual(made);
+});
+
+test('a library that was restored in safe mode keeps its user, and gets a device', async () => {
+  const settings = createSettings(await openTestDb());
+  await settings.put('identity', { user: 'ines' });
+  expect(await loadIdentity(settings, () => 'new')).toEqual({ user: 'ines', device: 'new' });
 });

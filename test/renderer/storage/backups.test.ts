@@ -257,7 +257,7 @@ test.each([
     await backups.folder.choose(target);
     // Each write encrypts anew, which is no change to back up.
     for (let round = 0; round < 2; round += 1) {
-      for (const [key, value] of keys) await createSettings(db).put(key, value);
+      for (const [key, value] of keys) await db.settings.put({ key, value: db.vault.encrypt(key, value) });
       await backups.run(target);
     }
     expect(files('backup').map((path) => readFileSync(path).includes('secret'))).toEqual([
@@ -267,7 +267,9 @@ test.each([
     expect((await backupsOf(fresh).restore(MEETING, now())).lostKeys ?? false).toBe(!getsKeys);
     expect(await storedText(fresh)).toBe('minutes');
     for (const [key, value] of keys)
-      expect(await createSettings(fresh).get(key)).toEqual(getsKeys ? value : undefined);
+      expect(fresh.vault.open(key, (await fresh.settings.get(key))?.value)).toEqual(
+        getsKeys ? value : undefined,
+      );
     expect(JSON.stringify(await fresh.settings.toArray())).not.toContain('secret');
   },
 );
@@ -312,8 +314,8 @@ test('a profile that already shares gets the key, name and hosting of a backup, 
   await restorer.run('backups');
   const third = await openTestDb();
   await backupsOf(third).restore(MEETING, (await restorer.list())[0]?.times[0] ?? 0);
-  const read = ['identity.key', 'preferences', 'hosting.restored'].map(createSettings(third).get);
-  expect(await Promise.all(read)).toEqual([old, { name: 'Ines' }, { [MEETING]: relays }]);
+  const read = (['identity.key', 'preferences', 'hosting.restored'] as const).map(createSettings(third).get);
+  expect(await Promise.all(read)).toMatchObject([old, { name: 'Ines' }, { [MEETING]: relays }]);
 });
 
 test('backups of one minute are told apart by their seconds', () => {

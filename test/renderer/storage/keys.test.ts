@@ -1,16 +1,17 @@
 import { expect, test, vi } from 'vitest';
-import { readRoomMemory } from '../../../renderer/session/library/rooms/room-memory.ts';
+import { NO_ROOM, type RoomMemory } from '../../../renderer/session/library/rooms/room-memory.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
 import { joinMeeting } from '../../../renderer/storage/meeting-rows.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';
+import type { Instant } from '../../../shared/domain/time.ts';
 import { testVault } from '../../doubles/keychain.ts';
 import { MEETING, newPlace, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
 
 const { now } = testClock();
-const ROOM = `room:${MEETING}`;
-const SEED = 'ab'.repeat(32);
+const ROOM = `room:${MEETING}` as const;
+const [SEED, NEWER] = ['ab'.repeat(32), 'cd'.repeat(32)];
 /** As the first release stored it. */
-const released = (fill = 7) => ({
+const asStored = (fill = 7) => ({
   room: {
     invite: {
       meeting: MEETING,
@@ -18,11 +19,13 @@ const released = (fill = 7) => ({
       relays: ['ws://127.0.0.1:4718/signal'],
       secret: new Uint8Array(32).fill(fill),
     },
-    joinedAt: 5,
+    joinedAt: 5 as Instant,
     offline: false,
   },
   unsent: { session: 2 },
 });
+
+const released = (fill = 7): RoomMemory => ({ ...NO_ROOM, ...asStored(fill) });
 
 /** A profile with its keys in the clear. Returns a function that starts the app on it with a keychain. */
 async function releasedProfile() {
@@ -31,7 +34,7 @@ async function releasedProfile() {
   await old.meetings.add({ id: MEETING, createdAt: now(), deletedAt: null });
   await writeRows(old, ['minutes'], now);
   await old.settings.bulkPut([
-    { key: ROOM, value: released() },
+    { key: ROOM, value: asStored() },
     { key: 'identity.key', value: SEED },
     { key: 'safety.copied', value: {} },
   ]);
@@ -55,7 +58,7 @@ test('released keys work without a keychain, and are encrypted at the first star
   const { keys, stored, settings, asked } = await start(1);
   expect(await stored()).not.toMatch(/abababab|"secret"|safety.copied/);
   expect(await keys()).toEqual([released(), SEED]);
-  expect(readRoomMemory((await settings.getAll('room:')).get(MEETING), MEETING)).toMatchObject(released());
+  expect((await settings.getAll('room:')).get(MEETING)).toMatchObject(released());
   expect(asked).not.toHaveBeenCalled();
 });
 
@@ -63,7 +66,7 @@ test('every way of writing an invite encrypts it, readably for another window', 
   const start = await releasedProfile();
   const { db, settings, stored } = await start(1);
   const other = await start(1);
-  const next = (kept: unknown) => released((readRoomMemory(kept, MEETING).room?.invite.secret[0] ?? 0) + 1);
+  const next = (kept: RoomMemory) => released((kept.room?.invite.secret[0] ?? 0) + 1);
   for (const write of [
     () => settings.put(ROOM, released(8)),
     () => settings.update(ROOM, next),
@@ -87,9 +90,9 @@ test.each([
     await start(1);
     const locked = await start(password);
     expect(locked.asked).toHaveBeenCalledOnce();
-    expect(await locked.keys()).toEqual([undefined, undefined]);
+    expect(await locked.keys()).toEqual([NO_ROOM, null]);
     expect(await storedText(locked.db)).toBe('minutes');
-    await locked.settings.put(ROOM, { room: null });
+    await locked.settings.put(ROOM, NO_ROOM);
     await locked.settings.put('identity.key', 'cd'.repeat(32));
     expect((await start(password)).asked).not.toHaveBeenCalled();
     expect(await (await start(1)).keys()).toEqual([released(), SEED]);
@@ -106,24 +109,24 @@ test('a meeting that was joined again keeps its newer invite', async () => {
 });
 
 test.each([
-  [1, [SEED, 'newer']],
-  [2, ['newer', SEED]],
+  [1, [SEED, NEWER]],
+  [2, [NEWER, SEED]],
 ])('with %i shared in the meantime, both signing keys are kept', async (count, expected) => {
   const start = await releasedProfile();
   await start(1);
   const meantime = (await start(null)).settings;
-  await meantime.put('identity.key', 'newer');
+  await meantime.put('identity.key', NEWER);
   for (let index = 0; index < count; index += 1) await meantime.put(`room:${index}`, released());
   const { db, settings, stored } = await start(1);
   const [retired] = (await settings.getAll('keys.retired:')).values();
   expect([await settings.get('identity.key'), db.vault.open('identity.key', retired)]).toEqual(expected);
-  expect(await stored()).not.toContain('"newer"');
+  expect(await stored()).not.toContain(NEWER);
 });
 
 test('a damaged key is never overwritten, and does not take the others along', async () => {
   const start = await releasedProfile();
   const { db, settings } = await start(1);
   await db.table('settings').update(ROOM, { 'value.room.ciphertext': 'A'.repeat(80) });
-  await expect(settings.update(ROOM, () => null)).rejects.toThrow();
-  expect(await (await start(1)).keys()).toEqual([undefined, SEED]);
+  await expect(settings.update(ROOM, () => NO_ROOM)).rejects.toThrow();
+  expect(await (await start(1)).keys()).toEqual([NO_ROOM, SEED]);
 });

@@ -20,6 +20,7 @@ import { noteWriter } from '../../../shared/doc/writers.ts';
 import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { EventId, ItemId, MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import type { RoomMemory } from '../../../shared/settings/sharing.ts';
 import { flipBit, newPlace, refuseWrites, testClock } from './test-db.ts';
 
 let ids = 0;
@@ -252,14 +253,25 @@ describe('the library', () => {
     expect(list[0]?.id).toBe(young);
   });
 
-  test('purges what it knows of the room', async () => {
-    const { library } = await openTestLibrary();
+  test('purges the settings that a meeting or series owns, and keeps those that outlive it', async () => {
+    const { library, db } = await openTestLibrary();
     const id = await library.create(initMeeting('One'));
-    await library.settings.put(`room:${id}`, { secret: 1 });
-    await library.settings.put('room:other', { secret: 2 });
+    const prefixes =
+      'room: checkpoints: purge. publish.meeting. publish.single. publish.seriesId. calendar.sent. fetch-tickets/';
+    const rowsOf = (...ids: string[]) => [
+      ...prefixes.split(' ').flatMap((prefix) => ids.map((each) => ({ key: prefix + each, value: 1 }))),
+      ...['calendar.links', 'hosting.restored'].map((key) => ({
+        key,
+        value: Object.fromEntries(ids.map((each) => [each, 1])),
+      })),
+      ...['series.planned', 'personal.listed', 'personal.taken'].map((key) => ({ key, value: { [id]: '' } })),
+      { key: 'series.taken', value: [id] },
+    ];
+    const before = rowsOf(id, `${id}0`);
+    await db.settings.bulkPut(before);
     await library.purge(id);
-    expect(await library.settings.get(`room:${id}`)).toBeUndefined();
-    expect(await library.settings.get('room:other')).toEqual({ secret: 2 });
+    const after = await db.settings.bulkGet(before.map(({ key }) => key));
+    expect(after.filter(Boolean)).toEqual(rowsOf(`${id}0`));
   });
 
   test('says so when a meeting is not there', async () => {
@@ -274,7 +286,7 @@ describe('the library', () => {
 describe('a meeting that was joined', () => {
   const JOINED = 'joined-1' as MeetingId;
 
-  const inRoom = () => 'a room';
+  const inRoom = (kept: RoomMemory): RoomMemory => ({ ...kept, rank: 1 });
 
   /** What a peer has of the meeting. */
   function fromPeer(title: string): Uint8Array {
@@ -299,15 +311,15 @@ describe('a meeting that was joined', () => {
   test('is kept with its room, as one', async () => {
     const { library, db } = await openTestLibrary();
     await library.join(JOINED, 'Board of March', inRoom);
-    await library.join(JOINED, 'Board of March', (kept) => [kept, 'another']);
-    expect(await library.settings.get(`room:${JOINED}`)).toEqual(['a room', 'another']);
+    await library.join(JOINED, 'Board of March', (kept) => ({ ...kept, unseen: true }));
+    expect(await library.settings.get(`room:${JOINED}`)).toMatchObject({ rank: 1, unseen: true });
     const other = 'joined-2' as MeetingId;
     const failing = library.join(other, 'Board of April', () => {
       throw new Error('no room');
     });
     await expect(failing).rejects.toThrow('no room');
     expect(await db.meetings.get(other)).toBeUndefined();
-    expect(await library.settings.get(`room:${other}`)).toBeUndefined();
+    expect(await db.settings.get(`room:${other}`)).toBeUndefined();
   });
 
   test('that the disk refuses is not told to be kept', async () => {
@@ -526,15 +538,15 @@ describe('settings', () => {
     const { library, place } = await openTestLibrary();
     const { library: other } = await openTestLibrary(place);
     const seen = new Promise<unknown>((resolve) => {
-      const stop = other.settings.watch('look', (value) => {
-        if (value === undefined) return;
+      const stop = other.settings.watch('run.layout', (value) => {
+        if (value === 'item') return;
         queueMicrotask(() => stop());
         resolve(value);
       });
     });
-    await library.settings.put('look', { theme: 'dark' });
-    expect(await seen).toEqual({ theme: 'dark' });
-    expect(await library.settings.get('look')).toEqual({ theme: 'dark' });
+    await library.settings.put('run.layout', 'all');
+    expect(await seen).toEqual('all');
+    expect(await library.settings.get('run.layout')).toEqual('all');
   });
 });
 

@@ -19,8 +19,9 @@ import { scheduleOf } from '../../../shared/domain/series/series-schedule.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { readPages } from '../../../shared/import/formats/calendar.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
-import { meetingCancellations, readSentEvents } from '../../../shared/publish/calendar/cancellations.ts';
+import { comingEvents, meetingCancellations } from '../../../shared/publish/calendar/cancellations.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
+import { readSetting } from '../../../shared/settings/settings.ts';
 import { date } from '../doc/peers.ts';
 import { exportedText, withMeta } from './export-samples.ts';
 import { at, day, emptyRecord, item, NOW } from './sample-record.ts';
@@ -147,7 +148,7 @@ function exporter() {
   let stored: unknown;
   const calendar = new Map<unknown, string>();
   return async (meeting: MeetingId, record: MeetingRecord, recurring = true) => {
-    const before = readSentEvents(stored, date('2026-02-01'));
+    const before = comingEvents(readSetting('calendar.sent.series', stored), date('2026-02-01'));
     const { cancelled, sent } = meetingCancellations(before, scheduleOf(record), { meeting, recurring });
     stored = sent;
     const text = await exportedText('ics', record, { cancelled, recurring });

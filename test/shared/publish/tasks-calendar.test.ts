@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
-import { readSentEvents } from '../../../shared/publish/calendar/cancellations.ts';
+import { comingEvents } from '../../../shared/publish/calendar/cancellations.ts';
 import { type TaskCalendar, writeTasksIcs } from '../../../shared/publish/calendar/write-tasks-ics.ts';
+import { readSetting } from '../../../shared/settings/settings.ts';
 import { date, line, register } from '../../renderer/features/actions/action-rows.ts';
 
 const NOW = Date.UTC(2026, 2, 10, 9) as Instant;
@@ -71,7 +72,7 @@ test('a task that was exported and is gone or confidential since is cancelled, w
       () => '',
       NOW,
       {
-        sent: readSentEvents(stored, date(today)),
+        sent: comingEvents(readSetting('calendar.sent.tasks', stored), date(today)),
         summary: 'Gone',
       },
     );

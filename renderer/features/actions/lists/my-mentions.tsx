@@ -16,13 +16,10 @@ import { useSelf } from '../use-self.ts';
 import styles from './task-list.module.css';
 import { TaskSection } from './task-list.tsx';
 
-const CLEARED = 'cleared-comments';
 /** The latest so many are shown, and so many cleared ones remembered. */
 const [SHOWN, REMEMBERED] = [10, 5000];
 
 export type CommentHref = (meeting: MeetingId, comment: CommentLine) => string;
-
-const listOf = (stored: unknown): readonly unknown[] => (Array.isArray(stored) ? stored : []);
 
 export function MyMentions(props: {
   readonly all: AllRegisters;
@@ -31,8 +28,8 @@ export function MyMentions(props: {
   const { settings } = useServices().library;
   const { show } = useToasts();
   const self = useSelf(props.all);
-  const [cleared, setCleared] = useState<ReadonlySet<unknown> | null>(null);
-  useEffect(() => settings.watch(CLEARED, (stored) => setCleared(new Set(listOf(stored)))), [settings]);
+  const [cleared, setCleared] = useState<ReadonlySet<string> | null>(null);
+  useEffect(() => settings.watch('cleared-comments', (stored) => setCleared(new Set(stored))), [settings]);
   const entries = props.all.registers
     .flatMap((of) =>
       (of.comments ?? []).flatMap((line) => {
@@ -49,7 +46,7 @@ export function MyMentions(props: {
   if (entries.length === 0) return null;
   const clear = (ids: readonly CommentId[]): void =>
     void settings
-      .update(CLEARED, (stored) => [...listOf(stored), ...ids].slice(-REMEMBERED))
+      .update('cleared-comments', (stored) => [...stored, ...ids].slice(-REMEMBERED))
       .catch((error: unknown) => show({ text: errorText(error), tone: 'warn' }));
   const tools = (
     <Button size="sm" variant="quiet" onPress={() => clear(entries.map(({ line }) => line.id))}>

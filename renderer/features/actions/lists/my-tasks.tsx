@@ -5,10 +5,10 @@ import { CalendarArrowDown } from 'lucide-react';
 import { type ReactNode, useCallback } from 'react';
 import { type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
-import { readSentEvents } from '../../../../shared/publish/calendar/cancellations.ts';
-import { useSetting } from '../../../session/access/use-setting.ts';
-import { openSentEvents, sentKey } from '../../../session/library/exports/sent-events.ts';
+import { comingEvents } from '../../../../shared/publish/calendar/cancellations.ts';
+import { openSentEvents } from '../../../session/library/exports/sent-events.ts';
 import { type AllRegisters, useRegisters } from '../../../session/library/use-registers.ts';
+import { useSetting } from '../../../session/library/use-setting.ts';
 import { useFixNumbers } from '../../../session/meeting/use-fix-numbers.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -82,8 +82,8 @@ function isAssignedInSeries(task: Task): boolean {
 /** Whether a saved calendar file has a coming task that no later one has cancelled. */
 function useHasSentTasks(): boolean {
   const today = useToday();
-  const [sent] = useSetting(sentKey('tasks'), (stored) => readSentEvents(stored, today));
-  return sent.some(({ isCancelled }) => !isCancelled);
+  const [sent] = useSetting('calendar.sent.tasks');
+  return comingEvents(sent, today).some(({ isCancelled }) => !isCancelled);
 }
 
 function describe(task: Task): string {

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useSetting } from '../../../session/access/use-setting.ts';
+import { useSetting } from '../../../session/library/use-setting.ts';
 import { clockBar } from '../../../session/meeting/run/clock-bar.ts';
 import type { Counting } from '../../../session/meeting/run/clock-words.ts';
 import {
@@ -155,19 +155,17 @@ function useSpokenPhases(clock: Clock): void {
   }, [key, words]);
 }
 
-const KEY = 'run.counting';
-
 /** Remaining or elapsed: what this person wants to see, on this computer. */
 function useCounting(): readonly [Counting, (counting: Counting) => void] {
   const { settings } = useServices().library;
-  const [stored] = useSetting(KEY, (value): Counting => (value === 'elapsed' ? 'elapsed' : 'remaining'));
+  const [stored] = useSetting('run.counting');
   // The stored value may arrive after a click.
   const [chosen, setChosen] = useState<Counting | null>(null);
   return [
     chosen ?? stored,
     (next) => {
       setChosen(next);
-      settings.put(KEY, next).catch(console.error);
+      settings.put('run.counting', next).catch(console.error);
     },
   ];
 }

@@ -11,7 +11,6 @@ import { useRun } from '../run-context.tsx';
 import { AllNotes } from './all-notes.tsx';
 import styles from './notes.module.css';
 
-const SETTING = 'run.layout';
 const LAYOUTS = ['item', 'all'] as const;
 type Layout = (typeof LAYOUTS)[number];
 
@@ -26,17 +25,17 @@ export function MinutesPage(props: {
   const [slot, setSlot] = useState<HTMLElement | null>(null);
   const layout = isReading ? 'all' : chosen;
   // It may arrive after the user has begun to type, and replaces their editor.
-  const onStored = useEffectEvent((kept: unknown): void => {
+  const onStored = useEffectEvent((kept: Layout): void => {
     const field = document.activeElement?.closest('[data-current-minutes]');
-    flushSync(() => setLayout(kept === 'all' ? 'all' : 'item'));
+    flushSync(() => setLayout(kept));
     if (field && !field.isConnected) focusMinutes(true);
   });
-  useEffect(() => settings.watch(SETTING, onStored), [settings]);
+  useEffect(() => settings.watch('run.layout', onStored), [settings]);
   const choose = (next: Layout): void => {
     setLayout(next);
     stopReading();
     focusMinutes(false);
-    settings.put(SETTING, next).catch(console.error);
+    settings.put('run.layout', next).catch(console.error);
   };
   // Find steps through the meeting item by item.
   const isFinding = useIsFinding();

@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { waitsForSeries } from '../../../session/access/series-link.ts';
-import { roomKey } from '../../../session/library/rooms/room-memory.ts';
 import { useOpenMeeting, useSync, useSyncStatus } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import type { Room, SyncDetails, SyncStatus } from '../../../session/sync-types.ts';
@@ -42,7 +41,7 @@ function useWaitsForSeries(isShared: boolean): boolean {
   useEffect(() => {
     if (isShared) return setWaits(false);
     return library.settings.watch(
-      roomKey(id),
+      `room:${id}`,
       () => void waitsForSeries(library, id).then(setWaits, console.warn),
     );
   }, [library, id, isShared]);

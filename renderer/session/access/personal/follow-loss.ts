@@ -9,19 +9,19 @@ import { seedAfterLoss } from '../../../sync/relay/personal-log.ts';
 import { withLog } from '../../../sync/relay/room-admin.ts';
 import { endOf, type RoomEnd } from '../../../sync/relay/room-log.ts';
 import { membersAfter } from '../../../sync/relay/rotation-policy.ts';
-import { addLostKeys, readLostKeys } from '../lost-keys.ts';
+import { addLostKeys } from '../lost-keys.ts';
 import { withRotation } from '../stored-rotations.ts';
 import type { SyncHub } from '../sync-hub.ts';
-import { type Personal, readPersonal, updatePersonal } from './personal-state.ts';
+import { type Personal, updatePersonal } from './personal-state.ts';
 
 export async function leavePersonalRoom(library: Library, personal: Personal, end: RoomEnd): Promise<void> {
   const { settings } = library;
-  const state = await readPersonal(settings);
+  const state = await settings.get('secret:personal');
   if (!state || !equalBytes(state.secret, personal.secret)) return;
   if (end.kind !== 'rotated') return updatePersonal(settings, personal, () => ({ isShutOut: true }));
   const next = bytesToHex(seedAfterLoss(end.next.secret));
   // Another window may be further on already.
-  if ((await readLostKeys(settings)).includes(publicKeyOf(next))) return;
+  if ((await settings.get('secret:lost-keys')).includes(publicKeyOf(next))) return;
   const all = (await library.signingKeys()).filter(isSeed);
   await library.adoptSigningKeys(next, []);
   await addLostKeys(settings, all.filter((seed) => seed !== next).map(publicKeyOf));
@@ -51,13 +51,13 @@ export async function withLatestKeys(hub: SyncHub, end: RoomEnd): Promise<RoomEn
 }
 
 async function catchUp(hub: SyncHub): Promise<void> {
-  const personal = await readPersonal(hub.library.settings);
+  const personal = await hub.library.settings.get('secret:personal');
   const [relay] = hub.pool.online(personal?.relays ?? []);
   if (!personal || personal.isShutOut || !relay) return;
   const [keys, device] = [relayKeysOf({ secret: personal.secret }), createDeviceKey(personal.deviceSeed)];
   const end = await withLog({ client: relay.client, keys, device }, async (_log, _entries, found) => found);
   if (!end) return;
   await leavePersonalRoom(hub.library, personal, end);
-  const after = await readPersonal(hub.library.settings);
+  const after = await hub.library.settings.get('secret:personal');
   if (after && !equalBytes(after.secret, personal.secret)) await catchUp(hub);
 }

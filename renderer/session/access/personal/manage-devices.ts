@@ -12,9 +12,8 @@ import { RelayError, withLog } from '../../../sync/relay/room-admin.ts';
 import { appendAll, rotateRoom } from '../../../sync/relay/rotate-room.ts';
 import { readMemories } from '../../library/rooms/shared-meetings.ts';
 import type { SyncHub } from '../sync-hub.ts';
-import { LISTED, TAKEN_INVITES } from './personal-invites.ts';
 import { takePerson } from './personal-keys.ts';
-import { PERSONAL, type Personal, personalIn, personalRelays, readPersonal } from './personal-state.ts';
+import { type Personal, personalRelays } from './personal-state.ts';
 
 const CONNECT_MS = 15_000;
 
@@ -69,14 +68,14 @@ async function relaysOf({ library }: SyncHub, personal: Personal | null): Promis
 /** Begins the personal room if there is none, and resolves once background sync has filled it. */
 export async function storedPersonal(hub: SyncHub, device: ThisDevice): Promise<Personal> {
   const { settings } = hub.library;
-  const relays = await relaysOf(hub, await readPersonal(settings));
+  const relays = await relaysOf(hub, await settings.get('secret:personal'));
   if (relays.length === 0) throw new UserError(message('share.devices.error.nothingShared'));
-  await settings.update(PERSONAL, (kept) =>
-    personalIn(kept) ? kept : { ...device, relays, secret: randomBytes(SECRET_LENGTH) },
+  await settings.update(
+    'secret:personal',
+    (kept) => kept ?? { ...device, devices: [], rotations: [], relays, secret: randomBytes(SECRET_LENGTH) },
   );
   const [personal, stop] = await within<Personal>((resolve) =>
-    settings.watch(PERSONAL, (kept) => {
-      const state = personalIn(kept);
+    settings.watch('secret:personal', (state) => {
       if (state?.isStored) resolve(state);
     }),
   );
@@ -92,7 +91,7 @@ export async function enterPersonal(
   device: ThisDevice,
 ): Promise<void> {
   const { library } = hub;
-  const present = await readPersonal(library.settings);
+  const present = await library.settings.get('secret:personal');
   if (present && !present.isShutOut && equalBytes(present.secret, secret))
     throw new UserError(message('share.devices.error.same'));
   const target = { keys: relayKeysOf({ secret }), device: createDeviceKey(device.deviceSeed) };
@@ -107,10 +106,10 @@ export async function enterPersonal(
   if (!log) throw new UserError(message('share.devices.error.replaced'));
   if (!log.person) throw new UserError(message('share.devices.error.empty'));
   // First, so that the room that this device leaves gets none of the new keys.
-  await library.settings.put(PERSONAL, null);
+  await library.settings.put('secret:personal', null);
   await takePerson(library, log);
-  for (const key of [LISTED, TAKEN_INVITES]) await library.settings.put(key, {});
-  await library.settings.put(PERSONAL, { ...device, secret, relays });
+  for (const key of ['personal.listed', 'personal.taken'] as const) await library.settings.put(key, {});
+  await library.settings.put('secret:personal', { ...device, devices: [], rotations: [], secret, relays });
 }
 
 /**
@@ -118,7 +117,7 @@ export async function enterPersonal(
  * the old ones out of the meetings. With `null`, only the recovery code is in the wrong hands.
  */
 export async function shutOut(hub: SyncHub, lost: string | null): Promise<void> {
-  const personal = await readPersonal(hub.library.settings);
+  const personal = await hub.library.settings.get('secret:personal');
   if (!personal) return;
   const secret = randomBytes(SECRET_LENGTH);
   const moved = await withRelay(hub, await relaysOf(hub, personal), (client) =>

@@ -12,17 +12,12 @@ import { deriveKey } from '../../../../shared/invite/room-keys.ts';
 import type { Payload } from '../../../sync/relay/payloads.ts';
 import type { PersonalLog } from '../../../sync/relay/personal-log.ts';
 import { listMeetings } from '../../library/read-library.ts';
-import { fieldsOf, textOf } from '../../library/rooms/read-room.ts';
-import { type RoomMemory, readRoomMemory, sameInvite, sameRelays } from '../../library/rooms/room-memory.ts';
+import { type RoomMemory, sameInvite, sameRelays } from '../../library/rooms/room-memory.ts';
 import { readMemories, readMemory, updateMemory } from '../../library/rooms/shared-meetings.ts';
 import type { Room } from '../../sync-types.ts';
 import type { BackgroundContext } from '../background-pass.ts';
 import { isSameRoom, withInvite } from '../with-invite.ts';
 import type { Personal } from './personal-state.ts';
-
-/** By meeting, a hash of the invite that this device last listed ('' once it left), and of those that it last took. */
-export const LISTED = 'personal.listed';
-export const TAKEN_INVITES = 'personal.taken';
 
 const hashOf = (code: string): string => code && bytesToHex(sha256(utf8ToBytes(code)).subarray(0, 8));
 
@@ -37,12 +32,12 @@ export async function takeInvites(
   log: PersonalLog,
 ): Promise<void> {
   const { settings } = library;
-  const [listed, taken] = [fieldsOf(await settings.get(LISTED)), fieldsOf(await settings.get(TAKEN_INVITES))];
+  const [listed, taken] = [await settings.get('personal.listed'), await settings.get('personal.taken')];
   const tasks = tasksInvite(personal);
 
   async function join(invite: Invite, self: string): Promise<void> {
     await library.join(invite.meeting, invite.title, (kept, had) => {
-      const { room, ...rest } = withInvite(readRoomMemory(kept, invite.meeting), invite, { had, now: now() });
+      const { room, ...rest } = withInvite(kept, invite, { had, now: now() });
       return { ...rest, room: room && { ...(self && { self }), ...room } };
     });
   }
@@ -68,11 +63,11 @@ export async function takeInvites(
     const memory = await readMemory(library, decoded.value.meeting);
     // Once while the meeting syncs here, and once more if that has ended.
     const mark = hashOf(`${code} ${Boolean(memory.room?.ended)}`);
-    const marks = textOf(taken[meeting]).split(' ');
+    const marks = (taken[meeting] ?? '').split(' ');
     if (marks.includes(mark)) continue;
     if (await isWanted(decoded.value, memory)) await join(decoded.value, self);
-    await settings.update(TAKEN_INVITES, (kept) => ({
-      ...fieldsOf(kept),
+    await settings.update('personal.taken', (kept) => ({
+      ...kept,
       [meeting]: `${marks.at(-1)} ${mark}`,
     }));
   }
@@ -91,7 +86,7 @@ export async function listInvites(
   append: (payload: Payload) => Promise<void>,
 ): Promise<void> {
   const [memories, summaries] = await Promise.all([readMemories(library), listMeetings(library)]);
-  const listed = fieldsOf(await library.settings.get(LISTED));
+  const listed = await library.settings.get('personal.listed');
   const rooms = new Map<string, Room>();
   const covered = new Set<string>();
   const documents = summaries.filter(({ deletedAt }) => deletedAt === null);
@@ -111,6 +106,6 @@ export async function listInvites(
     if (code !== latest && (isChanged || latest === ''))
       await append({ type: 'invite', meeting: meeting as MeetingId, code, self: room?.self ?? '' });
     if (isChanged)
-      await library.settings.update(LISTED, (kept) => ({ ...fieldsOf(kept), [meeting]: hashOf(code) }));
+      await library.settings.update('personal.listed', (kept) => ({ ...kept, [meeting]: hashOf(code) }));
   }
 }

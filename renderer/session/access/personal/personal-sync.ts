@@ -2,7 +2,6 @@
 
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { debounce } from '../../../../shared/base/debounce.ts';
-import { PREFERENCES } from '../../../storage/backups/archive.ts';
 import { createDeviceKey, relayKeysOf } from '../../../sync/relay/keys.ts';
 import type { Payload } from '../../../sync/relay/payloads.ts';
 import { readPersonalLog } from '../../../sync/relay/personal-log.ts';
@@ -18,7 +17,7 @@ import { rotationsOf } from '../stored-rotations.ts';
 import { leavePersonalRoom } from './follow-loss.ts';
 import { listInvites, takeInvites } from './personal-invites.ts';
 import { syncKeys } from './personal-keys.ts';
-import { type Personal, readPersonal, updatePersonal } from './personal-state.ts';
+import { type Personal, updatePersonal } from './personal-state.ts';
 
 /** Milliseconds. Settings stores the name with each letter, and a rotation changes the keys of many meetings. */
 const CALM_MS = 1_000;
@@ -38,7 +37,7 @@ export function watchPersonal(
   let working: Promise<void> = Promise.resolve();
 
   async function currentState(): Promise<Personal | null> {
-    const state = await readPersonal(settings);
+    const state = await settings.get('secret:personal');
     return state && equalBytes(state.secret, personal.secret) ? state : null;
   }
 
@@ -82,7 +81,7 @@ export function watchPersonal(
       working = working.then(() => leavePersonalRoom(library, personal, end)).catch(console.warn);
     },
   });
-  const offName = settings.watch(PREFERENCES, () => log.live && recheck());
+  const offName = settings.watch('preferences', () => log.live && recheck());
   return {
     recheck,
     stop: () => {

@@ -4,17 +4,21 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Series } from '../../../../shared/domain/series/series-registers.ts';
 import type { Settings } from '../../../storage/settings.ts';
 
-export const meetingChoicesKey = (id: MeetingId): string => `publish.meeting.${id}`;
+export type SeriesChoicesKey = `publish.${'single' | 'series' | 'seriesId'}.${string}`;
 
 /** A meeting without a series keeps these choices for itself. */
-export const seriesChoicesKey = (id: MeetingId, series: string): string =>
+const seriesChoicesKey = (id: MeetingId, series: string): SeriesChoicesKey =>
   series === '' ? `publish.single.${id}` : `publish.series.${series}`;
 
 /**
  * Where the choices of a meeting's series are written, then where else they may be: under the names that its meetings give it,
  * as releases before 0.3 kept them, and with the meeting from before it joined.
  */
-export function seriesChoicesKeys(id: MeetingId, name: string, series: Series | null): readonly string[] {
+export function seriesChoicesKeys(
+  id: MeetingId,
+  name: string,
+  series: Series | null,
+): readonly SeriesChoicesKey[] {
   const names = [name, ...(series?.all.toReversed() ?? []).map(({ ownSeries = '' }) => ownSeries)].filter(
     Boolean,
   );
@@ -29,5 +33,5 @@ export async function inheritPublishChoices(
   series: string,
 ): Promise<void> {
   const own = await settings.get(seriesChoicesKey(from, ''));
-  if (own !== undefined) await settings.update(seriesChoicesKey(from, series), (kept) => kept ?? own);
+  if (own) await settings.update(seriesChoicesKey(from, series), (kept) => kept ?? own);
 }

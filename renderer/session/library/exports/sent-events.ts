@@ -5,8 +5,8 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { scheduleOf } from '../../../../shared/domain/series/series-schedule.ts';
 import {
+  comingEvents,
   meetingCancellations,
-  readSentEvents,
   type SentEvent,
 } from '../../../../shared/publish/calendar/cancellations.ts';
 import { isRecurring } from '../../../../shared/publish/calendar/recurrence.ts';
@@ -20,19 +20,15 @@ export interface SentEvents {
   remember(sent: readonly SentEvent[]): void;
 }
 
-export function sentKey(scope: string): string {
-  return `calendar.sent.${scope}`;
-}
-
 /** `scope` is a series, a meeting without one, or "tasks". An export does not fail with the storage. */
 export async function openSentEvents(
   { library, now, ownZone }: SentServices,
   scope: string,
 ): Promise<SentEvents> {
-  const key = sentKey(scope);
+  const key = `calendar.sent.${scope}` as const;
   const stored = await library.settings.get(key).catch(console.warn);
   return {
-    before: readSentEvents(stored, wallTime(now(), ownZone).date),
+    before: comingEvents(stored ?? [], wallTime(now(), ownZone).date),
     remember: (sent) => void library.settings.put(key, sent).catch(console.warn),
   };
 }

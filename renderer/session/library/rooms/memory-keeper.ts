@@ -5,7 +5,7 @@ import { throttle } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Settings } from '../../../storage/settings.ts';
-import { type RoomMemory, readRoomMemory, roomKey } from './room-memory.ts';
+import type { RoomMemory } from './room-memory.ts';
 
 export type MemoryChange = (memory: RoomMemory) => RoomMemory;
 
@@ -21,7 +21,7 @@ export interface MemoryKeeper {
 const SOON = 1_000;
 
 export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper {
-  const key = roomKey(meeting);
+  const key = `room:${meeting}` as const;
   let waiting: MemoryChange[] = [];
   const flushSoon = throttle(() => flush().catch(console.error), SOON);
   let writing: Promise<void> = Promise.resolve();
@@ -31,9 +31,7 @@ export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper
     if (waiting.length === 0) return writing;
     const changes = waiting;
     waiting = [];
-    const put = settings.update(key, (kept) =>
-      changes.reduce((memory, change) => change(memory), readRoomMemory(kept, meeting)),
-    );
+    const put = settings.update(key, (kept) => changes.reduce((memory, change) => change(memory), kept));
     // What the disk refused goes with the next writing.
     put.catch(() => {
       waiting = [...changes, ...waiting];
@@ -50,6 +48,6 @@ export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper
       return writing;
     },
     flush,
-    watch: (onChange) => settings.watch(key, (kept) => onChange(readRoomMemory(kept, meeting))),
+    watch: (onChange) => settings.watch(key, onChange),
   };
 }

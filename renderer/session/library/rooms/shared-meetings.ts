@@ -5,9 +5,8 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import type { Library } from '../../../storage/library.ts';
 import type { MeetingSummary } from '../../../storage/lists/meeting-summary.ts';
-import { ROOMS } from '../../../storage/meeting-rows.ts';
 import type { Room } from '../../sync-types.ts';
-import { type RoomMemory, readRoomMemory, roomKey, sameInvite, watchedRoomMemory } from './room-memory.ts';
+import { type RoomMemory, sameInvite } from './room-memory.ts';
 
 export interface SharedMeeting extends RoomMemory {
   readonly id: MeetingId;
@@ -19,24 +18,21 @@ export function watchSharedMeetings(
   library: Library,
   onChange: (all: readonly SharedMeeting[], deleted: readonly SharedMeeting[]) => void,
 ): Dispose {
-  let memories: ReadonlyMap<string, unknown> = new Map();
+  let memories: ReadonlyMap<string, RoomMemory> = new Map();
   let summaries: readonly MeetingSummary[] = [];
   let offList: Dispose | null = null;
   const publish = (): void => {
-    const all = summaries
-      .filter(({ id }) => memories.has(id))
-      .map((summary) => ({
-        ...watchedRoomMemory(memories.get(summary.id), summary.id),
-        id: summary.id,
-        summary,
-      }));
+    const all = summaries.flatMap((summary) => {
+      const memory = memories.get(summary.id);
+      return memory ? { ...memory, id: summary.id, summary } : [];
+    });
     const isDeleted = ({ summary }: SharedMeeting): boolean => summary.deletedAt !== null;
     onChange(
       all.filter((each) => !isDeleted(each)),
       all.filter(isDeleted),
     );
   };
-  const offRooms = library.settings.watchAll(ROOMS, (all) => {
+  const offRooms = library.settings.watchAll('room:', (all) => {
     memories = all;
     publish();
     if (all.size === 0) return;
@@ -53,15 +49,14 @@ export function watchSharedMeetings(
 
 /** Deleted meetings included. */
 export async function readMemories({ settings }: Library): Promise<ReadonlyMap<MeetingId, RoomMemory>> {
-  const all = [...(await settings.getAll(ROOMS))] as [MeetingId, unknown][];
-  return new Map(all.map(([id, kept]) => [id, readRoomMemory(kept, id)]));
+  return (await settings.getAll('room:')) as ReadonlyMap<MeetingId, RoomMemory>;
 }
 
 export async function readMemory(
   { settings }: Pick<Library, 'settings'>,
   id: MeetingId,
 ): Promise<RoomMemory> {
-  return readRoomMemory(await settings.get(roomKey(id)), id);
+  return await settings.get(`room:${id}`);
 }
 
 export async function updateMemory(
@@ -69,10 +64,7 @@ export async function updateMemory(
   id: MeetingId,
   change: (memory: RoomMemory) => Partial<RoomMemory>,
 ): Promise<void> {
-  await settings.update(roomKey(id), (kept) => {
-    const memory = readRoomMemory(kept, id);
-    return { ...memory, ...change(memory) };
-  });
+  await settings.update(`room:${id}`, (memory) => ({ ...memory, ...change(memory) }));
 }
 
 /** Does nothing if the meeting has meanwhile left the room of `invite`. */

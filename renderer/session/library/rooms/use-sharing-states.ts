@@ -1,14 +1,13 @@
 import { useSyncExternalStore } from 'react';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { ROOMS } from '../../../storage/meeting-rows.ts';
 import type { Settings } from '../../../storage/settings.ts';
 import { useServices } from '../../services.tsx';
-import { type RoomMemory, watchedRoomMemory } from './room-memory.ts';
+import { NO_ROOM, type RoomMemory } from './room-memory.ts';
 
 interface Rooms {
   /** `null` until the first answer. */
-  all: ReadonlyMap<string, unknown> | null;
+  all: ReadonlyMap<string, RoomMemory> | null;
   readonly subscribe: (onChange: () => void) => Dispose;
 }
 
@@ -22,7 +21,7 @@ function roomsOf(settings: Settings): Rooms {
     all: null,
     subscribe: (onChange) => {
       listeners.add(onChange);
-      stop ??= settings.watchAll(ROOMS, (all) => {
+      stop ??= settings.watchAll('room:', (all) => {
         rooms.all = all;
         for (const listener of listeners) listener();
       });
@@ -45,7 +44,7 @@ function roomsOf(settings: Settings): Rooms {
 export function useSharingStates(): (id: MeetingId) => RoomMemory {
   const rooms = roomsOf(useServices().library.settings);
   const all = useSyncExternalStore(rooms.subscribe, () => (rooms.all?.size ? rooms.all : null));
-  return (id) => watchedRoomMemory(all?.get(id), id);
+  return (id) => all?.get(id) ?? NO_ROOM;
 }
 
 export function useIsSharingKnown(): boolean {

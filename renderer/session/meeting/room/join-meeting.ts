@@ -2,7 +2,6 @@
 
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import { withInvite } from '../../access/with-invite.ts';
-import { readRoomMemory } from '../../library/rooms/room-memory.ts';
 import type { Services } from '../../services.tsx';
 import { fetchConnection } from './connection-code.ts';
 
@@ -18,8 +17,8 @@ export function joinByInvite(
 ): Promise<void> {
   const id = invite.meeting;
   const room: Parameters<typeof library.join>[2] = (kept, had) => {
-    const memory = withInvite(readRoomMemory(kept, id), invite, { had, now: now() });
-    return { ...memory, room: { ...memory.room, offline: false } };
+    const memory = withInvite(kept, invite, { had, now: now() });
+    return { ...memory, room: memory.room && { ...memory.room, offline: false } };
   };
   return library.join(id, invite.title, room);
 }

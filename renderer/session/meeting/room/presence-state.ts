@@ -4,7 +4,8 @@
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { isPeerColour, type PeerColour } from '../../../../shared/domain/people/peer-colour.ts';
 import { fromBase64Url, toBase64Url } from '../../../../shared/invite/base64url.ts';
-import { cleanName, isId, MAX_NAME } from '../../identity.ts';
+import { isId } from '../../../../shared/settings/schemas.ts';
+import { cleanName, MAX_NAME } from '../../identity.ts';
 import type { Caret } from '../../sync-types.ts';
 
 export interface PresenceState {

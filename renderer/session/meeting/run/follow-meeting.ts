@@ -7,7 +7,6 @@ import { watchMeeting } from '../../../../shared/doc/read-meeting.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import type { OpenError } from '../../../storage/log/open-error.ts';
-import { readRoomMemory, roomKey } from '../../library/rooms/room-memory.ts';
 import type { Services } from '../../services.tsx';
 import { openTimerLine, type TimerLine } from './timer-line.ts';
 
@@ -32,8 +31,7 @@ export async function followMeeting(
   const line = openTimerLine(id, now);
   const room = createStore(() => ({ isShared: false }));
   // It may be shared while its timer is on the wall.
-  const offRoom = library.settings.watch(roomKey(id), (kept) => {
-    const { room: own } = readRoomMemory(kept, id);
+  const offRoom = library.settings.watch(`room:${id}`, ({ room: own }) => {
     room.setState({ isShared: own !== null && !own.offline });
   });
   return ok({

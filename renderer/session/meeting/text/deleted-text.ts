@@ -5,7 +5,6 @@ import { EXPIRED } from '../../../../shared/doc/origins.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { readClocks } from '../../../../shared/doc/written-since.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { purgeKey } from '../../../storage/meeting-rows.ts';
 import type { Settings } from '../../../storage/settings.ts';
 
 const RETENTION = 30 * 24 * 60 * 60 * 1000;
@@ -16,11 +15,10 @@ export async function purgeExpired(
   { id, doc, mayEdit }: { readonly id: MeetingId; readonly doc: Y.Doc; readonly mayEdit: () => boolean },
   now: number,
 ): Promise<void> {
-  const key = purgeKey(id);
-  const noted = await settings.get(key);
-  const [at, vector] = Array.isArray(noted) ? noted : [];
+  const key = `purge.${id}` as const;
+  const [at = -RETENTION, vector] = (await settings.get(key)) ?? [];
   if (now - at < RETENTION || !mayEdit()) return;
-  if (vector instanceof Uint8Array) {
+  if (vector) {
     const clocks = readClocks(vector);
     doc.transact(
       () => purgeDeletedText(doc, ({ client, clock }) => clock < (clocks.get(client) ?? 0)),

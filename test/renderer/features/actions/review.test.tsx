@@ -4,7 +4,6 @@
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ReviewTasks } from '../../../../renderer/features/actions/lists/review-tasks.tsx';
-import { roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
@@ -17,6 +16,7 @@ import { readReview } from '../../../../shared/doc/series/review-entries.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { readSetting } from '../../../../shared/settings/settings.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, startDesk, weekly } from '../../session/series/desk.ts';
@@ -115,11 +115,14 @@ test('a task of a view-only meeting says so, and is still overdue to a screen re
     writeKey: key,
     owner: key,
   };
-  await desk.library.settings.put(roomKey(FIRST), { room: { invite, joinedAt: 0, offline: true } });
+  await desk.library.settings.put(
+    `room:${FIRST}`,
+    readSetting('room:', { room: { invite, joinedAt: 0, offline: true } }),
+  );
   await shown().toContain('View only');
   expect(tick.disabled).toBe(true);
   expect(document.querySelector('li .visually-hidden')?.textContent).toBe('Overdue, ');
-  await desk.library.settings.put(roomKey(FIRST), {});
+  await desk.library.settings.put(`room:${FIRST}`, readSetting('room:', {}));
   await desk.edit(FIRST, (doc) => editAction(doc, NEWS, PAY.attrs.id, { status: 'done' }));
   await shown().toBe('Open action itemsNo open action items.');
 });

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest';
-import { optionsOf, readChoices } from '../../../../renderer/features/publish/choices.ts';
+import { type Choices, optionsOf } from '../../../../renderer/features/publish/choices.ts';
+import { readSetting } from '../../../../shared/settings/settings.ts';
 import { emptyRecord, NOW, sampleRecord } from '../../../shared/publish/sample-record.ts';
 
 const usual = { now: NOW, paper: 'Letter' } as const;
+const readChoices = (series: unknown, meeting: unknown): Choices => ({
+  series: readSetting('publish.single.m', series) ?? {},
+  meeting: readSetting('publish.meeting.m', meeting) ?? {},
+});
 
 test('an agenda chosen before the meeting gives way to the minutes, which have their own switches', () => {
   const choices = readChoices(

@@ -3,8 +3,11 @@ import {
   applyLook,
   type KeptValues,
   loadPreferences,
-  readPreferences,
+  type Preferences,
 } from '../../../../renderer/features/settings/preferences.ts';
+import { readSetting } from '../../../../shared/settings/settings.ts';
+
+const readPreferences = (kept: unknown): Preferences => readSetting('preferences', kept);
 
 const DEFAULTS = {
   name: '',
@@ -26,9 +29,9 @@ const DEFAULTS = {
 /** A table of settings in memory that can tell of a change made in another window. */
 function memory(kept?: unknown) {
   let value = kept;
-  let listener: (value: unknown) => void = () => {};
+  let listener: (value: Preferences) => void = () => {};
   const values: KeptValues = {
-    get: async () => value,
+    get: async () => readPreferences(value),
     put: async (_, next) => {
       value = next;
     },
@@ -42,7 +45,7 @@ function memory(kept?: unknown) {
     kept: () => value,
     changeElsewhere: (next: unknown) => {
       value = next;
-      listener(next);
+      listener(readPreferences(next));
     },
   };
 }
@@ -99,11 +102,11 @@ test('the look is put on the page only where it differs from the system’s', ()
 });
 
 test('the echo of an earlier key does not take back a later one', async () => {
-  let tell = (_: unknown) => {};
+  let tell = (_: Preferences) => {};
   const writes: (() => void)[] = [];
   const store = await loadPreferences(
     {
-      get: async () => undefined,
+      get: async () => readPreferences(undefined),
       put: (_, value) =>
         new Promise((done) =>
           writes.push(() => {

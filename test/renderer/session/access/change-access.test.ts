@@ -1,8 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { joinListed } from '../../../../renderer/session/access/join-listed.ts';
-import { TAKEN } from '../../../../renderer/session/access/series-link.ts';
 import { readSeriesMembers } from '../../../../renderer/session/access/series-members.ts';
-import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
 import { rotationsOf } from '../../../../renderer/session/access/stored-rotations.ts';
 import { updateRoom } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
@@ -109,7 +107,7 @@ test.each([0, 2])(
 
     const again = await startDevice('Ana', undefined, ana.place);
     for (const each of all) await eventually(() => ben.room(each)).toMatchObject({ ended: 'removed' });
-    await eventually(() => readChanges(again.library.settings)).toEqual([]);
+    await eventually(() => again.library.settings.get('secret:access-changes')).toEqual([]);
     for (const each of all) await moved(again, each, 1);
     const cy = await startDevice('Cy');
     await cy.join(await (await again.open(id)).sync.inviteFor(SERIES));
@@ -185,7 +183,7 @@ test('a meeting that gets new keys while its listing is being read keeps them', 
   const { series } = link as Required<typeof link>;
   const log = addToSeriesLog(emptySeriesLog(), series, await readEntries(await targetOf(ana, link, series)));
   ben.setNetwork(false);
-  await ben.library.settings.update(TAKEN, () => []);
+  await ben.library.settings.update('series.taken', () => []);
   const { invite } = await vi.waitUntil(() => ben.room(id));
   const secret = invite.secret.map((byte) => byte ^ 1);
   const isLive = () => {

@@ -1,9 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { REPLACEMENTS, replacementsIn } from '../../../../renderer/session/access/lost-keys.ts';
 import { enterPersonal, newDevice } from '../../../../renderer/session/access/personal/manage-devices.ts';
 import { type DeviceRequest, offerPairing } from '../../../../renderer/session/access/personal/pairing.ts';
-import { readPersonal } from '../../../../renderer/session/access/personal/personal-state.ts';
-import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
 import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
 import { testPage } from '../test-session.ts';
@@ -38,7 +35,7 @@ test('a link adds one device, after both show the same number; a used or closed 
 
   const unused = offerPairing(ana.hub, personal, () => unused.close());
   await expect(ask(stranger, unused.code)).rejects.toThrow(/expired/);
-  expect(await readPersonal(stranger.library.settings)).toBeNull();
+  expect(await stranger.library.settings.get('secret:personal')).toBeNull();
 });
 
 test('two devices are one member, share meetings and private tasks, and are removed together', async () => {
@@ -80,7 +77,7 @@ test('a recovery code brings back an owner, who shuts the lost device out, and t
   await arrived(fresh, ...all);
   await lose(fresh, ana);
   for (const each of all) await eventually(async () => (await fresh.room(each))?.seals).toHaveLength(1);
-  await eventually(() => readChanges(fresh.library.settings)).toEqual([]);
+  await eventually(() => fresh.library.settings.get('secret:access-changes')).toEqual([]);
   await expect(recover(await startDevice('Thief'), secret)).rejects.toThrow(/replaced/);
 
   ana.setNetwork(true);
@@ -89,7 +86,7 @@ test('a recovery code brings back an owner, who shuts the lost device out, and t
   await arrived(ben, next);
   await eventually(() => fresh.words(id)).toContain('Away');
   for (const each of all) await eventually(() => ana.room(each)).toMatchObject({ ended: 'removed' });
-  await eventually(() => readPersonal(ana.library.settings)).toMatchObject({ isShutOut: true });
+  await eventually(() => ana.library.settings.get('secret:personal')).toMatchObject({ isShutOut: true });
   expect(await ana.words(next)).toBeNull();
   await (await fresh.open(id)).sync.changeAccess(without(await memberOf(fresh, id, 'Ben')));
   await eventually(() => ben.room(next)).toMatchObject({ ended: 'removed' });
@@ -102,14 +99,14 @@ test('a member’s lost device is shut out when the owner is next online, and hi
   for (const each of [id, seriesId]) await memberOf(ana, each, 'Ben');
   for (const device of [ana, tablet]) device.setNetwork(false);
   await lose(ben, phone);
-  await eventually(() => readPersonal(ben.library.settings)).toMatchObject({
+  await eventually(() => ben.library.settings.get('secret:personal')).toMatchObject({
     hasNewCode: true,
     isStored: true,
   });
   ana.setNetwork(true);
   for (const each of [id, seriesId])
     await eventually(() => phone.room(each)).toMatchObject({ ended: 'removed' });
-  expect(replacementsIn(await ana.library.settings.get(REPLACEMENTS))).toMatchObject([{ names: ['Ben'] }]);
+  expect(await ana.library.settings.get('secret:replacements')).toMatchObject([{ names: ['Ben'] }]);
   await tablet.write(id, 'Tablet');
   tablet.setNetwork(true);
   const next = await plan(ana, seriesId, '2030-01-08');

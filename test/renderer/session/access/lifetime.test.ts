@@ -6,8 +6,6 @@ import * as prng from 'lib0/prng';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { startRelay } from '../../../../electron/relay/server.ts';
 import { openPostgresStore } from '../../../../electron/relay/store/postgres.ts';
-import { readPersonal } from '../../../../renderer/session/access/personal/personal-state.ts';
-import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
 import { readMemories } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import type { AccessChange, OnProgress } from '../../../../renderer/session/sync-types.ts';
 import { createDeviceKey, ownerSigner, relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
@@ -86,7 +84,7 @@ test(`${STEPS} changes of access: members lose nothing, and outsiders get nothin
   /** Follows every rotation and listing that any of the device's keys opens. */
   async function reachable(outsider: Device, via: Device): Promise<string[]> {
     const { client } = await targetOf(via, link, link);
-    const personal = await readPersonal(outsider.library.settings);
+    const personal = await outsider.library.settings.get('secret:personal');
     const seeds = (await outsider.library.signingKeys()).map((seed) => hexToBytes(String(seed)));
     const lost = [...seeds, ...(personal ? [personal.deviceSeed] : [])].map((seed) => createDeviceKey(seed));
     const device = { ...outsider.hub.device, lost };
@@ -114,12 +112,12 @@ test(`${STEPS} changes of access: members lose nothing, and outsiders get nothin
       const [key, { settings }] = [await keyOf(device), device.library];
       const rooms = await Promise.all([...words.keys()].map(device.room));
       const texts = await Promise.all([...words.keys()].map(device.words));
-      const personal = await readPersonal(settings);
+      const personal = await settings.get('secret:personal');
       return {
         missing: [...words.values()].flatMap((list, at) =>
           list.filter((word) => !texts[at]?.split(' ').includes(word)),
         ),
-        isBusy: (await readChanges(settings)).length > 0 || personal?.isStored === false,
+        isBusy: (await settings.get('secret:access-changes')).length > 0 || personal?.isStored === false,
         owns: [
           ...new Set(rooms.map((room) => Boolean(room && ownerSigner(room.invite, { ...key, lost: [] })))),
         ],

@@ -7,7 +7,6 @@ import {
   storedPersonal,
 } from '../../../../renderer/session/access/personal/manage-devices.ts';
 import { askToPair, offerPairing } from '../../../../renderer/session/access/personal/pairing.ts';
-import { readPersonal } from '../../../../renderer/session/access/personal/personal-state.ts';
 import {
   decodePersonalCode,
   encodePersonalCode,
@@ -44,9 +43,9 @@ export async function addDevice(first: Device, used?: Device): Promise<Device> {
 }
 
 export async function lose(by: Device, lost: Device): Promise<void> {
-  const key = (await readPersonal(lost.library.settings))?.self.key ?? '';
+  const key = (await lost.library.settings.get('secret:personal'))?.self.key ?? '';
   await eventually(async () =>
-    (await readPersonal(by.library.settings))?.devices.map((each) => each.key),
+    (await by.library.settings.get('secret:personal'))?.devices.map((each) => each.key),
   ).toContain(key);
   await shutOut(by.hub, key);
 }

@@ -1,8 +1,6 @@
 // Whoever comes back to a series gets all of its meetings again, also when it has another owner by then.
 
 import { beforeEach, expect, test, vi } from 'vitest';
-import { readPersonal } from '../../../../renderer/session/access/personal/personal-state.ts';
-import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
 import { formerOwners, signHandover } from '../../../../renderer/sync/relay/handover.ts';
 import { createDeviceKey } from '../../../../renderer/sync/relay/keys.ts';
 import { testPage } from '../test-session.ts';
@@ -48,8 +46,8 @@ test('a device that was shut out is added again after a hand-over', async () => 
     await eventually(() => phone.room(each)).toMatchObject({ ended: 'removed', lostSeries: true });
     await eventually(async () => (await ana.room(each))?.seals).toHaveLength(1);
   }
-  await eventually(() => readChanges(ana.library.settings)).toEqual([]);
-  await eventually(() => readPersonal(phone.library.settings)).toMatchObject({ isShutOut: true });
+  await eventually(() => ana.library.settings.get('secret:access-changes')).toEqual([]);
+  await eventually(() => phone.library.settings.get('secret:personal')).toMatchObject({ isShutOut: true });
   await open.dispose();
   await (await ana.open(id)).sync.changeAccess({ owner: await memberOf(ana, id, 'Ben') });
   await ben.write(id, 'Meanwhile');

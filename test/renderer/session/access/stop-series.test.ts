@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { inheritSeries } from '../../../../renderer/session/access/series-link.ts';
-import { readRoomMemory, roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { readSetting } from '../../../../shared/settings/settings.ts';
 import { testPage } from '../test-session.ts';
 import { eventually, startTeam } from './team.ts';
 
@@ -35,7 +35,7 @@ test('the owner can edit and share a meeting of a series again after its sharing
       halfway.resolve();
       await stopped.promise;
     }
-    if (key === roomKey(id) && !readRoomMemory(change(await settings.get(key)), id).room)
+    if (key === `room:${id}` && !readSetting(`room:${id}`, change(await settings.get(key))).room)
       await halfway.promise;
     return update(key, change);
   });

@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type * as Y from 'yjs';
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
-import { roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../../shared/doc/commands/days.ts';
@@ -14,6 +13,7 @@ import { readWriters } from '../../../../shared/doc/writers.ts';
 import type { ActionId, ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
 import { lineName } from '../../../../shared/domain/registers/line-numbers.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import { readSetting } from '../../../../shared/settings/settings.ts';
 import { date, present } from '../../../shared/doc/peers.ts';
 import { action, doc as text } from '../../../shared/publish/sample-record.ts';
 import { toXml } from '../../../shared/text/to-xml.ts';
@@ -73,7 +73,10 @@ describe('an action item of a meeting that is not open', () => {
     const session = await withAction();
     const { settings } = session.library;
     const invite = { secret: new Uint8Array(32), meeting: session.id, title: '', relays: [] };
-    await settings.put(roomKey(session.id), { room: { invite, joinedAt: 0, offline: true } });
+    await settings.put(
+      `room:${session.id}`,
+      readSetting('room:', { room: { invite, joinedAt: 0, offline: true } }),
+    );
     expect(await finish(session, session.item)).toEqual({ ok: true, value: { shared: true } });
     expect((await session.open()).sync.status.getState().unsent).toBe(1);
   });
@@ -81,7 +84,12 @@ describe('an action item of a meeting that is not open', () => {
   test('of a room is no unsynced change when an export only fixes its number, open or not', async () => {
     const session = await withAction();
     const invite = { secret: new Uint8Array(32), meeting: session.id, title: '', relays: [] };
-    await session.library.settings.put(roomKey(session.id), { room: { invite, joinedAt: 0, offline: true } });
+    await session.library.settings.put(
+      `room:${session.id}`,
+      readSetting('room:', {
+        room: { invite, joinedAt: 0, offline: true },
+      }),
+    );
     const fix = (line: string) => (doc: Y.Doc) =>
       fixNumbers(doc, new Map([[line, { number: 1 }]]), date('2026-03-10'), session.now());
     await editStored({ ...session, newId, me: ME })(session.id, fix(lineName('A', BOOK)));

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { NO_ROOM, roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
+import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import {
   type FollowedMeeting,
   followMeeting,
@@ -53,7 +53,7 @@ describe('a window that only shows a meeting', () => {
     const { room } = await follow(session);
     const invite = { secret: new Uint8Array(32), meeting: session.id, title: '', relays: [] };
     const kept = { ...NO_ROOM, room: { invite, joinedAt: NOON, offline: false } };
-    await session.library.settings.put(roomKey(session.id), kept);
+    await session.library.settings.put(`room:${session.id}`, kept);
     await vi.waitUntil(() => room.getState().isShared);
   });
 

@@ -1,7 +1,6 @@
 // Meetings as releases before 0.3 left them: a name, a rule in each, and copies of the open tasks.
 
 import { beforeEach, expect, test } from 'vitest';
-import { TAKEN } from '../../../../renderer/session/access/series-link.ts';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
@@ -123,7 +122,7 @@ test('devices with one series link derive one id, whichever meetings they have',
     await guest.share(id, 1, true);
   }
   expect((await guest.adopt())[0]?.document, 'a guest first reads what the link lists').toBeNull();
-  await guest.library.settings.put(TAKEN, [SECOND, THIRD]);
+  await guest.library.settings.put('series.taken', [SECOND, THIRD]);
   const [[ours], [theirs]] = [await host.adopt(), await guest.adopt()];
   expect([theirs?.document?.id, ours?.meetings.length]).toEqual([ours?.key, 3]);
 });

@@ -5,7 +5,7 @@ import { type FeedJob, listEvents } from '../../../../electron/calendar/list-eve
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { changeRule } from '../../../../renderer/session/series/edit-series.ts';
-import { EVENT_LINKS, eventOfLink, readLinks } from '../../../../renderer/session/series/event-links.ts';
+import { eventOfLink } from '../../../../renderer/session/series/event-links.ts';
 import { openEvent } from '../../../../renderer/session/series/event-meeting.ts';
 import {
   datesOfEvent,
@@ -52,7 +52,7 @@ async function setUp() {
     return 'meeting' in found ? found.meeting : expect.unreachable();
   };
   const linkOf = async (id: MeetingId) =>
-    readLinks(await desk.library.settings.get(EVENT_LINKS))[id] ?? expect.unreachable();
+    (await desk.library.settings.get('calendar.links'))[id] ?? expect.unreachable();
   const fate = async (id: MeetingId, parts: readonly string[], calendar = 'mine') => {
     const link = await linkOf(id);
     const status: CalendarStatus = { id: calendar, fetchedAt: desk.services.now(), problem: null };
@@ -75,7 +75,7 @@ test('an event has one meeting, with its title, time, people, call link and agen
   );
   expect(agendaItems(record.days).map(({ title }) => title)).toEqual(['Reserves', 'Grants']);
   // After a restore, or on another device of this person, there are no links.
-  await library.settings.put(EVENT_LINKS, 'lost');
+  await library.settings.put('calendar.links', 'lost' as never);
   expect([twice, await click(vevent('a', ...at('20270318T0900')))]).toEqual([id, id]);
   expect(await meetings()).toHaveLength(1);
   await library.remove(id);

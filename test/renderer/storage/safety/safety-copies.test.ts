@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { roomKey } from '../../../../renderer/storage/meeting-rows.ts';
-import { BROUGHT_BACK, bringBack } from '../../../../renderer/storage/safety/bring-back.ts';
+import { bringBack } from '../../../../renderer/storage/safety/bring-back.ts';
 import type { CopyFolder } from '../../../../renderer/storage/safety/copy-folder.ts';
 import { decodeCopy, encodeCopy } from '../../../../renderer/storage/safety/copy-format.ts';
 import { copyMeetings } from '../../../../renderer/storage/safety/copy-meetings.ts';
@@ -54,7 +54,7 @@ test('a meeting whose database is gone is back with its words, its room and the 
   expect(await storedText(next)).toBe('one two');
   expect(await next.meetings.toArray()).toEqual(await db.meetings.toArray());
   expect((await next.updates.toArray()).map((row) => row.at)).toEqual([at(1)]);
-  expect(await next.settings.toArray()).toEqual([...settings, { key: BROUGHT_BACK, value: 1 }]);
+  expect(await next.settings.toArray()).toEqual([...settings, { key: 'safety.brought-back', value: 1 }]);
 });
 
 test('a joined meeting of which nothing had come yet still waits for it', async () => {
@@ -74,7 +74,7 @@ test('what is there is not touched, and nobody is told of it', async () => {
   const rows = await db.updates.count();
   await bringBack(db, folder);
   expect(await db.updates.count()).toBe(rows);
-  expect(await db.settings.get(BROUGHT_BACK)).toBeUndefined();
+  expect(await db.settings.get('safety.brought-back')).toBeUndefined();
 });
 
 test('only what changed is copied again, and what lost its copy', async () => {

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   NO_ROOM,
-  readRoomMemory,
   rememberPeople,
   withCopies,
 } from '../../../../../renderer/session/library/rooms/room-memory.ts';
 import { decodeClock, encodeClock } from '../../../../../renderer/session/meeting/room/clock-wire.ts';
 import type { MeetingId } from '../../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../../shared/domain/time.ts';
+import { readSetting } from '../../../../../shared/settings/settings.ts';
 import { RELAY } from '../../meeting/room/mesh-facts.ts';
 
 const ID = 'meeting-1' as MeetingId;
@@ -26,17 +26,18 @@ describe('what is remembered of a room', () => {
       wantedFiles: [FILE],
       fileCopies: { 'ines-desk': [FILE] },
     };
-    expect(readRoomMemory(memory, ID)).toEqual(memory);
+    expect(readSetting(`room:${ID}`, memory)).toEqual(memory);
   });
 
   test('is nothing where nothing of it can be read, and whatever can be read otherwise', () => {
-    for (const kept of [undefined, null, 7, 'x', [], {}]) expect(readRoomMemory(kept, ID)).toEqual(NO_ROOM);
+    for (const kept of [undefined, null, 7, 'x', [], {}])
+      expect(readSetting(`room:${ID}`, kept)).toEqual(NO_ROOM);
     const half = {
       room: { invite: { ...invite, secret: new Uint8Array(5) } },
       unsent: { a: 2, b: -1, c: 'x' },
       wantedFiles: ['../../etc', 7],
     };
-    expect(readRoomMemory(half, ID)).toEqual({ ...NO_ROOM, unsent: { a: 2 } });
+    expect(readSetting(`room:${ID}`, half)).toEqual({ ...NO_ROOM, unsent: { a: 2 } });
   });
 
   test('knows of files only where the listed ones are, and forgets first who spoke long ago', () => {
@@ -60,7 +61,7 @@ describe('what is remembered of a room', () => {
           people: fc.anything(),
         }),
         (kept) => {
-          const { people, unsent } = readRoomMemory(kept, ID);
+          const { people, unsent } = readSetting(`room:${ID}`, kept);
           expect(people.length).toBeLessThanOrEqual(30);
           expect(Object.values(unsent).every((count) => count > 0)).toBe(true);
         },
@@ -115,7 +116,7 @@ test('the keys of a room survive the JSON of a safety copy', () => {
     title: '',
     relays: [],
   };
-  expect(readRoomMemory(JSON.parse(JSON.stringify({ room: { invite } })), meeting).room?.invite).toEqual(
-    invite,
-  );
+  expect(
+    readSetting(`room:${meeting}`, JSON.parse(JSON.stringify({ room: { invite } }))).room?.invite,
+  ).toEqual(invite);
 });

@@ -3,7 +3,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
 import { stripWords } from '../../../../../renderer/features/share/merges/strip-words.ts';
-import { readRoomMemory, roomKey } from '../../../../../renderer/session/library/rooms/room-memory.ts';
 import { type OpenMeeting, openMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import { encodeClock } from '../../../../../renderer/session/meeting/room/clock-wire.ts';
 import { joinByInvite } from '../../../../../renderer/session/meeting/room/join-meeting.ts';
@@ -16,6 +15,7 @@ import { noteWriter, readWriters } from '../../../../../shared/doc/writers.ts';
 import type { MeetingId } from '../../../../../shared/domain/ids.ts';
 import { peerColour } from '../../../../../shared/domain/people/peer-colour.ts';
 import type { Invite } from '../../../../../shared/invite/invite.ts';
+import { readSetting } from '../../../../../shared/settings/settings.ts';
 import { refuseWrites } from '../../../storage/test-db.ts';
 import { ME, newId, startTestSession, testPage } from '../../test-session.ts';
 import { type FakeMesh, fakeMesh, peer, RELAY } from './mesh-facts.ts';
@@ -244,7 +244,7 @@ describe('people', () => {
     advance(3_600_000);
     mesh.set({ peers: [here('ines')] });
     const lastSeen = async () =>
-      readRoomMemory((await db.settings.get(roomKey(id)))?.value, id).people[0]?.lastSeen;
+      readSetting(`room:${id}`, (await db.settings.get(`room:${id}`))?.value).people[0]?.lastSeen;
     await expect.poll(lastSeen).toBe(now());
   });
 
@@ -366,8 +366,7 @@ describe('the access to a meeting', () => {
       relays: [RELAY],
     };
     await joinByInvite({ library, now }, { ...invite, meeting: id });
-    const unsent = async (of: MeetingId) =>
-      readRoomMemory(await library.settings.get(roomKey(of)), of).unsent;
+    const unsent = async (of: MeetingId) => (await library.settings.get(`room:${of}`)).unsent;
     expect(await unsent(id)).toEqual({ moved: 1 });
     await openShared();
     await joinByInvite({ library, now }, invite);
@@ -572,7 +571,7 @@ describe('with the disk full', () => {
     await until(() => complaints.mock.calls.length > 0);
     allow();
     await open.sync.setOffline(true);
-    const kept = readRoomMemory(await library.settings.get(roomKey(id)), id);
+    const kept = await library.settings.get(`room:${id}`);
     expect(kept.room?.offline).toBe(true);
     expect(Object.values(kept.unsent)).not.toEqual([]);
     await open.dispose();
