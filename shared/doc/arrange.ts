@@ -1,6 +1,7 @@
 // Makes a Meeting of the rows: resolves references, sorts, and finds a place for everything that is not removed, also
 // where peers removed and filled the same day or block at once. A pure function, so all peers show the same.
 
+import { BLANK_BLOCK } from '../domain/fields/tables.ts';
 import type { BlockId, DayId, ProposalId } from '../domain/ids.ts';
 import type { AgendaItem, Block, Comment, Day, Meeting, Proposal } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
@@ -108,7 +109,7 @@ function arrangeDays(rows: Rows, present: Known): Day[] {
     else lost.push(block);
   }
   for (const id of [...items.keys()].toSorted()) {
-    const block = { id: id as BlockId, title: '', moderators: [] };
+    const block = { id: id as BlockId, ...BLANK_BLOCK };
     if (!rows.blocks.has(id)) lost.push({ ...block, items: asItems(items.get(id) ?? [], present) });
   }
   const days = [...rows.days.values()]

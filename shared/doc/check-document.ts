@@ -3,6 +3,8 @@
 // read. What a newer version added (fields, kinds, roots) is no problem, and a newer document is not judged at all.
 
 import * as Y from 'yjs';
+import type { FieldType } from '../domain/fields/field.ts';
+import { ALL_FIELDS, MEETING } from '../domain/fields/tables.ts';
 import { MAX_FROZEN } from '../domain/versions/frozen.ts';
 import {
   ENTITY_ROOTS,
@@ -14,6 +16,7 @@ import {
   runOf,
   SET_FIELDS,
   TEXT_FIELDS,
+  VALUE_FIELDS,
   writersOf,
 } from './schema.ts';
 import { fragment } from './texts.ts';
@@ -34,71 +37,19 @@ export const MAX_FIELD = 200_000;
 /** Letters of a text: a thousand pages. */
 export const MAX_TEXT = 2_000_000;
 
-export const META_FIELDS = ['title', 'series', 'timeZone', 'template', 'createdAt', 'language'] as const;
+export const META_FIELDS: readonly string[] = Object.keys(MEETING);
 
-/** The fields of an entity that hold one value; sets and texts are in schema.ts. */
-export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
-  logistics: ['order', 'kind', 'label', 'value', 'details'],
-  people: [
-    'order',
-    'kind',
-    'name',
-    'email',
-    'organisation',
-    'role',
-    'remark',
-    'apology',
-    'timeZone',
-    'confidential',
-    'mergedInto',
-  ],
-  days: ['date', 'title', 'confidential'],
-  blocks: ['order', 'day', 'title', 'confidential'],
-  items: [
-    ...['order', 'block', 'parent', 'kind', 'title', 'presenterNote'],
-    ...['start', 'duration', 'cancelled', 'confidential'],
-  ],
-  proposals: [
-    ...['order', 'title', 'requestNote', 'estimate', 'state', 'reason', 'item'],
-    ...['mergedInto', 'splitFrom', 'confidential'],
-  ],
-  comments: [
-    ...['proposal', 'by', 'at', 'text', 'author', 'mentions'],
-    ...['parent', 'action', 'seen', 'replacement', 'anchor', 'quote'],
-  ],
-  attendance: ['person', 'from', 'to', 'note'],
-  attachments: [
-    'order',
-    'name',
-    'label',
-    'author',
-    'date',
-    'type',
-    'size',
-    'sha256',
-    'item',
-    'transcript',
-    'offset',
-    'confidential',
-  ],
-  next: ['order', 'title', 'dates', 'mode', 'note'],
-  publications: ['at', 'by', 'seal', 'number', 'frozen', 'withheld', 'approval'],
+const STORED_AS: Readonly<Record<FieldType, string>> = {
+  ...{ text: 'string', length: 'string', choice: 'string', id: 'string', item: 'string', hash: 'string' },
+  ...{ date: 'string', zone: 'string', recurrence: 'string', tracker: 'string' },
+  ...{ time: 'number', instant: 'number', size: 'number', integer: 'number', headcount: 'number' },
+  ...{ flag: 'boolean', mark: 'boolean', voting: 'object', texts: 'set', people: 'set', items: 'set' },
 };
 
-const TYPES: Readonly<Record<string, 'number' | 'boolean' | 'object'>> = {
-  number: 'number',
-  withheld: 'object',
-  approval: 'object',
-  start: 'number',
-  size: 'number',
-  offset: 'number',
-  createdAt: 'number',
-  at: 'number',
-  from: 'number',
-  to: 'number',
-  template: 'boolean',
-  transcript: 'boolean',
-  confidential: 'boolean',
+/** The `typeof` of each field's stored value, by field name. Unlisted fields hold strings. */
+const TYPES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(ALL_FIELDS.map(([name, { type }]) => [name, STORED_AS[type]])),
+  ...{ at: 'number', number: 'number', withheld: 'object', approval: 'object' },
 };
 
 export function checkDocument(doc: Y.Doc): readonly DocProblem[] {

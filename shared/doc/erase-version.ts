@@ -2,14 +2,21 @@
 // adds no operation, so the version still merges into the meeting without changing it.
 
 import * as Y from 'yjs';
+import type { FieldType } from '../domain/fields/field.ts';
+import { ALL_FIELDS } from '../domain/fields/tables.ts';
+import { isBareLength } from '../domain/versions/passages.ts';
 import { CONTEXT } from '../text/crdt/model.ts';
 import { findItem } from '../text/crdt/read/spans.ts';
 import { TYPED_FIELD } from '../text/crdt/withhold.ts';
 import { ENTITY_ROOTS, metaOf, rootOf } from './schema.ts';
 import { STRUCTURE } from './without-deleted.ts';
 
-/** Fields that hold text, but none that a user could paste anything into. */
-const CHOSEN = [...STRUCTURE, 'date', 'timeZone', 'language', 'mode', 'seriesId', 'duration', 'estimate'];
+const PICKED: readonly FieldType[] = ['choice', 'date', 'zone', 'id', 'item'];
+/** The fields that are stored as strings, but that a user cannot paste anything into. */
+const CHOSEN = [
+  ...STRUCTURE,
+  ...ALL_FIELDS.flatMap(([name, { type }]) => (PICKED.includes(type) ? name : [])),
+];
 
 export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
   const deleted = Y.createDeleteSetFromStructStore(meeting.store);
@@ -31,9 +38,12 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
       if (content instanceof Y.ContentString) return item.delete(transaction);
       if (content instanceof Y.ContentFormat)
         return holdsText(content.value) ? item.delete(transaction) : undefined;
-      if (key === null || content instanceof Y.ContentType || !holdsText(content.getContent().at(-1))) return;
-      if (!(isEntity(item.parent) ? !CHOSEN.includes(key) : key[0] === CONTEXT || TYPED_FIELD.test(key)))
+      const value = content.getContent().at(-1);
+      if (key === null || content instanceof Y.ContentType || !holdsText(value) || isBareLength(key, value))
         return;
+      const isTicket = item.parent instanceof Y.Map && item.parent._item?.parentSub === 'tickets';
+      const isTyped = isTicket || key[0] === CONTEXT || TYPED_FIELD.test(key);
+      if (isEntity(item.parent) ? CHOSEN.includes(key) : !isTyped) return;
       const current = successorOf(item, key, meeting);
       if (current) item.content = current;
       else item.delete(transaction);

@@ -1,11 +1,13 @@
 // Where all items stand, for a command that puts one somewhere: read from the document itself, as little as it takes.
 
 import type * as Y from 'yjs';
+import { ITEM } from '../domain/fields/tables.ts';
 import { aliasesOf } from './duplicates/copies.ts';
 import type { Aliases } from './duplicates/group.ts';
 import * as read from './read-fields.ts';
+import { readField } from './read-table.ts';
 import { isRemoved } from './removal.ts';
-import { type ItemPlace, readKind, readOrder } from './rows.ts';
+import { type ItemPlace, readOrder } from './rows.ts';
 import { asEntity, type Entity, rootOf } from './schema.ts';
 
 /** The places of all items, for as long as the document does not change. */
@@ -49,6 +51,6 @@ class StandingItem implements ItemPlace {
   }
 
   get value(): ItemPlace['value'] {
-    return { kind: readKind((field) => this.#entity.get(field)) };
+    return { kind: readField(this.#entity, 'kind', ITEM.kind) };
   }
 }

@@ -1,6 +1,8 @@
 // Titles, names and other short fields keep one of two values that people set apart. This finds the ones that lost.
 
 import type * as Y from 'yjs';
+import { type Field, type FieldType, namesWhere } from '../domain/fields/field.ts';
+import { TABLES } from '../domain/fields/tables.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
 import { findItem } from '../text/crdt/read/spans.ts';
 import { isRemoved } from './removal.ts';
@@ -10,16 +12,14 @@ import { NUMBERS } from './vote-notes.ts';
 export interface Replaced {
   readonly was: string;
   readonly now: string;
-  /** Of a number, which alone would not say what it is. */
+  /** The field's name if it is a headcount, since a bare number would not say what it counts. */
   readonly field?: (typeof NUMBERS)[number];
 }
 
-const TYPED = [
-  ...['title', 'name', 'email', 'organisation', 'role', 'remark', 'apology', 'presenterNote', 'duration'],
-  ...['estimate', 'requestNote', 'reason', 'label', 'value', 'details', 'dates', 'note'],
-  ...['start', 'date', 'timeZone'],
-  ...NUMBERS,
-];
+/** The types that a user enters, besides typed text. */
+const ENTERED: readonly FieldType[] = ['time', 'date', 'zone', 'headcount'];
+const isEntered = ({ type, typed, internal }: Field): boolean =>
+  typed || (ENTERED.includes(type) && !internal);
 
 function wordsOf(entity: Entity, field: string): unknown {
   const value = entity.get(field);
@@ -29,11 +29,14 @@ function wordsOf(entity: Entity, field: string): unknown {
 
 /** Notes the values as they are. The result lists those that were overwritten since by somebody who had not seen them. */
 export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
-  const entities = ENTITY_ROOTS.flatMap((root) =>
-    [...rootOf(doc, root).keys()].flatMap((id) => entityOf(doc, root, id) ?? []),
-  );
-  const noted = [metaOf(doc), ...entities].flatMap((entity) =>
-    TYPED.flatMap((field) => {
+  const entities = ENTITY_ROOTS.flatMap((root) => {
+    const fields = namesWhere(TABLES[root], isEntered);
+    return [...rootOf(doc, root).keys()].map((id) => ({ entity: entityOf(doc, root, id), fields }));
+  });
+  const meta = { entity: metaOf(doc), fields: namesWhere(TABLES.meta, isEntered) };
+  const noted = [meta, ...entities].flatMap(({ entity, fields }) =>
+    fields.flatMap((field) => {
+      if (!entity) return [];
       const [was, write] = [wordsOf(entity, field), entity._map.get(field)?.lastId];
       return typeof was === 'string' && was !== '' && write ? { entity, field, was, write } : [];
     }),

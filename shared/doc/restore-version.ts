@@ -2,6 +2,8 @@
 // What is written down is restored; what happened (presses, attendance, comments) is not (RULES.md, D100 ff.).
 
 import * as Y from 'yjs';
+import { namesWhere } from '../domain/fields/field.ts';
+import { MEETING } from '../domain/fields/tables.ts';
 import type { ItemId, NewId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
@@ -9,7 +11,6 @@ import { collectRegisters } from '../domain/registers/registers.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
 import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
-import { VALUE_FIELDS } from './check-document.ts';
 import { restoreAnchors } from './comments/restore-anchors.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
@@ -27,6 +28,7 @@ import {
   rootOf,
   SET_FIELDS,
   TEXT_FIELDS,
+  VALUE_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
 import { clocksOf } from './written-since.ts';
@@ -34,7 +36,8 @@ import { clocksOf } from './written-since.ts';
 const RESTORED = [
   ...['logistics', 'people', 'days', 'blocks', 'items', 'proposals', 'attachments', 'next'],
 ] as readonly EntityRoot[];
-const META = ['title', 'series', 'timeZone'];
+/** The meeting's fields that History shows, except the headcounts, which are attendance. */
+const META = namesWhere(MEETING, ({ type, compared }) => compared !== false && type !== 'headcount');
 /** Where an item stands, which restoring it alone leaves as it is. */
 const PLACE = ['order', 'block', 'parent'];
 /** The file of an entry. One that was only listed may have got it since. */

@@ -2,8 +2,8 @@
 // arrange.ts makes a Meeting of the rows. Texts are not looked at.
 
 import type * as Y from 'yjs';
-import type { MeetingId } from '../domain/ids.ts';
-import { isLanguage } from '../domain/language.ts';
+import type { AnyTable } from '../domain/fields/field.ts';
+import { TABLES } from '../domain/fields/tables.ts';
 import type {
   AgendaItem,
   Attachment,
@@ -20,25 +20,14 @@ import type {
 } from '../domain/meeting.ts';
 import { isLineName } from '../domain/registers/line-numbers.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
-import { parseRecurrence } from '../domain/series/recurrence.ts';
-import { trackerLine } from '../domain/tickets/tracker.ts';
 import type { CalendarDate, Instant } from '../domain/time.ts';
-import { isHeadcount, isVotingRules } from '../text/result-attr.ts';
 import { readComment } from './comments/read-comment.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
 import { readRun } from './read-run.ts';
+import { readTable } from './read-table.ts';
 import { isRemoved } from './removal.ts';
-import {
-  ENTITY_ROOTS,
-  type Entity,
-  type EntityRoot,
-  entityOf,
-  isEntityId,
-  metaOf,
-  rootOf,
-  runOf,
-} from './schema.ts';
+import { ENTITY_ROOTS, type Entity, type EntityRoot, entityOf, metaOf, rootOf, runOf } from './schema.ts';
 import { readVersionFields } from './versions/read-version.ts';
 
 /** One entity as it stands in the document. `value` is ready to be shown, but for references and what is inside. */
@@ -51,7 +40,7 @@ export interface Row<T = unknown> {
   readonly addition?: { readonly addedAs: string; readonly distinctFrom: readonly string[] };
 }
 
-export type DayRow = Row<Pick<Day, 'id' | 'title' | 'confidential'> & { readonly date: CalendarDate | null }>;
+export type DayRow = Row<Omit<Day, 'date' | 'blocks'> & { readonly date: CalendarDate | null }>;
 export type BlockRow = Row<Block> & { readonly day: string };
 /** What decides where an item is shown. */
 export interface ItemPlace extends Row<Pick<AgendaItem, 'kind'>> {
@@ -79,89 +68,14 @@ export type Rows = { readonly [R in EntityRoot]: Map<string, RowOf[R]> } & {
   run: readonly RunEvent[];
 };
 
-type Fields<R extends EntityRoot> = Omit<RowOf[R]['value'], 'id'>;
-type Reader<R extends EntityRoot> = (get: (field: string) => unknown, entity: Entity) => Fields<R>;
+type Reader = (get: (field: string) => unknown, entity: Entity) => object;
 
-const members = (entity: Entity, field: string) => membersOf(entity, field) as never[];
-const markOf = (get: (field: string) => unknown) => get('confidential') === true && { confidential: true };
-
-const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
-  logistics: (get) => ({
-    kind: read.oneOf(get('kind'), ['other', 'link', 'room', 'phone', 'place', 'slides']),
-    label: read.text(get('label')),
-    value: read.text(get('value')),
-    details: read.text(get('details')),
-  }),
-  people: (get, entity) => ({
-    kind: read.oneOf(get('kind'), ['named', 'attendee', 'guest', 'absent']),
-    name: read.text(get('name')),
-    email: read.text(get('email')),
-    organisation: read.text(get('organisation')),
-    role: read.text(get('role')),
-    remark: read.text(get('remark')),
-    apology: read.textOrNull(get('apology')),
-    timeZone: read.timeZone(get('timeZone')),
-    guestOf: members(entity, 'guestOf'),
-    ...markOf(get),
-  }),
-  days: (get) => ({ date: read.calendarDate(get('date')), title: read.text(get('title')), ...markOf(get) }),
-  blocks: (get, entity) => ({
-    title: read.text(get('title')),
-    moderators: members(entity, 'moderators'),
-    items: [],
-    ...markOf(get),
-  }),
-  items: (get, entity) => ({
-    kind: readKind(get),
-    title: read.text(get('title')),
-    presenters: members(entity, 'presenters'),
-    presenterNote: read.text(get('presenterNote')),
-    start: read.timeOfDay(get('start')),
-    duration: read.text(get('duration')),
-    cancelled: read.textOrNull(get('cancelled')),
-    confidential: get('confidential') === true,
-    tickets: members(entity, 'tickets'),
-    slots: [],
-  }),
-  proposals: (get, entity) => ({
-    title: read.text(get('title')),
-    requestedBy: members(entity, 'requestedBy'),
-    requestNote: read.text(get('requestNote')),
-    presenters: members(entity, 'presenters'),
-    estimate: read.text(get('estimate')),
-    state: read.oneOf(get('state'), ['open', 'scheduled', 'merged', 'declined']),
-    reason: read.text(get('reason')),
-    item: read.textOrNull(get('item')) as Proposal['item'],
-    mergedInto: read.textOrNull(get('mergedInto')) as Proposal['mergedInto'],
-    splitFrom: read.textOrNull(get('splitFrom')) as Proposal['splitFrom'],
-    ...markOf(get),
-  }),
+/** What a row's value has besides the fields of its table. arrange.ts fills the lists. */
+const EXTRAS: Partial<Record<EntityRoot, Reader>> = {
+  days: (get) => ({ date: read.calendarDate(get('date')) }),
+  blocks: () => ({ items: [] }),
+  items: () => ({ slots: [] }),
   comments: readComment,
-  attendance: (get) => ({
-    person: read.text(get('person')) as AttendanceSpan['person'],
-    from: read.instant(get('from')) ?? (0 as Instant),
-    to: read.instant(get('to')),
-    note: read.text(get('note')),
-  }),
-  attachments: (get) => ({
-    name: read.text(get('name')),
-    label: read.text(get('label')),
-    author: read.text(get('author')),
-    date: read.calendarDate(get('date')),
-    type: read.text(get('type')),
-    size: read.whole(get('size')),
-    sha256: read.contentHash(get('sha256')),
-    item: read.textOrNull(get('item')) as Attachment['item'],
-    ...(typeof get('transcript') === 'boolean' && { transcript: get('transcript') === true }),
-    ...(Number.isSafeInteger(get('offset')) && { offset: Number(get('offset')) }),
-    ...markOf(get),
-  }),
-  next: (get) => ({
-    title: read.text(get('title')),
-    dates: read.text(get('dates')),
-    mode: read.text(get('mode')),
-    note: read.text(get('note')),
-  }),
   publications: (get, entity) => ({
     at: read.instant(get('at')) ?? (0 as Instant),
     by: read.text(get('by')),
@@ -176,8 +90,8 @@ export function readRow<R extends EntityRoot>(doc: Y.Doc, root: R, id: string): 
   const entity = entityOf(doc, root, id);
   if (!entity) return null;
   const get = (field: string) => entity.get(field);
-  const row: Row = { ...readPosition(id, entity), value: { id, ...READERS[root](get, entity) } };
-  return { ...row, ...readPlace(root, get) } as unknown as RowOf[R];
+  const value = { id, ...readTable<AnyTable>(TABLES[root], entity), ...EXTRAS[root]?.(get, entity) };
+  return { ...readPosition(id, entity), value, ...readPlace(root, get) } as unknown as RowOf[R];
 }
 
 /** What an entity says of its place. */
@@ -200,33 +114,8 @@ export function readOrder(entity: Entity): string {
   return typeof order === 'string' ? order : '~';
 }
 
-export function readKind(get: (field: string) => unknown): AgendaItem['kind'] {
-  return read.oneOf(get('kind'), ['topic', 'round', 'break', 'close']);
-}
-
 export function readMeta(doc: Y.Doc): MeetingMeta {
-  const meta = metaOf(doc);
-  const [language, kind, seriesId] = ['language', 'kind', 'seriesId'].map((name) => meta.get(name));
-  const [voting, membersPresent, proxies] = ['voting', 'membersPresent', 'proxies'].map((name) =>
-    meta.get(name),
-  );
-  const occurrence = read.calendarDate(meta.get('occurrence'));
-  return {
-    title: read.text(meta.get('title')),
-    series: read.text(meta.get('series')),
-    timeZone: read.timeZone(meta.get('timeZone')),
-    template: meta.get('template') === true,
-    createdAt: read.instant(meta.get('createdAt')) ?? (0 as Instant),
-    ...(isLanguage(language) && { language }),
-    ...(parseRecurrence(meta.get('repeat')) && { repeat: read.text(meta.get('repeat')) }),
-    ...(typeof seriesId === 'string' && isEntityId(seriesId) && { seriesId: seriesId as MeetingId }),
-    ...(meta.has('tracker') && { tracker: trackerLine(meta.get('tracker')) }),
-    ...((voting === null || isVotingRules(voting)) && { voting }),
-    ...(isHeadcount(membersPresent) && { membersPresent }),
-    ...(isHeadcount(proxies) && { proxies }),
-    ...(occurrence && { occurrence }),
-    ...((kind === 'series' || kind === 'tasks') && { kind }),
-  };
+  return readTable(TABLES.meta, metaOf(doc));
 }
 
 export function readRows(doc: Y.Doc): Rows {

@@ -3,6 +3,8 @@
 // Y.XmlFragment. Whatever else a document holds (fields, roots, kinds of entity) belongs to a newer version and stays.
 
 import * as Y from 'yjs';
+import { type Field, isSet, namesWhere } from '../domain/fields/field.ts';
+import { TABLES } from '../domain/fields/tables.ts';
 
 export const SCHEMA_VERSION = 4;
 
@@ -23,34 +25,31 @@ export const ENTITY_ROOTS = [
 export type EntityRoot = (typeof ENTITY_ROOTS)[number];
 export type Entity = Y.Map<unknown>;
 
-/** Sets and texts are made with the entity: two peers making one later would overwrite each other. */
-export const SET_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
-  logistics: [],
-  people: ['guestOf'],
-  days: [],
-  blocks: ['moderators'],
-  items: ['presenters', 'tickets'],
-  proposals: ['requestedBy', 'presenters'],
-  comments: [],
-  attendance: [],
-  attachments: [],
-  next: [],
-  publications: ['lines', 'hidden'],
-};
+type FieldNames = Readonly<Record<EntityRoot, readonly string[]>>;
 
-export const TEXT_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
-  logistics: [],
-  people: [],
-  days: [],
-  blocks: [],
-  items: ['prep', 'minutes'],
-  proposals: ['notes'],
-  comments: [],
-  attendance: [],
-  attachments: [],
-  next: [],
-  publications: [],
-};
+/** For each root, the names of its table's fields that pass `test`, after the `extra` ones that no table has. */
+function fieldNames(test: (field: Field) => boolean, extra: Partial<FieldNames>): FieldNames {
+  const namesIn = (root: EntityRoot): readonly string[] => [
+    ...(extra[root] ?? []),
+    ...namesWhere(TABLES[root], test),
+  ];
+  return Object.fromEntries(ENTITY_ROOTS.map((root) => [root, namesIn(root)])) as FieldNames;
+}
+
+/** Sets and texts are made with the entity: two peers making one later would overwrite each other. */
+export const SET_FIELDS = fieldNames(isSet, { publications: ['lines', 'hidden'] });
+export const TEXT_FIELDS = fieldNames(() => false, { items: ['prep', 'minutes'], proposals: ['notes'] });
+
+/** The fields that hold one value, including those that say where the entity stands. */
+export const VALUE_FIELDS = fieldNames((field) => !isSet(field), {
+  ...{ logistics: ['order'], proposals: ['order'], attachments: ['order'], next: ['order'] },
+  ...{ people: ['order', 'mergedInto'], blocks: ['order', 'day'], items: ['order', 'block', 'parent'] },
+  comments: [
+    ...['proposal', 'by', 'at', 'text', 'author', 'mentions'],
+    ...['parent', 'action', 'seen', 'replacement', 'anchor', 'quote'],
+  ],
+  publications: ['at', 'by', 'seal', 'number', 'frozen', 'withheld', 'approval'],
+});
 
 /** Made false with the entity; set to a removal mark (removal.ts) when the entity is removed. */
 export const REMOVED = 'removed';

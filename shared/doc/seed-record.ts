@@ -4,6 +4,7 @@
 // notes. Here the document is made of small derived writes.
 
 import * as Y from 'yjs';
+import { ALL_FIELDS } from '../domain/fields/tables.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { hashedUpdate } from './derived-writes.ts';
@@ -24,8 +25,8 @@ import {
 import { fragment, writeRichText } from './texts.ts';
 
 const PLACE_FIELDS: readonly string[] = ['order', 'day', 'block', 'parent'];
-/** Here '' says something: an apology or a cancellation without a reason. */
-const MAY_BE_EMPTY: readonly string[] = ['apology', 'cancelled'];
+/** The fields in which '' differs from the default, such as an apology without a reason. */
+const MAY_BE_EMPTY = ALL_FIELDS.flatMap(([name, field]) => (field.typed && field.default !== '' ? name : []));
 
 /** Adds to `doc` the entities of `record` that it lacks. */
 export function seedRecord(doc: Y.Doc, record: MeetingRecord): void {

@@ -7,7 +7,6 @@ import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { withholdText } from '../text/crdt/withhold.ts';
 import { textOf } from '../text/runs.ts';
-import { VALUE_FIELDS } from './check-document.ts';
 import { eraseCommentCopies } from './comments/erase-comments.ts';
 import { claimsOf } from './people/read-claims.ts';
 import { purgeDeletedText } from './purge.ts';
@@ -21,6 +20,7 @@ import {
   REMOVED,
   rootOf,
   TEXT_FIELDS,
+  VALUE_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
 import { clearTicketCache } from './ticket-cache.ts';

@@ -2,10 +2,13 @@
 
 import type { Region } from '../domain/calendar/region.ts';
 import { labelDisputes } from '../domain/disputes.ts';
+import { reset } from '../domain/fields/field.ts';
+import { ATTACHMENT } from '../domain/fields/tables.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
 import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
+import { BLANK_PERSON } from '../domain/people/blank-person.ts';
 import { withOwnMarks } from '../domain/plan/confidential.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
@@ -195,12 +198,12 @@ export function embeddedRecord({ record, pictures, hasAllItems, options }: Copy)
   const mentioned = JSON.stringify([record.days, record.proposals, run, attendance]);
   const people = record.people.flatMap((person) => {
     if (person.kind !== 'named' || person.apology !== null) return [{ ...person, timeZone: null }];
-    const nameOnly = { ...person, timeZone: null, organisation: '', role: '', remark: '' };
+    const nameOnly = { ...person, ...BLANK_PERSON, guestOf: person.guestOf };
     return mentioned.includes(`"${person.id}"`) ? [nameOnly] : [];
   });
   const unlisted = pictures
     .filter((file) => !record.attachments.includes(file))
-    .map((file) => ({ ...file, label: '', author: '', date: null }));
+    .map((file) => ({ ...reset(ATTACHMENT, file, ({ typed }) => typed), name: file.name, date: null }));
   const publications = hasMinutes(options.what)
     ? record.publications.map((each) => ({ ...each, by: '', hidden: [] }))
     : [];

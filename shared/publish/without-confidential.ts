@@ -1,5 +1,7 @@
 // Removes confidential items, and everything that is in the meeting only because of them. Part of redact.ts.
 
+import { reset } from '../domain/fields/field.ts';
+import { BLANK_BLOCK, DAY } from '../domain/fields/tables.ts';
 import { coversMeeting } from '../domain/files/import-source.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
 import type { Day, Markable, Meeting, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
@@ -114,7 +116,7 @@ function openPart(day: Day<RecordItem>, zone: TimeZone | null): Day<RecordItem> 
   const blocks = day.blocks.flatMap((block) => {
     const items = block.items.flatMap(open);
     if (!isClosedSession(block)) return [{ ...unmarked(block), items }];
-    return items.length === 0 ? [] : [{ ...unmarked(block), title: '', moderators: [], items }];
+    return items.length === 0 ? [] : [{ id: block.id, ...BLANK_BLOCK, items }];
   });
-  return { ...unmarked(day), title: isClosedDay(day) ? '' : day.title, blocks };
+  return { ...unmarked(isClosedDay(day) ? reset(DAY, day, ({ typed }) => typed) : day), blocks };
 }

@@ -1,23 +1,10 @@
-// A whole meeting as JSON, in the form of meeting-json.md. The same meeting gives the same bytes: each list of fields below
-// is the order in which they are written, and the compiler sees to it that none is missing.
+// A whole meeting as JSON, in the form of docs/formats.md. The same meeting gives the same bytes: fields are written in
+// the order of their table, or of their list below.
 
+import { type AnyTable, pick, valueIn } from '../domain/fields/field.ts';
+import { TABLES } from '../domain/fields/tables.ts';
 import type { ItemId } from '../domain/ids.ts';
-import type {
-  Attachment,
-  AttendanceSpan,
-  Block,
-  Comment,
-  Day,
-  JoinWay,
-  MeetingMeta,
-  MeetingRecord,
-  NextMeeting,
-  Person,
-  Publication,
-  RecordItem,
-  RecordProposal,
-  SentNumber,
-} from '../domain/meeting.ts';
+import type { Comment, Day, MeetingRecord, Publication, RecordItem, SentNumber } from '../domain/meeting.ts';
 import { formatClock, type PlannedSlot, planDay } from '../domain/plan/plan-times.ts';
 import { motionsIn } from '../domain/registers/registers.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
@@ -35,19 +22,19 @@ export function writeMeetingJson(record: MeetingRecord): string {
   const file = {
     format: MEETING_JSON_FORMAT,
     version: jsonFormatVersion(record),
-    meta: ordered(record.meta, META),
-    logistics: record.logistics.map((way) => ordered(way, JOIN_WAY)),
-    people: record.people.map((person) => ordered(person, PERSON)),
+    meta: fieldsOf(record.meta, TABLES.meta),
+    logistics: record.logistics.map((way) => fieldsOf(way, TABLES.logistics)),
+    people: record.people.map((person) => fieldsOf(person, TABLES.people)),
     days: record.days.map((day) => dayFields(day, record.meta.timeZone)),
     proposals: record.proposals.map((proposal) => ({
-      ...ordered(proposal, PROPOSAL),
+      ...fieldsOf(proposal, TABLES.proposals),
       notes: orderRichDoc(proposal.notes),
     })),
     comments: record.comments.map((comment) => ordered(comment, COMMENT)),
     run: record.run.map((event) => ordered(event, RUN_EVENT)),
-    attendance: record.attendance.map((span) => ordered(span, ATTENDANCE)),
-    attachments: record.attachments.map((attachment) => ordered(attachment, ATTACHMENT)),
-    next: record.next.map((next) => ordered(next, NEXT)),
+    attendance: record.attendance.map((span) => fieldsOf(span, TABLES.attendance)),
+    attachments: record.attachments.map((attachment) => fieldsOf(attachment, TABLES.attachments)),
+    next: record.next.map((next) => fieldsOf(next, TABLES.next)),
     publications: record.publications.map((each) => ordered(each, PUBLICATION)),
     numbers: record.numbers?.map((each) => ordered(each, NUMBER)),
     review: record.review,
@@ -62,9 +49,9 @@ export function writeMeetingJson(record: MeetingRecord): string {
 function dayFields(day: Day<RecordItem>, zone: TimeZone | null): object {
   const { slots } = planDay(day, zone);
   return {
-    ...ordered(day, DAY),
+    ...fieldsOf(day, TABLES.days),
     blocks: day.blocks.map((block) => ({
-      ...ordered(block, BLOCK),
+      ...fieldsOf(block, TABLES.blocks),
       items: block.items.map((item) => itemFields(item, slots)),
     })),
   };
@@ -77,7 +64,7 @@ function itemFields(item: RecordItem, slots: ReadonlyMap<ItemId, PlannedSlot>): 
   const { prep, minutes, slots: subSlots } = item;
   const carried = [prep, minutes].flatMap(carriedIn);
   return {
-    ...ordered(item, ITEM),
+    ...fieldsOf(item, TABLES.items),
     planned: { start: clock(planned?.start), end: clock(planned?.end) },
     prep: orderRichDoc(prep),
     minutes: orderRichDoc(minutes),
@@ -95,61 +82,11 @@ function carriedIn(text: RichDoc): readonly DecisionNode[] {
   );
 }
 
-const META: FieldOrder<Omit<MeetingMeta, 'kind' | 'occurrence' | 'seriesId'>> = {
-  title: 1,
-  series: 1,
-  timeZone: 1,
-  template: 1,
-  createdAt: 1,
-  language: 1,
-  repeat: 1,
-  tracker: 1,
-  voting: 1,
-  membersPresent: 1,
-  proxies: 1,
-};
-const JOIN_WAY: FieldOrder<JoinWay> = { id: 1, kind: 1, label: 1, value: 1, details: 1 };
-const PERSON: FieldOrder<Person> = {
-  id: 1,
-  kind: 1,
-  name: 1,
-  email: 1,
-  organisation: 1,
-  role: 1,
-  remark: 1,
-  apology: 1,
-  timeZone: 1,
-  guestOf: 1,
-  confidential: 1,
-};
-const DAY: FieldOrder<Omit<Day, 'blocks'>> = { id: 1, date: 1, title: 1, confidential: 1 };
-const BLOCK: FieldOrder<Omit<Block, 'items'>> = { id: 1, title: 1, moderators: 1, confidential: 1 };
-const ITEM: FieldOrder<Omit<RecordItem, 'prep' | 'minutes' | 'slots'>> = {
-  id: 1,
-  kind: 1,
-  title: 1,
-  presenters: 1,
-  presenterNote: 1,
-  start: 1,
-  duration: 1,
-  cancelled: 1,
-  confidential: 1,
-  tickets: 1,
-};
-const PROPOSAL: FieldOrder<Omit<RecordProposal, 'notes'>> = {
-  id: 1,
-  title: 1,
-  requestedBy: 1,
-  requestNote: 1,
-  presenters: 1,
-  estimate: 1,
-  state: 1,
-  reason: 1,
-  item: 1,
-  mergedInto: 1,
-  splitFrom: 1,
-  confidential: 1,
-};
+/** The entity's id, then the fields of its table that a file holds. */
+function fieldsOf(entity: object, table: AnyTable): object {
+  return { id: valueIn(entity, 'id'), ...pick(table, entity, ({ internal }) => !internal) };
+}
+
 const COMMENT: FieldOrder<Comment> = {
   id: 1,
   proposal: 1,
@@ -164,7 +101,6 @@ const COMMENT: FieldOrder<Comment> = {
   replacement: 1,
   passage: 1,
 };
-const ATTENDANCE: FieldOrder<AttendanceSpan> = { id: 1, person: 1, from: 1, to: 1, note: 1 };
 const RUN_EVENT: FieldOrder<RunEvent> = {
   id: 1,
   at: 1,
@@ -182,21 +118,6 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   event: 1,
   reset: 1,
 };
-const ATTACHMENT: FieldOrder<Attachment> = {
-  id: 1,
-  name: 1,
-  label: 1,
-  author: 1,
-  date: 1,
-  type: 1,
-  size: 1,
-  sha256: 1,
-  item: 1,
-  transcript: 1,
-  offset: 1,
-  confidential: 1,
-};
-const NEXT: FieldOrder<NextMeeting> = { id: 1, title: 1, dates: 1, mode: 1, note: 1 };
 const NUMBER: FieldOrder<SentNumber> = { line: 1, number: 1, at: 1, day: 1 };
 const PUBLICATION: FieldOrder<Publication> = {
   id: 1,

@@ -2,6 +2,7 @@
 // action items in them. Deterministic, so that runs compare.
 
 import { addDays } from '../../shared/domain/calendar/zones.ts';
+import { BLANK_RECORD_ITEM } from '../../shared/domain/fields/tables.ts';
 import type {
   ActionId,
   BlockId,
@@ -87,11 +88,7 @@ const NOBODY: Person = {
   ...{ id: 'nobody' as PersonId, kind: 'attendee', name: '', email: '', organisation: '', role: '' },
   ...{ remark: '', apology: null, timeZone: null, guestOf: [] },
 };
-const ITEM: Omit<RecordItem, 'id' | 'minutes'> = {
-  ...{ kind: 'topic', title: '', presenters: [], presenterNote: '', start: null, duration: '30' },
-  ...{ cancelled: null, confidential: false, tickets: [], slots: [] },
-  ...{ prep: { type: 'doc', content: [{ type: 'paragraph' }] } },
-};
+const ITEM: Omit<RecordItem, 'id' | 'minutes'> = { ...BLANK_RECORD_ITEM, duration: '30' };
 const ACTION: Omit<ActionItemNode['attrs'], 'id'> = {
   ...{ assignees: [], helpers: [], due: null, status: 'open', deferredTo: null, carriedFrom: null },
 };

@@ -43,7 +43,7 @@ export function comparable(state: MeetingRecord, today: MeetingRecord): MeetingR
   return {
     ...state,
     meta: withSaidOf(state.meta, today.meta),
-    people: state.people.map((person) => ({ ...person, email: '' })),
+    people: state.people.map((person) => ({ ...person, email: '', timeZone: null })),
     next: state.next.filter(({ id }) => id !== BY_RULE),
     comments: [],
     publications: [],

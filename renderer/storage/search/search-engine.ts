@@ -41,7 +41,7 @@ function listPeople({ all }: PassageIndex): readonly string[] {
   for (const entries of all.values()) {
     for (const { passage } of entries) {
       if (passage.kind !== 'people') continue;
-      for (const name of passage.text.split('\n')) names.set(foldWord(name), name);
+      for (const name of passage.text.match(/^[^\t\n]+/gm) ?? []) names.set(foldWord(name), name);
     }
   }
   return Array.from(names.values()).sort((a, b) => a.localeCompare(b));

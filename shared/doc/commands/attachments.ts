@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { ATTACHMENT } from '../../domain/fields/tables.ts';
 import type { AttachmentId, ItemId, NewId } from '../../domain/ids.ts';
 import type { Attachment } from '../../domain/meeting.ts';
 import { addListed, editEntity, removeEntity } from '../change.ts';
@@ -8,12 +10,10 @@ import { readMeeting } from '../read-meeting.ts';
 
 export type AttachmentFields = Partial<Omit<Attachment, 'id'>>;
 
-const EMPTY = { name: '', label: '', author: '', date: null, type: '', size: null, sha256: null, item: null };
-
 /** Adds the reference to a file; its bytes never enter the document. */
 export function addAttachment(doc: Y.Doc, newId: NewId, fields: AttachmentFields): AttachmentId {
   const id = newId() as AttachmentId;
-  addListed(doc, 'attachments', id, { ...EMPTY, ...fields });
+  addListed(doc, 'attachments', id, { ...storedDefaults(ATTACHMENT), ...fields });
   return id;
 }
 

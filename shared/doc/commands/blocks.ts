@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { BLOCK } from '../../domain/fields/tables.ts';
 import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Block } from '../../domain/meeting.ts';
 import { change, editEntity } from '../change.ts';
@@ -11,12 +13,14 @@ import { markRemoved } from '../removal.ts';
 import { entityOf } from '../schema.ts';
 import { markItemRemoved } from './items.ts';
 
+type BlockPatch = Partial<Omit<Block, 'id' | 'moderators' | 'items'>>;
+
 /** `null` if a peer removed the day. Without `index` the block comes last. */
 export function addBlock(
   doc: Y.Doc,
   newId: NewId,
   day: DayId,
-  fields: { readonly title?: string } = {},
+  fields: BlockPatch = {},
   index?: number,
 ): BlockId | null {
   if (!findEntity(doc, 'days', day)) return null;
@@ -27,7 +31,7 @@ export function addBlock(
     const addedAs =
       blocksOf(doc, day).length > 0 ? '' : text(entityOf(doc, 'days', day)?.get('addedAs')) || day;
     addEntity(doc, 'blocks', id, {
-      title: '',
+      ...storedDefaults(BLOCK),
       ...fields,
       day,
       order,
@@ -37,7 +41,7 @@ export function addBlock(
   return id;
 }
 
-export function editBlock(doc: Y.Doc, id: BlockId, patch: Partial<Pick<Block, 'title'>>): boolean {
+export function editBlock(doc: Y.Doc, id: BlockId, patch: BlockPatch): boolean {
   return editEntity(doc, 'blocks', id, patch);
 }
 

@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { DAY } from '../../domain/fields/tables.ts';
 import type { DayId, NewId } from '../../domain/ids.ts';
 import type { Day } from '../../domain/meeting.ts';
 import type { CalendarDate } from '../../domain/time.ts';
@@ -17,12 +19,16 @@ export function addDay(
 ): DayId {
   const id = newId() as DayId;
   command(doc, () =>
-    addEntity(doc, 'days', id, { title: '', ...fields, ...additionFields(doc, 'days', fields.date) }),
+    addEntity(doc, 'days', id, {
+      ...storedDefaults(DAY),
+      ...fields,
+      ...additionFields(doc, 'days', fields.date),
+    }),
   );
   return id;
 }
 
-export function editDay(doc: Y.Doc, id: DayId, patch: Partial<Pick<Day, 'date' | 'title'>>): boolean {
+export function editDay(doc: Y.Doc, id: DayId, patch: Partial<Omit<Day, 'id' | 'blocks'>>): boolean {
   return editEntity(doc, 'days', id, patch);
 }
 

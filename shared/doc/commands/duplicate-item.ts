@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { pick } from '../../domain/fields/field.ts';
+import { ITEM } from '../../domain/fields/tables.ts';
 import type { ItemId, NewId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
 import { copyText } from '../copy-text.ts';
@@ -6,7 +8,7 @@ import { command } from '../entity.ts';
 import { findItem, itemsOf } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { itemText } from '../texts.ts';
-import { addItem, addSlot } from './items.ts';
+import { addItem, addSlot, type ItemFields } from './items.ts';
 
 /**
  * Puts a copy after the item: what was planned (fields, preparation notes, slots), not what came of it (minutes,
@@ -35,9 +37,7 @@ export function duplicateItem(doc: Y.Doc, newId: NewId, id: ItemId): ItemId | nu
   });
 }
 
-function plannedOf({ kind, title, presenters, presenterNote, duration, tickets, confidential }: AgendaItem) {
-  return { kind, title, presenters, presenterNote, duration, tickets, confidential };
-}
+const plannedOf = (item: AgendaItem): ItemFields => pick(ITEM, item, ({ duplicated }) => duplicated);
 
 function withPrep(doc: Y.Doc, newId: NewId, from: ItemId, to: ItemId | null): ItemId | null {
   const source = itemText(doc, from, 'prep');

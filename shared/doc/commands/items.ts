@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { ITEM } from '../../domain/fields/tables.ts';
 import type { BlockId, ItemId, NewId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
 import { change } from '../change.ts';
@@ -10,20 +12,8 @@ import { decidedBy, isRemoved, markRemoved } from '../removal.ts';
 import { type Entity, entityOf, REMOVED, rootOf } from '../schema.ts';
 import { type PlaceOrEnd, placeItem } from './item-places.ts';
 
-export type ItemPatch = Partial<
-  Pick<AgendaItem, 'kind' | 'title' | 'presenterNote' | 'start' | 'duration' | 'tickets' | 'confidential'>
->;
-export type ItemFields = ItemPatch & Partial<Pick<AgendaItem, 'presenters' | 'cancelled'>>;
-
-const EMPTY = {
-  kind: 'topic',
-  title: '',
-  presenterNote: '',
-  start: null,
-  duration: '',
-  cancelled: null,
-  confidential: false,
-};
+export type ItemFields = Partial<Omit<AgendaItem, 'id' | 'slots'>>;
+export type ItemPatch = Omit<ItemFields, 'presenters' | 'cancelled'>;
 
 /** Adds an item to a block. `null` if a peer removed the block. Without `index` the item comes last. */
 export function addItem(
@@ -53,7 +43,7 @@ function addItemAt(doc: Y.Doc, newId: NewId, to: PlaceOrEnd, fields: ItemFields)
     const place = placeItem(doc, id, to);
     if (!place) return null;
     const { tickets, presenters, ...values } = fields;
-    const item = addEntity(doc, 'items', id, { ...EMPTY, ...values, ...place });
+    const item = addEntity(doc, 'items', id, { ...storedDefaults(ITEM), ...values, ...place });
     if (tickets) setMembers(item, 'tickets', tickets);
     if (presenters) setMembers(item, 'presenters', presenters);
     return id;

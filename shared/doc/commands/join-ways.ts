@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { JOIN_WAY } from '../../domain/fields/tables.ts';
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay } from '../../domain/meeting.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
@@ -10,7 +12,7 @@ export type JoinWayFields = Partial<Omit<JoinWay, 'id'>>;
 
 export function addJoinWay(doc: Y.Doc, newId: NewId, fields: JoinWayFields): JoinWayId {
   const id = newId() as JoinWayId;
-  addListed(doc, 'logistics', id, { kind: 'link', label: '', value: '', details: '', ...fields });
+  addListed(doc, 'logistics', id, { ...storedDefaults(JOIN_WAY), kind: 'link', ...fields });
   return id;
 }
 

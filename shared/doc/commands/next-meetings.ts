@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { NEXT_MEETING } from '../../domain/fields/tables.ts';
 import type { NewId, NextMeetingId } from '../../domain/ids.ts';
 import type { NextMeeting } from '../../domain/meeting.ts';
 import { foldName } from '../../domain/people/person-search.ts';
@@ -10,7 +12,7 @@ export type NextMeetingFields = Partial<Omit<NextMeeting, 'id'>>;
 export function addNextMeeting(doc: Y.Doc, newId: NewId, fields: NextMeetingFields): NextMeetingId {
   const id = newId() as NextMeetingId;
   const addition = additionFields(doc, 'next', foldName(fields.dates || fields.title || ''));
-  addListed(doc, 'next', id, { title: '', dates: '', mode: '', note: '', ...fields, ...addition });
+  addListed(doc, 'next', id, { ...storedDefaults(NEXT_MEETING), ...fields, ...addition });
   return id;
 }
 

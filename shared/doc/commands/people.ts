@@ -2,10 +2,11 @@
 // none out, so that undoing the removal brings all of them back.
 
 import type * as Y from 'yjs';
+import { pick, storedDefaults, valueIn } from '../../domain/fields/field.ts';
+import { PERSON } from '../../domain/fields/tables.ts';
 import type { ItemId, NewId, PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
 import { findPerson, idsOf, type MergedPerson } from '../../domain/people/aliases.ts';
-import { BLANK_PERSON } from '../../domain/people/blank-person.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
 import { additionFields, aliasesOf, editCopies } from '../duplicates/copies.ts';
@@ -17,11 +18,6 @@ import { type EntityRoot, entityOf, REMOVED } from '../schema.ts';
 
 export type PersonFields = Partial<Omit<Person, 'id' | 'guestOf'>>;
 
-// Items a guest comes for are a set of their own.
-const { guestOf: _, ...VALUES } = BLANK_PERSON;
-const DETAILS = ['email', 'organisation', 'role', 'remark', 'timeZone'] as const;
-const EMPTY = { kind: 'attendee', ...VALUES };
-
 export function addPerson(
   doc: Y.Doc,
   newId: NewId,
@@ -29,7 +25,8 @@ export function addPerson(
 ): PersonId {
   const id = newId() as PersonId;
   addListed(doc, 'people', id, {
-    ...EMPTY,
+    ...storedDefaults(PERSON),
+    kind: 'attendee',
     ...fields,
     ...additionFields(doc, 'people', foldName(fields.name)),
   });
@@ -56,11 +53,11 @@ export function mergePeople(doc: Y.Doc, id: PersonId, into: PersonId): boolean {
   const [from, to] = [findPerson(people, id), findPerson(people, into)];
   if (!from || !to || from === to) return false;
   return command(doc, () => {
-    const lacking = DETAILS.filter((field) => !to[field] && from[field]).map((field) => [field, from[field]]);
+    const { name: _, apology: __, ...details } = pick(PERSON, from, () => true);
+    const lacking = Object.entries(details).filter(([field, value]) => value && !valueIn(to, field));
     editPerson(doc, to.id, {
       ...Object.fromEntries(lacking),
       ...(to.kind === 'named' && { kind: from.kind, apology: from.apology }),
-      ...(from.confidential && { confidential: true }),
     });
     setGuestOf(doc, to.id, [...to.guestOf, ...from.guestOf]);
     return editEntity(doc, 'people', from.id, { mergedInto: to.id });

@@ -1,4 +1,6 @@
 import type * as Y from 'yjs';
+import { storedDefaults } from '../../domain/fields/field.ts';
+import { PROPOSAL } from '../../domain/fields/tables.ts';
 import type { BlockId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
 import type { Proposal } from '../../domain/meeting.ts';
 import { canMergeInto, presentersOf } from '../../domain/plan/proposal-lineage.ts';
@@ -15,23 +17,12 @@ import { addItem } from './items.ts';
 export type ProposalPatch = Partial<Pick<Proposal, 'title' | 'requestNote' | 'estimate'>>;
 export type ProposalFields = ProposalPatch & Partial<Pick<Proposal, 'requestedBy' | 'confidential'>>;
 
-const EMPTY = {
-  title: '',
-  requestNote: '',
-  estimate: '',
-  state: 'open',
-  reason: '',
-  item: null,
-  mergedInto: null,
-  splitFrom: null,
-};
-
 export function addProposal(doc: Y.Doc, newId: NewId, fields: ProposalFields): ProposalId {
   const id = newId() as ProposalId;
   const { requestedBy, ...values } = fields;
   command(doc, () => {
     const order = lastKey(doc, 'proposals', id);
-    const proposal = addEntity(doc, 'proposals', id, { ...EMPTY, ...values, order });
+    const proposal = addEntity(doc, 'proposals', id, { ...storedDefaults(PROPOSAL), ...values, order });
     if (requestedBy) setMembers(proposal, 'requestedBy', requestedBy);
   });
   return id;

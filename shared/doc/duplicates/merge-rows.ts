@@ -1,5 +1,7 @@
 // Replaces each group of copies by one row, and points all references at it.
 
+import { type AnyTable, isSet, valueIn } from '../../domain/fields/field.ts';
+import { BLOCK, DAY, NEXT_MEETING, PERSON } from '../../domain/fields/tables.ts';
 import type { PersonKind } from '../../domain/meeting.ts';
 import type { MergedPerson } from '../../domain/people/aliases.ts';
 import type { Row, RowOf, Rows } from '../rows.ts';
@@ -21,16 +23,9 @@ export function mergeDuplicates(rows: Rows): Rows {
   const merged: Rows = {
     ...rows,
     people: everybody.people,
-    days: collapse(rows.days, days, (values) => ({ title: joined(values, 'title') })),
-    blocks: collapse(rows.blocks, blocks, (values) => ({
-      title: joined(values, 'title'),
-      moderators: values.flatMap(({ moderators }) => moderators),
-    })),
-    next: collapse(rows.next, next, (values) => ({
-      title: joined(values, 'title'),
-      mode: joined(values, 'mode'),
-      note: joined(values, 'note'),
-    })),
+    days: collapse(rows.days, days, (values) => mergeFields(DAY, values)),
+    blocks: collapse(rows.blocks, blocks, (values) => mergeFields(BLOCK, values)),
+    next: collapse(rows.next, next, (values) => mergeFields(NEXT_MEETING, values, 'dates')),
   };
   return redirect(merged, everybody.aliases, aliasesIn(days), aliasesIn(blocks));
 }
@@ -42,14 +37,8 @@ function mergePeople(
   [, ...copies]: Copies<PersonRow>,
 ): Partial<MergedPerson> {
   return {
+    ...mergeFields(PERSON, values, 'name'),
     kind: PERSON_KINDS.find((kind) => values.some((value) => value.kind === kind)) ?? 'named',
-    email: joined(values, 'email'),
-    organisation: joined(values, 'organisation'),
-    role: joined(values, 'role'),
-    remark: joined(values, 'remark'),
-    apology: values.some(({ apology }) => apology !== null) ? joined(values, 'apology') : null,
-    timeZone: values.find(({ timeZone }) => timeZone !== null)?.timeZone ?? null,
-    guestOf: [...new Set(values.flatMap(({ guestOf }) => guestOf))],
     aliases: copies.map(({ value }) => value.id),
   };
 }
@@ -70,9 +59,19 @@ function collapse<T extends Row<object>>(
   return collapsed;
 }
 
+/** Unites sets, joins texts and takes the first of other values. `identity` is the field by which the copies were matched. */
+function mergeFields<T extends object>(table: AnyTable, copies: readonly T[], identity = ''): Partial<T> {
+  const merged = Object.entries(table).flatMap(([name, field]) => {
+    const given = copies.map((copy) => valueIn(copy, name)).filter((value) => value !== field.default);
+    if (name === identity || given.length === 0) return [];
+    return [[name, isSet(field) ? [...new Set(given.flat())] : field.typed ? joined(given) : given[0]]];
+  });
+  return Object.fromEntries(merged);
+}
+
 /** Every different text that was entered: "Chair / Treasurer". */
-function joined<F extends string>(values: readonly Readonly<Record<F, string | null>>[], field: F): string {
-  const texts = new Map(values.map((value) => [value[field]?.trim().toLowerCase() ?? '', value[field]]));
+function joined(values: readonly unknown[]): string {
+  const texts = new Map(values.map((value) => [String(value).trim().toLowerCase(), value]));
   texts.delete('');
   return [...texts.values()].join(' / ');
 }

@@ -1,13 +1,14 @@
 // What repeats of a meeting, as flat rows, and their three-way merge: a change made in one meeting of a series is made in
 // another without touching what that one has of its own.
 
+import { namesWhere, valueIn } from '../../domain/fields/field.ts';
+import { MEETING } from '../../domain/fields/tables.ts';
 import type { Meeting } from '../../domain/meeting.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { shiftDays } from '../../domain/plan/shift-dates.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { sameValue } from '../../text/flatten.ts';
-import { VALUE_FIELDS } from '../check-document.ts';
-import { SET_FIELDS } from '../schema.ts';
+import { SET_FIELDS, VALUE_FIELDS } from '../schema.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -25,16 +26,19 @@ export interface PlanChange {
 
 export type Part = 'title' | 'date' | 'time' | 'people' | 'agenda' | 'details';
 
+/** These are edited in the series itself, never through one of its meetings. */
+const SERIES_SETTINGS = ['series', 'tracker', 'voting'];
+const META = namesWhere(MEETING, ({ carried }) => carried).filter((name) => !SERIES_SETTINGS.includes(name));
+
 export function rowsOf({ meta, logistics, people, days }: Omit<Meeting, 'proposals'>): readonly Row[] {
   const row = (root: Exclude<Row['root'], 'meta'>, from: { readonly id: string }, place = {}): Row => {
     const all: Fields = { confidential: false, ...from, ...place };
     const names = [...VALUE_FIELDS[root], ...SET_FIELDS[root]].filter((name) => name in all);
     return { root, id: from.id, fields: Object.fromEntries(names.map((name) => [name, all[name]])) };
   };
-  const { title, timeZone, language } = meta;
   const blocks = days.flatMap((day) => day.blocks);
   return [
-    { root: 'meta', id: '', fields: { title, timeZone, language } },
+    { root: 'meta', id: '', fields: Object.fromEntries(META.map((name) => [name, valueIn(meta, name)])) },
     ...logistics.map((way) => row('logistics', way)),
     ...people.map((person) => row('people', person)),
     ...days.map((day) => row('days', day)),

@@ -3,13 +3,14 @@
 
 import * as Y from 'yjs';
 import type { MeetingId } from '../../domain/ids.ts';
-import type { SeriesPlan } from '../../domain/series/series-plan.ts';
+import { SERIES, type SeriesPlan } from '../../domain/series/series-plan.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { MAX_ENTRIES, MAX_FIELD } from '../check-document.ts';
 import { hashedUpdate } from '../derived-writes.ts';
 import { command, compare, patchEntity } from '../entity.ts';
 import { IMPORTED } from '../origins.ts';
 import { calendarDate } from '../read-fields.ts';
+import { readTable } from '../read-table.ts';
 import { isEntityId, metaOf } from '../schema.ts';
 import { readRules, setRules } from './rules.ts';
 
@@ -29,7 +30,7 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
       string,
       T
     >;
-  const recipients = metaOf(doc).get('recipients');
+  const { recipients, ...fields } = readTable(SERIES, metaOf(doc));
   const skipped = entriesOf(doc, 'skipped').flatMap(([key, value]) => (value === true ? key : []));
   const skippedMeetings = skipped.filter((key) => !calendarDate(key));
   return {
@@ -38,7 +39,7 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
     ...(skippedMeetings.length > 0 && { skippedMeetings }),
     members: valuesOf<boolean>('members', 'boolean'),
     handled: valuesOf<string>('handled', 'string'),
-    since: calendarDate(metaOf(doc).get('since')),
+    ...fields,
     ...(typeof recipients === 'string' && recipients.length <= MAX_FIELD && { recipients }),
   };
 }

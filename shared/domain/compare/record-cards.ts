@@ -5,13 +5,16 @@ import type { NameOf } from '../../text/text-lines.ts';
 import type { Wording } from '../../text/wording.ts';
 import { attendanceOfRecord } from '../attendance/record-attendance.ts';
 import { commentsOn } from '../comments/threads.ts';
+import { type AnyTable, valueIn } from '../fields/field.ts';
+import { TABLES } from '../fields/tables.ts';
 import { isImportSource } from '../files/import-source.ts';
-import type { ItemId } from '../ids.ts';
+import type { ItemId, PersonId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
+import type { CalendarDate, TimeOfDay } from '../time.ts';
 import type { Card, Fact } from './compare-cards.ts';
 
 export interface Names extends Wording {
-  /** In both states: days and blocks are then not mentioned. */
+  /** Both compared states have at most one day, so changes do not name it. */
   readonly isOneDay: boolean;
   readonly person: NameOf;
   readonly item: (id: ItemId | null) => string;
@@ -30,40 +33,52 @@ export interface ProposalCard extends PlacedCard {
   readonly source: RecordProposal;
 }
 
-const fact = (label: MessageKey, value: string | null, key?: string): Fact =>
-  key === undefined ? { label, value: value ?? '' } : { label, value: value ?? '', key };
+const fact = (label: MessageKey, value: string, key?: string): Fact =>
+  key === undefined ? { label, value } : { label, value, key };
 
-/** One of several, so that its facts say whose they are. */
+/** Names a card, and prefixes its changes with that name. */
 const named = (name: string) => ({ name, prefix: `${name}, ` });
 
-/** '' is yes without more, `null` is no. */
-const yesWith = (value: string | null, { t }: Wording): string =>
-  value === '' ? t('history.yes') : (value ?? '');
+/** The facts for an entity's compared fields. The caller passes each `choice` already translated. */
+function factsOf(table: AnyTable, entity: object, names: Names): Fact[] {
+  return Object.entries(table).flatMap(([name, field]) => {
+    const { type, compared: label } = field;
+    if (label === false || label === 'name') return [];
+    const value = valueIn(entity, name) ?? false;
+    if (value === false) return fact(label, '');
+    // An empty text means yes where the default is `null`: cancelled without a reason.
+    if (value === true || (value === '' && field.default === null))
+      return fact(label, names.t('history.yes'));
+    const list = [value].flat();
+    if (type === 'people') return fact(label, (list as PersonId[]).map(names.person).join(', '));
+    if (type === 'item' || type === 'items')
+      return fact(label, (list as ItemId[]).map(names.item).join(', '), list.join(' '));
+    if (type === 'time') return fact(label, names.clock(value as TimeOfDay));
+    if (type === 'date') return fact(label, names.date(value as CalendarDate));
+    if (type !== 'size') return fact(label, list.join(', '));
+    // The hash tells apart two files of the same size.
+    return fact(
+      label,
+      names.t('history.bytes', { count: Number(value) }),
+      `${value} ${valueIn(entity, 'sha256')}`,
+    );
+  });
+}
 
 export function itemName({ title, kind }: Pick<RecordItem, 'title' | 'kind'>, { t }: Wording): string {
   return title || t(kind === 'break' || kind === 'close' ? `common.kind.${kind}` : 'common.untitledItem');
 }
 
-export function metaCards({ meta }: MeetingRecord, { t }: Wording): PlacedCard[] {
-  const facts = [
-    fact('common.title', meta.title),
-    fact('common.series', meta.series),
-    fact('history.field.timeZone', meta.timeZone),
-    fact('voting.headcount.membersPresent', String(meta.membersPresent ?? '')),
-    fact('voting.headcount.proxies', String(meta.proxies ?? '')),
-  ];
-  return [{ id: 'meta', item: null, name: t('common.meeting'), prefix: '', list: null, facts }];
+export function metaCards({ meta }: MeetingRecord, names: Names): PlacedCard[] {
+  const facts = factsOf(TABLES.meta, meta, names);
+  return [{ id: 'meta', item: null, name: names.t('common.meeting'), prefix: '', list: null, facts }];
 }
 
-export function logisticsCards({ logistics }: MeetingRecord, { t }: Wording): PlacedCard[] {
-  return logistics.map(({ id, kind, label, value, details }) => {
-    const type = t(`history.joinKind.${kind}`);
-    const facts = [
-      fact('history.field.type', type),
-      fact('history.field.address', value),
-      fact('history.field.details', details),
-    ];
-    return { id, item: null, ...named(label || value || type), list: 'logistics', facts };
+export function logisticsCards({ logistics }: MeetingRecord, names: Names): PlacedCard[] {
+  return logistics.map((way) => {
+    const kind = names.t(`history.joinKind.${way.kind}`);
+    const facts = factsOf(TABLES.logistics, { ...way, kind }, names);
+    return { id: way.id, item: null, ...named(way.label || way.value || kind), list: 'logistics', facts };
   });
 }
 
@@ -72,14 +87,8 @@ export function peopleCards(record: MeetingRecord, names: Names): PlacedCard[] {
   const attendance = attendanceOfRecord(record, names.attendance?.(), names.clock);
   return record.people.map((person) => {
     const facts = [
-      fact('history.field.listedAs', t(`history.personKind.${person.kind}`)),
-      fact('history.field.email', person.email),
-      fact('history.field.organisation', person.organisation),
-      fact('history.field.role', person.role),
-      fact('history.field.note', person.remark),
-      fact('history.field.apology', yesWith(person.apology, names)),
+      ...factsOf(TABLES.people, { ...person, kind: t(`history.personKind.${person.kind}`) }, names),
       fact('history.field.attendance', attendance(person)),
-      fact('history.field.guestFor', person.guestOf.map(names.item).join(', '), person.guestOf.join(' ')),
     ];
     return {
       id: person.id,
@@ -91,9 +100,10 @@ export function peopleCards(record: MeetingRecord, names: Names): PlacedCard[] {
   });
 }
 
-export function dayCards({ days }: MeetingRecord, wording: Wording): PlacedCard[] {
-  return days.map(({ id, date, title }) => {
-    return { id, item: null, ...named(wording.date(date)), list: null, facts: [fact('common.title', title)] };
+export function dayCards({ days }: MeetingRecord, names: Names): PlacedCard[] {
+  return days.map((day) => {
+    const facts = factsOf(TABLES.days, day, names);
+    return { id: day.id, item: null, ...named(names.date(day.date)), list: null, facts };
   });
 }
 
@@ -107,10 +117,10 @@ function blockName(title: string, { t }: Names): string {
 
 export function blockCards({ days }: MeetingRecord, names: Names): PlacedCard[] {
   return days.flatMap((day) =>
-    day.blocks.map(({ id, title, moderators }) => {
+    day.blocks.map(({ id, title, ...block }) => {
       const facts = [
         fact('history.field.day', dayName(day, names), day.id),
-        fact('history.field.moderators', moderators.map(names.person).join(', ')),
+        ...factsOf(TABLES.blocks, block, names),
       ];
       return { id, item: null, ...named(blockName(title, names)), list: day.id, facts };
     }),
@@ -119,18 +129,11 @@ export function blockCards({ days }: MeetingRecord, names: Names): PlacedCard[] 
 
 /** Agenda order; slots after their round. */
 export function itemCards({ days }: MeetingRecord, names: Names): ItemCard[] {
-  const { t, clock } = names;
+  const { t } = names;
   const cardsOf = (item: RecordItem, list: string, where: string): ItemCard[] => {
     const facts = [
       fact('history.field.in', where, list),
-      fact('history.field.type', t(`history.itemKind.${item.kind}`)),
-      fact('history.field.presenters', item.presenters.map(names.person).join(', ')),
-      fact('history.field.presenterNote', item.presenterNote),
-      fact('history.field.start', item.start === null ? '' : clock(item.start)),
-      fact('history.field.duration', item.duration),
-      fact('history.field.cancelled', yesWith(item.cancelled, names)),
-      fact('history.field.confidential', item.confidential ? t('history.yes') : ''),
-      fact('history.field.tickets', item.tickets.join(', ')),
+      ...factsOf(TABLES.items, { ...item, kind: t(`history.itemKind.${item.kind}`) }, names),
     ];
     const name = itemName(item, names);
     const card = { id: item.id, item: item.id, name, prefix: '', list, facts, source: item };
@@ -152,13 +155,7 @@ export function proposalCards({ proposals, comments }: MeetingRecord, names: Nam
       by === '' ? text : `${by}: ${text}`,
     );
     const facts = [
-      fact('history.field.requestedBy', proposal.requestedBy.map(names.person).join(', ')),
-      fact('history.field.request', proposal.requestNote),
-      fact('history.field.presenters', proposal.presenters.map(names.person).join(', ')),
-      fact('history.field.duration', proposal.estimate),
-      fact('history.field.status', t(`history.proposal.${proposal.state}`)),
-      fact('history.field.reason', proposal.reason),
-      fact('history.field.item', names.item(proposal.item), proposal.item ?? ''),
+      ...factsOf(TABLES.proposals, { ...proposal, state: t(`history.proposal.${proposal.state}`) }, names),
       fact('history.field.comments', said.join('; ')),
     ];
     const name = named(proposal.title || t('common.untitledProposal'));
@@ -169,18 +166,8 @@ export function proposalCards({ proposals, comments }: MeetingRecord, names: Nam
 export function attachmentCards({ attachments }: MeetingRecord, names: Names): PlacedCard[] {
   const { t } = names;
   return attachments.map((file) => {
-    const facts = [
-      fact('attachments.label', isImportSource(file) ? t('attachments.importSource') : file.label),
-      fact('history.field.author', file.author),
-      fact('common.date', file.date && names.date(file.date)),
-      fact('history.field.type', file.type),
-      fact('history.field.item', names.item(file.item), file.item ?? ''),
-      fact(
-        'history.field.size',
-        file.size === null ? '' : t('history.bytes', { count: file.size }),
-        `${file.size} ${file.sha256}`,
-      ),
-    ];
+    const label = isImportSource(file) ? t('attachments.importSource') : file.label;
+    const facts = factsOf(TABLES.attachments, { ...file, label }, names);
     return {
       id: file.id,
       item: file.item,
@@ -191,13 +178,9 @@ export function attachmentCards({ attachments }: MeetingRecord, names: Names): P
   });
 }
 
-export function nextCards({ next }: MeetingRecord, { t }: Wording): PlacedCard[] {
-  return next.map(({ id, title, dates, mode, note }) => {
-    const facts = [
-      fact('history.field.dates', dates),
-      fact('history.field.mode', mode),
-      fact('history.field.note', note),
-    ];
-    return { id, item: null, ...named(title || t('history.nextMeeting')), list: 'next', facts };
+export function nextCards({ next }: MeetingRecord, names: Names): PlacedCard[] {
+  return next.map(({ id, title, ...meeting }) => {
+    const facts = factsOf(TABLES.next, meeting, names);
+    return { id, item: null, ...named(title || names.t('history.nextMeeting')), list: 'next', facts };
   });
 }

@@ -1,12 +1,8 @@
+import { defaultsOf } from '../fields/field.ts';
+import { PERSON } from '../fields/tables.ts';
 import type { Person } from '../meeting.ts';
 
-/** What is known of a person of whom only the name is. */
-export const BLANK_PERSON: Omit<Person, 'id' | 'kind' | 'name'> = {
-  email: '',
-  organisation: '',
-  role: '',
-  remark: '',
-  apology: null,
-  timeZone: null,
-  guestOf: [],
-};
+const { kind: _, name: __, ...details } = defaultsOf(PERSON);
+
+/** The details of a person who is known only by name. */
+export const BLANK_PERSON: Omit<Person, 'id' | 'kind' | 'name'> = details;

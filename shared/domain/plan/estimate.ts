@@ -90,6 +90,16 @@ export function isLength(text: string): boolean {
   return UNITS.test(text.replace(/^~?\s*[\d\s.,/:½¼¾–-]+/, '')) && parseEstimate(text) !== null;
 }
 
+const LENGTH_WORDS = new RegExp(
+  `(?<![a-z])(?:${HOUR}|${MIN}|half|quarters?|of|and|to|or|x|max|each|${Object.keys(NUMBER_WORDS).join('|')})(?![a-z])`,
+  'g',
+);
+
+/** Whether a planned length has words besides the length itself: "30 (ask Ben first)". */
+export function hasRemark(text: string): boolean {
+  return /\p{L}|\d{4}/u.test(text.toLowerCase().replace(DOUBT, '').replace(LENGTH_WORDS, ''));
+}
+
 function readEstimate(text: string): Estimate | null {
   let rest = text
     .normalize('NFC')

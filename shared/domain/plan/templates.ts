@@ -3,6 +3,7 @@
 
 import { ENGLISH, type MessageKey, type Translator } from '../../i18n/message.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
+import { BLANK_BLOCK, BLANK_DAY, BLANK_RECORD, BLANK_RECORD_ITEM } from '../fields/tables.ts';
 import type { BlockId, DayId, ItemId, NewId } from '../ids.ts';
 import type { Day, ItemKind, MeetingRecord, RecordItem } from '../meeting.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../time.ts';
@@ -197,27 +198,15 @@ export function buildFromTemplate(
     if (date === undefined) return [];
     const built = blocks.map(({ title, items }) => ({
       id: newId() as BlockId,
+      ...BLANK_BLOCK,
       title: title && format(title),
-      moderators: [],
       items: items.map((item) => buildItem(item, newId, format)),
     }));
-    return [{ id: newId() as DayId, date, title: '', blocks: built }];
+    return [{ id: newId() as DayId, ...BLANK_DAY, date, blocks: built }];
   });
   const { title, timeZone, createdAt } = use;
-  const meta = { title, series: '', timeZone, template: use.template, createdAt };
-  return {
-    meta: template.voting ? { ...meta, voting: template.voting } : meta,
-    logistics: [],
-    people: [],
-    days,
-    proposals: [],
-    comments: [],
-    run: [],
-    attendance: [],
-    attachments: [],
-    next: [],
-    publications: [],
-  };
+  const meta = { ...BLANK_RECORD.meta, title, timeZone, template: use.template, createdAt };
+  return { ...BLANK_RECORD, meta: template.voting ? { ...meta, voting: template.voting } : meta, days };
 }
 
 function buildItem(
@@ -227,18 +216,12 @@ function buildItem(
 ): RecordItem {
   return {
     id: newId() as ItemId,
+    ...BLANK_RECORD_ITEM,
     kind,
     title: title && format(title),
-    presenters: [],
-    presenterNote: '',
     start: at === undefined ? null : ((at * 60) as TimeOfDay),
     duration: minutes,
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
     prep: prep === undefined ? EMPTY_RICH_DOC : paragraph(format(prep)),
-    minutes: EMPTY_RICH_DOC,
   };
 }
 

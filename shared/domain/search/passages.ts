@@ -8,10 +8,12 @@ import { struckIn } from '../../text/struck.ts';
 import { textLines } from '../../text/text-lines.ts';
 import { FIXED_WORDING } from '../../text/wording.ts';
 import { commentsOn } from '../comments/threads.ts';
+import { namesWhere, valueIn } from '../fields/field.ts';
+import { TABLES } from '../fields/tables.ts';
 import { isTranscript, type TranscriptSpan, transcriptSpans } from '../files/transcript.ts';
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
 import { inLanguage, type Language } from '../language.ts';
-import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
+import type { MeetingRecord, Person, RecordItem, RecordProposal } from '../meeting.ts';
 import { collectRegisters, lineText, motionsIn, plainText, progressNotes } from '../registers/registers.ts';
 import { datesOfItems } from '../run/held-dates.ts';
 import type { CalendarDate } from '../time.ts';
@@ -114,7 +116,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
     const dateIn = (line?: string) => dates.get(id)?.(line) ?? null;
     const at = { item: id, title, date: dateIn(), people: namesOf(item.presenters) };
     const outcome = cancelled === null ? '' : 'cancelled';
-    const text = [...tickets, item.presenterNote, cancelled ?? ''].filter(Boolean).join('\n');
+    const text = searched('items', item, 'title').join('\n');
     return [
       { kind: 'item', ...at, text, tickets, outcome },
       { kind: 'preparation', ...at, text: words(item.prep) },
@@ -146,11 +148,15 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
     ];
   };
   const ofProposal = (proposal: RecordProposal): Part => {
-    const { id, item, title, state, reason, requestedBy } = proposal;
+    const { id, item, title, state, requestedBy, presenters } = proposal;
     const comments = commentsOn(record, id);
-    const text = [words(proposal.notes), reason, ...comments.map(({ by, text }) => `${by}: ${text}`)];
+    const text = [
+      words(proposal.notes),
+      ...searched('proposals', proposal, 'title'),
+      ...comments.map(({ by, text }) => `${by}: ${text}`),
+    ];
     const outcome = state === 'open' ? '' : state;
-    const people = namesOf(requestedBy);
+    const people = namesOf([...new Set([...requestedBy, ...presenters])]);
     return {
       kind: 'proposal',
       item,
@@ -172,11 +178,11 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
         kind: 'file',
         item,
         title: label || name,
-        text: label ? name : '',
+        text: searched('attachments', file, label ? 'label' : 'name', 'author').join('\n'),
         people: author ? [author] : [],
       };
     }),
-    { kind: 'people', text: [...names.values()].filter(Boolean).join('\n') },
+    { kind: 'people', text: record.people.map(personLine).filter(Boolean).join('\n') },
     { kind: 'plan', text: planWords(record) },
   ];
   return parts.map((part) => ({ ...BLANK, ...part })).filter(saysSomething);
@@ -215,11 +221,26 @@ function actionState({ attrs: { status, due } }: ActionItemNode): Pick<Passage, 
   return { outcome: status, ...(status === 'open' && due && { due }) };
 }
 
-function planWords({ days, logistics, next }: MeetingRecord): string {
+/** The texts of an entity's searched fields, `except` those that the index holds elsewhere. */
+function searched(root: keyof typeof TABLES, entity: object, ...except: string[]): readonly string[] {
+  const names = namesWhere(TABLES[root], (field) => field.searched).filter((name) => !except.includes(name));
+  return names.flatMap((name) => valueIn(entity, name) || []).map(String);
+}
+
+/** A tab ends the name, which the search's Person filter lists. */
+function personLine(person: Person): string {
+  const details = searched('people', person, 'name').join(', ').replaceAll('\n', ' ');
+  return details ? `${person.name}\t(${details})` : person.name;
+}
+
+function planWords({ meta, days, logistics, next }: MeetingRecord): string {
   return [
-    ...days.flatMap(({ title, blocks }) => [title, ...blocks.map((block) => block.title)]),
-    ...logistics.map(({ label, value, details }) => [label, value, details].filter(Boolean).join(', ')),
-    ...next.map(({ title, dates, mode, note }) => [title, dates, mode, note].filter(Boolean).join(', ')),
+    ...searched('meta', meta, 'title', 'series'),
+    ...days.flatMap((day) =>
+      searched('days', day).concat(...day.blocks.map((each) => searched('blocks', each))),
+    ),
+    ...logistics.map((way) => searched('logistics', way).join(', ')),
+    ...next.map((meeting) => searched('next', meeting).join(', ')),
   ]
     .filter(Boolean)
     .join('\n');

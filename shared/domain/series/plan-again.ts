@@ -5,6 +5,8 @@ import { isLine } from '../../text/line-nodes.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import { withNewIds } from '../../text/new-ids.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
+import { type AnyTable, reset } from '../fields/field.ts';
+import { BLANK_BLOCK, BLANK_DAY, BLANK_RECORD, TABLES } from '../fields/tables.ts';
 import { filesInTexts } from '../files/text-files.ts';
 import type { BlockId, DayId, ItemId, NewId } from '../ids.ts';
 import type { Block, Day, MeetingRecord, NextMeeting, Person, RecordItem } from '../meeting.ts';
@@ -39,34 +41,33 @@ export function planAgain(source: MeetingRecord, how: PlanAgain, newId: NewId): 
   const days = how.dates.map((date, i) => dayAgain(record.days[i], record.meta.timeZone, date, how, newId));
   const proposals = how.proposals ? record.proposals.filter(({ state }) => state === 'open') : [];
   const kept = new Set(proposals.map(({ id }) => id));
+  const { title, series, timeZone, template, createdAt } = how;
+  const { tracker, voting, ...meta } = carry(TABLES.meta, record.meta);
+  const settings = { ...(tracker && { tracker }), ...(voting && { voting }) };
   const again: MeetingRecord = {
-    meta: {
-      title: how.title,
-      series: how.series,
-      timeZone: how.timeZone,
-      template: how.template,
-      createdAt: how.createdAt,
-      ...(record.meta.language && { language: record.meta.language }),
-      ...(record.meta.tracker && { tracker: record.meta.tracker }),
-      ...(record.meta.voting && { voting: record.meta.voting }),
-    },
-    logistics: record.logistics,
+    ...BLANK_RECORD,
+    meta: { ...meta, ...settings, title, series, timeZone, template, createdAt },
+    logistics: record.logistics.map((way) => carry(TABLES.logistics, way)),
     people: record.people,
     days,
-    proposals: proposals.map((proposal) => ({ ...proposal, notes: textAgain(proposal.notes, newId) })),
+    proposals: proposals.map((proposal) => ({
+      ...carry(TABLES.proposals, proposal),
+      notes: textAgain(proposal.notes, newId),
+    })),
     comments: record.comments.filter(({ proposal }) => proposal !== null && kept.has(proposal)),
-    run: [],
-    attendance: [],
-    attachments: [],
     next: how.next,
-    publications: [],
   };
   const shown = filesInTexts(again);
   const items = new Set(agendaItems(days).map(({ id }): ItemId | null => id));
   const attachments = record.attachments
     .filter(({ id }) => shown.has(id))
-    .map((file) => (items.has(file.item) ? file : { ...file, item: null }));
+    .map((file) => carry(TABLES.attachments, items.has(file.item) ? file : { ...file, item: null }));
   return { ...again, attachments, people: peopleAgain(again) };
+}
+
+/** Resets the fields that are not carried to the next meeting. */
+function carry<T extends object>(table: AnyTable, entity: T): T {
+  return reset(table, entity, ({ carried }) => !carried);
 }
 
 function dayAgain(
@@ -76,10 +77,10 @@ function dayAgain(
   how: PlanAgain,
   newId: NewId,
 ): Day<RecordItem> {
-  const empty = { id: newId() as BlockId, title: '', moderators: [], items: [] };
-  if (!day) return { id: newId() as DayId, date, title: '', blocks: [empty] };
+  const empty = { id: newId() as BlockId, ...BLANK_BLOCK };
+  if (!day) return { id: newId() as DayId, ...BLANK_DAY, date, blocks: [empty] };
   const blocks = how.agenda === 'none' ? [] : blocksAgain(day, had, how, newId);
-  return { ...day, date, blocks: blocks.length === 0 ? [empty] : blocks };
+  return { ...carry(TABLES.days, day), date, blocks: blocks.length === 0 ? [empty] : blocks };
 }
 
 /** Where something before it is left out, an item is pinned to the start that it had. */
@@ -92,7 +93,7 @@ function blocksAgain(
   const { slots } = planDay(day, had);
   let isMoved = false;
   return day.blocks.map((block) => ({
-    ...block,
+    ...carry(TABLES.blocks, block),
     items: block.items.flatMap((item) => {
       if (item.cancelled !== null) return [];
       if (how.agenda === 'frame' && item.kind === 'topic') {
@@ -109,7 +110,7 @@ function blocksAgain(
 
 function itemAgain(item: RecordItem, prep: boolean, newId: NewId): RecordItem {
   return {
-    ...item,
+    ...carry(TABLES.items, item),
     prep: prep ? textAgain(item.prep, newId) : EMPTY_RICH_DOC,
     minutes: EMPTY_RICH_DOC,
     slots: item.slots
@@ -132,7 +133,7 @@ function textAgain(text: RichDoc, newId: NewId): RichDoc {
   });
 }
 
-/** Apologies and remarks were about that meeting. Who was only named in it, or came for what is left out, is not asked. */
+/** Leaves out people who were only mentioned in the old meeting, and guests whose items are not carried over. */
 function peopleAgain(again: MeetingRecord): readonly Person[] {
   const items = agendaItems(again.days);
   const isThere = new Set(items.map(({ id }) => id));
@@ -150,6 +151,6 @@ function peopleAgain(again: MeetingRecord): readonly Person[] {
     const cameForOthers = person.kind === 'guest' && person.guestOf.length > 0 && guestOf.length === 0;
     if ((person.kind === 'named' || cameForOthers) && !wanted.has(person.id)) return [];
     const kind = person.kind === 'absent' ? 'attendee' : person.kind;
-    return [{ ...person, kind, guestOf, apology: null, remark: '' }];
+    return [{ ...carry(TABLES.people, person), kind, guestOf }];
   });
 }

@@ -2,6 +2,7 @@
 // (docs/series.md).
 
 import { addDays } from '../calendar/zones.ts';
+import { defaultsOf, ONCE, type Table, TEXT, VALUE } from '../fields/field.ts';
 import type { MeetingId } from '../ids.ts';
 import type { CalendarDate, Instant } from '../time.ts';
 import { advance, movedRule, type Recurrence } from './recurrence.ts';
@@ -31,7 +32,22 @@ export interface SeriesPlan {
   readonly recipients?: string;
 }
 
-export const EMPTY_PLAN: SeriesPlan = { rules: [], skipped: [], members: {}, handled: {}, since: null };
+/** The parts of a plan that have a root of their own in the document (doc/series/plan.ts). */
+type Collections = 'rules' | 'otherRules' | 'skipped' | 'skippedMeetings' | 'members' | 'handled';
+
+/** The fields that a series document has besides those of a meeting (fields/tables.ts). */
+export const SERIES: Table<Omit<SeriesPlan, Collections>> = {
+  since: { ...VALUE, ...ONCE, type: 'date', default: null, compared: false, internal: true },
+  recipients: { ...TEXT, ...ONCE, default: undefined, searched: false, compared: false, internal: true },
+};
+
+export const EMPTY_PLAN: SeriesPlan = {
+  ...defaultsOf(SERIES),
+  rules: [],
+  skipped: [],
+  members: {},
+  handled: {},
+};
 
 export interface SeriesFacts {
   /** Absent for a meeting or a template. */

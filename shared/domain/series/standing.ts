@@ -1,6 +1,6 @@
 // The standing agenda: what a series document holds of a meeting, and the meeting that it gives for a date.
 
-import { EMPTY_RICH_DOC } from '../../text/rich-text.ts';
+import { BLANK_RECORD_ITEM } from '../fields/tables.ts';
 import type { ItemId, MeetingId } from '../ids.ts';
 import type { Language } from '../language.ts';
 import type { AgendaItem, Block, MeetingRecord, RecordItem } from '../meeting.ts';
@@ -136,11 +136,11 @@ export function withReviewItem(
   const hasWelcome = first?.items[0]?.kind === 'topic' && first.items[0].start !== null;
   const start = source.days[0] ? planDay(source.days[0], source.meta.timeZone).start : null;
   const review: RecordItem = {
-    ...{ id: REVIEW_ID, kind: 'topic', title: REVIEW_TITLES[language], presenters: [], presenterNote: '' },
+    id: REVIEW_ID,
+    ...BLANK_RECORD_ITEM,
+    title: REVIEW_TITLES[language],
     confidential: first !== undefined && isClosedSession(first),
     start: hasWelcome || first !== blocks[0] || start === null ? null : timeOfDay(start),
-    ...{ duration: '', cancelled: null, tickets: [], slots: [] },
-    ...{ prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC },
   };
   return keepingStart(record, ({ id, items }) =>
     id === first?.id ? items.toSpliced(hasWelcome ? 1 : 0, 0, review) : items,

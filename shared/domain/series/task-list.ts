@@ -1,4 +1,4 @@
-import { EMPTY_RICH_DOC } from '../../text/rich-text.ts';
+import { BLANK_BLOCK, BLANK_DAY, BLANK_RECORD, BLANK_RECORD_ITEM } from '../fields/tables.ts';
 import type { BlockId, DayId, ItemId, MeetingId } from '../ids.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import type { CalendarDate, Instant } from '../time.ts';
@@ -13,29 +13,12 @@ export function taskListRecord(
   date: CalendarDate,
   createdAt: Instant,
 ): MeetingRecord {
-  const item = (id: ItemId): RecordItem => ({
-    ...{ id, kind: 'topic', title: '', presenters: [], presenterNote: '', start: null, duration: '' },
-    ...{ cancelled: null, confidential: id === SECRET_TASKS, tickets: [], slots: [] },
-    ...{ prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC },
-  });
-  const block = {
-    id: 'tasks' as BlockId,
-    title: '',
-    moderators: [],
-    items: [item(TASKS), item(SECRET_TASKS)],
-  };
+  const item = (id: ItemId): RecordItem => ({ id, ...BLANK_RECORD_ITEM, confidential: id === SECRET_TASKS });
+  const block = { id: 'tasks' as BlockId, ...BLANK_BLOCK, items: [item(TASKS), item(SECRET_TASKS)] };
+  const meta = { ...BLANK_RECORD.meta, title: name, series: name, template: true, createdAt };
   return {
-    meta: {
-      title: name,
-      series: name,
-      timeZone: null,
-      template: true,
-      createdAt,
-      kind: 'tasks',
-      ...(seriesId && { seriesId }),
-    },
-    days: [{ id: 'tasks' as DayId, date, title: '', blocks: [block] }],
-    ...{ logistics: [], people: [], proposals: [], comments: [], run: [], attendance: [], attachments: [] },
-    ...{ next: [], publications: [] },
+    ...BLANK_RECORD,
+    meta: { ...meta, kind: 'tasks', ...(seriesId && { seriesId }) },
+    days: [{ id: 'tasks' as DayId, ...BLANK_DAY, date, blocks: [block] }],
   };
 }

@@ -3,7 +3,9 @@
 
 import { LINE_NODES } from '../../text/line-nodes.ts';
 import { textAttrs } from '../../text/rich-text-attrs.ts';
+import { ALL_FIELDS } from '../fields/tables.ts';
 import type { Attachment } from '../meeting.ts';
+import { formatEstimate, hasRemark, parseEstimate } from '../plan/estimate.ts';
 
 /** What stands in place of a passage that was erased or is withheld. */
 export const GAP = '[…]';
@@ -24,14 +26,27 @@ interface Node {
 }
 
 const TYPED_FIELDS: ReadonlySet<string> = new Set([
-  ...['title', 'series', 'label', 'value', 'details', 'name', 'organisation', 'role', 'remark', 'apology'],
-  ...['presenterNote', 'cancelled', 'requestNote', 'reason', 'note', 'author', 'dates', 'mode', 'text'],
-  ...['footer', 'tickets', 'wording'],
+  // A version stores no email addresses.
+  ...ALL_FIELDS.flatMap(([name, { typed }]) => (typed && name !== 'email' ? name : [])),
+  // These belong to a reviewed task, the page layout and a vote.
+  ...['text', 'footer', 'wording'],
   ...textAttrs(LINE_NODES.values()),
 ]);
-/** Ids, times and the names of writers only. */
+const LENGTHS = new Set(ALL_FIELDS.flatMap(([name, { type }]) => (type === 'length' ? name : [])));
+/** In a version, these lists hold only ids, times and the names of writers. */
 const SKIPPED: ReadonlySet<string> = new Set(['run', 'publications', 'comments']);
 const GAP_LINE = { type: 'paragraph', content: [{ type: 'text', text: GAP }] } as const;
+
+/** Whether a field's value is only a length such as "30 min", which is never erased: planned times depend on it. */
+export function isBareLength(field: string, value: unknown): boolean {
+  return LENGTHS.has(field) && typeof value === 'string' && !hasRemark(value);
+}
+
+/** What replaces a field's text. A length loses its remark and keeps its minutes. */
+function gapFor(field: string, text: string): string {
+  const length = LENGTHS.has(field) && parseEstimate(text);
+  return length ? formatEstimate(length) + (length.sure ? '' : '?') : GAP;
+}
 
 /**
  * `value` with a gap for each passage that `isGone`. `place` is its path in `value`, which tells nothing of its words and
@@ -46,7 +61,10 @@ export function withGaps<T>(
   const goes = (words: string, place: string): boolean =>
     words.trim() !== '' && words !== GAP && isGone({ words }, place);
   function visit(part: unknown, key: string, place: string): unknown {
-    if (typeof part === 'string') return TYPED_FIELDS.has(key) && goes(part, place) ? GAP : part;
+    if (typeof part === 'string')
+      return TYPED_FIELDS.has(key) && !isBareLength(key, part) && goes(part, place)
+        ? gapFor(key, part)
+        : part;
     if (typeof part !== 'object' || part === null || SKIPPED.has(key)) return part;
     if (Array.isArray(part)) return part.map((entry, i) => visit(entry, key, `${place}/${i}`));
     const node: Node = part;

@@ -2,6 +2,7 @@
 // then what refers to its items.
 
 import { wallTime } from '../../domain/calendar/zones.ts';
+import { BLANK_BLOCK, BLANK_RECORD } from '../../domain/fields/tables.ts';
 import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
@@ -121,24 +122,21 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     ),
   );
   const record: MeetingRecord = {
+    ...BLANK_RECORD,
     meta: {
+      ...BLANK_RECORD.meta,
       title: placed.title === '' ? titles.meeting : placed.title,
       series: page.series ?? '',
       ...(page.repeat && { repeat: page.repeat }),
       timeZone,
-      template: false,
       createdAt: now,
     },
     logistics,
     people: people.finish(),
     days,
     proposals,
-    comments: [],
-    run: [],
-    attendance: [],
     attachments,
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
-    publications: [],
   };
   reportDoubts(record, placed, { titles, doubt, isPast: from < today }, report);
   return record;
@@ -197,7 +195,7 @@ export function withOutcomes(
 ): readonly Day<RecordItem>[] {
   if (outcomes.length === 0) return days;
   const last = days.at(-1) ?? { id: newId() as DayId, date, title: '', blocks: [] };
-  const block = last.blocks.at(-1) ?? { id: newId() as BlockId, title: '', moderators: [], items: [] };
+  const block = last.blocks.at(-1) ?? { id: newId() as BlockId, ...BLANK_BLOCK };
   const blocks = [...last.blocks.slice(0, -1), { ...block, items: [...block.items, ...outcomes] }];
   return [...days.slice(0, -1), { ...last, blocks }];
 }

@@ -61,7 +61,7 @@ async function write(library: Library, { title, series = '', date = '2026-03-10'
         }
         if (mark !== 'a') return paragraph;
         const [name = '', todo = ''] = said.split(': ');
-        const who = addPerson(doc, newId, { name, kind: 'attendee' });
+        const who = addPerson(doc, newId, { name, kind: 'attendee', organisation: 'Fjordbank' });
         const open = { helpers: [], due: null, status: 'open', deferredTo: null, carriedFrom: null } as const;
         const attrs = { ...open, id: newId() as ActionId, assignees: [who] };
         return {
@@ -164,6 +164,9 @@ test('is narrowed by kind, person, series and time, also without any words', asy
   expect(await scans({ to: '2025-12-31' as CalendarDate })).toHaveLength(1);
   expect(await find(library, '', { person: 'Jonas Lind' })).toEqual(['action: Compare the sizes']);
   expect(await library.search.people()).toEqual(['Jonas Lind']);
+  expect(await find(library, 'fjordbank')).toEqual([
+    expect.stringMatching(/^people: Jonas Lind\s\(Fjordbank\)$/),
+  ]);
 });
 
 test('a deleted meeting is found no more, a restored one again; templates never are', async () => {

@@ -8,12 +8,17 @@ import {
   MAX_TEXT,
   META_FIELDS,
   problemWords,
-  VALUE_FIELDS,
 } from '../../../shared/doc/check-document.ts';
 import { duplicateItem } from '../../../shared/doc/commands/duplicate-item.ts';
 import { removeItem } from '../../../shared/doc/commands/items.ts';
 import { readMeta, readRow } from '../../../shared/doc/rows.ts';
-import { ENTITY_ROOTS, type Entity, SCHEMA_VERSION, SET_FIELDS } from '../../../shared/doc/schema.ts';
+import {
+  ENTITY_ROOTS,
+  type Entity,
+  SCHEMA_VERSION,
+  SET_FIELDS,
+  VALUE_FIELDS,
+} from '../../../shared/doc/schema.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
 import { buildBigMeeting } from '../../bench/big-meeting.ts';
 import { startOfMeeting } from './hostile.ts';
@@ -80,7 +85,7 @@ describe('checking a document', () => {
       expect(known.toSorted()).toEqual(read.toSorted());
     }
     expect(checkDocument(doc).filter(({ field }) => field === 'offset')).toEqual([]);
-    expect([...META_FIELDS].toSorted()).toEqual(Object.keys(readMeta(doc)).toSorted());
+    expect(META_FIELDS).toEqual(expect.arrayContaining(Object.keys(readMeta(doc))));
   });
 
   test.each<[string, (doc: Y.Doc) => unknown, string[]]>([

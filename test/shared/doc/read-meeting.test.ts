@@ -12,6 +12,7 @@ import { readMeeting, watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { ENTITY_ROOTS, entityOf, metaOf, rootOf, runOf } from '../../../shared/doc/schema.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
+import { BLANK_ITEM } from '../../../shared/domain/fields/tables.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { createScene, fork, itemOf, meet, newId, outline, present, type } from './peers.ts';
 
@@ -57,6 +58,7 @@ describe('reading', () => {
     present(entityOf(doc, 'days', day)).set('date', '2026-02-30');
     metaOf(doc).set('timeZone', 'Middle/Earth');
     expect(itemOf(doc, id)).toEqual({
+      ...BLANK_ITEM,
       id,
       kind: 'topic',
       title: '',

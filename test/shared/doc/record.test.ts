@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import { IMPORTED } from '../../../shared/doc/origins.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
+import { BLANK_ITEM } from '../../../shared/domain/fields/tables.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { EMPTY_RICH_DOC } from '../../../shared/text/rich-text.ts';
@@ -33,7 +34,7 @@ const item = fc
     }),
     texts,
   )
-  .map(([fields, content]) => ({ ...fields, ...content, slots: [] }));
+  .map(([fields, content]) => ({ ...BLANK_ITEM, ...fields, ...content }));
 
 const record = fc
   .record({

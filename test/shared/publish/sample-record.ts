@@ -1,5 +1,6 @@
 // A meeting with one of everything, in invented content, and a long one for pagination.
 
+import { BLANK_RECORD_ITEM } from '../../../shared/domain/fields/tables.ts';
 import type {
   ActionId,
   AttachmentId,
@@ -112,18 +113,9 @@ export function remark(
 export function item(id: string, fields: Partial<RecordItem> = {}): RecordItem {
   return {
     id: id as ItemId,
-    kind: 'topic',
+    ...BLANK_RECORD_ITEM,
     title: id,
-    presenters: [],
-    presenterNote: '',
-    start: null,
     duration: '30',
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
-    prep: EMPTY_RICH_DOC,
-    minutes: EMPTY_RICH_DOC,
     ...fields,
   };
 }

@@ -2,6 +2,7 @@
 // that stays as it is keeps its identity.
 
 import type { BlockPlace, Place } from '../../../../shared/doc/commands/item-places.ts';
+import { BLANK_ITEM } from '../../../../shared/domain/fields/tables.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Block, Day } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -92,19 +93,6 @@ export function withInsert(days: readonly Day[], place: BlockPlace, id: ItemId):
   return withItemsAt(days, [newItem(id)], place);
 }
 
-/** Nothing is known of it yet but its place. */
 export function newItem(id: ItemId): AgendaItem {
-  return {
-    id,
-    kind: 'topic',
-    title: '',
-    presenters: [],
-    presenterNote: '',
-    start: null,
-    duration: '',
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
-  };
+  return { id, ...BLANK_ITEM };
 }

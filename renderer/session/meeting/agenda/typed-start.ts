@@ -7,6 +7,7 @@ import { editDay } from '../../../../shared/doc/commands/days.ts';
 import { dayClock, momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { addDays, zoneCity } from '../../../../shared/domain/calendar/zones.ts';
+import { BLANK_BLOCK, BLANK_ITEM } from '../../../../shared/domain/fields/tables.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -116,13 +117,10 @@ function withStarts(day: Day, starts: ReadonlyMap<ItemId, TimeOfDay | null>): Da
 }
 
 function withNewItem(day: Day, { block, index, duration }: NewItem): Day {
-  const item: AgendaItem = {
-    ...{ id: NEW, kind: 'topic', title: '', presenters: [], presenterNote: '', start: null, duration },
-    ...{ cancelled: null, confidential: false, tickets: [], slots: [] },
-  };
+  const item: AgendaItem = { id: NEW, ...BLANK_ITEM, duration };
   const holder = day.blocks.find(({ id }) => id === block);
   if (!holder) {
-    const added = { id: '' as BlockId, title: '', moderators: [], items: [item] };
+    const added = { id: '' as BlockId, ...BLANK_BLOCK, items: [item] };
     return { ...day, blocks: [...day.blocks, added] };
   }
   const items = holder.items.toSpliced(index ?? holder.items.length, 0, item);

@@ -1,5 +1,6 @@
 // Days, blocks and items of Quorum's own Markdown.
 
+import { BLANK_RECORD_ITEM } from '../../../domain/fields/tables.ts';
 import type { BlockId, DayId, ItemId } from '../../../domain/ids.ts';
 import type { Block, Day, ItemKind, RecordItem } from '../../../domain/meeting.ts';
 import { parseClock } from '../../../domain/plan/plan-times.ts';
@@ -112,6 +113,7 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
   }
   const item: RecordItem = {
     id,
+    ...BLANK_RECORD_ITEM,
     kind,
     title,
     presenters: namesIn(fields.get('presenters') ?? '').map(context.person),
@@ -119,10 +121,8 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
     start: fields.has('start') ? parseClock(field(fields, 'start')) : null,
     duration: field(fields, 'duration'),
     cancelled: fields.has('cancelled') ? field(fields, 'cancelled') : section.isStruck ? '' : null,
-    confidential: false,
     ...confidentialMark(fields),
     tickets: namesIn(fields.get('tickets') ?? ''),
-    slots: [],
     prep: markdownText(texts.prep, context),
     minutes: markdownText(texts.minutes, context),
   };

@@ -2,6 +2,7 @@
 // added by hand and has no place is reported, not dropped.
 
 import { isTimeZone } from '../../../domain/calendar/zones.ts';
+import { BLANK_RECORD } from '../../../domain/fields/tables.ts';
 import type {
   AttachmentId,
   DecisionId,
@@ -103,11 +104,12 @@ export function readMeetingMarkdown(
   const proposals = readMarkdownProposals(named('Proposals'), context);
   const attachments = linesIn('Attachments').map((line) => readAttachment(line, context));
   return {
+    ...BLANK_RECORD,
     meta: {
+      ...BLANK_RECORD.meta,
       title: title === '' ? (options.titles ?? ENGLISH_TITLES).meeting : title,
       series: field(fields, 'series'),
       timeZone: options.timeZone ?? (isTimeZone(zone) ? (zone as TimeZone) : null),
-      template: false,
       createdAt: options.now,
       ...(isLanguage(language) && { language }),
       ...(tracker && { tracker }),
@@ -117,11 +119,8 @@ export function readMeetingMarkdown(
     people: people.finish(context.items),
     days,
     ...proposals,
-    run: [],
-    attendance: [],
     attachments,
     next: linesIn('Next meetings').map((line): NextMeeting => readNext(line, title, newId)),
-    publications: [],
   };
 }
 

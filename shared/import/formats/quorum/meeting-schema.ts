@@ -3,24 +3,15 @@
 
 import * as v from 'valibot';
 import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.ts';
-import { LANGUAGES } from '../../../domain/language.ts';
+import { TABLES } from '../../../domain/fields/tables.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
-import { trackerLine } from '../../../domain/tickets/tracker.ts';
 import { MAX_FROZEN } from '../../../domain/versions/frozen.ts';
-import { MOST_VOTES, type VotingRules } from '../../../domain/voting/rules.ts';
-import { isVotingRules } from '../../../text/result-attr.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
-import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
+import { date, fieldSchemas, id, ids, instant, MOST_ENTRIES, text, whole } from './field-schemas.ts';
 import { seriesFields } from './series-schema.ts';
 
 /** Slots of a round may hold rounds, but nobody nests them deeper. */
 const MOST_LEVELS = 6;
-
-const ids = v.pipe(v.array(id), v.maxLength(MOST_ENTRIES));
-const whole = v.pipe(v.number(), v.safeInteger());
-const confidential = v.exactOptional(v.boolean());
-const headcount = v.exactOptional(v.nullable(v.pipe(whole, v.minValue(0), v.maxValue(MOST_VOTES))));
-const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'invalid SHA-256 hash'));
 
 const richDoc = v.pipe(
   v.unknown(),
@@ -41,58 +32,16 @@ function list<Schema extends v.GenericSchema<unknown, { readonly id: string }>>(
   );
 }
 
-const meta = v.object({
-  title: text,
-  series: text,
-  timeZone: zone,
-  template: v.optional(v.boolean(), false),
-  createdAt: whole,
-  repeat: v.exactOptional(repeat),
-  language: v.exactOptional(v.picklist(LANGUAGES)),
-  voting: v.exactOptional(v.nullable(v.custom<VotingRules>(isVotingRules))),
-  membersPresent: headcount,
-  proxies: headcount,
-  tracker: v.exactOptional(
-    v.pipe(
-      v.string(),
-      v.transform((line) => trackerLine(line)),
-    ),
-  ),
-});
-
-const joinWay = v.object({
-  id,
-  kind: v.picklist(['link', 'room', 'phone', 'place', 'slides', 'other']),
-  label: text,
-  value: text,
-  details: text,
-});
-
+const meta = v.object({ ...fieldSchemas(TABLES.meta, 'title series timeZone'), createdAt: whole });
+const joinWay = v.object({ id, ...fieldSchemas(TABLES.logistics, 'kind label value details') });
 const person = v.object({
   id,
-  kind: v.picklist(['attendee', 'guest', 'absent', 'named']),
-  name: text,
-  email: text,
-  organisation: text,
-  role: text,
-  remark: text,
-  apology: v.nullable(text),
-  timeZone: v.optional(zone, null),
-  guestOf: ids,
-  confidential,
+  ...fieldSchemas(TABLES.people, 'kind name email organisation role remark apology guestOf'),
 });
 
 const itemFields = {
   id,
-  kind: v.picklist(['topic', 'round', 'break', 'close']),
-  title: text,
-  presenters: ids,
-  presenterNote: text,
-  start: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1439))),
-  duration: text,
-  cancelled: v.nullable(text),
-  confidential: v.optional(v.boolean(), false),
-  tickets: v.array(text),
+  ...fieldSchemas(TABLES.items, 'kind title presenters presenterNote start duration cancelled tickets'),
   prep: richDoc,
   minutes: richDoc,
 };
@@ -117,26 +66,18 @@ function areOnlyOnce(days: v.InferOutput<typeof day>[]): boolean {
   );
 }
 
-const block = v.object({ id, title: text, moderators: ids, confidential, items: list(item(MOST_LEVELS)) });
-const day = v.object({ id, date, title: text, confidential, blocks: list(block) });
+const block = v.object({
+  id,
+  ...fieldSchemas(TABLES.blocks, 'title moderators'),
+  items: list(item(MOST_LEVELS)),
+});
+const day = v.object({ id, ...fieldSchemas(TABLES.days, 'date title'), blocks: list(block) });
 
 const proposal = v.object({
   id,
-  title: text,
-  requestedBy: ids,
-  requestNote: text,
-  presenters: v.optional(ids, []),
-  estimate: text,
-  state: v.picklist(['open', 'scheduled', 'merged', 'declined']),
-  reason: text,
-  item: v.nullable(id),
-  mergedInto: v.optional(v.nullable(id), null),
-  splitFrom: v.optional(v.nullable(id), null),
-  confidential,
+  ...fieldSchemas(TABLES.proposals, 'title requestedBy requestNote estimate state reason item'),
   notes: richDoc,
 });
-
-const instant = v.pipe(whole, v.minValue(0));
 
 const offset = v.pipe(whole, v.minValue(0));
 const passage = v.object({
@@ -155,7 +96,7 @@ const comment = v.object({
   passage: v.exactOptional(passage),
 });
 
-const attendance = v.object({ id, person: id, from: instant, to: v.nullable(instant), note: text });
+const attendance = v.object({ id, ...fieldSchemas(TABLES.attendance, 'person from to note') });
 
 const minutes = v.pipe(v.number(), v.finite());
 const press = { id, at: whole, by: text };
@@ -184,20 +125,10 @@ const runEvent = v.variant('type', [
 
 const attachment = v.object({
   id,
-  name: text,
-  label: text,
-  author: text,
-  date: v.nullable(date),
-  type: text,
-  size: v.nullable(v.pipe(whole, v.minValue(0))),
-  sha256: v.nullable(sha256),
-  transcript: v.optional(v.boolean()),
-  offset: v.optional(whole),
-  confidential,
-  item: v.nullable(id),
+  ...fieldSchemas(TABLES.attachments, 'name label author date type size sha256 item'),
 });
 
-const next = v.object({ id, title: text, dates: text, mode: text, note: text });
+const next = v.object({ id, ...fieldSchemas(TABLES.next, 'title dates mode note') });
 
 const lineName = v.pipe(v.string(), v.check(isLineName, 'invalid line name'));
 const lines = v.optional(v.pipe(v.array(lineName), v.maxLength(MOST_ENTRIES)), []);

@@ -1,6 +1,7 @@
 // Days of the record out of the agenda's draft: texts split and built, starts turned to lengths, names to people.
 
 import { addDays } from '../../../domain/calendar/zones.ts';
+import { BLANK_RECORD_ITEM } from '../../../domain/fields/tables.ts';
 import type { BlockId, DayId, ItemId, PersonId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import type { CalendarDate, TimeOfDay } from '../../../domain/time.ts';
@@ -98,6 +99,7 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
   readGuests([...prep, ...split.minutes], id, draft.line, people);
   return {
     id,
+    ...BLANK_RECORD_ITEM,
     kind: draft.kind,
     title: draft.title,
     presenters: presenters.filter((person, i) => presenters.indexOf(person) === i),
@@ -105,9 +107,7 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
     start: times.start,
     duration: times.duration,
     cancelled,
-    confidential: false,
     tickets: [...new Set([...(draft.tickets ?? []), ...notes.tickets, ...minutes.tickets])],
-    slots: [],
     prep: richDoc(prep, draft.line, { ...context, title, later: linesOf(said) }),
     minutes: richDoc(said, draft.line, { ...context, title }),
   };

@@ -1,6 +1,8 @@
 // The state of a proposal: said by the page (a column, a struck title) or followed from an item with the same title; what is only
 // likely is a suggestion. Makes the record of it.
 
+import { defaultsOf } from '../../../domain/fields/field.ts';
+import { PROPOSAL } from '../../../domain/fields/tables.ts';
 import type { ItemId, PersonId, ProposalId } from '../../../domain/ids.ts';
 import type { ProposalState, RecordProposal } from '../../../domain/meeting.ts';
 import { message } from '../../../i18n/message.ts';
@@ -82,16 +84,14 @@ export function finishProposal(
   const nodes = cleanText(body, line, report).nodes;
   return {
     id: context.newId() as ProposalId,
+    ...defaultsOf(PROPOSAL),
     title: draft.title,
     requestedBy: draft.presenters.map((name): PersonId => context.people.name(name, line, 'requester')),
     requestNote: draft.presenterNote,
-    presenters: [],
     estimate: draft.duration,
     state,
     reason,
     item: state === 'scheduled' || state === 'merged' ? (named?.id ?? null) : null,
-    mergedInto: null,
-    splitFrom: null,
     notes: richDoc(nodes, line, context),
   };
 }

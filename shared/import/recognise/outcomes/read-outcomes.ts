@@ -2,13 +2,14 @@
 // texts, so they come into an item named like their section; those that repeat what an item has already are left out.
 
 import { groupBy } from '../../../base/group-by.ts';
+import { BLANK_RECORD_ITEM } from '../../../domain/fields/tables.ts';
 import type { ItemId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import { agendaItems } from '../../../domain/plan/find-item.ts';
 import { linesIn, plainText } from '../../../domain/registers/registers.ts';
 import { IMPLIED_DECISION, isDecisionLabel, markerOf } from '../../../grammar/markers.ts';
 import { message } from '../../../i18n/message.ts';
-import { EMPTY_RICH_DOC, type LineNode, type RichBlock } from '../../../text/rich-text.ts';
+import type { LineNode, RichBlock } from '../../../text/rich-text.ts';
 import type { DefaultTitles } from '../../default-titles.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
@@ -79,17 +80,8 @@ export function outcomeItem(
 ): RecordItem {
   return {
     id: context.newId() as ItemId,
-    kind: 'topic',
+    ...BLANK_RECORD_ITEM,
     title,
-    presenters: [],
-    presenterNote: '',
-    start: null,
-    duration: '',
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
-    prep: EMPTY_RICH_DOC,
     minutes: { type: 'doc', content: blocks },
   };
 }

@@ -1,5 +1,6 @@
 // Days, items and people for the tests of the plan, with only the fields a test speaks of.
 
+import { BLANK_ITEM } from '../../../../shared/domain/fields/tables.ts';
 import type { BlockId, DayId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Person } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
@@ -11,16 +12,9 @@ type ItemFields = Omit<Partial<AgendaItem>, 'start' | 'id'> & { readonly at?: st
 export function item(id: string, { at, ...fields }: ItemFields = {}): AgendaItem {
   return {
     id: id as ItemId,
-    kind: 'topic',
+    ...BLANK_ITEM,
     title: id,
-    presenters: [],
-    presenterNote: '',
     start: at === undefined ? null : parseClock(at),
-    duration: '',
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
     ...fields,
   };
 }

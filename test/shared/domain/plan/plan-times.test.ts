@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { BLANK_ITEM } from '../../../../shared/domain/fields/tables.ts';
 import type { BlockId, DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
 import { formatClock, parseClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
@@ -13,16 +14,8 @@ function item(fields: Omit<Partial<AgendaItem>, 'start'> & { at?: string } = {})
   const { at, ...rest } = fields;
   return {
     id: `i${made}` as ItemId,
-    kind: 'topic',
-    title: '',
-    presenters: [],
-    presenterNote: '',
+    ...BLANK_ITEM,
     start: at === undefined ? null : parseClock(at),
-    duration: '',
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
     ...rest,
   };
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { BLANK_RECORD_ITEM } from '../../../../shared/domain/fields/tables.ts';
 import type {
   ActionId,
   BlockId,
@@ -25,7 +26,6 @@ import type {
   RichDoc,
   RichInline,
 } from '../../../../shared/text/rich-text.ts';
-import { EMPTY_RICH_DOC } from '../../../../shared/text/rich-text.ts';
 
 const words = (text: string): RichInline[] => [{ type: 'text', text }];
 const doc = (...content: RichBlock[]): RichDoc => ({ type: 'doc', content });
@@ -63,18 +63,9 @@ function remark(id: string, kind: RemarkNode['attrs']['kind'], settled = false):
 function item(id: string, texts: Partial<Pick<RecordItem, 'prep' | 'minutes' | 'slots'>> = {}): RecordItem {
   return {
     id: id as ItemId,
+    ...BLANK_RECORD_ITEM,
     kind: texts.slots ? 'round' : 'topic',
     title: id,
-    presenters: [],
-    presenterNote: '',
-    start: null,
-    duration: '',
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
-    prep: EMPTY_RICH_DOC,
-    minutes: EMPTY_RICH_DOC,
     ...texts,
   };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { instantOf, wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { BLANK_ITEM } from '../../../../shared/domain/fields/tables.ts';
 import type { BlockId, DayId, EventId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
 import { parseClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
@@ -32,16 +33,10 @@ interface Fields extends Omit<Partial<AgendaItem>, 'start'> {
 function item(id: string, duration: string, { start, ...rest }: Fields = {}): AgendaItem {
   return {
     id: id as ItemId,
-    kind: 'topic',
+    ...BLANK_ITEM,
     title: id,
-    presenters: [],
-    presenterNote: '',
     start: start === undefined ? null : parseClock(start),
     duration,
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
     ...rest,
   };
 }

@@ -1,6 +1,7 @@
 // An invented three-day meeting of the kind the Run view is for: blocks, ranges, pins, a break, a cancelled item.
 
 import { instantOf } from '../../../../../shared/domain/calendar/zones.ts';
+import { BLANK_RECORD_ITEM } from '../../../../../shared/domain/fields/tables.ts';
 import type {
   ActionId,
   AttachmentId,
@@ -15,7 +16,7 @@ import type { Block, Day, MeetingRecord, Person, RecordItem } from '../../../../
 import { parseClock } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { RunEvent } from '../../../../../shared/domain/run/run-event.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../../../shared/domain/time.ts';
-import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../../../../shared/text/rich-text.ts';
+import type { RichBlock, RichDoc } from '../../../../../shared/text/rich-text.ts';
 
 const ZONE = 'America/Phoenix' as TimeZone;
 const WED = '2026-03-11' as CalendarDate;
@@ -82,18 +83,11 @@ function item(
 ): RecordItem {
   return {
     id: id as ItemId,
-    kind: 'topic',
+    ...BLANK_RECORD_ITEM,
     title,
     presenters: by as readonly PersonId[],
-    presenterNote: '',
     start: start === undefined ? null : parseClock(start),
     duration,
-    cancelled: null,
-    confidential: false,
-    tickets: [],
-    slots: [],
-    prep: EMPTY_RICH_DOC,
-    minutes: EMPTY_RICH_DOC,
     ...rest,
   };
 }

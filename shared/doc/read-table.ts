@@ -1,0 +1,51 @@
+// Reads an entity's fields as its table describes them. A peer may have written anything, so an invalid value reads as the default.
+
+import type { AnyTable, Field, FieldType, Values } from '../domain/fields/field.ts';
+import { parseRecurrence } from '../domain/series/recurrence.ts';
+import { trackerLine } from '../domain/tickets/tracker.ts';
+import { isHeadcount, isVotingRules } from '../text/result-attr.ts';
+import { membersOf } from './entity.ts';
+import * as read from './read-fields.ts';
+import { type Entity, isEntityId } from './schema.ts';
+
+type Reader = (entity: Entity, name: string, field: Field) => unknown;
+
+const valid =
+  (isValid: (value: unknown, field: Field) => unknown): Reader =>
+  (entity, name, field) => {
+    const value = entity.get(name);
+    return isValid(value, field) ? value : field.default;
+  };
+const text = valid((value) => typeof value === 'string');
+const id = valid((value) => typeof value === 'string' && isEntityId(value));
+
+const READERS: Readonly<Record<FieldType, Reader>> = {
+  ...{ text, length: text, id, item: id, texts: membersOf, people: membersOf, items: membersOf },
+  choice: valid((value, { options }) => options?.includes(value)),
+  flag: valid((value) => typeof value === 'boolean'),
+  mark: valid((value) => value === true),
+  hash: valid(read.contentHash),
+  date: valid(read.calendarDate),
+  time: valid((value) => read.timeOfDay(value) !== null),
+  zone: valid(read.timeZone),
+  instant: valid((value) => read.instant(value) !== null),
+  size: valid((value) => read.whole(value) !== null),
+  integer: valid(Number.isSafeInteger),
+  headcount: valid(isHeadcount),
+  recurrence: valid((value) => parseRecurrence(value)),
+  tracker: (entity, name) => (entity.has(name) ? trackerLine(entity.get(name)) : undefined),
+  voting: valid((value) => value === null || isVotingRules(value)),
+};
+
+export function readField<Value>(entity: Entity, name: string, field: Field<Value>): Value {
+  return READERS[field.type](entity, name, field) as Value;
+}
+
+export function readTable<T extends AnyTable>(table: T, entity: Entity): Values<T> {
+  const values: Record<string, unknown> = {};
+  for (const name in table) {
+    const value = readField(entity, name, table[name] as Field);
+    if (value !== undefined) values[name] = value;
+  }
+  return values as Values<T>;
+}
