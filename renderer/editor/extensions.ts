@@ -6,7 +6,6 @@ import type { NewId } from '../../shared/domain/ids.ts';
 import { UNKNOWN_FLOOR } from '../../shared/domain/voting/quorum.ts';
 import { writingOn } from '../../shared/grammar/writing.ts';
 import type { TextImages } from '../ui/text/text-images.tsx';
-import { Composing } from './binding/composing.ts';
 import type { CaretSource } from './carets/caret-source.ts';
 import { Carets } from './carets/carets.ts';
 import styles from './editor.module.css';
@@ -85,7 +84,6 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     Speakers.configure({ people: host.people }),
     TicketLinks,
     Carets.configure({ source: host.carets }),
-    Composing,
     KeepLine,
     Tidy.configure({ newId }),
     Gapcursor,

@@ -89,7 +89,7 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
 }
 
 function changeOf(tr: Transaction): Change {
-  // Signs that are chosen from a list come and go until they are.
+  // What a composition replaces is undone together with its text.
   if (tr.getMeta('composition')) return 'letters';
   const isMoved = tr.getMeta('paste') || tr.getMeta('uiEvent');
   if (isMoved || !tr.steps.every(isOfWords)) return 'act';

@@ -1,6 +1,6 @@
 // Keeps one editor view and one shared text in step, in both directions.
 
-import { type EditorState, type Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
+import type { EditorState, Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
 import type { Layout, SharedText } from '../../../shared/text/crdt/model.ts';
@@ -11,15 +11,18 @@ import { undoManagerOf } from '../undo.ts';
 import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
-import { isFromDocument, MERGED, PLACING, type SyncSource, syncKey } from './sync-state.ts';
+import { MERGED, PLACING, type SyncSource, syncKey } from './sync-state.ts';
 import { stayOutOfWords } from './word-gap.ts';
-import { EditWriter, isInline } from './writer.ts';
+import { EditWriter } from './writer.ts';
 
 const SELECTION = 'selection';
 
+/** The editor without the text that an input method has yet to confirm. */
+type Confirmed = Pick<EditorView, 'state' | 'dispatch'>;
+
 export class Binding {
   readonly #text: SharedText;
-  readonly #view: EditorView;
+  readonly #view: Confirmed;
   readonly #writer: EditWriter;
   readonly #undo: Y.UndoManager;
   readonly #listening = new AbortController();
@@ -27,53 +30,30 @@ export class Binding {
   #isWriting = false;
   /** A colleague's edit was shown since the user last placed the caret. */
   #hasMerged = false;
-  /**
-   * Drawing a change would break off the text that is being composed (Japanese, a dead key). Until the composition ends,
-   * the editor stays as it is; this is the caret from before.
-   */
-  #held: { readonly head: number } | null = null;
 
   /** The view shows the text as it is now. */
-  constructor(text: SharedText, view: EditorView) {
+  constructor(text: SharedText, view: EditorView, confirmed: Confirmed) {
     this.#text = text;
-    this.#view = view;
+    this.#view = confirmed;
     this.#writer = new EditWriter(text);
     this.#undo = undoManagerOf(text);
     this.#shown = { layout: layoutOf(text), doc: view.state.doc };
     text.observeDeep(this.#onChange);
     const listen = (type: string, listener: (event: Event) => void): void =>
       view.dom.addEventListener(type, listener, { signal: this.#listening.signal, capture: true });
-    const afterComposing = (): void => {
-      if (!view.composing) this.#release();
-    };
-    // ProseMirror reads the composed text after the event.
-    listen('compositionend', () => setTimeout(afterComposing));
-    for (const type of ['keydown', 'paste', 'mousedown']) listen(type, afterComposing);
     const place = (): void => {
       this.#writer.endTyping();
-      if (this.#hasMerged && !view.composing) view.dispatch(view.state.tr.setMeta(PLACING, true));
+      if (this.#hasMerged) view.dispatch(view.state.tr.setMeta(PLACING, true));
       this.#hasMerged = false;
     };
     listen('mousedown', place);
     listen('keydown', (event) => /^(Home|End)$/.test((event as KeyboardEvent).key) && place());
-    listen('blur', () => {
-      this.#writer.endTyping();
-      if (this.#held) setTimeout(() => this.#release());
-    });
+    listen('blur', () => this.#writer.endTyping());
   }
 
   destroy(): void {
     this.#text.unobserveDeep(this.#onChange);
     this.#listening.abort();
-    this.#writeHeld();
-  }
-
-  /** While held, only the composition itself can be written later. */
-  allows(tr: Transaction): boolean {
-    if (!this.#held || !tr.docChanged || isFromDocument(tr)) return true;
-    const $caret = tr.before.resolve(this.#shown.doc.resolve(this.#held.head).start());
-    const from = tr.before.content.findDiffStart(tr.doc.content) ?? $caret.pos;
-    return tr.steps.length === 1 && isInline(tr) && from >= $caret.pos && from <= $caret.end();
   }
 
   update(before: EditorState): void {
@@ -86,7 +66,7 @@ export class Binding {
     const isStill = state.selection.eq(before.selection);
     if (edits.length === 0 ? !sync?.source && !isStill : isStill && state.doc.nodeSize < before.doc.nodeSize)
       this.#writer.endTyping();
-    if (edits.length === 0 || this.#held) return;
+    if (edits.length === 0) return;
 
     const shown = this.#shown;
     const { isAsTyped, caret } = this.#write(() => this.#writer.write(shown, state.doc, edits));
@@ -100,7 +80,6 @@ export class Binding {
   }
 
   take(way: 'undo' | 'redo'): boolean {
-    this.#release();
     this.#writer.endTyping();
     const now = saveSelection(this.#shown, this.#view.state.selection);
     const last = (which: typeof way) => this.#undo[`${which}Stack`].at(-1);
@@ -120,9 +99,9 @@ export class Binding {
   }
 
   readonly #onChange = (): void => {
-    if (this.#isWriting || this.#held || layoutOf(this.#text) === this.#shown.layout) return;
+    if (this.#isWriting || layoutOf(this.#text) === this.#shown.layout) return;
     // A merge may hide the typist's own letters for a moment. The caret returns to them.
-    const last = !this.#view.composing && this.#writer.last;
+    const { last } = this.#writer;
     this.#show(
       'remote',
       this.#shown.layout,
@@ -131,33 +110,18 @@ export class Binding {
   };
 
   /** Returns whether anything looks different. */
-  #show(source: SyncSource, before: Layout | null, saved: SavedSelection | null, shift = 0): boolean {
-    const { state, composing } = this.#view;
+  #show(source: SyncSource, before: Layout | null, saved: SavedSelection | null): boolean {
+    const { state } = this.#view;
     const { tr, storedMarks } = state;
     const index = indexOf(this.#text);
     const layout = index.layout();
     render(tr, layout, before);
     const shown = { layout, doc: tr.doc };
     const selection = saved && restoreSelection(index, shown, saved);
-    if (
-      composing &&
-      source === 'remote' &&
-      before &&
-      before.tree !== layout.tree &&
-      !staysInPlace(tr, state.selection, selection)
-    ) {
-      this.#held = { head: state.selection.head };
-      return false;
-    }
     this.#shown = shown;
     if (!tr.docChanged) return false;
-    if (selection)
-      tr.setSelection(
-        shift === 0
-          ? selection
-          : TextSelection.create(tr.doc, Math.min(selection.head + shift, selection.$head.end())),
-      );
-    if (source === 'remote' && !composing && !this.#writer.last) stayOutOfWords(tr, state);
+    if (selection) tr.setSelection(selection);
+    if (source === 'remote' && !this.#writer.last) stayOutOfWords(tr, state);
     // Bold that was just switched on waits for one's own next letter.
     if (storedMarks) tr.setStoredMarks(storedMarks);
     if (source === 'undo') tr.scrollIntoView();
@@ -165,22 +129,6 @@ export class Binding {
     tr.setMeta(MERGED, source === 'remote' || !before);
     this.#view.dispatch(tr.setMeta(syncKey, source).setMeta('preventClearDocument', true));
     return true;
-  }
-
-  #release(): void {
-    if (!this.#held) return;
-    const { doc, selection } = this.#view.state;
-    const from = this.#shown.doc.content.findDiffStart(doc.content);
-    const start = Math.min(from ?? selection.head, selection.head);
-    const saved = saveSelection(this.#shown, TextSelection.near(this.#shown.doc.resolve(start)));
-    this.#writeHeld();
-    this.#show('remote', null, saved, selection.head - start);
-  }
-
-  #writeHeld(): void {
-    if (!this.#held) return;
-    this.#held = null;
-    this.#write(() => this.#writer.writeLate(this.#shown, this.#view.state.doc));
   }
 
   #write<T>(write: () => T): T {
@@ -199,10 +147,4 @@ export class Binding {
       this.#isWriting = false;
     }
   }
-}
-
-/** Whether the caret's line keeps its node, and the caret stays in it. */
-function staysInPlace({ mapping }: Transaction, { $head }: Selection, after: Selection | null): boolean {
-  const { pos, deleted } = mapping.mapResult($head.start(), -1);
-  return !deleted && after?.$head.start() === pos && after.$head.parent.sameMarkup($head.parent);
 }

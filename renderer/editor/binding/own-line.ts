@@ -18,9 +18,9 @@ export function ownLine(): Plugin<Node | null> {
       },
     },
     props: {
-      handleTextInput: ({ state, dispatch, composing }, from, to, text) => {
+      handleTextInput: ({ state, dispatch }, from, to, text) => {
         const line = key.getState(state);
-        if (!line || composing || from < to || emptyLineOf(state)?.eq(line)) return false;
+        if (!line || from < to || emptyLineOf(state)?.eq(line)) return false;
         const { $head } = state.selection;
         // A decision or an action that is still there is written together.
         if (line.attrs.id && $head.node(1)?.attrs.id === line.attrs.id) return false;

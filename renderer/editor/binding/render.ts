@@ -21,13 +21,17 @@ export function toEditorDoc(layout: Layout, schema: Schema): Node {
 export function render(tr: Transform, layout: Layout, before: Layout | null): void {
   const { schema } = tr.doc.type;
   if (before?.tree !== layout.tree) {
-    patchChildren(tr, 0, tr.doc, toEditorDoc(layout, schema));
+    patchDoc(tr, toEditorDoc(layout, schema));
     return;
   }
   layout.lines.forEach((line, i) => {
     const found = line === before.lines[i] ? null : findLine({ layout, doc: tr.doc }, i);
     if (found) patchText(tr, found.pos + 1, found.node.content, contentOf(line, schema));
   });
+}
+
+export function patchDoc(tr: Transform, wanted: Node): void {
+  patchChildren(tr, 0, tr.doc, wanted);
 }
 
 /** The stretch in which two fragments differ: its start, and its end in each. */

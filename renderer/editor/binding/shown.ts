@@ -9,6 +9,9 @@ export interface Shown {
   readonly doc: Node;
 }
 
+/** The stretch of a line's node that is still being composed, and so is not in the layout. */
+export const unconfirmedIn = new WeakMap<Node, { readonly offset: number; readonly size: number }>();
+
 /** A line's node and the position before it; `null` while the editor is behind the layout. */
 export function findLine({ layout, doc }: Shown, line: number): { node: Node; pos: number } | null {
   let [node, pos] = [doc, -1];
@@ -23,7 +26,10 @@ export function findLine({ layout, doc }: Shown, line: number): { node: Node; po
 
 export function toPosition(shown: Shown, { line, offset }: Place): number | null {
   const found = findLine(shown, line);
-  return found && (found.node.isLeaf ? found.pos : found.pos + 1 + Math.min(offset, found.node.content.size));
+  if (!found || found.node.isLeaf) return found?.pos ?? null;
+  const extra = unconfirmedIn.get(found.node);
+  const skipped = extra && offset > extra.offset ? extra.size : 0;
+  return found.pos + 1 + Math.min(offset + skipped, found.node.content.size);
 }
 
 /** Between blocks, the start of the next line, or the end of the last. */
@@ -31,7 +37,9 @@ export function toPlace({ layout, doc }: Shown, pos: number): Place | null {
   const $pos = doc.resolve(pos);
   let node: Layout['tree'] | undefined = layout.tree;
   for (let depth = 0; depth < $pos.depth; depth += 1) node = node?.children[$pos.index(depth)];
-  if (node?.line) return { line: node.line.index, offset: $pos.parentOffset };
+  const extra = unconfirmedIn.get($pos.parent);
+  const skipped = extra ? Math.max(0, Math.min($pos.parentOffset - extra.offset, extra.size)) : 0;
+  if (node?.line) return { line: node.line.index, offset: $pos.parentOffset - skipped };
   const edge = $pos.nodeAfter ? 0 : -1;
   node = node?.children[$pos.index() + edge];
   while (node && !node.line) node = node.children.at(edge);

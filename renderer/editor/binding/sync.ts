@@ -1,6 +1,8 @@
 import { type Command, Extension } from '@tiptap/core';
 import { Plugin } from '@tiptap/pm/state';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
+import { Composition } from '../input/composition.ts';
+import { followInput, takeText } from '../input/text-input.ts';
 import { undoManagerOf } from '../undo.ts';
 import { Binding } from './binding.ts';
 import { ownLine } from './own-line.ts';
@@ -20,6 +22,7 @@ declare module '@tiptap/core' {
 /** The extension that binds an editor to `text`. */
 export function syncWith(text: SharedText): Extension {
   let binding: Binding | null = null;
+  let composition: Composition | null = null;
   const plugin = new Plugin<SyncState>({
     key: syncKey,
     state: {
@@ -33,11 +36,23 @@ export function syncWith(text: SharedText): Extension {
         };
       },
     },
-    filterTransaction: (tr) => binding?.allows(tr) ?? true,
+    props: {
+      handleTextInput: (view, from, to, text, insert) =>
+        composition !== null && takeText(view, composition, [from, to], text, insert),
+    },
     view: (view) => {
-      const made = new Binding(text, view);
-      binding = made;
-      return { update: (_, before) => made.update(before), destroy: () => made.destroy() };
+      const input = new Composition(view, (before) => made.update(before));
+      const made: Binding = new Binding(text, view, input);
+      const stop = followInput(view, input);
+      [binding, composition] = [made, input];
+      return {
+        update: (_, before) => input.viewUpdated(before),
+        destroy: () => {
+          stop();
+          input.discard();
+          made.destroy();
+        },
+      };
     },
   });
   const command =
@@ -45,12 +60,18 @@ export function syncWith(text: SharedText): Extension {
     (): Command =>
     ({ tr, dispatch }) => {
       tr.setMeta('preventDispatch', true);
+      if (dispatch) composition?.confirm();
       return dispatch ? (binding?.take(way) ?? false) : undoManagerOf(text)[`${way}Stack`].length > 0;
     };
   return Extension.create({
     name: 'sync',
     // The document is written before any other plugin looks at it.
     priority: 2000,
+    dispatchTransaction: ({ transaction, next }) =>
+      composition ? composition.intercept(transaction, next) : next(transaction),
+    onDestroy: () => {
+      if (!text._item?.deleted) composition?.confirm();
+    },
     addCommands: () => ({ undo: command('undo'), redo: command('redo') }),
     addProseMirrorPlugins: () => [plugin, ownLine(), wordGap()],
   });

@@ -16,9 +16,9 @@ export function wordGap(): Plugin<Caret> {
     key,
     state: { init: () => null, apply: (tr, ...rest) => tr.getMeta(key) ?? nextCaret(tr, ...rest) },
     props: {
-      handleTextInput: ({ state, dispatch, composing }, from, to, text) => {
+      handleTextInput: ({ state, dispatch }, from, to, text) => {
         const caret = key.getState(state);
-        if (!caret || composing || from < to || isAtConflict(state)) return false;
+        if (!caret || from < to || isAtConflict(state)) return false;
         const [left, right] = sidesOf(state);
         const { tr } = state;
         const start = runsTogether(left, text) ? ` ${text}` : text;

@@ -10,13 +10,12 @@ import { indexOf, type TextIndex } from '../../../shared/text/crdt/read/text-ind
 import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
 import { reconcile } from '../../../shared/text/crdt/write/reconcile.ts';
 import { storeGhosts } from '../../../shared/text/crdt/write/settle.ts';
-import { addStrand, nextId } from '../../../shared/text/crdt/write/strands.ts';
+import { nextId } from '../../../shared/text/crdt/write/strands.ts';
 import { replaceInLine, type Typed } from '../../../shared/text/crdt/write/typing.ts';
 import { withoutGhosts } from '../../../shared/text/crdt/write/write-rich-text.ts';
 import { DISPUTED } from '../../../shared/text/runs.ts';
 import { isPaste, runsOf, toDrafts } from './drafts.ts';
 import { notePaste } from './pasted-from.ts';
-import { findChange } from './render.ts';
 import { type Shown, toPlace } from './shown.ts';
 
 /** Backspace erases for good only this far back in what was just typed. */
@@ -121,20 +120,6 @@ export class EditWriter {
     reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
     if (edits.some(isPaste)) afterPaste.get(index.doc)?.(index, since);
     return { isAsTyped: false, caret: null };
-  }
-
-  /** Writes what was composed in one line while the document went on without the editor. */
-  writeLate(before: Shown, doc: Node): void {
-    const change = findChange(before.doc.content, doc.content);
-    if (!change || this.#replace(before, doc, change.from, change.oldTo)) return;
-    const index = indexOf(this.#text);
-    const { parent } = doc.resolve(change.from);
-    addStrand(
-      index,
-      index.layout().lines.at(-1)?.segments.at(-1) ?? null,
-      {},
-      runsOf(parent.content, parent),
-    );
   }
 
   #replace(before: Shown, doc: Node, from: number, to: number): Typed | null {

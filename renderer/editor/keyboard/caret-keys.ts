@@ -5,6 +5,7 @@ import { Extension } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { internalsOf } from '../input/internals.ts';
 import { lineAt } from '../line-nodes.ts';
 import { overCell } from '../table/over-cell.ts';
 import { isChoosing } from '../typed/choice-list.ts';
@@ -110,9 +111,7 @@ function readCaret(): Plugin {
 
 /** `false`: whoever asked goes on. */
 function look(view: EditorView): false {
-  // The types leave the observer out; no public call reads the selection.
-  const { domObserver } = view as EditorView & { readonly domObserver: { flush(): void } };
-  if (!view.composing) domObserver.flush();
+  if (!view.composing) internalsOf(view).domObserver.flush();
   return false;
 }
 

@@ -126,7 +126,7 @@ function autoConvert(editor: Editor, host: Host): Plugin {
         return key === 'Enter' && !(shiftKey || ctrlKey || altKey || metaKey) && endLine(event);
       },
       handleTextInput: (view, from, to, text) => {
-        const prefix = view.composing ? null : findPrefix(view.state.doc.resolve(from), text);
+        const prefix = findPrefix(view.state.doc.resolve(from), text);
         if (!prefix) return false;
         view.dispatch(view.state.tr.insertText(text, from, to));
         const { parent, parentOffset } = view.state.selection.$from;

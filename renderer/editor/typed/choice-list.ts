@@ -11,6 +11,8 @@ export interface ChoiceList {
   show(choices: readonly Choice[]): void;
   /** True when the key was for the list. Esc leaves the list and not what is around the text. */
   key(event: KeyboardEvent): boolean;
+  /** Takes the current choice if `next`, which is about to be typed, ends it. Returns whether it did. */
+  takeBefore(next: string): boolean;
   close(): void;
 }
 
@@ -88,18 +90,19 @@ export function createChoiceList(
       }
       const chosen = choices[at];
       const isTaken = event.key === 'Enter' || event.key === 'Tab';
-      if (!chosen) return false;
-      if (!isTaken) {
-        const ended = event.key.length === 1 ? chosen.takeBefore?.(event.key) : null;
-        if (ended) take({ ...chosen, take: ended }, false);
-        return false;
-      }
+      if (!chosen || !isTaken) return false;
       const ends = event.key === 'Enter' && !isPicked && chosen.isWhole === true && endsLine();
       let isHandled = !ends;
       take(chosen, !ends, () => {
         isHandled ||= leaveLine();
       });
       return isHandled;
+    },
+    takeBefore: (next) => {
+      const chosen = choices[at];
+      const ended = chosen?.takeBefore?.(next);
+      if (chosen && ended) take({ ...chosen, take: ended }, false);
+      return Boolean(ended);
     },
     close: letGo,
   };

@@ -86,8 +86,7 @@ function restoreInWords(): Plugin {
     props: {
       handleTextInput: (view, from, to, text) => {
         const marked = markedKey.getState(view.state);
-        if (!marked || view.composing || from !== marked.to || to !== from || !inWord.test(text))
-          return false;
+        if (!marked || from !== marked.to || to !== from || !inWord.test(text)) return false;
         const tr = view.state.tr
           .insertText(marked.delimiter + text, to)
           .insertText(marked.delimiter, marked.from);

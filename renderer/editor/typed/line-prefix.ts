@@ -18,6 +18,11 @@ function labelsOf(kind: LineKind): readonly string[] {
   return [letter, ...names, ...synonyms].map(foldName);
 }
 
+/** Chinese and Japanese input methods write "ｄ：" for "d:". */
+function halfWidth(text: string): string {
+  return text.replace(/[\u3000\uff01-\uff5e]/g, (char) => char.normalize('NFKC'));
+}
+
 export interface LinePrefix {
   readonly kind: LineKind;
   readonly status: 'open' | 'done';
@@ -27,7 +32,7 @@ export interface LinePrefix {
 /** The prefix that `typed` completes when it is inserted at `$at`. */
 export function findPrefix($at: ResolvedPos, typed: string): LinePrefix | null {
   if (!/\s$/.test(typed) || $at.parent.type.name !== 'paragraph') return null;
-  const text = $at.parent.textBetween(0, $at.parentOffset, '', '\ufffc') + typed;
+  const text = halfWidth($at.parent.textBetween(0, $at.parentOffset, '', '\ufffc') + typed);
   const tick = tickOf(text);
   if (tick?.length === text.length)
     return lineAt($at) ? null : { kind: 'actionItem', status: tick.done ? 'done' : 'open' };
@@ -51,7 +56,7 @@ function labelledKind(label: string): LineKind | undefined {
 
 /** Whether a prefix begins this plain line. Then its conversion was taken back. */
 export function hasPrefix($at: ResolvedPos): boolean {
-  const head = /^(?:\[.?\]|[^:]{1,30}:|\S)\s/.exec($at.parent.textContent)?.[0] ?? '';
+  const head = /^(?:\[.?\]|[^:]{1,30}:|\S)\s/.exec(halfWidth($at.parent.textContent))?.[0] ?? '';
   return findPrefix($at.doc.resolve($at.start()), head) !== null;
 }
 

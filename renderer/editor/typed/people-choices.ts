@@ -26,7 +26,7 @@ const MOST = 8;
 /** One to three words of letters: a name, not the rest of a sentence. */
 const NAME = /^\p{L}[\p{L}\p{M}.'’-]+(?: \p{L}[\p{L}\p{M}.'’-]*){0,2}$/u;
 /** Ends a name at once. */
-const PAUSE = /^[,.:;!?)]$/;
+const PAUSE = /^[,.:;!?)，。、：；！？）]$/;
 /** What links a name to the words or the name before it, in the languages that dates are understood in. */
 const LINK = /(?:\s|[,&/]|\b(?:and|und|et|y|e|en|och)\b)*$/i;
 
@@ -41,7 +41,7 @@ export function peopleChoices(host: PeopleHost, editor: Editor, typed: string): 
   const people = [...host.people().filter(({ id }) => !taken.includes(id)), ...strangers];
   const begun = typed === '' ? people.filter(({ kind }) => kind !== 'named') : searchPeople(people, typed);
   const named = readName(typed, 0, people);
-  // Letters that are composed ("é" of two keys) come without the one key that would have ended the name before them.
+  // Pasted or unconfirmed words may already stand behind the name.
   const isOver = begun.length === 0 && named !== null;
   const found = isOver ? people.filter(({ id }) => id === named.id) : begun;
   const choices = found.slice(0, MOST).map((person): Choice => {

@@ -1,11 +1,13 @@
 // `@` and `/` in a text open a list of what can be typed shorter. Only one's own typing opens it; Esc leaves the text as it is.
 
 import { type Editor, Extension, InputRule, type Range } from '@tiptap/core';
-import { PluginKey, type Transaction } from '@tiptap/pm/state';
-import { Suggestion, type SuggestionProps } from '@tiptap/suggestion';
+import type { ResolvedPos } from '@tiptap/pm/model';
+import { Plugin, PluginKey, type Transaction } from '@tiptap/pm/state';
+import { findSuggestionMatch, Suggestion, type SuggestionProps } from '@tiptap/suggestion';
 import { writingOn } from '../../../shared/grammar/writing.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
+import { typeText } from '../input/type-text.ts';
 import { readAction } from '../nodes/action-words.ts';
 import { actionAt } from './action-at.ts';
 import { AutoConvert, undoableByBackspace } from './auto-convert.ts';
@@ -25,7 +27,7 @@ export const TypedChoices = Extension.create<{ readonly host: TypedHost | null }
   // "@mara: call Nagoya": with the name out of the words, the sign behind it goes as well.
   addInputRules: () => [
     new InputRule({
-      find: /^[\s,:]+([^\s,:@/])$/,
+      find: /^[\s,:，：、]+([^\s,:，：、@＠/])$/,
       undoable: false,
       handler: ({ state, range, match }) => {
         const action = actionAt(state.doc.resolve(range.from));
@@ -42,8 +44,10 @@ export const TypedChoices = Extension.create<{ readonly host: TypedHost | null }
     const { host } = this.options;
     if (!host) return [];
     return [
-      choices(this.editor, host, '@', t('common.people'), (typed) => peopleChoices(host, this.editor, typed)),
-      choices(this.editor, host, '/', t('editor.insert.title'), (typed) =>
+      ...choices(this.editor, host, '@', t('common.people'), (typed) =>
+        peopleChoices(host, this.editor, typed),
+      ),
+      ...choices(this.editor, host, '/', t('editor.insert.title'), (typed) =>
         lineChoices(host, this.editor, typed),
       ),
     ];
@@ -62,11 +66,21 @@ function choices(
   char: string,
   label: string,
   find: (typed: string) => readonly Choice[],
-) {
+): readonly Plugin[] {
+  let list: ChoiceList | null = null;
   const pluginKey = new PluginKey<{ readonly active: boolean }>(`typed-${char}`);
   /** A caret that is moved there opens nothing, nor does what others write; what is open stays so. */
   const isOwn = (transaction: Transaction) => transaction.docChanged && !isFromDocument(transaction);
-  return Suggestion<Choice, Taken>({
+  const endByTyping = new Plugin({
+    props: {
+      handleTextInput: (view, from, _to, text) => {
+        if (from !== view.state.selection.head || !list?.takeBefore(text)) return false;
+        typeText(view, text);
+        return true;
+      },
+    },
+  });
+  const suggestion = Suggestion<Choice, Taken>({
     editor,
     char,
     pluginKey,
@@ -75,7 +89,8 @@ function choices(
     allow: ({ state }) => !state.selection.$from.parent.type.spec.code,
     shouldShow: ({ editor, transaction }) =>
       pluginKey.getState(editor.state)?.active === true || isOwn(transaction),
-    items: ({ query }) => [...find(query)],
+    findSuggestionMatch: (trigger) =>
+      findSuggestionMatch({ ...trigger, $position: withPlainAt(trigger.$position) }),
     command: ({ editor, range, props }) =>
       undoableByBackspace(editor, () => {
         props.choice.take(editor, range);
@@ -83,11 +98,7 @@ function choices(
         props.after?.();
       }),
     render: () => {
-      let list: ChoiceList | null = null;
       let unmount = () => {};
-      const show = ({ loading, items }: SuggestionProps<Choice, Taken>) => {
-        if (!loading) list?.show(items);
-      };
       let current: SuggestionProps<Choice, Taken>;
       return {
         onStart: (props) => {
@@ -115,7 +126,8 @@ function choices(
         },
         onUpdate: (props) => {
           current = props;
-          show(props);
+          // The plugin's own items come asynchronously, too late for the next character of a composed word.
+          if (props.loading) list?.show(find(props.query));
         },
         onKeyDown: ({ event }) => list?.key(event) ?? false,
         onExit: () => {
@@ -127,6 +139,18 @@ function choices(
       };
     },
   });
+  return [endByTyping, suggestion];
+}
+
+/** Chinese, Japanese and Thai put no space before an `@`. */
+const BEFORE_AT = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\u3000，：；！？（](?=@)/gu;
+
+/** The place as the plugin is to read it: with a plain `@` for a full-width one, behind the space that it requires. */
+function withPlainAt($at: ResolvedPos): ResolvedPos {
+  const before = $at.nodeBefore?.text ?? '';
+  if (!/[@＠]/.test(before)) return $at;
+  const text = before.replaceAll('＠', '@').replace(BEFORE_AT, ({ length }) => ' '.repeat(length));
+  return Object.create($at, { nodeBefore: { value: $at.doc.type.schema.text(text) } });
 }
 
 /** Where nothing else is said yet, a name is who speaks or who does it, and what they say or do comes next. */

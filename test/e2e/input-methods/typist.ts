@@ -1,0 +1,115 @@
+// A person at a Chromium page of their own, with a simulated input method.
+import type { CDPSession, Page } from 'playwright-core';
+import type {} from '../../renderer/editor/typists/page/page.ts';
+import { fromOutline, toOutline } from '../../shared/text/outline.ts';
+import type { BundledPage } from '../support/bundled-page.ts';
+
+export const METHODS = ['keys', 'dead key', 'conversion', 'Android', 'autocorrection', 'dictation'] as const;
+export type Method = (typeof METHODS)[number];
+
+const ANDROID = 'Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
+
+export class Typist {
+  readonly page: Page;
+  readonly client: CDPSession;
+  method: Method = 'keys';
+  unconfirmed = '';
+
+  constructor(page: Page, client: CDPSession) {
+    this.page = page;
+    this.client = client;
+  }
+
+  async compose(text: string) {
+    this.unconfirmed = text;
+    await this.#imeKey();
+    await this.client.send('Input.imeSetComposition', {
+      text,
+      selectionStart: text.length,
+      selectionEnd: text.length,
+    });
+  }
+
+  async commit(text: string) {
+    this.unconfirmed = '';
+    await this.#imeKey();
+    await this.client.send('Input.insertText', { text });
+  }
+
+  /** Shows what the method has of `word` after `count` keys. */
+  async begin(word: string, count = 1) {
+    if (this.method === 'dead key') await this.compose('´');
+    if (this.method === 'conversion') await this.compose("x'v ".repeat(count).trim());
+    if (this.method === 'Android') await this.compose(word.slice(0, count));
+  }
+
+  async finish(word: string) {
+    if (this.method === 'keys') await this.keys(word);
+    else if (this.method === 'dead key') {
+      await this.commit(word.charAt(0));
+      await this.keys(word.slice(1));
+    } else if (this.method === 'autocorrection') {
+      await this.keys(`${word.charAt(0)}q`);
+      await this.page.evaluate((rest) => {
+        getSelection()?.modify('extend', 'backward', 'character');
+        document.execCommand(rest ? 'insertText' : 'delete', false, rest);
+      }, word.slice(1));
+    } else await this.commit(word);
+  }
+
+  async enter(text: string) {
+    if (this.method === 'dictation') return this.commit(text);
+    for (const [part, word] of text.matchAll(/([\p{L}\p{N}]+)|./gsu))
+      if (word) {
+        await this.begin(word, 2);
+        await this.finish(word);
+      } else if (this.method === 'Android' && part !== '\n') await this.commit(part);
+      else await this.keys(part);
+  }
+
+  keys = (text: string) => this.page.keyboard.type(text);
+  press = (key: string) => this.page.keyboard.press(key);
+  toEnd = (line: number) => this.page.evaluate((at) => window.typist.toEnd(at), line);
+  select = (words: string) => this.page.evaluate((part) => window.typist.select(part), words);
+  toggleList = () => this.page.evaluate(() => window.typist.editor.commands.toggleBulletList());
+  send = () => this.page.evaluate(() => window.typist.send());
+  receive = (updates: number[][]) => this.page.evaluate((all) => window.typist.receive(all), updates);
+
+  async read() {
+    const read = await this.page.evaluate(() => window.typist.read());
+    return { ...read, outline: toOutline(read.stored) };
+  }
+
+  #imeKey = () =>
+    this.client.send('Input.dispatchKeyEvent', {
+      type: 'rawKeyDown',
+      key: 'Process',
+      windowsVirtualKeyCode: 229,
+    });
+}
+
+/** Returns a function that gives a typist a new text. Their pages are reused, because opening one is slow. */
+export function typistsOf({ browser, url }: BundledPage, onError: (error: Error) => void) {
+  const known = new Map<string, Typist>();
+  return async (seat: number, method: Method, lines: readonly string[], isStock = false) => {
+    const key = `${seat} ${method === 'Android'}`;
+    let typist = known.get(key);
+    if (!typist) {
+      const page = await browser.newPage(method === 'Android' ? { userAgent: ANDROID } : {});
+      await page.on('pageerror', onError).goto(url);
+      typist = new Typist(page, await page.context().newCDPSession(page));
+      known.set(key, typist);
+    }
+    await typist.page.evaluate(
+      ([client, content, stock]) => {
+        window.typist?.dispose();
+        window.typist = window.openTypist(client, JSON.parse(content), stock);
+        window.typist.toEnd(0);
+      },
+      [1000 + seat, JSON.stringify(fromOutline(lines)), isStock] as const,
+    );
+    return Object.assign(typist, { method, unconfirmed: '' });
+  };
+}
+
+export type Seat = ReturnType<typeof typistsOf>;
