@@ -80,12 +80,12 @@ export class Composition {
   /** Ends the composition, and types its text. */
   confirm(): void {
     const view = this.#view;
+    this.isDetached = this.isDisturbed = false;
     if (view.isDestroyed || !(this.#pending || view.composing)) return;
     internalsOf(view).domObserver.forceFlush();
     internalsOf(view).domObserver.flush();
     // ProseMirror ignores keys until it hears of the end.
     if (view.composing) view.dom.dispatchEvent(new CompositionEvent('compositionend'));
-    this.isDetached = this.isDisturbed = false;
     if (!this.#pending) return;
     const { base, content, at } = this.#pending;
     const pastEnd = view.state.selection.to - at - content.size;

@@ -76,7 +76,7 @@ export function followInput(view: EditorView, composition: Composition): Dispose
           resume(data ?? '');
         const lines = inputType === 'insertParagraph' ? '\n' : inputType === 'insertText' ? data : null;
         const isKey = isEnterKey && lines === '\n';
-        isEnterKey = false;
+        if (isKey) isEnterKey = false;
         if (isKey || !event.cancelable || !lines?.includes('\n') || lines.length > LONGEST_TYPED) return;
         event.preventDefault();
         confirm();
