@@ -39,6 +39,7 @@ export interface LanEffects {
   /** With a port it also offers that relay to others. */
   startTunnel(relayPort: number | null): Child<PeerState>;
   interfaces(): NodeJS.Dict<NetworkInterfaceInfo[]>;
+  defaultRouteAddress(): Promise<string | null>;
   hostname(): string;
   onChange(state: LanState): void;
   readonly settings: SettingsFile;
@@ -88,13 +89,13 @@ export function createLanHost(effects: LanEffects): LanService {
   let failures = 0;
   let closed = false;
 
-  const state = (): LanState => {
+  const state = async (): Promise<LanState> => {
     const port = relay.running?.key === '::' ? relay.running.report?.listening : undefined;
     const storeId = relay.running?.report?.storeId;
     const peer = tunnel.running?.child.latest?.() ?? tunnel.running?.report;
     return {
       running: port !== undefined,
-      addresses: port ? addressesAt(effects, port) : [],
+      addresses: port ? addressesAt(effects, port, await effects.defaultRouteAddress()) : [],
       ...(storeId && { storeId }),
       ...(peer && { peer }),
     };
@@ -121,7 +122,7 @@ export function createLanHost(effects: LanEffects): LanService {
   const inTurn = (work: () => Promise<string | null>): Answer => {
     const turn = last.then(async (): Answer => {
       const problem = await work();
-      const now = state();
+      const now = await state();
       if (JSON.stringify(now) !== announced) effects.onChange(now);
       announced = JSON.stringify(now);
       return problem === null
@@ -158,8 +159,12 @@ export function createLanHost(effects: LanEffects): LanService {
 }
 
 /** The last one is the computer's multicast DNS name, by which members find it again when its IP address has changed. */
-function addressesAt({ interfaces, hostname }: LanEffects, port: number): LanState['addresses'] {
-  const hosts = lanHosts(interfaces()).slice(0, MAX_IP_ADDRESSES);
+function addressesAt(
+  { interfaces, hostname }: LanEffects,
+  port: number,
+  routed: string | null,
+): LanState['addresses'] {
+  const hosts = lanHosts(interfaces(), routed).slice(0, MAX_IP_ADDRESSES);
   const name = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?(?=\.|$)/.exec(hostname().toLowerCase())?.[0];
   if (hosts.length > 0 && name && name !== 'localhost') hosts.push(`${name}.local`);
   return hosts.map((host) => ({ page: `http://${host}:${port}/`, relay: `ws://${host}:${port}/signal` }));

@@ -4,6 +4,7 @@ import { hostname, networkInterfaces } from 'node:os';
 import { app, BrowserWindow, dialog, utilityProcess } from 'electron';
 import { t } from '../../shared/i18n/translate.ts';
 import type { LanState } from '../../shared/ipc/contract.ts';
+import { defaultRouteAddress } from '../relay/lan-addresses.ts';
 import { createLanHost, type LanService } from './lan-host.ts';
 import { hostingProcesses } from './lan-process.ts';
 import type { SettingsFile } from './settings-file.ts';
@@ -21,7 +22,14 @@ export function startHosting(
   onChange: (state: LanState) => void,
 ): HostingService {
   const processes = hostingProcesses(utilityProcess, folder, app.getPath('userData'));
-  const lan = createLanHost({ ...processes, interfaces: networkInterfaces, hostname, settings, onChange });
+  const lan = createLanHost({
+    ...processes,
+    interfaces: networkInterfaces,
+    defaultRouteAddress,
+    hostname,
+    settings,
+    onChange,
+  });
   const refresh = (): void => void lan.refresh().catch(console.error);
   refresh();
   setInterval(refresh, REFRESH_MS).unref();

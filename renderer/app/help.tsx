@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { t } from '../../shared/i18n/translate.ts';
 import { closeHelp, helpStore, showHelp } from '../features/help/help-store.ts';
 import { readHelpPath } from '../features/help/manual-page.ts';
+import { useListen } from '../stores/listen.ts';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { Dialog } from '../ui/overlays/dialog.tsx';
 import { Busy } from './routes/busy.tsx';
@@ -22,6 +23,16 @@ export function Help(): ReactNode {
     showHelp(place);
     go(HOME, { replace: true });
   }, [path, go]);
+  // A feature's link to the manual leaves the view as it is.
+  useListen(window, {
+    click: (event) => {
+      const link = event.target instanceof Element && event.target.closest<HTMLAnchorElement>('a[data-help]');
+      const place = link && readHelpPath(link.hash.slice(1));
+      if (!place) return;
+      event.preventDefault();
+      showHelp(place);
+    },
+  });
   return (
     isOpen && (
       <Dialog title={t('app.help')} onClose={closeHelp} size="full">

@@ -1,5 +1,7 @@
 // Asks whether a relay is where an address says: connects, and has one message answered. Joins no room and tells nothing.
 
+import { maySleep, WAKE_MS } from './relay-places.ts';
+
 export type RelayCheck =
   | { readonly state: 'answers'; readonly ms: number }
   /**
@@ -9,6 +11,26 @@ export type RelayCheck =
   | { readonly state: 'unreachable' | 'silent' | 'no-word' | 'blocked' };
 
 const PATIENCE = 5_000;
+
+const RETRY_MS = 3_000;
+
+export interface Wait {
+  readonly signal: AbortSignal;
+  /** The first attempt has failed. A browser cannot tell a wrong address from a server that is starting. */
+  onWaiting(): void;
+}
+
+/** Checks again and again while the server may be waking up. */
+export async function awaitRelay(url: string, { signal, onWaiting }: Wait): Promise<RelayCheck> {
+  const end = performance.now() + (maySleep(url) ? WAKE_MS : 0);
+  let check = await checkRelay(url, signal);
+  while (check.state === 'unreachable' && !signal.aborted && performance.now() < end) {
+    onWaiting();
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    if (!signal.aborted) check = await checkRelay(url, signal);
+  }
+  return check;
+}
 
 export function checkRelay(url: string, signal?: AbortSignal): Promise<RelayCheck> {
   return new Promise((resolve) => {

@@ -15,6 +15,14 @@ export function isLoopback(url: string): boolean {
   return /^wss?:\/\/(?:127\.|localhost[:/]|localhost$|\[::1\])/i.test(url);
 }
 
+/** A hosting platform may stop an idle server, and takes up to this long to start it again. */
+export const WAKE_MS = 90_000;
+
+/** Hosting platforms serve over TLS, and the desktop app never does. */
+export function maySleep(url: string): boolean {
+  return /^wss:/i.test(url) && !isLoopback(url);
+}
+
 /** Private, shared and link-local IP addresses. */
 const PRIVATE_IP =
   /^(?:(?:10\.\d+|172\.(?:1[6-9]|2\d|3[01])|192\.168|169\.254|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\.\d+\.\d+$|\[(?:f[cd]..|fe80):)/i;
@@ -37,7 +45,9 @@ export function relayKind(urls: readonly string[]): 'host' | 'server' | 'either'
 
 /** A desktop app hosts at several addresses: plain ones with the same port, and one over the internet. */
 export function isSameHost(a: string, b: string): boolean {
-  const [first, second] = [a, b].map((url) => /^ws:\/\/[^/]+:(\d+)\//i.exec(url)?.[1]);
+  const [first, second] = [a, b].map((url) =>
+    isPeerAddress(url) ? undefined : /^ws:\/\/[^/]+:(\d+)\//i.exec(url)?.[1],
+  );
   if (first && second) return first === second;
   return a === b || (first ? isPeerAddress(b) : second !== undefined && isPeerAddress(a));
 }

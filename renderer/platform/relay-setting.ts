@@ -3,7 +3,7 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { isRelayAddress } from '../../shared/invite/relay-address.ts';
-import { checkRelay } from './check-relay.ts';
+import { awaitRelay, type Wait } from './check-relay.ts';
 import type { Host } from './host.ts';
 
 export const EXAMPLE_ADDRESS = 'quorum.example.org';
@@ -54,12 +54,13 @@ const PROBLEMS = {
 export async function verifyServer(
   host: Pick<Host, 'allowRelays'>,
   text: string,
-  token = '',
+  token: string,
+  wait: Wait,
 ): Promise<Result<string, ServerProblem>> {
   const read = readRelaySetting(text, token);
   if (!read.ok) return fail({ problem: read.problem });
   await host.allowRelays([read.relay]);
-  const { state } = await checkRelay(read.relay);
+  const { state } = await awaitRelay(read.relay, wait);
   if (state === 'answers') return ok(read.relay);
   const needsToken = state === 'no-word';
   const isWrong = needsToken && splitToken(read.relay).token !== '';

@@ -8,6 +8,7 @@ import type { PeerColour } from '../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
 import type { Room } from '../../shared/settings/sharing.ts';
+import type { PeerProblem } from '../platform/peer-problem.ts';
 import type { Member } from '../sync/relay/records.ts';
 import type { BanReason, SignallingState } from '../sync/transport.ts';
 
@@ -67,7 +68,7 @@ export interface SyncStatus {
   /** A relay is connected. */
   readonly relayUp: boolean;
   /** What does not answer although this computer has a network and tries to connect; `either`: the invite does not tell. */
-  readonly unreachable: 'host' | 'server' | 'either' | null;
+  readonly unreachable: 'host' | 'server' | 'either' | PeerProblem | null;
   /** A relay says that this computer is the only one in the room: looking is over until somebody comes. */
   readonly nobodyElse: boolean;
   /** Waiting for the first copy of a meeting that was joined: there is nothing to show yet. */

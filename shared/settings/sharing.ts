@@ -140,8 +140,10 @@ export const PERSONAL_ROOM = fields({
   devices: listOf(MEMBER),
   /** The rotations that closed the earlier personal rooms, in base64url. */
   rotations: STRINGS,
-  /** A relay has had everything under this secret, so the code is worth saving. */
+  /** A relay has had everything under this secret. */
   isStored: maybe(v.boolean()),
+  /** Only relays without a disk have had it, so a recovery code would stop working when they restart. */
+  isInMemory: maybe(v.boolean()),
   /** The recovery code was replaced, and the user has not seen the new one. */
   hasNewCode: maybe(v.boolean()),
   /** Another device has reported this one lost. */

@@ -39,12 +39,24 @@ describe('the container', () => {
   });
 });
 
-test("Render's blueprint gives the container a token, its disk and the platform's port", () => {
-  const blueprint = read('../../render.yaml');
+function readBlueprint(file: string) {
+  const blueprint = read(file);
   const field = (name: string): string => new RegExp(`${name}: (.*)`).exec(blueprint)?.[1] ?? '';
   const variables = [...blueprint.matchAll(/key: (\w+)\n +(?:value: "?([^"\n]*)|generateValue: true)/g)];
   const env = Object.fromEntries(variables.map(([, key, value = 'generated+/=']) => [key, value]));
   const command = readArguments([], { ...IMAGE, ...env, PORT: '10000' });
+  return { field, env, command };
+}
+
+test("Render's trial is free, has a token, and does not pretend to have a disk", () => {
+  const { field, command } = readBlueprint('render-trial.yaml');
+  expect(command).toMatchObject({ value: { token: { text: 'generated+/=' }, database: ':memory:' } });
+  expect([field('plan'), field('mountPath')]).toEqual(['free', '']);
+  expect(existsSync(join(ROOT, field('dockerfilePath')))).toBe(true);
+});
+
+test("Render's blueprint gives the container a token, its disk and the platform's port", () => {
+  const { field, env, command } = readBlueprint('../../render.yaml');
   expect(command).toMatchObject({
     value: {
       host: '::',

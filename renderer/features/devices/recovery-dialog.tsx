@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { encodePersonalCode } from '../../../shared/invite/personal-code.ts';
-import { isLoopback } from '../../platform/relay-places.ts';
+import { isOwnRelay } from '../../platform/peer-problem.ts';
 import { updatePersonal } from '../../session/access/personal/personal-state.ts';
 import { useLan } from '../../session/access/use-lan.ts';
 import { useServices } from '../../session/services.tsx';
@@ -23,12 +23,9 @@ export function RecoveryDialog({ onClose }: { readonly onClose: () => void }): R
   }, [library, personal]);
   const code =
     personal &&
+    !personal.isInMemory &&
     encodePersonalCode({ kind: 'recovery', access: { secret: personal.secret }, relays: personal.relays });
   const hosted = useLan().state;
-  const isHere = (relay: string): boolean =>
-    isLoopback(relay) ||
-    relay === hosted?.peer?.address ||
-    Boolean(hosted?.addresses.some((each) => each.relay === relay));
   const save = (): Promise<unknown> => {
     const bytes = new TextEncoder().encode(`${t('share.devices.recovery.file')}\n\n${code}\n`);
     return host.saveFile({ name: `${t('share.devices.recovery.fileName')}.txt`, type: 'text/plain', bytes });
@@ -41,11 +38,12 @@ export function RecoveryDialog({ onClose }: { readonly onClose: () => void }): R
       footer={<Button onPress={onClose}>{t('common.close')}</Button>}
     >
       <div className={styles.stack} aria-live="polite">
-        {!code && !notStored && <p>{t('share.devices.connecting')}</p>}
+        {personal?.isInMemory && <p className={styles.wrong}>{t('share.devices.recovery.inMemory')}</p>}
+        {!personal && !notStored && <p>{t('share.devices.connecting')}</p>}
         {code && (
           <>
             <p>{t('share.devices.recovery.keep')}</p>
-            {personal?.relays.every(isHere) && (
+            {personal?.relays.every((relay) => isOwnRelay(relay, hosted)) && (
               <p className={styles.wrong}>{t('share.devices.recovery.here')}</p>
             )}
             <CodeField label={t('share.devices.recovery')} code={code}>

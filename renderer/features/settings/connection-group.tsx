@@ -5,13 +5,14 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
-import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
+import { awaitRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { isLoopback, pageWantsToken, relayName, relayOfPage } from '../../platform/relay-places.ts';
 import { EXAMPLE_ADDRESS, readRelaySetting, splitToken } from '../../platform/relay-setting.ts';
 import { useLan } from '../../session/access/use-lan.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
+import { useAbort } from '../../ui/use-abort.ts';
 import type { PreferencesStore } from './preferences.ts';
 import { DesktopLink } from './server-offer.tsx';
 import { Group, Row } from './settings-rows.tsx';
@@ -28,7 +29,7 @@ export function ConnectionGroup({ preferences }: { readonly preferences: Prefere
 }
 
 type Draft = ReturnType<typeof splitToken>;
-type Asked = 'no' | 'asking' | RelayCheck['state'] | number;
+type Asked = 'no' | 'asking' | 'waking' | RelayCheck['state'] | number;
 
 function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   const { host } = useServices();
@@ -39,7 +40,9 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   // Another window may choose another one.
   useEffect(() => setDraft((old) => (readsAs(old, kept) ? old : splitToken(kept))), [kept]);
   const read = readRelaySetting(draft.address, draft.token);
+  const restart = useAbort();
   const change = (next: Draft) => {
+    restart();
     setDraft(next);
     setAsked('no');
     const wanted = readRelaySetting(next.address, next.token);
@@ -57,10 +60,11 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   const check = async () => {
     if (!read.ok) return;
     setAsked('asking');
+    const signal = restart();
     try {
       await host.allowRelays([read.relay]);
-      const answer = await checkRelay(read.relay);
-      setAsked(answer.state === 'answers' ? answer.ms : answer.state);
+      const answer = await awaitRelay(read.relay, { signal, onWaiting: () => setAsked('waking') });
+      if (!signal.aborted) setAsked(answer.state === 'answers' ? answer.ms : answer.state);
     } catch {
       // The shell takes no such address, which the browser's own answer says as well.
       setAsked('blocked');
@@ -117,6 +121,8 @@ function answerWords(asked: Asked, relay: string): string {
   switch (asked) {
     case 'asking':
       return t('settings.server.checking', { server: relayName(relay) });
+    case 'waking':
+      return t('share.move.waiting');
     case 'unreachable':
       return t('settings.server.unreachable', { server: relayName(relay) });
     case 'silent':

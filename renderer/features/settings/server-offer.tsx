@@ -1,6 +1,6 @@
 // Both ends of the link that hands a sync server from a browser to the desktop app.
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { readServerCode, serverLink } from '../../../shared/invite/server-link.ts';
@@ -10,6 +10,7 @@ import { useServices } from '../../session/services.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
+import { useAbort } from '../../ui/use-abort.ts';
 import type { PreferencesStore } from './preferences.ts';
 import styles from './server-offer.module.css';
 
@@ -32,15 +33,12 @@ export function ServerOffer(props: {
   const { show } = useToasts();
   const kept = useStore(props.preferences, ({ relay }) => relay);
   const [state, setState] = useState<{ isClosed?: true; isBusy?: true; problem?: string }>({});
-  const isWanted = useRef(false);
-  useEffect(() => {
-    isWanted.current = !state.isClosed;
-    return () => {
-      isWanted.current = false;
-    };
-  }, [state.isClosed]);
+  const restart = useAbort();
   if (state.isClosed) return null;
-  const close = (): void => setState({ isClosed: true });
+  const close = (): void => {
+    restart();
+    setState({ isClosed: true });
+  };
   const title = t('settings.server.offer.title');
   const relay = readServerCode(props.code);
   const server = relayName(relay ?? '');
@@ -54,8 +52,12 @@ export function ServerOffer(props: {
   const accept = async (): Promise<void> => {
     if (state.isBusy) return;
     setState({ isBusy: true });
-    const verified = await verifyServer(host, relay).catch((error: unknown) => errorText(error));
-    if (!isWanted.current) return;
+    const signal = restart();
+    const onWaiting = (): void => setState({ isBusy: true, problem: t('share.server.waking') });
+    const verified = await verifyServer(host, relay, '', { signal, onWaiting }).catch((error: unknown) =>
+      errorText(error),
+    );
+    if (signal.aborted) return;
     if (typeof verified === 'string') return setState({ problem: verified });
     if (!verified.ok) return setState(verified.error);
     props.preferences.setState({ relay: verified.value });

@@ -3,13 +3,13 @@
 import { ChevronLeft, RotateCw } from 'lucide-react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
-import { relayName } from '../../platform/relay-places.ts';
+import { maySleep, relayName } from '../../platform/relay-places.ts';
 import { useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
-import type { SyncStatus } from '../../session/sync-types.ts';
+import type { Room, SyncStatus } from '../../session/sync-types.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { relayState } from './network/relay-words.ts';
-import { hintWords } from './status/sync-words.ts';
+import { hintWords, isPeerProblem, nextStep } from './status/sync-words.ts';
 import { useSyncDetails } from './status/use-sync-facts.ts';
 import styles from './waiting-screen.module.css';
 
@@ -21,7 +21,7 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
   const hint = status.hint && hintWords(status.hint);
   const { what, advice } = room?.ended
     ? { what: t(`share.ended.${room.ended}`), advice: '' }
-    : waitingWords(status, room?.offline ?? false);
+    : waitingWords(status, room);
   return (
     <main className={styles.page}>
       <div className={styles.box}>
@@ -68,10 +68,15 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
 
 function waitingWords(
   status: SyncStatus,
-  byChoice: boolean,
+  room: Room | null,
 ): { readonly what: string; readonly advice: string } {
-  if (byChoice) return { what: t('share.waiting.offline'), advice: t('share.waiting.offlineHint') };
+  if (room?.offline) return { what: t('share.waiting.offline'), advice: t('share.waiting.offlineHint') };
   const stays = t('share.waiting.background');
+  const { unreachable } = status;
+  if (isPeerProblem(unreachable))
+    return { what: t(`share.unreachable.${unreachable}`), advice: `${nextStep(unreachable)} ${stays}` };
+  if (status.state === 'offline' && unreachable && room?.invite.relays.some(maySleep))
+    return { what: t('share.waiting.noServer'), advice: `${t('share.server.waking')} ${stays}` };
   switch (status.state) {
     case 'connecting':
     case 'live':

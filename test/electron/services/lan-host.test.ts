@@ -32,6 +32,18 @@ describe("this computer's addresses for others", () => {
     ]);
   });
 
+  test("begin with the default route's, unless that is a VPN's", () => {
+    const adapters = {
+      'VMware Network Adapter VMnet1': [info('192.168.40.1')],
+      'VMware Network Adapter VMnet8': [info('192.168.80.1')],
+      'Ethernet 4': [info('192.168.56.1')],
+      'Wi-Fi': [info('192.168.1.20')],
+      wg0: [info('10.8.0.2')],
+    };
+    expect(lanHosts(adapters, '192.168.1.20')[0]).toBe('192.168.1.20');
+    expect(lanHosts(adapters, '10.8.0.2').slice(0, 2)).toEqual(['192.168.56.1', '192.168.1.20']);
+  });
+
   test('are none without a network', () => {
     expect(lanHosts({ lo: [info('127.0.0.1', true)] })).toEqual([]);
   });
@@ -66,6 +78,7 @@ function hostWith(saved: Partial<Settings> = {}, failing: Record<string, string>
       start(`relay ${host} ${port}`, { listening: port || 40_001, storeId: 'own-store' }),
     startTunnel: (port) => start(`tunnel ${port}`, { gateway: 'gateway', address: port ? 'own' : null }),
     interfaces: () => ({ eth0: [info(world.address)] }),
+    defaultRouteAddress: async () => world.address,
     hostname: () => 'Annas-Laptop.example',
     onChange: (state) => changes.push(state),
     settings: {

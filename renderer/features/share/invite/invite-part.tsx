@@ -17,6 +17,7 @@ import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useDebouncedEffect } from '../../../ui/use-debounced-effect.ts';
 import { failureWords } from '../members/access-words.ts';
 import { linkReach } from './link-reach.ts';
+import { LinkWarning } from './link-warning.tsx';
 import { ArchiveOffer } from './series-archive.tsx';
 import styles from './share-dialog.module.css';
 import type { SeriesChoice } from './use-series-choice.ts';
@@ -90,6 +91,7 @@ export function InvitePart(props: {
           <p key={line}>{line}</p>
         ))}
       </div>
+      <LinkWarning relays={room.invite.relays} />
       <div className={styles.choices}>
         <Select
           label={t('share.link.role')}
@@ -119,7 +121,7 @@ export function InvitePart(props: {
         {t('share.link.confidential')} {scope === 'series' && `${t('share.link.pastMeetings')} `}
         {scope === 'series' && series.addsMeeting && `${t('share.link.addsMeeting')} `}
         {roleOf(room.invite) === 'edit' && (
-          <button type="button" className={styles.erase} onClick={props.onErase}>
+          <button type="button" className={styles.inlineLink} onClick={props.onErase}>
             {t('app.menu.erase')}
           </button>
         )}

@@ -5,6 +5,7 @@ import type { Invite } from '../../../../shared/invite/invite.ts';
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { isOnlyLocal, type OwnPage, pageOfInvite } from '../../../platform/invite-address.ts';
+import { ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { isLoopback, isOnLocalNetwork, relayName } from '../../../platform/relay-places.ts';
 
 type Reach = 'networkHere' | 'network' | 'internetHere' | 'internet' | 'server';
@@ -23,8 +24,11 @@ export function linkReach(invite: Invite, own: OwnPage | null, hosted: LanState 
   for (const relay of opened ? [opened, ...invite.relays] : invite.relays) {
     const reach = reachOf(relay, hosted);
     if (isLoopback(relay) || lines.has(reach)) continue;
+    // The dialog warns of the problem instead.
+    if (ownPeerProblem([relay], hosted, true)) continue;
     const where = t(`share.reach.${reach}`, { server: relayName(relay) });
     lines.set(reach, `${where} ${t(relay === opened ? 'share.reach.browser' : 'share.reach.app')}`);
   }
+  if (lines.has('internetHere')) lines.delete('internet');
   return [...lines.values()];
 }

@@ -3,6 +3,7 @@ import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { nameList } from '../../../session/meeting/people/people-words.ts';
 import type { BanReason, Merge, SyncStatus } from '../../../session/sync-types.ts';
+import { nextStep } from '../status/sync-words.ts';
 
 export type SyncStrip =
   | {
@@ -28,7 +29,7 @@ export function stripWords(strip: SyncStrip): StripWords {
     case 'offline':
       return {
         lead: t(strip.unreachable ? `share.unreachable.${strip.unreachable}` : 'share.notice.offline'),
-        text: t('share.notice.offlineHint'),
+        text: nextStep(strip.unreachable ?? null),
       };
     case 'merged': {
       const { authors, returned, changes: list } = strip.merge;

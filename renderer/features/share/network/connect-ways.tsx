@@ -9,6 +9,7 @@ import { rich } from '../../../ui/rich-message.ts';
 import styles from '../invite/share-dialog.module.css';
 import { type HostingProps, HostingWays } from './hosting-ways.tsx';
 import { ServerForm } from './server-form.tsx';
+import { TrialLink } from './trial-link.tsx';
 import { Way } from './way.tsx';
 
 /** The relay for new invites, from Settings. */
@@ -36,7 +37,15 @@ export function ConnectWays(
   return (
     <ul className={styles.ways}>
       <HostingWays relays={relays} onAdd={props.onAdd} />
-      <Way icon={<Server />} name={t('share.connect.server')} text={t('share.connect.serverHint')}>
+      <Way
+        icon={<Server />}
+        name={t('share.connect.server')}
+        text={
+          <>
+            {t('share.connect.serverHint')} <TrialLink />
+          </>
+        }
+      >
         {isAsked ? (
           <ServerForm
             purpose="connect"

@@ -4,6 +4,7 @@ import { Globe, Network } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { LanHost } from '../../../platform/host.ts';
+import { ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { relayName } from '../../../platform/relay-places.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -64,7 +65,10 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
   };
   // Whoever hosts over the internet already has agreed before.
   const isHosting = Boolean(state?.peer?.address);
-  const text = t(shared ? 'share.hosting.internetOn' : 'share.hosting.internetHint');
+  const fault = ownPeerProblem(relays, state, navigator.onLine);
+  const text = shared
+    ? t(fault ? `share.unreachable.${fault}` : 'share.hosting.internetOn')
+    : t('share.hosting.internetHint');
   return (
     <Way icon={<Globe />} name={t('share.hosting.internet')} text={text} problem={problem}>
       {!shared && (

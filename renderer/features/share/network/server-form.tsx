@@ -6,6 +6,7 @@ import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
+import { useAbort } from '../../../ui/use-abort.ts';
 import styles from './server-form.module.css';
 
 /** Asks for a sync server's address and, if it wants one, its token. Hands it on once that server has answered. */
@@ -24,8 +25,9 @@ export function ServerForm(props: {
   const [text, setText] = useState(props.suggested ?? '');
   // `null` until the server asks for one. It is for that server only.
   const [token, setToken] = useState(wantsToken ? '' : null);
-  const [outcome, setOutcome] = useState<{ busy?: true; problem?: string; movedTo?: string }>({});
+  const [outcome, setOutcome] = useState<{ busy?: true | 'waking'; problem?: string; movedTo?: string }>({});
 
+  const restart = useAbort();
   const result = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (outcome.problem || outcome.movedTo) result.current?.scrollIntoView({ block: 'nearest' });
@@ -34,24 +36,31 @@ export function ServerForm(props: {
   const changeAddress = (address: string): void => {
     setText(address);
     setToken(null);
+    restart();
+    setOutcome({});
   };
 
-  const submit = async (): Promise<typeof outcome> => {
-    const verified = await verifyServer(host, text, token ?? '');
+  const submit = async (): Promise<void> => {
+    const signal = restart();
+    const verified = await verifyServer(host, text, token ?? '', {
+      signal,
+      onWaiting: () => setOutcome({ busy: 'waking' }),
+    });
+    if (signal.aborted) return;
     if (!verified.ok) {
       if (verified.error.needsToken) setToken((typed) => typed ?? '');
-      return verified.error;
+      return setOutcome(verified.error);
     }
     await props.onServer(verified.value);
     if (purpose === 'move') changeAddress('');
-    return purpose === 'move' ? { movedTo: relayName(verified.value) } : {};
+    setOutcome(purpose === 'move' ? { movedTo: relayName(verified.value) } : {});
   };
 
   const start = (): void => {
     // The button stays enabled meanwhile and afterwards, so that it keeps the focus.
     if (outcome.busy || text.trim() === '') return;
     setOutcome({ busy: true });
-    submit().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
+    submit().catch((error: unknown) => setOutcome({ problem: errorText(error) }));
   };
   return (
     <Form className={styles.form} noValidate onSubmit={start}>
@@ -84,6 +93,7 @@ export function ServerForm(props: {
       {props.children}
       <p ref={result} aria-live="polite" className={outcome.problem && styles.problem}>
         {outcome.problem}
+        {outcome.busy === 'waking' && t('share.move.waiting')}
         {outcome.movedTo && t('share.move.done', { server: outcome.movedTo })}
       </p>
     </Form>

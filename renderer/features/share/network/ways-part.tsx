@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../../shared/invite/invite-code.ts';
-import { isLoopback, relayName } from '../../../platform/relay-places.ts';
+import { isLoopback, relayKind, relayName } from '../../../platform/relay-places.ts';
 import { usePeopleDetails, useSync } from '../../../session/meeting/meeting-context.tsx';
 import type { Room } from '../../../session/sync-types.ts';
 import styles from '../invite/share-dialog.module.css';
@@ -15,6 +15,7 @@ import { ConnectWays, type RelayPreference } from './connect-ways.tsx';
 import { type HostingProps, HostingWays } from './hosting-ways.tsx';
 import { relayState } from './relay-words.ts';
 import { ServerForm } from './server-form.tsx';
+import { TrialLink } from './trial-link.tsx';
 import { Way } from './way.tsx';
 
 export function OtherDevices(props: RelayPreference & { readonly room: Room }): ReactNode {
@@ -70,6 +71,11 @@ export function NetworkDetails({ room }: { readonly room: Room }): ReactNode {
         {canEdit && <HostingWays relays={relays} onAdd={onAdd} />}
       </ul>
       {canEdit && <ServerForm purpose="move" onServer={onServer} />}
+      {canEdit && relayKind(relays) !== 'server' && (
+        <p className={styles.wayText}>
+          <TrialLink />
+        </p>
+      )}
     </details>
   );
 }

@@ -3,6 +3,7 @@
 import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import type { PeerProblem } from '../../../platform/peer-problem.ts';
 import { doubtWords } from '../../../session/meeting/people/people-words.ts';
 import type { PersonHere, Room, SyncHint, SyncStatus } from '../../../session/sync-types.ts';
 
@@ -74,6 +75,15 @@ const WITHOUT = {
   either: 'share.state.withoutEither',
 } as const;
 
+export function isPeerProblem(reason: SyncStatus['unreachable']): reason is PeerProblem {
+  return reason !== null && !(reason in WITHOUT);
+}
+
+/** The one thing to do about a lost connection. */
+export function nextStep(reason: SyncStatus['unreachable']): string {
+  return t(isPeerProblem(reason) ? `share.nextStep.${reason}` : 'share.notice.offlineHint');
+}
+
 function offlineLabel({ unreachable }: SyncStatus): string {
   return t(unreachable ? `share.status.unreachable.${unreachable}` : 'share.status.offline');
 }
@@ -102,9 +112,10 @@ export function stateSentence(
       return t(facts.shared ? 'share.state.alone' : 'share.state.local');
     case 'offline':
       if (status.unreachable && !facts.byChoice)
-        return `${t(`share.unreachable.${status.unreachable}`)} ${t('share.notice.offlineHint')}`;
+        return `${t(`share.unreachable.${status.unreachable}`)} ${nextStep(status.unreachable)}`;
       return t(facts.byChoice ? 'share.state.workingOffline' : 'share.state.offline');
     case 'looking':
+      if (status.unreachable === 'absent') return `${t('share.unreachable.absent')} ${nextStep('absent')}`;
       if (status.nobodyElse) return t('share.state.alone');
       return t(status.relayUp ? 'share.state.looking' : 'share.state.connectingToServer');
     case 'connecting':
@@ -112,7 +123,7 @@ export function stateSentence(
     case 'live': {
       const online = t('share.state.live', { count: status.peers });
       if (status.relayUp) return online;
-      return `${online} ${t(WITHOUT[status.unreachable ?? 'server'])}`;
+      return `${online} ${t(WITHOUT[isPeerProblem(status.unreachable) ? 'host' : (status.unreachable ?? 'server')])}`;
     }
     case 'degraded':
       return t('share.state.degraded');

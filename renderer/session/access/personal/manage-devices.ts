@@ -5,6 +5,7 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { message, UserError } from '../../../../shared/i18n/message.ts';
 import { SECRET_LENGTH } from '../../../../shared/invite/invite.ts';
 import type { RelayClient } from '../../../../shared/relay/client-types.ts';
+import { maySleep, WAKE_MS } from '../../../platform/relay-places.ts';
 import { createDeviceKey, relayKeysOf } from '../../../sync/relay/keys.ts';
 import { readPersonalLog, rewriteAfterLoss } from '../../../sync/relay/personal-log.ts';
 import { writeMemberRecord } from '../../../sync/relay/records.ts';
@@ -26,13 +27,17 @@ export function newDevice(id: string, name: string): ThisDevice {
 
 /** Resolves with the first value that `start` reports, or rejects when the relays have had their time. */
 async function within<T>(
+  relays: readonly string[],
   start: (resolve: (value: T) => void) => () => void,
 ): Promise<[value: T, stop: () => void]> {
   let stop = (): void => {};
   let timer: ReturnType<typeof setTimeout> | undefined;
   try {
     const value = await new Promise<T>((resolve, reject) => {
-      timer = setTimeout(() => reject(new RelayError('offline')), CONNECT_MS);
+      timer = setTimeout(
+        () => reject(new RelayError('offline')),
+        relays.some(maySleep) ? WAKE_MS : CONNECT_MS,
+      );
       stop = start(resolve);
     });
     return [value, stop];
@@ -49,7 +54,7 @@ export async function withRelay<T>(
   relays: readonly string[],
   use: (client: RelayClient) => Promise<T>,
 ): Promise<T> {
-  const [client, stop] = await within<RelayClient>((resolve) =>
+  const [client, stop] = await within<RelayClient>(relays, (resolve) =>
     pool.use(relays, (relay) => {
       resolve(relay.client);
       return () => {};
@@ -74,7 +79,7 @@ export async function storedPersonal(hub: SyncHub, device: ThisDevice): Promise<
     'secret:personal',
     (kept) => kept ?? { ...device, devices: [], rotations: [], relays, secret: randomBytes(SECRET_LENGTH) },
   );
-  const [personal, stop] = await within<Personal>((resolve) =>
+  const [personal, stop] = await within<Personal>(relays, (resolve) =>
     settings.watch('secret:personal', (state) => {
       if (state?.isStored) resolve(state);
     }),

@@ -26,7 +26,7 @@ const RETRY_MS = 15_000;
 export function watchPersonal(
   context: BackgroundContext,
   personal: Personal,
-  { client }: OnlineRelay,
+  { client, info }: OnlineRelay,
 ): MeetingWatcher {
   const { library } = context.hub;
   const { settings } = library;
@@ -53,8 +53,12 @@ export function watchPersonal(
     await listInvites(context, known, append);
     const listed = readPersonalLog(entries).devices.map((each) => ({ ...each, name: cleanName(each.name) }));
     const devices = mergeMembers([...state.devices, ...listed]);
-    if (!state.isStored || devices.length !== state.devices.length)
-      await updatePersonal(settings, personal, () => ({ devices, isStored: true }));
+    if (!state.isStored || (state.isInMemory && info.durable) || devices.length !== state.devices.length)
+      await updatePersonal(settings, personal, ({ isStored, isInMemory }) => ({
+        devices,
+        isStored: true,
+        isInMemory: !info.durable && (isInMemory || !isStored),
+      }));
   }
 
   const recheck = debounce(() => {

@@ -70,8 +70,8 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   const unsentFiles = (): number | null =>
     countUnsentFiles(keptFiles(meeting.getState()), files.files.states.getState());
   const monitor = createStatusMonitor({
+    ...services,
     doc,
-    me,
     session,
     memory,
     keeper,

@@ -4,7 +4,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
+import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
+import type { Host } from '../../../platform/host.ts';
 import { SERVER, type TransportState } from '../../../sync/transport.ts';
 import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
@@ -41,6 +43,7 @@ export interface StatusMonitor {
 }
 
 export interface StatusMonitorOptions extends UnsentKeeperOptions {
+  readonly host: Pick<Host, 'lan'>;
   readonly me: Me;
   readonly clock: RoomClock;
   readonly log: SyncLog;
@@ -60,6 +63,12 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   const { now } = clock.shared;
   let connection: Connection | null = null;
   let paused = false;
+  let hosted: LanState | null = null;
+  const noteHosted = (next: LanState): void => {
+    hosted = next;
+  };
+  options.host.lan?.state().then(noteHosted, console.warn);
+  const offHosted = options.host.lan?.onChange(noteHosted);
   let offMesh: Dispose | null = null;
   let seenMesh: TransportState | null = null;
   let state: StatusMemory = NOT_SHARED;
@@ -90,6 +99,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       mesh,
       paused,
       online,
+      hosted,
       user: me.user,
       device: me.device,
       schema: SCHEMA_VERSION,
@@ -214,6 +224,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     },
     dispose: () => {
       offRoom();
+      offHosted?.();
       clearInterval(timer);
       offMesh?.();
       unsent.dispose();

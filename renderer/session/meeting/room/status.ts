@@ -2,6 +2,8 @@
 // nobody is called live before something was exchanged, nor after nothing was heard for a few seconds.
 
 import type { Instant } from '../../../../shared/domain/time.ts';
+import type { LanState } from '../../../../shared/ipc/contract.ts';
+import { type PeerProblem, peerProblem } from '../../../platform/peer-problem.ts';
 import { isSameHost, relayKind } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
 import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
@@ -15,6 +17,8 @@ export interface StatusFacts {
   readonly paused: boolean;
   /** What the computer says of its network. It may be wrong in both directions: a peer that is heard outweighs it. */
   readonly online: boolean;
+  /** What the desktop app hosts and reaches. */
+  readonly hosted?: LanState | null;
   readonly user: string;
   readonly device: string;
   readonly schema: number;
@@ -89,7 +93,10 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
   const isArriving = unreachedSince !== null && at - unreachedSince < ARRIVING;
   const around = before.status.nobodyElse && isArriving ? 0 : members;
   const memory = { exchanged, triedSince, unreachedSince, isReaching };
-  const { state, hint } = judge(facts, memory, { others, reached, live, around });
+  const problem = isReaching ? null : whyNobody(room, facts);
+  // Being the only one online is no fault. Any other problem is, even while this computer's own relay answers.
+  const isCutOff = problem !== null && problem !== 'absent' && problem !== 'searching';
+  const { state, hint } = isCutOff ? CUT_OFF : judge(facts, memory, { others, reached, live, around });
   const status: SyncStatus = {
     state,
     hint,
@@ -99,7 +106,7 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
     lastConfirmedAt: facts.confirmedAt,
     since: sinceWhen(before.status, state, facts.now),
     relayUp: relayUp(mesh),
-    unreachable: state === 'offline' || state === 'live' ? whoIsUnreachable(room, facts) : null,
+    unreachable: problem ?? (state === 'offline' || state === 'live' ? whoIsUnreachable(room, facts) : null),
     nobodyElse: state === 'looking' && relayUp(mesh) && around === 0,
     waiting: facts.waiting,
   };
@@ -118,6 +125,8 @@ interface Judged {
   readonly state: SyncState;
   readonly hint: SyncHint | null;
 }
+
+const CUT_OFF: Judged = { state: 'offline', hint: null };
 
 function judge(
   facts: StatusFacts,
@@ -177,6 +186,12 @@ function keepExchanged(known: ReadonlySet<string>, others: readonly RemotePeer[]
 
 function relayUp(mesh: TransportState | null): boolean {
   return mesh?.relays.some(({ state }) => state === 'up') ?? false;
+}
+
+function whyNobody(room: Room, { mesh, hosted = null, online, paused }: StatusFacts): PeerProblem | null {
+  if (!mesh || paused || room.offline || room.ended) return null;
+  const up = mesh.relays.filter(({ state }) => state === 'up').map(({ url }) => url);
+  return peerProblem(room.invite.relays, up, hosted, online);
 }
 
 function whoIsUnreachable(room: Room, { mesh, online, paused }: StatusFacts): SyncStatus['unreachable'] {

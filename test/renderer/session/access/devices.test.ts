@@ -1,4 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { IN_MEMORY, openSqliteStore } from '../../../../electron/relay/store/sqlite.ts';
 import { enterPersonal, newDevice } from '../../../../renderer/session/access/personal/manage-devices.ts';
 import { type DeviceRequest, offerPairing } from '../../../../renderer/session/access/personal/pairing.ts';
 import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
@@ -36,6 +37,13 @@ test('a link adds one device, after both show the same number; a used or closed 
   const unused = offerPairing(ana.hub, personal, () => unused.close());
   await expect(ask(stranger, unused.code)).rejects.toThrow(/expired/);
   expect(await stranger.library.settings.get('secret:personal')).toBeNull();
+});
+
+test('a recovery code counts only once a relay with a disk has it', async () => {
+  const { server, ana } = await startTeam({ store: openSqliteStore(IN_MEMORY) });
+  expect(await personalOf(ana)).toMatchObject({ isInMemory: true });
+  await server.restart();
+  await eventually(() => ana.library.settings.get('secret:personal')).not.toMatchObject({ isInMemory: true });
 });
 
 test('two devices are one member, share meetings and private tasks, and are removed together', async () => {

@@ -30,7 +30,7 @@ test('a link names the computer that must stay on', () => {
   expect(reach([LAN, NAMED], HOSTING)).toEqual([line(/^Works on this Wi-Fi.* this computer.* a browser/)]);
   expect(reach([LAN, NAMED])).toEqual([line(/same network as 192.168.1.20:4718.* that computer/)]);
   expect(reach([PEER], HOSTING)).toEqual([line(/internet.* this computer.* into the desktop app/)]);
-  expect(reach([PEER])).toEqual([line(/internet, while the host’s/)]);
+  expect(reach([PEER])).toEqual([line(/internet, while an editor’s/)]);
 });
 
 test('a browser is promised only where the link opens a page', () => {

@@ -9,6 +9,8 @@ import type { Room } from '../../../../../renderer/session/sync-types.ts';
 import type { TransportState } from '../../../../../renderer/sync/transport.ts';
 import type { MeetingId } from '../../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../../shared/domain/time.ts';
+import { formatPeerAddress } from '../../../../../shared/invite/peer-address.ts';
+import type { PeerState } from '../../../../../shared/ipc/contract.ts';
 import { meshState, peer, RELAY } from './mesh-facts.ts';
 
 const START = 1_800_000_000_000;
@@ -264,5 +266,38 @@ describe('the status', () => {
     const look = story();
     const first = look(0, { mesh: { peers: [peer('ines', { lastHeard: 0 })] } });
     expect(look(1_000, { mesh: { peers: [peer('ines', { lastHeard: 900, rttMs: 35 })] } })).toBe(first);
+  });
+});
+
+describe('without a server', () => {
+  const [ben, cleo] = ['b'.repeat(64), 'c'.repeat(64)];
+  const at = (key: string): string => formatPeerAddress({ key, token: '0'.repeat(32) });
+  const own = at('a'.repeat(64));
+  const look = (state: Partial<PeerState> | null, up = [own], online = true): string => {
+    const status = story()(0, {
+      online,
+      room: { ...ROOM, invite: { ...ROOM.invite, relays: [own, at(ben), at(cleo)] } },
+      mesh: { relays: up.map((url) => ({ ...UP, url })) },
+      hosted: {
+        running: false,
+        addresses: [],
+        ...(state && { peer: { gateway: '', address: own, ...state } }),
+      },
+    });
+    return `${status.state} ${status.unreachable}`;
+  };
+
+  test("the reason is named although this computer's own relay answers", () => {
+    for (const network of ['offline', 'blocked', 'unannounced'] as const)
+      expect(look({ network })).toBe(`offline ${network}`);
+    expect(look({ network: 'blocked' }, [own], false)).toBe('offline offline');
+    expect(look(null, [])).toBe('offline off');
+    expect(look({ failures: { [ben]: 'absent', [cleo]: 'no-route' } })).toBe('offline no-route');
+  });
+
+  test('nobody is online only once all were tried, and one other computer is enough', () => {
+    expect(look({ failures: { [ben]: 'absent' } })).toBe('looking searching');
+    expect(look({ failures: { [ben]: 'absent', [cleo]: 'absent' } })).toBe('looking absent');
+    expect(look({ failures: { [ben]: 'no-route' } }, [own, at(cleo)])).toBe('looking null');
   });
 });
