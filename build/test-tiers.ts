@@ -23,7 +23,7 @@ export const SIMULATION_TESTS: readonly string[] = [
   'test/convergence/leaks/leaks.test.ts',
   'test/renderer/editor/{corrections/rule,merge/pairs,merge/random,typists/random}.test.ts',
   'test/renderer/session/access/{access,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
-  'test/renderer/session/access/{move-series,series-access,share-series,store-and-forward}.test.ts',
+  'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward,whoever-drops}.test.ts',
   'test/renderer/session/series/weeks.test.ts',
   'test/shared/{doc/hostile,doc/restore-version,doc/texts,import/hostile-pages}.test.ts',
 ];

@@ -14,6 +14,6 @@ export function networkHandlers(relays: RelayGate, hosting: HostingService): Pic
     'lan:start': () => hosting.set({ hostsLan: true }),
     'lan:stop': () => hosting.set({ hostsLan: false }),
     'lan:state': () => hosting.refresh(),
-    'lan:peers': (peerMode) => hosting.set({ peerMode }),
+    'lan:peers': (peerMode) => hosting.setPeerMode(peerMode),
   };
 }

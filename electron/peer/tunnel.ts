@@ -7,9 +7,12 @@ import { createServer, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { PeerAddress } from '../../shared/invite/peer-address.ts';
+import { STAND_IN_MARK } from '../../shared/invite/stand-in.ts';
+import type { StandInRelay } from '../relay/stand-in.ts';
 import type { Dialer } from './dialer.ts';
 import { type DhtNode, type DhtServer, keyPairOf } from './hyperdht.ts';
 
+const TOKEN_BYTES = 16;
 const TOKEN_TIMEOUT_MS = 10_000;
 const ANSWER_TIMEOUT_MS = 5_000;
 /** The most that is buffered from either side before the two are connected. */
@@ -21,8 +24,16 @@ const UPGRADE = 'Connection: Upgrade\r\nUpgrade: websocket';
 const END_OF_HEAD = '\r\n\r\n';
 const GATEWAY_PATH = /^\/([0-9a-f]{32})\/([0-9a-f]{64})\/([0-9a-f]{32})\/(signal|sync)$/;
 
-export interface HostedRelay extends PeerAddress {
+/** A relay on this computer. All share one key, and the token says which is meant. */
+interface LocalRelay extends PeerAddress {
   readonly port: number;
+  /** Added to the requests of this computer's own page. */
+  readonly ownQuery: string;
+}
+
+export interface HostedRelays {
+  readonly host: LocalRelay | null;
+  readonly standIn: LocalRelay | null;
   announce(node: DhtNode): DhtServer;
 }
 
@@ -44,18 +55,30 @@ function connectLocally(port: number): Duplex {
   return connect({ host: '127.0.0.1', port, noDelay: true });
 }
 
-/** The same seed always gives the same address. */
-export function exposeRelay(seed: Buffer, port: number): HostedRelay {
+/** The same seed always gives the same addresses. `port` is that of the relay for meetings shared here, or 0. */
+export function exposeRelays(seed: Buffer, port: number, held: StandInRelay | null): HostedRelays {
   const keyPair = keyPairOf(seed);
-  const token = createHmac('sha256', seed).update('quorum/peer/token').digest().subarray(0, 16);
+  const key = keyPair.publicKey.toString('hex');
+  const tokenOf = (name: string, mark = ''): string =>
+    (mark + createHmac('sha256', seed).update(`quorum/peer/${name}`).digest('hex')).slice(0, 2 * TOKEN_BYTES);
+  const host = port ? { key, token: tokenOf('token'), port, ownQuery: '' } : null;
+  const standIn = held && {
+    key,
+    token: tokenOf('stand-in', STAND_IN_MARK),
+    port: held.port,
+    ownQuery: `?token=${held.holderToken}`,
+  };
   const accept = (stream: Duplex): void => {
     const timer = setTimeout(() => stream.destroy(), TOKEN_TIMEOUT_MS);
     stream.on('error', ignore).once('data', (given: Buffer) => {
       clearTimeout(timer);
-      if (given.length !== token.length || !timingSafeEqual(given, token)) return void stream.destroy();
+      const target =
+        given.length === TOKEN_BYTES &&
+        [host, standIn].find((each) => each && timingSafeEqual(given, Buffer.from(each.token, 'hex')));
+      if (!target) return void stream.destroy();
       // The relay is dialled only for a request, because it hangs up on a connection that stays silent.
       stream.once('data', (request: Buffer) => {
-        const relay = connectLocally(port);
+        const relay = connectLocally(target.port);
         relay.write(request);
         splice(stream, relay);
       });
@@ -66,7 +89,7 @@ export function exposeRelay(seed: Buffer, port: number): HostedRelay {
     server.listen(keyPair).catch(console.error);
     return server;
   };
-  return { key: keyPair.publicKey.toString('hex'), token: token.toString('hex'), port, announce };
+  return { host, standIn, announce };
 }
 
 /**
@@ -112,14 +135,15 @@ function park(socket: Duplex, route: string, nonce: string): (relay: Duplex) => 
 }
 
 /** Resolves with its base URL, which holds a secret so that web pages and other users on this computer cannot use it. */
-export async function startGateway(dialer: Dialer, own: HostedRelay | null): Promise<string> {
+export async function startGateway(dialer: Dialer, own: HostedRelays | null): Promise<string> {
   const secret = randomBytes(16).toString('hex');
   const upgrade = ({ url = '', headers }: IncomingMessage, socket: Duplex): void => {
     socket.on('error', ignore);
     const [, given, key = '', token = '', route = ''] = GATEWAY_PATH.exec(url) ?? [];
     if (given !== secret) return void socket.destroy();
-    const connectTo = park(socket, route, String(headers['sec-websocket-key']));
-    if (own?.key === key) return void connectTo(connectLocally(own.port));
+    const local = [own?.host, own?.standIn].find((each) => each?.key === key && each.token === token);
+    const connectTo = park(socket, route + (local?.ownQuery ?? ''), String(headers['sec-websocket-key']));
+    if (local) return void connectTo(connectLocally(local.port));
     const cancel = dialer.request(key, route === 'sync', (stream) => {
       stream.write(Buffer.from(token, 'hex'));
       connectTo(stream);

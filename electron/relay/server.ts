@@ -32,6 +32,8 @@ export interface RelayOptions {
   readonly proxyHeader?: string | null;
   /** Only addresses that end with `?token=` and this are let in. */
   readonly token?: string;
+  /** Makes the relay a stand-in. The client that gives this token decides which rooms it stores. */
+  readonly holderToken?: string;
   readonly ice?: IceOptions;
   readonly limits?: Partial<Limits>;
   /** Closed with the relay. Without one, records are kept in memory. */
@@ -163,7 +165,9 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
       client.on('error', noteNothing);
       if (!isToken(options.token, url)) route.hub.refuse(client, 'token');
       else if (route.count() >= limits.connections) route.hub.refuse(client, 'busy');
-      else route.hub.add(client, address);
+      else if (route.hub === hub) hub.add(client, address);
+      else if (!options.holderToken) sync.add(client, 'client');
+      else sync.add(client, isToken(options.holderToken, url) ? 'holder' : 'visitor');
     });
   });
 

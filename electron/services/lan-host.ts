@@ -31,13 +31,13 @@ interface RelayReport {
   readonly storeId: string;
 }
 
-export type Hosting = Pick<Settings, 'hostsLan' | 'peerMode'>;
+export type Hosting = Pick<Settings, 'hostsLan' | 'peerMode' | 'standsIn'>;
 
 export interface LanEffects {
   /** Port 0 takes any free one. */
   startRelay(host: string, port: number): Child<RelayReport>;
   /** With a port it also offers that relay to others. */
-  startTunnel(relayPort: number | null): Child<PeerState>;
+  startTunnel(relayPort: number | null, standsIn: boolean): Child<PeerState>;
   interfaces(): NodeJS.Dict<NetworkInterfaceInfo[]>;
   defaultRouteAddress(): Promise<string | null>;
   hostname(): string;
@@ -102,7 +102,7 @@ export function createLanHost(effects: LanEffects): LanService {
   };
 
   /** Resolves with why it failed, or `null`. */
-  const reconcile = async ({ hostsLan, peerMode }: Hosting): Promise<string | null> => {
+  const reconcile = async ({ hostsLan, peerMode, standsIn = false }: Hosting): Promise<string | null> => {
     const host = hostsLan ? '::' : peerMode === 'host' ? '127.0.0.1' : null;
     if (relay.running?.key !== host) await empty(relay);
     if (host !== null && relay.running === null && !closed) {
@@ -112,9 +112,10 @@ export function createLanHost(effects: LanEffects): LanService {
       await settings.change({ lanPort: ready.value.listening });
     }
     const port = peerMode === 'host' ? settings.current.lanPort : null;
-    if (peerMode === 'off' || tunnel.running?.key !== port) await empty(tunnel);
+    const key = `${port} ${standsIn}`;
+    if (peerMode === 'off' || tunnel.running?.key !== key) await empty(tunnel);
     if (peerMode === 'off' || tunnel.running !== null || closed) return null;
-    const ready = await fill(tunnel, port, effects.startTunnel(port));
+    const ready = await fill(tunnel, key, effects.startTunnel(port, standsIn));
     return ready.ok ? null : ready.error.reason;
   };
 

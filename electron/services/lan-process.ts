@@ -39,10 +39,11 @@ export function hostingProcesses(
         `--max-storage=${MAX_STORAGE_MB}`,
         '--report',
       ]),
-    startTunnel: (relayPort) =>
+    startTunnel: (relayPort, standsIn) =>
       start('peer.js', [
         process.env.QUORUM_DHT_BOOTSTRAP ?? 'public',
-        ...(relayPort === null ? [] : [join(userData, 'peer.key'), String(relayPort)]),
+        ...(relayPort !== null || standsIn ? [join(userData, 'peer.key'), String(relayPort ?? 0)] : []),
+        ...(standsIn ? [join(userData, 'stand-in.sqlite')] : []),
       ]),
   };
 }

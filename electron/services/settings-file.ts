@@ -47,6 +47,8 @@ const settingsCheck = v.object({
   /** What to resume at launch. */
   hostsLan: v.optional(v.boolean(), false),
   peerMode: v.optional(v.picklist(PEER_MODES), 'off'),
+  /** Whether this computer runs a stand-in while it is on the peer-to-peer network. Absent until the user has answered. */
+  standsIn: v.exactOptional(v.boolean()),
 });
 
 export type WindowBounds = Readonly<v.InferOutput<typeof boundsCheck>>;

@@ -8,7 +8,7 @@ import { isLoopback, relayKind } from './relay-places.ts';
 export type PeerProblem = 'off' | 'offline' | 'blocked' | 'unannounced' | 'no-route' | 'absent' | 'searching';
 
 export function isOwnRelay(relay: string, hosted: LanState | null): boolean {
-  if (isLoopback(relay) || relay === hosted?.peer?.address) return true;
+  if (isLoopback(relay) || relay === hosted?.peer?.address || relay === hosted?.peer?.standIn) return true;
   return Boolean(hosted?.addresses.some((each) => each.relay === relay));
 }
 
@@ -32,6 +32,8 @@ export function peerProblem(
   hosted: LanState | null,
   online: boolean,
 ): PeerProblem | null {
+  // This computer's stand-in is listed only while somebody else syncs through it.
+  if (up.some((relay) => relay === hosted?.peer?.standIn)) return null;
   const others = relays.filter((relay) => !isOwnRelay(relay, hosted));
   if (!hosted || relayKind(others) === 'server' || others.some((relay) => up.includes(relay))) return null;
   const own = ownPeerProblem(relays, hosted, online);

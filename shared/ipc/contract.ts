@@ -87,6 +87,8 @@ export interface PeerState {
   readonly gateway: string;
   /** This computer's own peer address; `null` for a guest. */
   readonly address: string | null;
+  /** The address of this computer's stand-in, once the user has agreed to run one. */
+  readonly standIn?: string;
   readonly network?: PeerNetworkState;
   /** Why computers that the page waits for are not reached, by their public key. */
   readonly failures?: Readonly<Record<string, DialFailure>>;

@@ -16,6 +16,8 @@ export interface RelayClient {
   subscribe(options: SubscribeOptions): Subscription;
   /** While held, a dead line is noticed within four seconds and retried every second. For an open meeting. */
   keepAlert(): Dispose;
+  /** Tells this computer's own stand-in which rooms to admit. It erases the others. */
+  keepOnly(rooms: readonly RoomId[]): void;
   /** Skips the backoff: for when the network has come back. */
   retryNow(): void;
   close(): void;

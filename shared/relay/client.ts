@@ -4,6 +4,7 @@ import { type Channel, openChannel } from './channel.ts';
 import type { RelayClient, RelayStatus } from './client-types.ts';
 import { connect, type RelayEnvironment } from './connection.ts';
 import type { ReplyMessage } from './messages.ts';
+import { MAX_KEPT_ROOMS } from './protocol.ts';
 
 export interface RelayClientOptions extends RelayEnvironment {
   /** As an invite names it: `wss://host/signal?token=...`. */
@@ -100,6 +101,7 @@ export function createRelayClient(options: RelayClientOptions): RelayClient {
         connection.setAlert(alertHolds.size > 0);
       };
     },
+    keepOnly: (rooms) => connection.send({ type: 'keepOnly', rooms: rooms.slice(0, MAX_KEPT_ROOMS) }),
     retryNow: connection.retryNow,
     close() {
       challenge = null;

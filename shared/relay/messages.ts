@@ -19,6 +19,7 @@ import {
   MAX_BLOB_BYTES,
   MAX_BLOBS_PER_ROOM,
   MAX_EPHEMERAL_BYTES,
+  MAX_KEPT_ROOMS,
   MAX_POLICY_DATA_BYTES,
   MAX_POLICY_KEYS,
   MAX_RECORD_BYTES,
@@ -91,6 +92,7 @@ export const CLIENT_MESSAGE = union({
   listBlobs: { channel: uint, request: uint, prefix: blobPrefix },
   deleteBlobs: { channel: uint, request: uint, prefix: blobPrefix, signature },
   setAlert: { alert: bool },
+  keepOnly: { rooms: list(room, MAX_KEPT_ROOMS) },
 });
 export type ClientMessage = Decoded<typeof CLIENT_MESSAGE>;
 export type RequestMessage = Extract<ClientMessage, { readonly request: number }>;

@@ -15,6 +15,7 @@ export const MAX_EPHEMERAL_BYTES = 32 * KIB;
 export const MAX_POLICY_DATA_BYTES = 512 * KIB;
 export const MAX_POLICY_KEYS = 1_000;
 export const MAX_BLOBS_PER_ROOM = 20_000;
+export const MAX_KEPT_ROOMS = 20_000;
 export const MAX_RECORDS_PER_MESSAGE = 500;
 export const MAX_MESSAGE_BYTES = MAX_RECORD_BYTES + 2 * MIB;
 

@@ -47,7 +47,13 @@ const INVITE = withKeys<Invite>({
   relays: listOf(v.string(), 8),
   series: maybe(ACCESS),
 });
-export const MEMBER = v.object({ key: HEX_32, user: v.string(), name: NAME, role: or(ROLE, 'view') });
+export const MEMBER = v.object({
+  key: HEX_32,
+  user: v.string(),
+  name: NAME,
+  role: or(ROLE, 'view'),
+  hasKeys: maybe(v.boolean()),
+});
 
 /** Which room this copy of a meeting is in. Fields that the first release did not have are optional. */
 const ROOM = fields({
@@ -85,6 +91,12 @@ const ROOM = fields({
   relaysRevision: maybe<number>(INSTANT),
   /** The address at which this device last read the log. The first release's relay keeps none. */
   logRelay: maybe(v.string()),
+  /** The addresses at which editors' desktop apps serve the meeting, each with its member's key. */
+  standIns: maybe(listOf(v.object({ key: v.string(), address: v.string() }))),
+  /** Key rotations that other members have passed on, to be delivered to those who missed them. */
+  carriedRotations: maybe(STRINGS),
+  /** The keys that follow from the new keys of the meeting's series. Nothing is sent until the meeting has moved to them. */
+  nextAccess: maybe(ACCESS),
 });
 
 export const ROOM_MEMORY = fields({
@@ -99,7 +111,7 @@ export const ROOM_MEMORY = fields({
   /** The files of the meeting that each other device last reported having. */
   fileCopies: recordOf(FILES, ID, MAX_PEOPLE),
   /** Changes arrived in the background since the meeting was last open. */
-  unseen: maybe(v.boolean()),
+  unseen: maybe<boolean>(v.literal(true)),
   /** The meeting is not shared yet, and waits to join the shared series of this other meeting. */
   follows: maybe(ID as Schema<MeetingId>),
   /** The meeting was left together with its series, which has this owner. It comes back with the series. */
@@ -127,6 +139,8 @@ export const ACCESS_CHANGE = fields({
   roles: maybe(recordOf(or(ROLE, null))),
   owner: maybe(MEMBER),
   stopsSharing: maybe(v.boolean()),
+  /** The meetings' new secrets derive from that of their series, so that editors can move them without the owner. */
+  derivesKeys: MARK,
 });
 
 /** The personal room is the encrypted log that a person's devices share, and that the recovery code opens. */

@@ -6,6 +6,7 @@ import { WebSocket, WebSocketServer } from 'ws';
 import { LIMITS } from '../../electron/relay/limits.ts';
 import { IN_MEMORY, openSqliteStore } from '../../electron/relay/store/sqlite.ts';
 import { createStore } from '../../electron/relay/store/store.ts';
+import { createAdmission } from '../../electron/relay/sync/admission.ts';
 import { type SessionHost, startSession } from '../../electron/relay/sync/session.ts';
 import { decode, encode } from '../../shared/relay/codec.ts';
 import { CLIENT_MESSAGE, SERVER_MESSAGE } from '../../shared/relay/messages.ts';
@@ -29,7 +30,7 @@ test('a subscriber whose role is not checked yet can neither send nor read', asy
     onHeld: vi.fn(),
   };
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
-  server.on('connection', (socket) => startSession(socket, host));
+  server.on('connection', (socket) => startSession(socket, host, createAdmission(store)('client')));
   await once(server, 'listening');
   const client = new WebSocket(`ws://127.0.0.1:${(server.address() as AddressInfo).port}`);
   onTestFinished(async () => {

@@ -6,6 +6,7 @@ import type { RoomId } from '../../../shared/relay/protocol.ts';
 import type { Limits } from '../limits.ts';
 import { ROOM_EVENT, type RoomEvent } from '../store/events.ts';
 import { createStore, type StoreOptions } from '../store/store.ts';
+import { type Caller, createAdmission } from './admission.ts';
 import type { Feed } from './feed.ts';
 import { type SessionHost, startSession } from './session.ts';
 import { sayGoodbye, type Transport } from './transport.ts';
@@ -14,7 +15,7 @@ const MAINTENANCE_MS = 60 * 60 * 1_000;
 
 export interface SyncHub {
   readonly connections: number;
-  add(socket: WebSocket): void;
+  add(socket: WebSocket, caller: Caller): void;
   refuse(socket: WebSocket, reason: 'token' | 'busy'): void;
   /** Applies retention now. */
   maintain(): Promise<void>;
@@ -49,6 +50,7 @@ export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
   };
 
   const store = createStore(options, deliver);
+  const admissionOf = createAdmission(store);
   const host: SessionHost = {
     store,
     limits,
@@ -88,9 +90,9 @@ export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
     get connections() {
       return clients.size;
     },
-    add(socket) {
+    add(socket, caller) {
       if (bus?.connected === false) return sayGoodbye(socket, 'unavailable');
-      const client = startSession(socket, host);
+      const client = startSession(socket, host, admissionOf(caller));
       clients.add(client);
       socket.on('close', () => clients.delete(client));
     },

@@ -9,6 +9,7 @@ import type { Limits } from '../limits.ts';
 import type { RoomEvent } from '../store/events.ts';
 import { findRoom, putPolicy } from '../store/rooms.ts';
 import { DAY_MS, type Store } from '../store/store.ts';
+import type { Admission } from './admission.ts';
 import { createFeed, type Feed } from './feed.ts';
 import { NODE_CRYPTO } from './node-crypto.ts';
 import { answerRequest, isSignedBy } from './requests.ts';
@@ -30,7 +31,7 @@ export interface SessionHost {
 /** A room's time of last use is kept to the hour, so that most subscriptions write nothing. */
 const TOUCH_MS = DAY_MS / 24;
 
-export function startSession(socket: WebSocket, host: SessionHost): Transport {
+export function startSession(socket: WebSocket, host: SessionHost, admission: Admission): Transport {
   const { store, limits } = host;
   const challenge = randomBytes(16);
   const peer = randomBytes(9).toString('base64url');
@@ -65,6 +66,7 @@ export function startSession(socket: WebSocket, host: SessionHost): Transport {
     const found = await store.read((tx) => findRoom(tx, room));
     if (!found.ok) return found.error;
     const row = found.value;
+    if (!row && !admission.mayCreate(room)) return 'unknown-room';
     if (policy && !row?.policy.deleted && policy.version > (row?.policy.version ?? -1)) {
       if (!verifyPolicy(room, policy, NODE_CRYPTO)) return 'bad-signature';
       const refusal = await store.write(room, (context) => putPolicy(context, room, policy));
@@ -125,6 +127,7 @@ export function startSession(socket: WebSocket, host: SessionHost): Transport {
 
   const onMessage = async (message: ClientMessage): Promise<void> => {
     if (message.type === 'setAlert') return setAlert(message.alert && transport.open);
+    if (message.type === 'keepOnly') return admission.keepOnly(message.rooms);
     if (message.type === 'subscribe') return subscribe(message);
     if (message.type === 'unsubscribe') return unsubscribe(message.channel);
     if (message.type !== 'ephemeral') return answer(message);

@@ -158,7 +158,7 @@ function PeerRow(): ReactNode {
       label={t('settings.peer')}
       hint={
         problem ||
-        `${state.peer ? t('settings.peer.on') : t('settings.peer.off')}. ${t('desktop.peerNotice')}`
+        `${state.peer ? t('settings.peer.on') : t('settings.peer.off')}. ${t('desktop.peerNotice')} ${state.peer && !state.peer.standIn ? '' : t('desktop.standIn.notice')}`
       }
     >
       <Button isDisabled={busy} onPress={() => change((lan) => lan.setPeerMode(state.peer ? 'off' : 'host'))}>

@@ -31,6 +31,7 @@ export function accessJobs(
   for (const change of changes)
     jobs.set(bytesToHex(change.seed), {
       relays: change.invite.relays,
+      scope: change.invite.meeting,
       revision: '',
       watch: () => keepTrying(() => finishChange(context.hub, change)),
     });
@@ -39,6 +40,7 @@ export function accessJobs(
   for (const link of lost.size > 0 ? exposedLinks(meetings, (key) => lost.has(key)) : [])
     jobs.set(`${link.id} ${bytesToHex(link.room.invite.secret)} ${changes.length} ${lost.size}`, {
       relays: link.room.invite.relays,
+      scope: link.room.invite.meeting,
       revision: '',
       watch: ({ client }) => keepTrying(() => replaceLostKeys(context, link, client)),
     });

@@ -3,14 +3,18 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { usesStandIns } from '../../../shared/invite/stand-in.ts';
 import { unsentIn } from '../library/rooms/room-memory.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 import { accessJobs, type Secrets } from './access-jobs.ts';
 import type { BackgroundContext } from './background-pass.ts';
 import { createSemaphore, priorityOf } from './download-order.ts';
 import { type Job, type MeetingWatcher, watchClosedMeeting } from './meeting-watcher.ts';
-import { watchSeries } from './series-sync.ts';
+import { roomOf } from './series-keys.ts';
+import { type SharedSeries, watchSeries } from './series-sync.ts';
 import { watchOffer } from './share-series.ts';
+import { rekeyLater } from './stand-ins/retire-keys.ts';
+import { keepRunning } from './stand-ins/routes.ts';
 
 export interface BackgroundSync {
   update(
@@ -33,6 +37,7 @@ const CONCURRENCY = 2;
 export function createBackgroundSync(context: BackgroundContext): BackgroundSync {
   const running = new Map<string, RunningJob>();
   const acquire = createSemaphore(CONCURRENCY);
+  const rekey = keepRunning((id) => rekeyLater(context.hub, id as MeetingId));
   let current: readonly SharedMeeting[] = [];
 
   function plan(
@@ -68,24 +73,28 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
       if (offered && !room.ended)
         jobs.set(`${id} ${bytesToHex(offered.secret)} ${relays}`, {
           relays,
+          scope: id,
           revision: '',
           watch: (relay) =>
             watchLater(context.hub.inRoom(room), (hub) =>
               watchOffer({ ...context, hub }, room, offered, relay),
             ),
         });
+      const mirrors: SharedSeries['mirrors'] = usesStandIns(room.invite) ? new Set() : undefined;
       if (series && !(room.ended && followed.has(series.secret.join())))
         jobs.set(`${bytesToHex(series.secret)} ${relays}`, {
           relays,
+          scope: roomOf(series),
           revision: keyChanges,
           watch: (relay) =>
             watchLater(context.hub.inRoom(room), (hub) =>
-              watchSeries({ ...context, hub }, { series, relays, meetings: () => current }, relay),
+              watchSeries({ ...context, hub }, { series, relays, mirrors, meetings: () => current }, relay),
             ),
         });
       if (room.ended || open.has(id)) continue;
-      jobs.set(`${id} ${bytesToHex(secret)} ${room.joinedAt} ${relays}`, {
+      jobs.set(`${id} ${bytesToHex(secret)} ${room.joinedAt} ${relays} ${room.nextAccess?.secret}`, {
         relays,
+        scope: id,
         revision: `${summary.updatedAt} ${unsentIn(meeting)}`,
         watch: (relay) => watchClosedMeeting(context, room, relay, () => acquire(priorityOf(meeting))),
       });
@@ -93,9 +102,9 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
     return jobs;
   }
 
-  function start({ relays, revision, watch }: Job): RunningJob {
+  function start({ relays, scope = '', revision, watch }: Job): RunningJob {
     const watchers = new Set<MeetingWatcher>();
-    const stop = context.hub.pool.use(relays, (relay) => {
+    const stop = context.hub.routes.use(scope, relays, (relay) => {
       const watcher = watch(relay);
       watchers.add(watcher);
       return () => {
@@ -109,6 +118,7 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
   return {
     update: (meetings, open, secrets, deleted) => {
       current = meetings;
+      rekey(meetings.flatMap(({ id, room }) => (room?.nextAccess && !room.ended ? id : [])));
       const jobs = plan(open, secrets, deleted);
       for (const [name, { stop }] of running) if (!jobs.has(name) && running.delete(name)) stop();
       for (const [name, job] of jobs) {

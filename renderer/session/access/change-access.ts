@@ -9,7 +9,7 @@ import { RelayError } from '../../sync/relay/room-admin.ts';
 import type { Me } from '../services.tsx';
 import type { AccessChange, OnProgress, Room } from '../sync-types.ts';
 import { rotateKeys } from './rotate-keys.ts';
-import { forgetChange, type StoredChange, storeChange } from './stored-changes.ts';
+import { forgetChange, planChange, type StoredChange, storeChange } from './stored-changes.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export async function changeAccess(
@@ -22,9 +22,9 @@ export async function changeAccess(
   const { library, device } = hub;
   if (![invite, invite.series ?? invite].every((access) => ownerSigner(access, device)))
     throw new RelayError('forbidden');
-  if (hub.pool.online(invite.relays).length === 0) throw new RelayError('offline');
+  if (hub.routes.online(invite).length === 0) throw new RelayError('offline');
   const self = { key: device.id, user, name, role: 'edit' } as const;
-  const stored = { ...change, invite, self, seed: randomBytes(SECRET_LENGTH) };
+  const stored = planChange({ ...change, invite, self, seed: randomBytes(SECRET_LENGTH) });
   if (!(await storeChange(library.settings, stored))) throw new RelayError('stale-policy');
   await finishChange(hub, stored, onProgress);
 }

@@ -1,14 +1,16 @@
 // How far a meeting is synced with each relay. A cache: without it the log is read again, and nothing is lost.
 
+import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import type { Checkpoint } from '../../../shared/settings/sharing.ts';
 import type { Library } from '../../storage/library.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { MAX_STAND_INS } from '../../sync/relay/payloads.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
 
 export type { Checkpoint };
 
-const MAX_CHECKPOINTS = 8;
+const MAX_CHECKPOINTS = MAX_RELAYS + MAX_STAND_INS;
 
 export async function loadCheckpoint(
   { settings }: Library,

@@ -9,8 +9,9 @@ import type { Policy } from '../../../shared/relay/protocol.ts';
 import { roomIdOf } from '../../../shared/relay/signing.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
 import { writeRecord } from '../../sync/relay/records.ts';
-import { deliverPolicy, readPolicy, withLog } from '../../sync/relay/room-admin.ts';
+import { deliverPolicy, offerPolicy, readPolicy, withLog } from '../../sync/relay/room-admin.ts';
 import { endOf } from '../../sync/relay/room-log.ts';
+import { isFinal } from '../../sync/relay/rotation-policy.ts';
 import { updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import { roomOf } from './series-keys.ts';
@@ -32,6 +33,8 @@ export function deliverRotations({ library, device }: SyncHub, client: RelayClie
   }
 
   async function deliver(own: Policy): Promise<void> {
+    // Sent at once, it goes ahead of any content. A final policy waits, because it would replace a rival unseen.
+    if (!isFinal(own)) await offerPolicy(client, device, own);
     const held = await readPolicy(client, device, roomIdOf(own));
     if (!held || held.version < own.version) await deliverPolicy(client, device, own);
     if (!held || held.version === 0 || held.deleted || equalBytes(held.data, own.data)) return;

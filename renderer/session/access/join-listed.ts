@@ -5,6 +5,7 @@ import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type RoomAccess, roleOf } from '../../../shared/invite/invite.ts';
+import { usesStandIns } from '../../../shared/invite/stand-in.ts';
 import { formerOwners } from '../../sync/relay/handover.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
 import type { SeriesEntry } from '../../sync/relay/series-entry.ts';
@@ -12,9 +13,12 @@ import { type SeriesLog, validEntries } from '../../sync/relay/series-log.ts';
 import { untilRestored } from '../library/restoring.ts';
 import { NO_ROOM, type RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
+import type { Room } from '../sync-types.ts';
 import type { BackgroundContext } from './background-pass.ts';
 import { RANKS } from './download-order.ts';
 import { isInSeries, roomOf } from './series-keys.ts';
+import { readSeriesMembers } from './series-members.ts';
+import { mergeStandIns } from './stand-ins/stand-in-list.ts';
 import type { SyncHub } from './sync-hub.ts';
 import { withInvite } from './with-invite.ts';
 
@@ -56,6 +60,19 @@ export async function joinListed(
   const nameOf = ({ access }: SeriesEntry): string => `${roomOf(series)} ${roomOf(access)} ${roleOf(series)}`;
   const rankOf = (id: MeetingId): number => Math.min(log.ranks.get(id) || RANKS.unknown, RANKS.series);
   const joined: string[] = [];
+  // A new meeting starts with the stand-ins that the series' members have in its other meetings.
+  const members = new Set((await readSeriesMembers(library.settings, series)).map(({ key }) => key));
+  const standIns = mergeStandIns(
+    [...all.values()]
+      .flatMap(({ room }) => (isInSeries(room, series) && room.standIns) || [])
+      .filter(({ key }) => members.has(key)),
+  );
+
+  /** No policy moves a viewer on from a meeting that the owner has never seen. Its editors list it under its next keys. */
+  const isLeftBehind = ({ invite, members = [], seriesSeals }: Room): boolean =>
+    Boolean(series.writeKey && seriesSeals?.length && usesStandIns(invite)) &&
+    !members.some(({ key }) => owners.has(key)) &&
+    !validEntries(log, invite.meeting).some(({ access }) => roomOf(access) === roomOf(invite));
 
   /** An entry names any id it likes, so it must never pull a private or separately shared meeting into the series. */
   async function mayJoin(entry: SeriesEntry): Promise<boolean> {
@@ -70,7 +87,10 @@ export async function joinListed(
       return wasOwned(room.invite);
     if (room?.lostSeries && !room.invite.series) return roomOf(room.invite) === roomOf(access);
     if (room)
-      return isInSeries(room, series) && (roomOf(room.invite) === roomOf(access) || room.ended !== undefined);
+      return (
+        isInSeries(room, series) &&
+        (roomOf(room.invite) === roomOf(access) || room.ended !== undefined || isLeftBehind(room))
+      );
     return !taken.has(meeting) && (await library.logEnd(meeting)) === 0;
   }
 
@@ -84,7 +104,10 @@ export async function joinListed(
       const invite = { ...access, meeting, title, relays: memory.room?.invite.relays ?? relays, series };
       const { room, ...rest } = withInvite(memory, invite, { had, now: now() });
       // Under the same key as in the series, so that removing this device from one removes it from all.
-      return { ...rest, room: room && { self: device.id, ...room } };
+      return {
+        ...rest,
+        room: room && { self: device.id, ...(standIns.length > 0 && { standIns }), ...room },
+      };
     };
     const before = all.get(meeting);
     // Since `all` was read, the user may have left it or stopped sharing it, or it may have moved on to newer keys.

@@ -7,10 +7,12 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type Invite, type RoomAccess, withAccess, withSeries } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
-import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
+import { fixedRelays, isStandIn, usesStandIns } from '../../../shared/invite/stand-in.ts';
+import { ownerSigner, relayKeysOf, rosterKeysOf } from '../../sync/relay/keys.ts';
 import { type Member, writeRecord } from '../../sync/relay/records.ts';
-import { deliverPolicy, post, RelayError } from '../../sync/relay/room-admin.ts';
+import { deliverPolicy, offerPolicy, post, RelayError } from '../../sync/relay/room-admin.ts';
 import { writeDeletion } from '../../sync/relay/rotation-policy.ts';
+import { knownRelays } from '../library/rooms/room-memory.ts';
 import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { LinkChoice, Room } from '../sync-types.ts';
 import { isInSeries, replaceSeries } from './series-keys.ts';
@@ -55,16 +57,22 @@ export async function bringAlong(
 /** Erases the meeting from its reachable relays, under its present and earlier keys. */
 export async function deleteFromRelays(hub: SyncHub, room: Pick<Room, 'invite' | 'seals'>): Promise<void> {
   const owner = ownerSigner(room.invite, hub.device);
-  const online = hub.pool.online(room.invite.relays);
+  const online = hub.routes.online(room.invite);
   if (!owner || online.length === 0) throw new RelayError(owner ? 'offline' : 'forbidden');
   const earlier = rotationsOf(room.seals).filter((rotation) => equalBytes(rotation.owner, owner.publicKey));
-  for (const policy of [...earlier, relayKeysOf(room.invite).policy])
-    await Promise.all(online.map(({ client }) => deliverPolicy(client, owner, writeDeletion(owner, policy))));
+  const roster = usesStandIns(room.invite) ? [rosterKeysOf(room.invite).policy] : [];
+  for (const policy of [...earlier, relayKeysOf(room.invite).policy, ...roster])
+    await Promise.all(
+      // A stand-in refuses a room that it has never had.
+      online.map(({ address, client }) =>
+        (isStandIn(address) ? offerPolicy : deliverPolicy)(client, owner, writeDeletion(owner, policy)),
+      ),
+    );
 }
 
 /** Replaces the relays of a meeting, open or not. Members follow if they read the notice on an old or a new one. */
 export async function setRelays(
-  { library, pool, device }: SyncHub,
+  { library, pool, routes, device }: SyncHub,
   id: MeetingId,
   relays: readonly string[],
   now: number,
@@ -80,13 +88,16 @@ export async function setRelays(
   if (room.invite.writeKey || room.offline || room.ended) return;
   // A link opens one meeting. The notice in the series' log leads its holder to the others.
   const logs = scope === 'series' && room.invite.series ? [room.invite, room.invite.series] : [room.invite];
-  const stop = pool.use([...room.invite.relays, ...relays], ({ client }) => {
-    for (const keys of logs.map(relayKeysOf).filter(({ canWrite }) => canWrite)) {
-      const notice = writeRecord(keys, { type: 'relays', relays, revision });
-      post({ client, keys, device }, [notice]).catch(console.warn);
-    }
-    return () => {};
-  });
+  const stop = pool.use(
+    [...knownRelays(room).filter((address) => address !== routes.own), ...relays],
+    ({ client }) => {
+      for (const keys of logs.map(relayKeysOf).filter(({ canWrite }) => canWrite)) {
+        const notice = writeRecord(keys, { type: 'relays', relays, revision });
+        post({ client, keys, device }, [notice]).catch(console.warn);
+      }
+      return () => {};
+    },
+  );
   setTimeout(stop, ANNOUNCE_MS);
 }
 
@@ -101,7 +112,7 @@ export async function moveRelays(
   const moves = [setRelays(hub, invite.meeting, relays, now, 'series')];
   for (const [id, { room }] of memories) {
     if (id === invite.meeting || !invite.series || !isInSeries(room, invite.series)) continue;
-    const own = room.invite.relays.filter((relay) => !invite.relays.includes(relay));
+    const own = fixedRelays(room.invite).filter((relay) => !invite.relays.includes(relay));
     moves.push(setRelays(hub, id, [...new Set([...relays, ...own])].slice(0, MAX_RELAYS), now));
   }
   await Promise.all(moves);

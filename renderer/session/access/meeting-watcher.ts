@@ -23,6 +23,8 @@ export interface MeetingWatcher {
 
 export interface Job {
   readonly relays: readonly string[];
+  /** The meeting or series on whose stand-ins the job runs too. */
+  readonly scope?: string;
   /** When this changes, the job's watchers look again. */
   readonly revision: string;
   watch(relay: OnlineRelay): MeetingWatcher;

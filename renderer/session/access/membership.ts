@@ -9,7 +9,7 @@ import { type Grant, isLaterMove, type Move } from '../../sync/relay/payloads.ts
 import { type Member, mergeMembers, writeMemberRecord } from '../../sync/relay/records.ts';
 import type { RoomEnd, RoomLog } from '../../sync/relay/room-log.ts';
 import { endOf } from '../../sync/relay/room-log.ts';
-import { isFinal, membersAfter } from '../../sync/relay/rotation-policy.ts';
+import { isFinal } from '../../sync/relay/rotation-policy.ts';
 import { hasSeriesOwner } from '../../sync/relay/series-entry.ts';
 import { cleanName } from '../identity.ts';
 import { sameInvite, unsentIn } from '../library/rooms/room-memory.ts';
@@ -19,6 +19,7 @@ import type { Room } from '../sync-types.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import { addSuccessor } from './lost-keys.ts';
 import { withLatestKeys } from './personal/follow-loss.ts';
+import { afterRotation } from './stand-ins/stand-in-list.ts';
 import { withRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
@@ -81,7 +82,8 @@ export function followMembership(
       }
       unlisted = unlisted.filter(({ key }) => !joined.some((member) => member.key === key));
       const own = joined.findLast(({ key, role }) => key === device.id && role === roleOf(invite));
-      registeredAs = own?.name ?? registeredAs;
+      // A device that the owner has listed confirms the new keys by listing itself: here, or in the series' log.
+      if (own && (own.hasKeys || invite.series)) registeredAs = own.name;
       listedUser = own?.user ?? listedUser;
       if (joined.length > 0)
         update(({ members = [] }) => ({ members: mergeMembers([...members, ...joined]), self: device.id }));
@@ -127,9 +129,13 @@ export async function applyRoomEnd(hub: SyncHub, { invite }: Room, found: RoomEn
         : { ended: 'expired' };
     const hasUnsendable = roleOf(end.next) === 'view' && (unsent > 0 || room.hasUnsendable);
     const [was, role] = [standingIn(room.invite), standingIn(end.next)];
+    const remaining = afterRotation(room, end.rotation);
+    const isOnTheWay =
+      room.nextAccess && roleOf(end.next) === 'edit' && !sameInvite(room.nextAccess, end.next);
     return {
-      invite: withAccess(room.invite, end.next),
-      members: membersAfter(end.rotation, room.members ?? []),
+      ...remaining,
+      invite: withAccess(remaining.invite, end.next),
+      nextAccess: isOnTheWay ? room.nextAccess : undefined,
       seals: withRotation(room.seals, end.rotation),
       hasUnsendable: hasUnsendable || undefined,
       isSplit: undefined,

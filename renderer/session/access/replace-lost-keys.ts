@@ -12,7 +12,7 @@ import { appendAll } from '../../sync/relay/rotate-room.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import type { BackgroundContext } from './background-pass.ts';
-import { storeChange } from './stored-changes.ts';
+import { planChange, storeChange } from './stored-changes.ts';
 
 export interface ExposedLink {
   /** The same on every device, and before and after the link's keys change. */
@@ -72,7 +72,8 @@ export async function replaceLostKeys(
     const self = { key: device.id, user: me().user, name: me().name, role: 'edit' } as const;
     // Derived, so that the owner's devices all make the same rotation.
     const seed = deriveKey(device.seed, `replacement/${id}`);
-    if (!(await storeChange(library.settings, { invite, self, seed }))) throw new RelayError('stale-policy');
+    if (!(await storeChange(library.settings, planChange({ invite, self, seed }))))
+      throw new RelayError('stale-policy');
     await library.settings.update('secret:replacements', (kept) => [
       ...kept.map((each) =>
         each.title === title && each.names.join() === names.join() ? { ...each, names: [] } : each,

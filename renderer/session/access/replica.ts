@@ -23,6 +23,7 @@ import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
 import { deliverRotations } from './deliver-rotations.ts';
 import { applyRoomEnd, followMembership } from './membership.ts';
 import { keepCopies, savedElsewhere } from './receipts.ts';
+import { isRetired, retireRoom } from './stand-ins/retire-keys.ts';
 import { pendingRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
@@ -66,7 +67,17 @@ export async function openReplica(
   const checkpoint = coverage && kept;
   const cursor = checkpoint?.cursor ?? null;
 
-  const log = openRoomLog({ client: relay.client, keys, device, rotation: pendingRotation(room) }, cursor);
+  if (!cursor) deliverRotations(hub, relay.client, room);
+  const log = openRoomLog(
+    {
+      client: relay.client,
+      keys,
+      device,
+      rotation: pendingRotation(room),
+      isRetired: () => isRetired(hub, room),
+    },
+    cursor,
+  );
   const reader = readLog(doc, log, {
     cursor,
     coverage: coverage ?? createCoverage(),
@@ -132,7 +143,6 @@ export async function openReplica(
       await save();
   }
 
-  if (!cursor) deliverRotations(hub, relay.client, room);
   log.listen({
     onReset: () => {
       through = -1;
@@ -143,7 +153,7 @@ export async function openReplica(
       refusal = null;
       if (session && writer && !isOtherDisk) log.send({ type: 'receiptRequest' });
       membership.register(me());
-      if (room.logRelay !== relay.address)
+      if (room.logRelay !== relay.address && room.invite.relays.includes(relay.address))
         updateRoom(library, room.invite, () => ({ logRelay: relay.address })).catch(console.warn);
     },
     onEphemeral: (message, peer) => {
@@ -157,6 +167,7 @@ export async function openReplica(
     onInterrupted: (reason) => {
       refusal = reason;
     },
+    onRotated: (rotation) => retireRoom(hub, room, rotation),
     onEnd: (end) =>
       void Promise.resolve(stored.whenDurable())
         .then(() => applyRoomEnd(hub, room, end))

@@ -4,7 +4,7 @@
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { hexToBytes } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import type { RoomAccess } from '../../../shared/invite/invite.ts';
+import type { Invite, RoomAccess } from '../../../shared/invite/invite.ts';
 import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import { signHandover } from '../../sync/relay/handover.ts';
 import { keysOf, ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
@@ -26,6 +26,7 @@ import type { Successors } from './lost-keys.ts';
 import { deleteFromRelays } from './manage-access.ts';
 import { replaceSeries, roomOf } from './series-keys.ts';
 import { readSeriesMembers } from './series-members.ts';
+import { retireRoom } from './stand-ins/retire-keys.ts';
 import { coversInvite, nextSecret, type StoredChange } from './stored-changes.ts';
 import { rotationsOf } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
@@ -37,7 +38,7 @@ import type { SyncHub } from './sync-hub.ts';
 export async function rotateKeys(hub: SyncHub, change: StoredChange, onProgress: OnProgress): Promise<void> {
   const { library, device } = hub;
   const { invite, self, owner, roles = {} } = change;
-  const client = clientOf(hub, invite.relays);
+  const client = clientOf(hub, invite);
   const always = owner ? [self, { ...owner, role: 'edit' as const }] : [self];
   const plan = { client, device, roles, always, successors: await successorsFor(hub) };
   const nextOf = (meeting?: MeetingId): RoomAccess => ({
@@ -71,11 +72,14 @@ export async function rotateKeys(hub: SyncHub, change: StoredChange, onProgress:
     await finalise(room?.seals);
     const moved = await rotateRoom(access, {
       ...plan,
-      client: room ? clientOf(hub, [...room.invite.relays, ...invite.relays]) : client,
+      client: room
+        ? clientOf(hub, { ...room.invite, relays: [...room.invite.relays, ...invite.relays] })
+        : client,
       next,
       known: room?.members ?? [],
       carry: room && !room.offline && here.has(meeting) ? undefined : copyContent,
     });
+    if (moved && room) retireRoom(hub, room, moved.policy);
     return moved && { ...entry, access: next };
   }
 
@@ -117,7 +121,8 @@ export async function rotateKeys(hub: SyncHub, change: StoredChange, onProgress:
       const done = readSeriesEntries(next, entries).filter(({ meeting, access }) =>
         equalBytes(access.secret, nextSecret(change, meeting)),
       );
-      for (const entry of done) rotated.set(entry.meeting, entry);
+      // Any editor may list derived keys, so such an entry does not show that the old room is closed.
+      for (const entry of change.derivesKeys ? [] : done) rotated.set(entry.meeting, entry);
       const isListed = new Set(done.map(({ meeting }) => meeting));
       return rotateMeetings(listed, async (entry) => {
         if (!end && !isListed.has(entry.meeting)) await appendAll(log, [writeSeriesEntry(next, entry)]);
@@ -154,10 +159,12 @@ async function successorsFor({ library, device }: SyncHub): Promise<Successors> 
 
 function carriedLog(
   old: OldRoom,
-  { invite, stopsSharing }: StoredChange,
+  { invite, stopsSharing, derivesKeys }: StoredChange,
   rotated: ReadonlyMap<MeetingId, SeriesEntry>,
 ): SeriesLog {
   const log = addToSeriesLog(emptySeriesLog(), old.access, old.entries);
+  // On a stand-in that has never had a meeting's old room, nothing would tell a newcomer that it is closed.
+  if (derivesKeys) log.listed.clear();
   for (const [meeting, entry] of rotated) log.listed.set(meeting, [entry]);
   if (stopsSharing) {
     log.listed.delete(invite.meeting);
@@ -166,8 +173,8 @@ function carriedLog(
   return log;
 }
 
-function clientOf({ pool }: SyncHub, relays: readonly string[]): RelayClient {
-  const [relay] = pool.online(relays);
+function clientOf({ routes }: SyncHub, invite: Invite): RelayClient {
+  const [relay] = routes.online(invite);
   if (!relay) throw new RelayError('offline');
   return relay.client;
 }

@@ -9,6 +9,7 @@ import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import { readSeriesMembers, seriesMembersKey } from './series-members.ts';
+import { retireWithSeries } from './stand-ins/retire-keys.ts';
 import { withRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
@@ -21,10 +22,11 @@ export function isInSeries(room: Room | null | undefined, series: RoomAccess): r
 
 /** Gives the meetings of a series its new keys, or none, and forgets which entries of the old log were taken. */
 export async function replaceSeries(
-  { library }: SyncHub,
+  hub: SyncHub,
   old: RoomAccess,
   moved: { readonly next: RoomAccess; readonly rotation: Policy } | null,
 ): Promise<void> {
+  const { library } = hub;
   if (moved) {
     const members = membersAfter(moved.rotation, await readSeriesMembers(library.settings, old));
     await library.settings.update(seriesMembersKey(moved.next), (kept) =>
@@ -36,7 +38,8 @@ export async function replaceSeries(
     const facts = moved
       ? { seriesSeals: withRotation(room.seriesSeals, moved.rotation) }
       : ({ lostSeries: true } as const);
-    return { room: { ...room, invite: withSeries(room.invite, moved?.next), ...facts } };
+    const kept = { ...room, ...(moved && retireWithSeries(hub, room, moved.next, moved.rotation)) };
+    return { room: { ...kept, invite: withSeries(kept.invite, moved?.next), ...facts } };
   };
   const covered = [...(await readMemories(library))].filter(([, { room }]) => isInSeries(room, old));
   await library.together(() => Promise.all(covered.map(([id]) => updateMemory(library, id, replace))));

@@ -10,6 +10,7 @@ import type { Secrets } from './access-jobs.ts';
 import type { BackgroundSync } from './background-sync.ts';
 import type { RelayService } from './relay-service.ts';
 import { canExtendSeries } from './series-link.ts';
+import type { StandIns } from './stand-ins/stand-ins.ts';
 
 export function startBackgroundSync(
   { library, host, now }: Pick<Services, 'library' | 'host' | 'now'>,
@@ -21,12 +22,16 @@ export function startBackgroundSync(
   let deleted: readonly SharedMeeting[] = [];
   let secrets: Secrets = new Map();
   let background: BackgroundSync | null = null;
+  let standIns: StandIns | null = null;
   let loading: Promise<void> | null = null;
   let retryNow = (): void => {};
   let warns = false;
 
   async function load(): Promise<void> {
     const [hub, { createBackgroundSync }] = await Promise.all([relays.hub(), import('./background-sync.ts')]);
+    standIns =
+      host.lan && (await import('./stand-ins/stand-ins.ts')).startStandIns({ hub, me, now }, host.lan);
+    if (standIns) off.add(standIns.stop);
     background = createBackgroundSync({ hub, me, now });
     retryNow = hub.pool.retryNow;
   }
@@ -37,7 +42,9 @@ export function startBackgroundSync(
       warns = !warns;
       host.setUnsent(warns);
     }
-    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)), secrets, deleted);
+    const open = new Set(relays.claimed.getState().map(({ id }) => id));
+    standIns?.update(meetings, open);
+    background?.update(meetings, open, secrets, deleted);
     if (loading || (secrets.size === 0 && !meetings.some(({ room }) => room))) return;
     loading = load().then(update, (error: unknown) => {
       console.warn('Background sync could not start', error);

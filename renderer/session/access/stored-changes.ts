@@ -4,14 +4,23 @@ import { equalBytes } from '@noble/ciphers/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
 import { deriveKey } from '../../../shared/invite/room-keys.ts';
+import { usesStandIns } from '../../../shared/invite/stand-in.ts';
 import type { SettingValue } from '../../../shared/settings/settings.ts';
 import type { Settings } from '../../storage/settings.ts';
+import { withRekeyMark } from '../../sync/relay/series-entry.ts';
 
 export type StoredChange = SettingValue<'secret:access-changes'>[number];
 
 /** Without `meeting`, of the series. */
-export function nextSecret({ seed }: StoredChange, meeting?: MeetingId): Uint8Array {
-  return deriveKey(seed, meeting ? `meeting/${meeting}` : 'series');
+export function nextSecret({ seed, derivesKeys }: StoredChange, meeting?: MeetingId): Uint8Array {
+  const series = derivesKeys ? withRekeyMark(deriveKey(seed, 'series')) : deriveKey(seed, 'series');
+  return meeting ? deriveKey(derivesKeys ? series : seed, `meeting/${meeting}`) : series;
+}
+
+/** The change as it is stored. A meeting whose sharing stops must not follow its series to new keys. */
+export function planChange(change: StoredChange): StoredChange {
+  const { invite, stopsSharing } = change;
+  return invite.series && usesStandIns(invite) && !stopsSharing ? { ...change, derivesKeys: true } : change;
 }
 
 export function coversInvite(change: StoredChange, { meeting, series }: Invite): boolean {

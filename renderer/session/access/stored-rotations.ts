@@ -16,7 +16,11 @@ export function pendingRotation({ invite, seals }: Room): Policy | undefined {
 }
 
 export function withRotation(seals: Room['seals'], rotation: Policy): readonly string[] {
-  return [...new Set([...(seals ?? []), toBase64Url(encode(POLICY, rotation))])].slice(-MAX_ROTATIONS);
+  return [...new Set([...(seals ?? []), rotationText(rotation)])].slice(-MAX_ROTATIONS);
+}
+
+export function rotationText(rotation: Policy): string {
+  return toBase64Url(encode(POLICY, rotation));
 }
 
 export function rotationsOf(seals: Room['seals'] = []): readonly Policy[] {

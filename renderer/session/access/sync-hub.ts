@@ -11,10 +11,12 @@ import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
 import { type GuestWatch, watchGuests } from './guest-watch.ts';
+import { createRoutes, type Routes } from './stand-ins/routes.ts';
 
 export interface SyncHub {
   readonly library: Library;
   readonly pool: RelayPool;
+  readonly routes: Routes;
   readonly guests: GuestWatch;
   /** As it was at the start. Linking and a lost device change it, so sign with that of `inRoom`. */
   readonly device: DeviceKey;
@@ -35,9 +37,11 @@ export async function createSyncHub(
     signers.set(each, signers.get(each) ?? createDeviceKey(hexToBytes(each)));
     return signers.get(each) as DeviceKey;
   };
+  const pool = createRelayPool(openSocket, (address) => host.allowRelays([address]));
   const hub: SyncHub = {
     library,
-    pool: createRelayPool(openSocket, (address) => host.allowRelays([address])),
+    pool,
+    routes: createRoutes(pool),
     guests: watchGuests(host.lan),
     device: signerOf(seed),
     inRoom: async (room) => {

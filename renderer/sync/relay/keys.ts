@@ -59,6 +59,13 @@ function derive(access: RoomAccess): RelayKeys {
   };
 }
 
+/** The keys of a meeting's roster: a second room with the same writers and readers. Listing the readers twice changes its id. */
+export function rosterKeysOf(access: RoomAccess): RelayKeys {
+  const keys = relayKeysOf(access);
+  const policy = initialPolicy({ ...keys.policy, readers: [...keys.policy.readers, ...keys.policy.readers] });
+  return { ...keys, policy, room: roomIdOf(policy), contentKey: deriveKey(keys.contentKey, 'roster') };
+}
+
 export function keysOf(device: DeviceKey): readonly DeviceKey[] {
   return [device, ...(device.lost ?? [])];
 }

@@ -4,6 +4,7 @@ import { MAX_ACCESS_BYTES } from '../../../shared/invite/access-code.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { isRelayAddress, MAX_RELAY_LENGTH } from '../../../shared/invite/relay-address.ts';
 import {
+  bool,
   bytes,
   type Codec,
   type Decoded,
@@ -14,6 +15,7 @@ import {
   uint,
   union,
 } from '../../../shared/relay/codec.ts';
+import { POLICY } from '../../../shared/relay/messages.ts';
 import { MAX_POLICY_KEYS, MAX_RECORD_BYTES } from '../../../shared/relay/protocol.ts';
 import { CIPHER_OVERHEAD } from './cipher.ts';
 
@@ -32,6 +34,11 @@ const update = bytes(0, MAX_RECORD_BYTES);
 const encryptedAccess = bytes(0, MAX_ACCESS_BYTES + CIPHER_OVERHEAD);
 
 export const MAX_RANKS = 100_000;
+export const MAX_STAND_INS = 20;
+/** A meeting and its series keep 20 rotation policies each. */
+export const MAX_LISTED_ROTATIONS = 40;
+
+export const MEMBER = struct({ key: bytes(32), user: id, name, role: oneOf(['edit', 'view']) });
 
 /** The body of an `update` or `snapshot` record. Only editors can sign one. */
 export const PAYLOAD = union({
@@ -59,10 +66,17 @@ export const PAYLOAD = union({
   split: {},
   /** In the log of a series: a former owner's key, and its signature on the one that followed it. */
   handover: { key: bytes(32), next: bytes(32), signature: bytes(64) },
+  /** In a roster, or in the log of a series: members who joined on another relay. */
+  members: { members: list(struct({ member: MEMBER, hasKeys: bool }), MAX_POLICY_KEYS) },
+  /** In a roster: where editors' desktop apps serve the meeting. */
+  standIns: {
+    standIns: list(struct({ key: identifier(64), address: text(MAX_RELAY_LENGTH) }), MAX_STAND_INS),
+  },
+  /** In a roster: the policies that closed earlier rooms of the meeting and of its series. */
+  rotations: { rotations: list(POLICY, MAX_LISTED_ROTATIONS) },
 });
 export type Payload = Decoded<typeof PAYLOAD>;
 
-export const MEMBER = struct({ key: bytes(32), user: id, name, role: oneOf(['edit', 'view']) });
 /** The body of a `member` record. */
 export const SIGNED_MEMBER = struct({ member: MEMBER, signature: bytes(64) });
 
@@ -100,6 +114,8 @@ export const EPHEMERAL = union({
   /** What a device that has the meeting closed has on its disk: the log this far, and these attachments. */
   receipt: { device: id, savedSeq: uint, hashes: list(bytes(32), MAX_ANNOUNCED_FILES) },
   receiptRequest: {},
+  /** In a roster: this device uses this relay. `replaces` is its stand-in if nobody here needs that too, or else ''. */
+  present: { device: id, replaces: text(MAX_RELAY_LENGTH) },
 });
 export type Ephemeral = Decoded<typeof EPHEMERAL>;
 

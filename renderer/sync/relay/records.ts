@@ -26,6 +26,8 @@ export interface Member {
   readonly user: string;
   readonly name: string;
   readonly role: MemberRole;
+  /** False from a key rotation on, and true once the device has listed itself under the present keys. */
+  readonly hasKeys?: boolean | undefined;
 }
 
 export type LogEntry = { readonly kind: RecordKind } & (
@@ -112,7 +114,7 @@ function readMember(keys: RelayKeys, author: Uint8Array, plain: Uint8Array): Mem
   if (member.role === 'edit' && roleOf(keys.policy, author) !== 'writer') return null;
   const signer = equalBytes(author, keys.policy.owner) ? author : member.key;
   if (!ed25519.verify(signature, memberStatement(keys, member), signer, { zip215: false })) return null;
-  return { ...member, key: bytesToHex(member.key) };
+  return { ...member, key: bytesToHex(member.key), ...(equalBytes(signer, member.key) && { hasKeys: true }) };
 }
 
 function memberStatement({ room }: RelayKeys, member: Decoded<typeof MEMBER>): Uint8Array {
@@ -122,8 +124,11 @@ function memberStatement({ room }: RelayKeys, member: Decoded<typeof MEMBER>): U
 /** The latest name counts. An editor stays one, so that replaying an older record demotes nobody. */
 export function mergeMembers(members: readonly Member[]): readonly Member[] {
   const byKey = new Map<string, Member>();
-  for (const member of members)
-    byKey.set(member.key, byKey.get(member.key)?.role === 'edit' ? { ...member, role: 'edit' } : member);
+  for (const member of members) {
+    const known = byKey.get(member.key);
+    const role = known?.role === 'edit' ? 'edit' : member.role;
+    byKey.set(member.key, { ...known, ...member, role, ...(known?.hasKeys && { hasKeys: true }) });
+  }
   return [...byKey.values()];
 }
 

@@ -40,6 +40,8 @@ export interface RelayTransportOptions {
   readonly awareness: Awareness;
   /** Someone depends on the relay for our presence, so changes do not wait for the next heartbeat. */
   readonly isUrgent: () => boolean;
+  /** The relay is this computer's own stand-in, and nobody is known to use it. It then counts as no connection. */
+  readonly isUnvisited?: () => boolean;
 }
 
 type Heartbeat = Extract<Ephemeral, { type: 'heartbeat' }>;
@@ -60,7 +62,7 @@ const MAX_PEERS = 500;
 
 export function createRelayTransport(
   replica: Replica,
-  { hello, awareness, isUrgent }: RelayTransportOptions,
+  { hello, awareness, isUrgent, isUnvisited }: RelayTransportOptions,
 ): Transport & { readonly dispose: Dispose } {
   const { log } = replica;
   /** By the relay's connection id. */
@@ -76,6 +78,10 @@ export function createRelayTransport(
 
   function interval(): number {
     return HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small'];
+  }
+
+  function isUnused(): boolean {
+    return peers.size === 0 && isUnvisited?.() === true;
   }
 
   function describe({ hello, lastHeard, savedSeq, state, activeAt, files }: Subscriber): RemotePeer {
@@ -104,13 +110,13 @@ export function createRelayTransport(
     // Others need time to answer the first heartbeat. A newcomer who seemed alone would impose its own clock on them.
     const members = peers.size > 0 || performance.now() - liveAt > OVERDUE_MS ? peers.size + 1 : null;
     return {
-      relays: log.live ? [{ url: replica.address, state: 'up', members }] : [],
+      relays: log.live && !isUnused() ? [{ url: replica.address, state: 'up', members }] : [],
       peers: others,
       dropped: [],
       unsent: sent !== null && isElsewhere ? 0 : 1,
       digest: '',
-      forwarded: log.live,
-      problem: replica.problem(),
+      forwarded: log.live && !isUnused(),
+      problem: isUnused() ? null : replica.problem(),
     };
   }
 
@@ -173,6 +179,7 @@ export function createRelayTransport(
 
   const timer = setInterval(() => {
     for (const [id, { lastHeard }] of peers) if (performance.now() - lastHeard > GONE_MS) peers.delete(id);
+    if (isUnused() && state.getState().relays.length === 0) return;
     sendIfDue();
     state.setState(read());
   }, TICK_MS);

@@ -60,6 +60,12 @@ export async function deliverPolicy(client: RelayClient, signer: Signer, policy:
   if (refusal && refusal !== 'deleted') throw new RelayError(refusal);
 }
 
+/** Like `deliverPolicy`, for a signer whom the policy need not list. Resolves with whether the relay has the room closed. */
+export async function offerPolicy(client: RelayClient, signer: Signer, policy: Policy): Promise<boolean> {
+  const { refusal } = await visit(client, signer, roomIdOf(policy), policy);
+  return !refusal || refusal === 'deleted' || refusal === 'forbidden';
+}
+
 /** `null` for a room that the relay does not know. Any key is told the policy. */
 export async function readPolicy(client: RelayClient, signer: Signer, room: RoomId): Promise<Policy | null> {
   const { newer, refusal } = await visit(client, signer, room, null);

@@ -1,5 +1,6 @@
 // A subscription to a room that delivers only verified, decrypted entries, in order, up to the room's end.
 
+import { fail } from '../../../shared/base/result.ts';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import type { RelayClient, Reply, Subscription } from '../../../shared/relay/client-types.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
@@ -16,6 +17,8 @@ export interface RoomTarget {
   readonly device: DeviceKey;
   /** The room's verified rotation, if a peer has already passed it on. */
   readonly rotation?: Policy | undefined;
+  /** The keys are known to be outdated, whatever this relay says. The log is then only read. */
+  readonly isRetired?: () => boolean;
 }
 
 export type RoomEnd =
@@ -70,7 +73,10 @@ export function endOf(rotation: Policy, device: DeviceKey): RoomEnd {
   return { kind: 'excluded', rotation };
 }
 
-export function openRoomLog({ client, keys, device, rotation }: RoomTarget, from: Cursor | null): RoomLog {
+export function openRoomLog(
+  { client, keys, device, rotation, isRetired }: RoomTarget,
+  from: Cursor | null,
+): RoomLog {
   const listeners = new Set<RoomListener>();
   let queue: Promise<void> = Promise.resolve();
   let cursor = from;
@@ -169,19 +175,22 @@ export function openRoomLog({ client, keys, device, rotation }: RoomTarget, from
   return {
     keys,
     get live() {
-      return live && subscription.live;
+      return live && subscription.live && !isRetired?.();
     },
     get requests() {
       return subscription;
     },
     listen: (listener) => void listeners.add(listener),
     append: async (record) => {
+      if (isRetired?.()) return fail('offline');
       const reply = await subscription.append(record);
       await queue;
       return reply;
     },
-    send: (message, to) =>
-      subscription.sendEphemeral(encrypt(keys.contentKey, 'ephemeral', encode(EPHEMERAL, message)), to),
+    send: (message, to) => {
+      if (!isRetired?.())
+        subscription.sendEphemeral(encrypt(keys.contentKey, 'ephemeral', encode(EPHEMERAL, message)), to);
+    },
     readHistory: () => {
       if (history) return;
       history = true;

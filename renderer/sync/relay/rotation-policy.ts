@@ -40,12 +40,15 @@ export function isFinal({ version }: Policy): boolean {
 }
 
 /** Those of `members` who got the next room's keys, each in the role that they got. */
-export function membersAfter({ data, readers }: Policy, members: readonly Member[]): readonly Member[] {
+export function membersAfter<T extends Pick<Member, 'key'>>(
+  { data, readers }: Policy,
+  members: readonly T[],
+): readonly (T & Pick<Member, 'role' | 'hasKeys'>)[] {
   const envelopes = decode(ROTATION, data)?.envelopes ?? [];
   const byKey = new Map(readers.map((key, at) => [bytesToHex(key), envelopes[at]]));
   return members.flatMap((member) => {
     const envelope = byKey.get(member.key);
-    return envelope ? { ...member, role: roleOfEnvelope(envelope) } : [];
+    return envelope ? { ...member, role: roleOfEnvelope(envelope), hasKeys: false } : [];
   });
 }
 

@@ -1,6 +1,7 @@
 // A meeting in the log of its series. Viewers of the series can read its view keys, editors also its edit secret.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
+import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { decodeAccess, encodeAccess } from '../../../shared/invite/access-code.ts';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
@@ -40,4 +41,15 @@ export function hasSeriesOwner(series: RoomAccess, { owner }: RoomAccess): boole
 /** Deterministic, so that two editors who add the same meeting at the same moment share one room. */
 export function accessForMeeting(series: RoomAccess, meeting: MeetingId): RoomAccess {
   return { secret: deriveKey(series.secret, `meeting/${meeting}`), owner: relayKeysOf(series).policy.owner };
+}
+
+const REKEY_MARK = utf8ToBytes('rekey');
+
+/** Marks the new secret of a series as the one from which the new secrets of all its meetings derive. */
+export function withRekeyMark(secret: Uint8Array): Uint8Array {
+  return concatBytes(secret.subarray(REKEY_MARK.length), REKEY_MARK);
+}
+
+export function hasRekeyMark({ secret }: RoomAccess): boolean {
+  return equalBytes(secret.subarray(-REKEY_MARK.length), REKEY_MARK);
 }

@@ -46,6 +46,7 @@ export const FROM_CLIENT: OneOfEach<ClientMessage> = {
   listBlobs: { type: 'listBlobs', channel, request, prefix: 'a' },
   deleteBlobs: { type: 'deleteBlobs', channel, request, prefix: 'a', signature },
   setAlert: { type: 'setAlert', alert: true },
+  keepOnly: { type: 'keepOnly', rooms: ['r'.repeat(22)] },
 };
 
 export const FROM_SERVER: OneOfEach<ServerMessage> = {

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../../shared/invite/invite.ts';
+import { servedAt, withSender } from '../../../../shared/invite/stand-in.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from '../../../platform/invite-address.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
@@ -47,7 +48,8 @@ export function InvitePart(props: {
         (error: unknown) => setFailure(failureWords(error)),
       );
   };
-  const link = invite ? addressOfInvite(invite, own) : '';
+  const sender = servedAt(room.invite, hosted?.peer);
+  const link = invite ? addressOfInvite(withSender(invite, sender), own) : '';
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [copied, setCopied] = useState<string | null>(null);
   const [refused, setRefused] = useState(false);
@@ -87,7 +89,7 @@ export function InvitePart(props: {
         </p>
       )}
       <div aria-live="polite" className={styles.wayText}>
-        {linkReach(room.invite, own, hosted).map((line) => (
+        {linkReach(withSender(room.invite, sender), own, hosted).map((line) => (
           <p key={line}>{line}</p>
         ))}
       </div>

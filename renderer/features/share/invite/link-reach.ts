@@ -5,13 +5,13 @@ import type { Invite } from '../../../../shared/invite/invite.ts';
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { isOnlyLocal, type OwnPage, pageOfInvite } from '../../../platform/invite-address.ts';
-import { ownPeerProblem } from '../../../platform/peer-problem.ts';
+import { isOwnRelay, ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { isLoopback, isOnLocalNetwork, relayName } from '../../../platform/relay-places.ts';
 
 type Reach = 'networkHere' | 'network' | 'internetHere' | 'internet' | 'server';
 
 function reachOf(relay: string, hosted: LanState | null): Reach {
-  if (isPeerAddress(relay)) return relay === hosted?.peer?.address ? 'internetHere' : 'internet';
+  if (isPeerAddress(relay)) return isOwnRelay(relay, hosted) ? 'internetHere' : 'internet';
   if (hosted?.addresses.some((address) => address.relay === relay)) return 'networkHere';
   return isOnLocalNetwork(relay) ? 'network' : 'server';
 }

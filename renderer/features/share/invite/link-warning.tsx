@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { fixedRelays } from '../../../../shared/invite/stand-in.ts';
 import { ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
 import { useSyncStatus } from '../../../session/meeting/meeting-context.tsx';
@@ -41,7 +42,7 @@ function useIsInMemory(relays: readonly string[]): boolean {
     return whenSettled(
       service.hub(),
       ({ pool }) => {
-        const online = pool.online(relays);
+        const online = pool.online(fixedRelays({ relays }));
         setInMemory(online.length > 0 && online.every(({ info }) => !info.durable));
       },
       console.warn,

@@ -18,6 +18,8 @@ export interface PersonWithAccess {
   readonly devices: readonly Member[];
   /** They have single meetings of a shared series, and not the series. */
   readonly isGuest: boolean;
+  /** One of their devices is not known to have heard of the last change of access. */
+  readonly isUnconfirmed: boolean;
 }
 
 export interface MemberLists {
@@ -56,6 +58,9 @@ export function peopleWithAccess(lists: MemberLists): readonly PersonWithAccess[
     names: [...devices.map(({ name }) => name), listedNames.get(id) ?? given],
     role: id === 'owner' ? id : devices.some(({ role }) => role === 'edit') ? 'edit' : 'view',
     devices,
+    isUnconfirmed: devices.some(
+      (device) => (series?.find(({ key }) => key === device.key) ?? device).hasKeys === false,
+    ),
     isGuest: series !== null && !devices.some(({ key }) => series.some((member) => member.key === key)),
   }));
 }

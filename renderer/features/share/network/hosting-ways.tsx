@@ -2,11 +2,14 @@
 
 import { Globe, Network } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { servedAt } from '../../../../shared/invite/stand-in.ts';
 import type { LanHost } from '../../../platform/host.ts';
 import { ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { relayName } from '../../../platform/relay-places.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
+import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
@@ -53,7 +56,9 @@ function LanWay({ relays, onAdd }: HostingProps): ReactNode {
 
 function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
   const { state, busy, problem, change } = useLan();
-  const shared = relays.includes(state?.peer?.address ?? '');
+  const invite = useStore(useSync().room, ({ room }) => room?.invite);
+  const shared =
+    relays.includes(state?.peer?.address ?? '') || Boolean(invite && servedAt(invite, state?.peer));
   const share = async (lan: LanHost): Promise<void> => {
     const { peer } = await lan.setPeerMode('host');
     if (peer?.address) await onAdd([peer.address]);
@@ -85,6 +90,7 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
           action={{ label: t('share.hosting.internetConfirm'), onPress: connect }}
         >
           <p>{t('desktop.peerNotice')}</p>
+          <p>{t('desktop.standIn.notice')}</p>
         </Dialog>
       )}
     </Way>

@@ -3,6 +3,7 @@
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { MAX_RELAYS } from '../../../../shared/invite/invite-code.ts';
+import { fixedRelays } from '../../../../shared/invite/stand-in.ts';
 import type { SettingValue } from '../../../../shared/settings/settings.ts';
 import type { Settings } from '../../../storage/settings.ts';
 import type { Room } from '../../sync-types.ts';
@@ -29,8 +30,8 @@ export function personalRelays(
   personal: Pick<Personal, 'relays'> | null,
   rooms: readonly (Room | null)[],
 ): readonly string[] {
-  const owned = rooms.filter(isOwned).flatMap(({ invite }) => invite.relays);
+  const owned = rooms.filter(isOwned).flatMap(({ invite }) => fixedRelays(invite));
   const all = [...(personal?.relays ?? []), ...owned.sort()];
-  const joined = rooms.find((room) => room && !room.ended)?.invite.relays ?? [];
+  const joined = fixedRelays(rooms.find((room) => room && !room.ended)?.invite ?? { relays: [] });
   return [...new Set(all.length > 0 ? all : joined)].slice(0, MAX_RELAYS);
 }

@@ -2,6 +2,7 @@
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Invite, RoomAccess } from '../../../../shared/invite/invite.ts';
+import { usesStandIns } from '../../../../shared/invite/stand-in.ts';
 import { readSetting } from '../../../../shared/settings/settings.ts';
 import { MAX_PEOPLE, type RoomMemory } from '../../../../shared/settings/sharing.ts';
 import type { Room } from '../../sync-types.ts';
@@ -54,6 +55,13 @@ export function isOwner({ invite, self }: Room): boolean {
 /** Whether direct links need a relay's confirmation (key-check.ts). Version 1 invites must also work without one. */
 export function requiresKeyCheck({ invite, logRelay }: Room): boolean {
   return invite.owner !== undefined && invite.relays.some((relay) => relay === logRelay);
+}
+
+/** The invite's relays, and the stand-ins that the meeting may use. */
+export function knownRelays({ invite, standIns = [] }: Room): readonly string[] {
+  return [
+    ...new Set([...invite.relays, ...(usesStandIns(invite) ? standIns : []).map(({ address }) => address)]),
+  ];
 }
 
 export function unsentIn(memory: RoomMemory): number {

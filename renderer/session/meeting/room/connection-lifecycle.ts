@@ -206,6 +206,7 @@ function sameConnection(a: Room, b: Room | null): boolean {
     b !== null &&
     sameInvite(a.invite, b.invite) &&
     sameRelays(a.invite, b.invite) &&
+    !a.nextAccess === !b.nextAccess &&
     a.seals?.at(-1) === b.seals?.at(-1)
   );
 }

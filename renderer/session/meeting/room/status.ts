@@ -6,7 +6,7 @@ import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { type PeerProblem, peerProblem } from '../../../platform/peer-problem.ts';
 import { isSameHost, relayKind } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
-import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
+import { knownRelays, requiresKeyCheck } from '../../library/rooms/room-memory.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../../sync-types.ts';
 
 export interface StatusFacts {
@@ -191,7 +191,7 @@ function relayUp(mesh: TransportState | null): boolean {
 function whyNobody(room: Room, { mesh, hosted = null, online, paused }: StatusFacts): PeerProblem | null {
   if (!mesh || paused || room.offline || room.ended) return null;
   const up = mesh.relays.filter(({ state }) => state === 'up').map(({ url }) => url);
-  return peerProblem(room.invite.relays, up, hosted, online);
+  return peerProblem(knownRelays(room), up, hosted, online);
 }
 
 function whoIsUnreachable(room: Room, { mesh, online, paused }: StatusFacts): SyncStatus['unreachable'] {

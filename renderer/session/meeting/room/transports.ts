@@ -34,19 +34,22 @@ export function openTransports(
   const { stored, room } = source;
   const { secret, relays, writeKey } = room.invite;
   const group = createTransportGroup();
-  const canLink = !writeKey && !pendingRotation(room) && (!hub || typeof RTCPeerConnection === 'function');
+  const canLink =
+    !writeKey &&
+    !pendingRotation(room) &&
+    !room.nextAccess &&
+    (!hub || typeof RTCPeerConnection === 'function');
   const mesh = canLink
     ? joinMesh({
         ...self,
         doc: stored.doc,
         whenDurable: stored.whenDurable,
         keys: deriveRoomKeys(secret),
-        relays,
+        relays: relays.filter((address) => address !== hub?.routes.own),
         beforeSignal: () => (hub && hasLog ? checkKeys(group.state, () => requiresKeyCheck(checked)) : null),
         onRotation,
       })
     : null;
-  const isUrgent = (): boolean => group.state.getState().peers.some(({ path }) => path === 'server');
   let hasLog = room.members !== undefined;
   let checked = room;
   let closing: Promise<unknown> = Promise.resolve();
@@ -63,13 +66,16 @@ export function openTransports(
     let detach: Dispose = () => {};
     let stopped = false;
     hasLog = true;
-    checked = { ...room, logRelay: relay.address };
+    if (relays.includes(relay.address)) checked = { ...room, logRelay: relay.address };
+    const isUnvisited = (): boolean => relay.address === via.routes.own && !via.routes.visited.has(stored.id);
+    const isUrgent = (): boolean =>
+      !isUnvisited() && group.state.getState().peers.some(({ path }) => path === 'server');
     openReplica(via, relay, {
       ...source,
       session: { id: self.hello.session, isUrgent },
     }).then((replica) => {
       if (stopped) return void replica.close();
-      const transport = createRelayTransport(replica, { ...self, isUrgent });
+      const transport = createRelayTransport(replica, { ...self, isUrgent, isUnvisited });
       const remove = group.add(transport);
       replica.log.listen({ onRotated: (rotation) => mesh?.leave(encode(POLICY, rotation)) });
       detach = () => {
@@ -85,7 +91,7 @@ export function openTransports(
   }
 
   if (mesh) group.add(mesh);
-  const stopRelays = hub?.pool.use(relays, (relay) => attach(hub, relay), true);
+  const stopRelays = hub?.routes.use(stored.id, relays, (relay) => attach(hub, relay), true);
   // Signaling that is back means that the relay is.
   mesh?.state.subscribe((next, before) => {
     if (next.relays.some(({ state }, at) => state === 'up' && before.relays[at]?.state !== 'up') && hasLog)

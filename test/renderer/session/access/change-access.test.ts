@@ -75,6 +75,7 @@ test('a meeting that the owner deleted, and nobody else has, opens for a newcome
   const old = await ana.open(await plan(ana, seriesId, '2030-01-08'));
   const file = await ana.attach(old, new File([new Uint8Array(300_000).fill(7)], 'plan.bin'));
   await eventually(() => old.sync.status.getState()).toMatchObject({
+    relayUp: true,
     unsent: 0,
     unsentFiles: 0,
   });

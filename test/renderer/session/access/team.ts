@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { type RelayOptions, startRelay } from '../../../../electron/relay/server.ts';
 import { openSqliteStore } from '../../../../electron/relay/store/sqlite.ts';
+import type { LanHost } from '../../../../renderer/platform/host.ts';
 import { createRelayService } from '../../../../renderer/session/access/relay-service.ts';
 import { startBackgroundSync } from '../../../../renderer/session/access/start-background.ts';
 import { createSyncHub } from '../../../../renderer/session/access/sync-hub.ts';
@@ -69,17 +70,23 @@ export async function startDevice(
   name: string,
   clock?: () => Instant,
   place = { ...newPlace(), name: newId() },
+  desktop?: { readonly lan: LanHost; dial(url: string): WebSocket },
 ) {
   let time = Date.UTC(2030, 0, 1);
   const now = clock ?? ((): Instant => ++time as Instant);
   const library = await openLibrary({ ...place, newId, now });
   const seen = { sockets: 0, warnsOnQuit: false };
-  const host = { ...testHost(), setUnsent: (warnsOnQuit: boolean) => Object.assign(seen, { warnsOnQuit }) };
+  const host = {
+    ...testHost(),
+    lan: desktop?.lan ?? null,
+    setUnsent: (warnsOnQuit: boolean) => Object.assign(seen, { warnsOnQuit }),
+  };
   const network = { isUp: true, sockets: [] as WebSocket[] };
   const hub = await createSyncHub(library, host, (url) => {
     if (!network.isUp) throw new Error('No network');
     seen.sockets += 1;
-    const socket = new WebSocket(url.replace(REMOTE, '127.0.0.1'));
+    const socket =
+      desktop && !url.includes(REMOTE) ? desktop.dial(url) : new WebSocket(url.replace(REMOTE, '127.0.0.1'));
     network.sockets.push(socket);
     return socket;
   });
