@@ -31,8 +31,10 @@ describe.each<[string, Codec<unknown>, unknown[]]>([
 });
 
 test('the encoding is frozen, because databases and installed apps depend on it', () => {
+  // An app sends `keepOnly` only to its own stand-in, which is of the same release.
+  const { keepOnly: _, ...released } = FROM_CLIENT;
   const all = [
-    ...Object.values(FROM_CLIENT).map((message) => encode(CLIENT_MESSAGE, message)),
+    ...Object.values(released).map((message) => encode(CLIENT_MESSAGE, message)),
     ...Object.values(FROM_SERVER).map((message) => encode(SERVER_MESSAGE, message)),
   ];
   expect(hash('sha256', Buffer.concat(all))).toMatchInlineSnapshot(
