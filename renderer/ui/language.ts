@@ -3,6 +3,7 @@ import { setDisplayLanguage } from '../../shared/domain/calendar/region.ts';
 import { isLanguage, type Language } from '../../shared/domain/language.ts';
 import { type InterfaceLanguage, loadTranslator, matchLanguage } from '../../shared/i18n/load-translator.ts';
 import { setTranslator } from '../../shared/i18n/translate.ts';
+import { withIsolation } from './bidi.ts';
 
 export interface LanguageState {
   /** The language on screen. */
@@ -25,7 +26,7 @@ export async function switchLanguage(choice: Language | null): Promise<void> {
   const translator = await loadTranslator(language, navigator.language).catch(console.warn);
   if (wanted !== language) return;
   if (!translator) return languageStore.setState({ failed: true });
-  setTranslator(translator);
+  setTranslator(withIsolation(translator));
   // The pseudo-locale gets Greek dates, so that English ones stand out.
   setDisplayLanguage(isLanguage(language) ? language : 'el');
   document.documentElement.lang = language;

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { MarkedText } from '../../session/library/use-search.ts';
 import styles from './marked.module.css';
 
@@ -9,10 +9,10 @@ export function Marked({ text, marks }: MarkedText): ReactNode {
     const before = text.slice(at, from);
     at = to;
     return (
-      <span key={from}>
+      <Fragment key={from}>
         {before}
         <mark className={styles.mark}>{text.slice(from, to)}</mark>
-      </span>
+      </Fragment>
     );
   });
   return (

@@ -8,7 +8,7 @@ const TAGS = { same: 'span', removed: 'del', added: 'ins' } as const;
 export function ChangedWords({ before, after }: { readonly before: string; readonly after: string }) {
   const parts = useMemo(() => changedParts(before, after), [before, after]);
   return (
-    <span className={styles.words}>
+    <span className={styles.words} data-prose>
       {parts.map(({ kind, text }, index) => {
         const Tag = TAGS[kind];
         // biome-ignore lint/suspicious/noArrayIndexKey: a line's parts have no other name, and never move

@@ -41,7 +41,7 @@ export function RichTextView(props: {
   readonly className?: string | undefined;
 }) {
   return (
-    <div className={cx(styles.doc, props.className)}>
+    <div className={cx(styles.doc, props.className)} data-prose>
       <ShownText value={props.doc}>
         <Blocks blocks={props.doc.content} people={props.people} />
       </ShownText>

@@ -38,7 +38,7 @@ export function reviewedStatuses(
 function changeWords(change: ActionChange): string {
   const { entry } = change;
   const now = { ...entry, ...changedLine(change) };
-  const labelled = (label: string, text: string): string => t('actions.labelled', { label, text });
+  const labelled = (label: string, value: string): string => t('history.labelled', { label, value });
   const names = (role: 'assignees' | 'helpers'): string =>
     namesOf(now, now[role]).join(', ') || t('actions.nobody');
   const differs = (role: 'assignees' | 'helpers'): boolean => now[role].join() !== entry[role].join();

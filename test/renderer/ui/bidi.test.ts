@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { withIsolation } from '../../../renderer/ui/bidi.ts';
+import { ENGLISH } from '../../../shared/i18n/message.ts';
+
+const { format } = withIsolation(ENGLISH);
+
+test('only right-to-left values are isolated', () => {
+  expect(format('share.presence.startedBy', { name: 'דנה', title: 'Roof' })).toBe(
+    '\u2068דנה\u2069 started Roof',
+  );
+});
+
+test('file names and stored titles get no invisible characters', () => {
+  for (const key of [
+    'actions.file.actions',
+    'attachments.zip.name',
+    'run.times.fileName',
+    'desktop.restore.copyTitle',
+  ] as const)
+    expect(format(key, { title: 'עדכון', time: '9:00' })).toMatch(/^עדכון[ ,]/);
+});
