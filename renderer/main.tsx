@@ -36,9 +36,12 @@ import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/log/save-problem.ts';
+import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
+import { tolerateTranslation } from './ui/page-translation.ts';
 import { onPrint } from './ui/printing.ts';
 
+maskInputMethodKeys();
 const host = createHost();
 const vault = host.shell && createVault(host.shell);
 languageStore.subscribe(({ language }) => host.shell?.setLanguage(language).catch(console.error));
@@ -50,6 +53,7 @@ function backupsOf(db: LibraryDb): Backups | undefined {
 async function start(root: Root): Promise<void> {
   // browser-check.js has put its message on the page.
   if (document.documentElement.hasAttribute('data-unsupported')) return;
+  if (host.kind !== 'desktop') tolerateTranslation();
   replaceOfflinePage().catch(console.warn);
   // Started on a meeting: its code compiles in the background while its document is decoded.
   const place = readMeetingPath(location.hash.slice(1));
