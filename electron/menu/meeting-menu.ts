@@ -22,7 +22,7 @@ export function meetingMenu(context: MenuContext, isMac: boolean): Item {
       item('run-next', 'Ctrl+Enter'),
       item('run-back', 'Ctrl+Shift+Enter'),
       ...either('run-pause', 'run-resume', 'Alt+Shift+G'),
-      item('run-extend', 'Alt+Shift+='),
+      item('run-extend', 'Alt+Shift+Plus'),
       ...either('run-end', 'run-end-day'),
       SEPARATOR,
       commandItem(context, 'quick-action', t('desktop.command.quick-action')),

@@ -77,7 +77,7 @@ const TOOLS: readonly Tool[] = [
   {
     id: 'orderedList',
     label: 'editor.insert.numbers',
-    keys: 'Ctrl Shift 7',
+    keys: 'Ctrl Shift 9',
     icon: <ListOrdered {...ICON} />,
     run: (e) => e.chain().focus().toggleOrderedList().run(),
   },

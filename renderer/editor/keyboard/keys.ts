@@ -6,7 +6,7 @@ import type { EditorView } from '@tiptap/pm/view';
 import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
 import { KEYS } from '../../ui/keyboard/shortcuts.ts';
 import { lineAt } from '../line-nodes.ts';
-import { clearFormatting } from '../nodes/marks.ts';
+import { clearFormatting, toggleStyle } from '../nodes/marks.ts';
 import { cellAt } from '../table/place.ts';
 import { isChoosing } from '../typed/choice-list.ts';
 import { leaveEmptyBullet, liftBullet } from './lift-bullet.ts';
@@ -18,6 +18,10 @@ export const Keys = Extension.create({
     return {
       'Mod-Shift-x': () => this.editor.commands.toggleStrike(),
       [KEYS.clearFormatting.replaceAll(' ', '-').replace(/D$/, 'd')]: () => clearFormatting(this.editor),
+      'Mod-Shift-9': () => this.editor.commands.toggleOrderedList(),
+      // A French Mac may report "Command ." and "Command Shift ," by the other symbols on their keys.
+      'Cmd-Shift-;': () => toggleStyle(this.editor, 'superscript'),
+      'Cmd-Shift-?': () => toggleStyle(this.editor, 'subscript'),
       Tab: () =>
         this.editor.commands.sinkListItem('listItem') ||
         insertTab(this.editor.view) ||
@@ -26,8 +30,17 @@ export const Keys = Extension.create({
       Enter: () => leaveEmptyBullet(this.editor),
     };
   },
-  addProseMirrorPlugins: () => [wayOut(), lineBelow()],
+  addProseMirrorPlugins: () => [wayOut(), lineBelow(), passHelpKey()],
 });
+
+/** The German and Spanish slash is Shift 7, so Tiptap would take the app's "Ctrl /" for its numbered list. */
+function passHelpKey(): Plugin {
+  return new Plugin({
+    props: {
+      handleDOMEvents: { keydown: (_view, { key, ctrlKey, metaKey }) => key === '/' && (ctrlKey || metaKey) },
+    },
+  });
+}
 
 /** In code a Tab is a character. */
 function insertTab(view: EditorView): boolean {

@@ -12,6 +12,8 @@ const NAMED_KEYS = [
   'Space',
   'Up',
   'Down',
+  'PageUp',
+  'PageDown',
   'Left',
   'Right',
   'Delete',

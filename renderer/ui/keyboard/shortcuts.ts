@@ -1,6 +1,7 @@
 // The app's keyboard shortcuts. It leaves alone the keys of the system and the browser (zoom, tabs, windows, address
 // bar, history), except where it does the same job: find, print, open, search, settings.
 // "Ctrl" is Command on a Mac; "Control" is the Control key there.
+// Each can be pressed as labelled on English, German, French and Spanish keyboards, so none has a symbol that needs AltGr.
 
 export interface KeyPlatform {
   readonly isMac: boolean;
@@ -19,7 +20,8 @@ export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
     savePdf: 'Ctrl P',
     palette: 'Ctrl K',
     settings: 'Ctrl ,',
-    help: 'Ctrl /',
+    // Where the slash needs Shift, Command with it opens the Mac's own Help menu.
+    help: isMac ? own('/') : 'Ctrl /',
     home: either('Ctrl Shift L', '0'),
     plan: either('Ctrl 1', '1'),
     run: either('Ctrl 2', '2'),
@@ -38,16 +40,16 @@ export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
     replace: isMac ? own('R') : either('Ctrl H', 'R'),
     next: 'Ctrl Enter',
     back: 'Ctrl Shift Enter',
-    skip: 'Ctrl Shift .',
+    skip: own('.'),
     pause: own('G'),
-    addFive: own('='),
+    addFive: own('+'),
     takeFive: own('-'),
-    addOne: own(']'),
-    takeOne: own('['),
+    addOne: own('PageUp'),
+    takeOne: own('PageDown'),
     itemAbove: isMac ? own('Up') : 'Alt Up',
     itemBelow: isMac ? own('Down') : 'Alt Down',
-    leftColumn: 'Ctrl \\',
-    rightColumn: either('Ctrl Shift \\', '\\'),
+    leftColumn: own('8'),
+    rightColumn: own('9'),
   } satisfies Record<string, string>;
 }
 
@@ -56,25 +58,32 @@ export const IS_MAC: boolean =
 
 export const KEYS = shortcutsFor({ isMac: IS_MAC, isDesktop: 'desktop' in globalThis });
 
-const NAMED: Readonly<Record<string, string>> = { Ctrl: '$mod', Up: 'ArrowUp', Down: 'ArrowDown' };
-// i18n-ignore: values of KeyboardEvent.code
-const CODES: Readonly<Record<string, string>> = {
-  '=': 'Equal',
-  '-': 'Minus',
-  '.': 'Period',
-  '[': 'BracketLeft',
-  ']': 'BracketRight',
-  '\\': 'Backslash',
+/** Second keys for some shortcuts. They are not shown, because not every layout can type them. */
+// i18n-ignore: key bindings
+export const ALIASES: Readonly<Record<string, string>> = {
+  [KEYS.help]: 'Ctrl /',
+  [KEYS.skip]: 'Ctrl Shift .',
+  [KEYS.addOne]: KEYS.addOne.replace('PageUp', ']'),
+  [KEYS.takeOne]: KEYS.takeOne.replace('PageDown', '['),
+  [KEYS.leftColumn]: 'Ctrl \\',
+  [KEYS.rightColumn]: 'desktop' in globalThis ? 'Ctrl Shift \\' : KEYS.rightColumn.replace('9', '\\'),
+};
+
+// i18n-ignore: values of KeyboardEvent.key
+const NAMED: Readonly<Record<string, string>> = {
+  Ctrl: IS_MAC ? 'Meta' : 'Control',
+  Up: 'ArrowUp',
+  Down: 'ArrowDown',
 };
 
 /**
- * "Ctrl Shift L" in the syntax of tinykeys: "$mod+Shift+L". Digits and the symbols in CODES go by position, since Shift
- * changes what they type. Other symbols ("/", "?") need Shift on many layouts, so it is optional for them.
+ * "Ctrl Shift L" in the syntax of tinykeys: "Control+Shift+L". Digits go by position. They and some symbols need Shift on many
+ * layouts, so it is optional for them.
  */
 export function toBinding(keys: string): string {
   const parts = keys.split(' ');
   const typed = parts.pop() ?? '';
-  const last = /^\d$/.test(typed) ? `Digit${typed}` : (CODES[typed] ?? typed);
-  const shift = /^\P{L}$/u.test(last) && !parts.includes('Shift') ? ['[Shift]'] : [];
+  const last = /^\d$/.test(typed) ? `Digit${typed}` : typed;
+  const shift = /^[\d/?,]$/.test(typed) && !parts.includes('Shift') ? ['[Shift]'] : [];
   return [...parts, ...shift, last].map((key) => NAMED[key] ?? key).join('+');
 }

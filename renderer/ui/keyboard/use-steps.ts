@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useListen } from '../../stores/listen.ts';
 import { shortcutKey } from './bind-keys.ts';
+import { IS_MAC } from './shortcuts.ts';
 
 export interface Steps {
   /** Which of them is looked at; -1 before the first step. */
@@ -18,8 +19,9 @@ export function useSteps(count: number): Steps {
     keydown: (event) => {
       const key = shortcutKey(event);
       const by = key === ']' ? 1 : key === '[' ? -1 : null;
-      if (by === null || event.defaultPrevented || event.ctrlKey || event.metaKey || isText(event.target))
-        return;
+      // Windows types brackets with Ctrl Alt as with AltGr.
+      const isCommand = event.metaKey || event.ctrlKey !== (event.altKey && !IS_MAC);
+      if (by === null || event.defaultPrevented || isCommand || isText(event.target)) return;
       event.preventDefault();
       step(by);
     },

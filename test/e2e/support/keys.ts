@@ -4,5 +4,7 @@ const IN_BROWSER = shortcutsFor({ isMac: process.platform === 'darwin', isDeskto
 
 /** A shortcut of the app in a browser on this system, for `keyboard.press`. */
 export function shortcut(name: keyof typeof KEYS): string {
-  return toBinding(IN_BROWSER[name]).replace('$mod', 'ControlOrMeta').replace('[Shift]+', '');
+  return toBinding(IN_BROWSER[name].replace('Ctrl', 'ControlOrMeta'))
+    .replace('[Shift]+', '')
+    .replace('++', '+Equal');
 }

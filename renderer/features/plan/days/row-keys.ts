@@ -5,6 +5,7 @@ import type { KeyboardEvent, MouseEvent } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Step } from '../../../session/meeting/agenda/move-target.ts';
 import { shortcutKey } from '../../../ui/keyboard/bind-keys.ts';
+import { IS_MAC } from '../../../ui/keyboard/shortcuts.ts';
 import type { Select } from './use-selection.ts';
 
 const STEPS: Readonly<Record<string, Step>> = {
@@ -53,7 +54,8 @@ function actOnRow(
   const { key, shiftKey, altKey } = event;
   const isCtrl = event.ctrlKey || event.metaKey;
   const carry = STEPS[key];
-  if (altKey && shiftKey && !isCtrl && carry) {
+  const selectsWord = IS_MAC && isTyping && (key === 'ArrowLeft' || key === 'ArrowRight');
+  if (altKey && shiftKey && !isCtrl && carry && !selectsWord) {
     if (event.target instanceof HTMLInputElement) event.target.blur();
     step(select.groupOf(item), carry);
     return true;

@@ -30,7 +30,7 @@ export function useRunCommands(): readonly ViewCommand[] {
       next && {
         id: 'run-skip',
         label: t('run.skipNamed', { title: shownTitle(next.item) }),
-        keys: 'Ctrl Shift .',
+        keys: KEYS.skip,
         run: () => controls.skip(next.item.id),
       },
       live &&

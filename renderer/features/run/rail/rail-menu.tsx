@@ -4,6 +4,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
+import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useItemCommands } from '../item/use-item-commands.ts';
 import { type Run, useRun } from '../run-context.tsx';
@@ -22,7 +23,7 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
   };
   const skip = {
     label: state.skipped.has(item) ? t('run.agenda.unskip') : t('run.agenda.skip'),
-    shortcut: 'Ctrl Shift .',
+    shortcut: KEYS.skip,
     onAction: () => controls.skip(item),
   };
   return (

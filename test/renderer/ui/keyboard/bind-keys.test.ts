@@ -23,11 +23,10 @@ function fired(held: string, key: string, code: string, keyCode: number) {
   vi.stubGlobal('window', new EventTarget());
   const calls: string[] = [];
   bindKeys(Object.fromEntries(SHORTCUTS.map((keys) => [toBinding(keys), () => calls.push(keys)])));
-  const isMac = /Mac/.test(navigator.platform);
-  const down = held.replace('Ctrl', isMac ? 'Meta' : 'Control').split(' ');
+  const down = held.replace('Ctrl', 'Control').split(' ');
   const getModifierState = (name: string) => down.includes(name);
-  const [ctrlKey, metaKey, altKey] = ['Control', 'Meta', 'Alt'].map(getModifierState);
-  const fields = { key, code, keyCode, ctrlKey, metaKey, altKey, getModifierState };
+  const [ctrlKey, metaKey, altKey, shiftKey] = ['Control', 'Meta', 'Alt', 'Shift'].map(getModifierState);
+  const fields = { key, code, keyCode, ctrlKey, metaKey, altKey, shiftKey, getModifierState };
   window.dispatchEvent(Object.assign(new Event('keydown'), fields));
   return calls.join();
 }
