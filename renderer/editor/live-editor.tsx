@@ -15,6 +15,7 @@ import { ActionDetails, type OpenDetails } from './action-details.tsx';
 import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
 import { buildExtensions } from './extensions.ts';
+import { TypeAhead } from './keyboard/type-ahead.ts';
 import { LinkCard } from './links/link-card.tsx';
 import { useShownTickets } from './links/ticket-links.ts';
 import { useVoteNotice } from './motions/use-vote-notice.ts';
@@ -82,7 +83,7 @@ export function LiveEditor(props: TextEditorProps) {
         placeholder,
         carets,
         images,
-      }),
+      }).concat(TypeAhead),
       attributes: { 'aria-label': label, ...FIELD },
       onObstacle: (found) => {
         setEditor(null);
@@ -94,7 +95,10 @@ export function LiveEditor(props: TextEditorProps) {
       return;
     }
     setEditor(mounted.editor);
-    if (autoFocus && mayTakeFocus()) mounted.editor.commands.focus('end');
+    if (autoFocus && mayTakeFocus()) {
+      mounted.editor.view.focus();
+      mounted.editor.chain().setTextSelection(mounted.editor.state.doc.content.size).scrollIntoView().run();
+    }
     onReady();
     return () => {
       setEditor(null);

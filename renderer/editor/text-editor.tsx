@@ -13,5 +13,9 @@ export const preloadEditor = LIVE.preload;
 export function TextEditor(props: TextEditorProps) {
   const { text, people, label, heading } = props;
   const still = <StaticText text={text} people={people} label={label} heading={heading} />;
-  return props.readOnly ? still : <LazyView code={LIVE} props={props} waiting={still} />;
+  return props.readOnly ? (
+    still
+  ) : (
+    <LazyView code={LIVE} props={props} waiting={still} expectsTyping={props.autoFocus} />
+  );
 }

@@ -1,65 +1,115 @@
-// Keys that follow a shortcut are meant for the field that it opens, also while that field's code is still on its way.
+// The type-ahead buffer. Keys that follow an act are meant for the field that it opens, however late that field arrives.
 
-/** Milliseconds that a field has to take the focus once its code is here. */
-const PATIENCE_MS = 2_000;
+import type { Dispose } from '../../shared/base/disposer.ts';
+import { listen } from '../stores/listen.ts';
+import { canReplay, FIELD, type HeldKey, isCharacter, replay } from './keyboard/replay-key.ts';
+import { IS_MAC } from './keyboard/shortcuts.ts';
 
-/**
- * Keeps keys from the text that has the focus, and types them into the next field that takes it. A press elsewhere, Tab or a
- * failure of `code` ends that, as does the function that is returned. Escape ends it too, and calls `onCancel`.
- */
-export function holdTyping(code: Promise<unknown>, onCancel: () => void): () => void {
-  /** Enter starts a new line. */
-  const lines: string[][] = [[]];
-  const listening = new AbortController();
-  const release = (): void => listening.abort();
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const { key, isTrusted } = event;
-    if (key === 'Tab') release();
-    const isCommand = event.metaKey || (event.ctrlKey && !event.getModifierState('AltGraph'));
-    if (isCommand || !isTrusted) return;
-    if (key === 'Escape') {
-      release();
-      onCancel();
-    } else if (key === 'Backspace') lines.at(-1)?.pop();
-    else if (key === 'Enter' && !event.shiftKey) lines.push([]);
-    else if (key === 'Enter' || [...key].length === 1) lines.at(-1)?.push(key === 'Enter' ? '\n' : key);
-    else return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-  };
-  let isDelivering = false;
-  const deliver = async (): Promise<void> => {
-    const field = document.activeElement;
-    if (isDelivering || listening.signal.aborted) return;
-    if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return;
-    isDelivering = true;
-    for (;;) {
-      const text = lines.shift()?.join('') ?? '';
-      // The only way to type that React, the caret and the field's undo all follow.
-      if (text !== '') document.execCommand('insertText', false, text);
-      if (lines.length === 0) return release();
-      await nextFrame();
-      pressEnter();
-      // Enter may close the field, and give the focus back to a text.
-      await nextFrame();
-    }
-  };
-  const options = { capture: true, signal: listening.signal };
-  window.addEventListener('keydown', onKeyDown, options);
-  window.addEventListener('pointerdown', release, options);
-  // After the field has set its own selection.
-  window.addEventListener('focusin', () => queueMicrotask(deliver), options);
-  code.then(() => setTimeout(release, PATIENCE_MS), release);
-  return () => void (isDelivering || release());
+/** Milliseconds after which a field is given up on, so that one that never comes does not disable the keyboard. */
+const TIMEOUT_MS = 30_000;
+
+interface HoldOptions {
+  /** What has to finish before the field can appear. The timeout starts after it, and its failure ends the hold. */
+  readonly work?: Promise<unknown>;
+  /** The field, if it exists already. Otherwise the keys go to the next field that takes the focus. */
+  readonly field?: Element;
+  /** Escape calls this, and drops the keys. */
+  readonly onCancel?: (() => void) | undefined;
+}
+
+let awaited: (HoldOptions & { readonly ignored: readonly Element[] }) | null = null;
+let queue: (HeldKey | DataTransfer)[] = [];
+let isDraining = false;
+let isReplaying = false;
+let stopListening: Dispose | null = null;
+
+/** Holds what is typed or pasted until the field has the focus. A click, Escape or the returned function ends that. */
+export function holdTyping(options: HoldOptions = {}): Dispose {
+  // A dialog that closes gives the focus back to a field behind it, which is not the one that was asked for.
+  const ignored = [...document.querySelectorAll(FIELD)].filter((field) => field.matches(':focus, [inert] *'));
+  const hold = { ...options, ignored };
+  awaited = hold;
+  stopListening ??= listen(
+    window,
+    { keydown: onKeyDown, beforeinput: onText, paste: onPaste, pointerdown: release, focusin: onFocus },
+    { capture: true },
+  );
+  const giveUp = (): void => void (awaited === hold && release());
+  Promise.resolve(options.work).then(() => setTimeout(giveUp, TIMEOUT_MS), giveUp);
+  return giveUp;
+}
+
+function release(): void {
+  stopListening?.();
+  stopListening = null;
+  awaited = null;
+  queue = [];
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  const { key, keyCode, shiftKey } = event;
+  // AltGr, and Option on a Mac, type characters.
+  const hasModifier = event.metaKey || event.ctrlKey || (event.altKey && !IS_MAC);
+  if (isReplaying || !key || !canReplay(key) || (hasModifier && !event.getModifierState('AltGraph'))) return;
+  const onCancel = awaited?.onCancel;
+  if (key === 'Escape' && onCancel) {
+    release();
+    onCancel();
+  } else if (!isDraining && (key === 'Escape' || (key === 'Tab' && queue.length === 0))) {
+    release();
+    return;
+  } else queue.push({ key, keyCode, shiftKey });
+  consume(event);
+}
+
+/** Dictation, an emoji picker and some dead keys insert text without a key press. */
+function onText(event: InputEvent): void {
+  if (isReplaying || event.inputType !== 'insertText' || !event.data) return;
+  for (const key of event.data) queue.push({ key, keyCode: 0, shiftKey: false });
+  consume(event);
+}
+
+function onPaste(event: ClipboardEvent): void {
+  const { clipboardData } = event;
+  if (isReplaying || !clipboardData?.types.includes('text/plain')) return;
+  // The clipboard can be read only during its event.
+  const copy = new DataTransfer();
+  for (const type of clipboardData.types) copy.setData(type, clipboardData.getData(type));
+  queue.push(copy);
+  consume(event);
+}
+
+function consume(event: Event): void {
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+function onFocus({ target }: FocusEvent): void {
+  if (!awaited || !(target instanceof Element)) return;
+  if (target !== awaited.field && (!target.matches(FIELD) || awaited.ignored.includes(target))) return;
+  awaited = null;
+  if (!isDraining) void drain();
+}
+
+async function drain(): Promise<void> {
+  isDraining = true;
+  // A replayed key may open another field, which the rest then waits for.
+  while (queue.length > 0 && !awaited) {
+    const [next] = queue;
+    // React and the editor read typed text in a microtask. Other keys may close the field, which takes a frame.
+    const key = next && 'key' in next ? next.key : '';
+    const isNewLine = key === 'Enter' && document.activeElement?.matches('[contenteditable]');
+    const isText = isCharacter(key) || key === 'Backspace' || isNewLine;
+    await (isText || nextFrame());
+    const input = awaited ? undefined : queue.shift();
+    if (!input) break;
+    isReplaying = true;
+    replay(input);
+    isReplaying = false;
+    if (!isText) await nextFrame();
+  }
+  isDraining = false;
+  if (!awaited) release();
 }
 
 const nextFrame = (): Promise<unknown> => new Promise(requestAnimationFrame);
-
-/** The browser does nothing by itself for a key that a script presses. */
-function pressEnter(): void {
-  const field = document.activeElement;
-  const key = new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13, bubbles: true, cancelable: true });
-  if (!field?.dispatchEvent(key)) return;
-  if (field instanceof HTMLInputElement) field.form?.requestSubmit();
-  else document.execCommand('insertLineBreak');
-}

@@ -1,6 +1,6 @@
 // Keeps what loads late from taking the focus from somebody who has moved on meanwhile.
 
-import { createContext, use, useCallback, useEffect, useEffectEvent, useRef } from 'react';
+import { createContext, type RefObject, use, useCallback, useEffect, useEffectEvent, useRef } from 'react';
 
 export type MayTakeFocus = () => boolean;
 
@@ -41,6 +41,20 @@ export function useLateFocusGuard(isLoading: boolean, onMove?: () => void): MayT
     return () => listening.abort();
   }, [isLoading]);
   return useCallback(() => chosen.current === null || chosen.current !== document.activeElement, []);
+}
+
+/**
+ * Focuses the field inside the element as soon as it is mounted. React Aria's `autoFocus` waits for a frame and for all
+ * transitions when the command came from the palette or a screen reader, and the keys typed until then would be lost.
+ */
+export function usePromptFocus(autoFocus: boolean | undefined): RefObject<HTMLDivElement | null> {
+  const box = useRef<HTMLDivElement>(null);
+  const isWanted = useRef(autoFocus);
+  useEffect(() => {
+    if (isWanted.current)
+      box.current?.querySelector<HTMLElement>('input, textarea')?.focus({ preventScroll: true });
+  }, []);
+  return box;
 }
 
 const isInText = (target: EventTarget | null): boolean =>

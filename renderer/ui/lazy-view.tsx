@@ -67,15 +67,17 @@ export interface LazyViewProps<P> {
   readonly waiting: ReactNode;
   /** The user went on with something else while the code was loading. */
   readonly onMovedOn?: () => void;
-  /** For what a shortcut opens to be typed into: keys that come early are kept for it, and Escape calls this. */
-  readonly onCancelTyping?: (() => void) | undefined;
+  /** The view opens with the focus in a field: keys that come early are kept for it. */
+  readonly expectsTyping?: boolean | undefined;
+  /** Escape was pressed while keys were being kept. */
+  readonly onCancel?: () => void;
 }
 
 /** Shows `code` with `props`. What could not be fetched is said, and fetched again on a press or when the network is back. */
 export function LazyView<P extends object>(view: LazyViewProps<P>): ReactNode {
-  const { code, props, waiting, onMovedOn, onCancelTyping } = view;
+  const { code, props, waiting, onMovedOn, expectsTyping, onCancel } = view;
   const hold = useEffectEvent((from: LazyCode<P>) =>
-    onCancelTyping && !from.loaded ? holdTyping(from.fetch(), onCancelTyping) : undefined,
+    expectsTyping && !from.loaded ? holdTyping({ work: from.fetch(), onCancel }) : undefined,
   );
   useLayoutEffect(() => hold(code), [code]);
   const [round, setRound] = useState({ number: 0, failed: false });

@@ -90,7 +90,7 @@ export function CommandPalette(props: CommandPaletteProps) {
   const takeFirst = (event: KeyboardEvent) => {
     const pointed = event.target instanceof Element && event.target.getAttribute('aria-activedescendant');
     const first = groups[0]?.lines[0];
-    if (event.key !== 'Enter' || event.nativeEvent.isComposing || !text || !first) return;
+    if (event.key !== 'Enter' || !text || !first) return;
     if (pointed && document.getElementById(pointed)) return;
     event.preventDefault();
     event.stopPropagation();

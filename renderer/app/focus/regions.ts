@@ -1,12 +1,11 @@
 // F6 walks the regions of the screen in reading order: top bar, left, centre, right. A region is a landmark; those
 // inside another (the views inside the top bar) belong to it.
 
+import { FOCUSABLE } from '../../ui/keyboard/replay-key.ts';
+
 // i18n-ignore: a CSS selector
 const LANDMARKS =
   'header, nav, main, aside, [role="banner"], [role="navigation"], [role="main"], [role="complementary"]';
-// i18n-ignore: a CSS selector
-const FOCUSABLE =
-  'a[href], button:not([disabled]), input:not([disabled]), textarea, select, [contenteditable="true"], [tabindex]:not([tabindex="-1"])';
 
 /** Moves the focus to the next (or with -1 the previous) region that can be seen. */
 export function focusRegion(step: 1 | -1): void {

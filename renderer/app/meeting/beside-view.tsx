@@ -1,4 +1,5 @@
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { useServices } from '../../session/services.tsx';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import type { BesideMeeting } from './beside.ts';
@@ -35,6 +36,7 @@ export function BesideView(
   },
 ) {
   const { beside, show } = props;
+  const { me } = useServices();
   const onClose = () => {
     show(null);
     requestAnimationFrame(keepFocus);
@@ -44,6 +46,7 @@ export function BesideView(
       return (
         <LazyDialog
           code={SHARE}
+          expectsTyping={me.name === ''}
           props={{
             relay: props.relay,
             onRelay: props.onRelay,

@@ -120,6 +120,7 @@ export function Places(props: PlacesProps) {
         <LazyView
           key={invite.key}
           code={JOINING}
+          expectsTyping
           props={{
             given: invite.text,
             homeHref: `#${HOME}`,
@@ -194,7 +195,12 @@ function LibraryPlaces(props: PlacesProps) {
         onSearch={props.onSearch}
       />
       {asked !== null ? (
-        <LazyView code={SEARCHING} props={{ asked, meetings: meetings ?? [] }} waiting={<Busy />} />
+        <LazyView
+          code={SEARCHING}
+          expectsTyping
+          props={{ asked, meetings: meetings ?? [] }}
+          waiting={<Busy />}
+        />
       ) : path === REPORT ? (
         <LazyView code={REPORTING} props={{ lineHref }} waiting={<Busy />} />
       ) : kept && listed ? (

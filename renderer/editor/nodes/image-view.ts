@@ -113,7 +113,7 @@ export function imageView(images: TextImages, { editor, node, getPos }: ViewProp
   });
   alt.addEventListener('blur', saveAlt);
   alt.addEventListener('keydown', (event) => {
-    if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
     if (event.key === 'Escape') alt.value = attrsOf(current).alt;

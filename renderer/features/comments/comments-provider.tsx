@@ -29,7 +29,7 @@ function useEarlyShortcut(): boolean {
       if (COMMENTS.loaded || selection?.type !== 'Range' || !text) return;
       event.preventDefault();
       // Or else the comment would replace the selected words.
-      holdTyping(COMMENTS.fetch(), () => setAsked(false));
+      holdTyping({ work: COMMENTS.fetch(), onCancel: () => setAsked(false) });
       setAsked(true);
     };
     return bindKeys({ [toBinding(KEYS.comment)]: ask }, { capture: true });

@@ -89,7 +89,7 @@ export function JoinView(props: JoinViewProps) {
           inputRef={inviteField}
           onKeyDown={(event) => {
             // An invite is pasted; nobody needs a new line in it.
-            if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+            if (event.key !== 'Enter' || event.shiftKey) return;
             event.preventDefault();
             event.currentTarget.form?.requestSubmit();
           }}

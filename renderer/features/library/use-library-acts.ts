@@ -13,6 +13,7 @@ import { deleteMeeting, restoreMeeting } from '../../session/library/delete-meet
 import { listedDay } from '../../session/library/meeting-times.ts';
 import { listMeetings } from '../../session/library/read-library.ts';
 import { useServices } from '../../session/services.tsx';
+import { holdTyping } from '../../ui/hold-typing.ts';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import type { LibraryQuestion, TemplateSource } from './library-question.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -61,6 +62,12 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         show({ text: `${failed} ${errorText(error)}`.trim(), tone: 'warn' });
       });
     };
+    const opensField = (act: () => Promise<void>, failed: string): (() => void) =>
+      told(() => {
+        const work = act();
+        holdTyping({ work });
+        return work;
+      }, failed);
     const isInSeries = async (id: MeetingId): Promise<boolean> =>
       (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
     const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
@@ -90,7 +97,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         onAsk({ kind: 'delete', title, count, answer });
       }, t('library.failed.delete'))();
     return {
-      startNow: told(async () => {
+      startNow: opensField(async () => {
         const at = now();
         let item: ItemId | null = null;
         const id = await library.create((doc) => {
@@ -108,7 +115,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         });
         if (item) onStarted(id, item);
       }, t('library.failed.start')),
-      newMeeting: told(async () => {
+      newMeeting: opensField(async () => {
         const fields = { title: '', timeZone: ownZone, createdAt: now() };
         onMade(
           await library.create((doc) => {
@@ -117,7 +124,10 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
           }),
         );
       }, t('library.failed.create')),
-      newFrom: (source) => onAsk({ kind: 'new-from', source }),
+      newFrom: (source) => {
+        holdTyping();
+        onAsk({ kind: 'new-from', source });
+      },
       showTemplates: onTemplates,
       importFile: told(async () => {
         const file = await host.openFile();

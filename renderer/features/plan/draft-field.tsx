@@ -27,7 +27,7 @@ export function DraftField(
         setText(typed);
         draft.type(typed);
       }}
-      onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && commit()}
+      onKeyDown={({ key }) => key === 'Enter' && commit()}
       onBlur={() => (autosave || document.hasFocus()) && commit()}
     />
   );

@@ -130,7 +130,6 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean, isEnt
     }
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter') {
       event.preventDefault();
       commit(true);

@@ -20,6 +20,7 @@ import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { holdTyping } from '../../ui/hold-typing.ts';
 import { usePlan } from './plan-context.tsx';
 
 /** Tells what starts a day at this moment; `null` where there is nothing to start: no item, or something runs already. */
@@ -42,6 +43,7 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
         if (rehearsed?.id === day) return navigate(itemPath(item), { state: toStart(item) });
         const press = { id: newId() as EventId, at: pressTime(run, now()), by: me.name };
         appendRunEvent(doc, { ...press, type: 'start', item });
+        holdTyping();
         navigate(itemPath(item), { state: toWrite(item) });
       },
     };

@@ -153,7 +153,7 @@ function walkHits(event: KeyboardEvent<HTMLElement>): void {
   const field = currentTarget.querySelector<HTMLElement>('input[type="search"]');
   const hits = [...currentTarget.querySelectorAll<HTMLElement>('[data-hit]')];
   const at = target === field ? -1 : hits.indexOf(target as HTMLElement);
-  if (event.nativeEvent.isComposing || (at < 0 && target !== field)) return;
+  if (at < 0 && target !== field) return;
   if (key === 'Enter' && at < 0) {
     event.preventDefault();
     hits[0]?.click();

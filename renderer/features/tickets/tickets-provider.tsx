@@ -46,7 +46,11 @@ export function TicketsProvider(props: {
     <TicketsContext value={known}>
       <TrackerDialogContext value={open}>{props.children}</TrackerDialogContext>
       {isOpen && (
-        <LazyDialog code={DIALOG} props={{ source, optIn, fetcher, onClose: () => setOpen(false) }} />
+        <LazyDialog
+          code={DIALOG}
+          expectsTyping={!source.line}
+          props={{ source, optIn, fetcher, onClose: () => setOpen(false) }}
+        />
       )}
     </TicketsContext>
   );

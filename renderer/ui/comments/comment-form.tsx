@@ -74,7 +74,6 @@ export function CommentForm(props: CommentFormProps): ReactNode {
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, shiftKey, target } = event;
-    if (event.nativeEvent.isComposing) return;
     const step = { ArrowDown: 1, ArrowUp: offered.length - 1 }[key];
     if (key === 'Escape') chosen ? setMention(null) : close();
     else if (mention && chosen && step !== undefined)

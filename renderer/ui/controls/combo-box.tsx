@@ -11,6 +11,7 @@ import { Text } from 'react-aria-components/Text';
 import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../cx.ts';
 import { useUnsubmitted } from '../editing/use-draft.ts';
+import { usePromptFocus } from '../late-focus.ts';
 import field from './field.module.css';
 import styles from './list-box.module.css';
 import type { SelectProps } from './select.tsx';
@@ -30,6 +31,7 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
   const { label, items, onText, search } = props;
   const [typed, setTyped] = useState('');
   const { contains } = useFilter({ sensitivity: 'base' });
+  const box = usePromptFocus(props.autoFocus);
   const chosen = items.find(({ id }) => id === props.value);
   // The field shows what is chosen: that is not being looked for.
   const wanted = typed === chosen?.label ? '' : typed;
@@ -44,6 +46,7 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
   };
   return (
     <RacComboBox
+      ref={box}
       {...(props.hideLabel && { 'aria-label': label })}
       defaultItems={found ? (isOut ? [...found, chosen] : found) : items}
       {...(found && { defaultFilter: isFound })}

@@ -10,6 +10,7 @@ import {
 } from 'react-aria-components/TextField';
 import { cx } from '../cx.ts';
 import { useUnsubmittedInDialog } from '../editing/use-draft.ts';
+import { usePromptFocus } from '../late-focus.ts';
 import styles from './field.module.css';
 
 export interface TextFieldProps
@@ -45,6 +46,7 @@ export function TextField(props: TextFieldProps) {
     ...rest
   } = props;
   const onInput = useUnsubmittedInDialog(props.value);
+  const box = usePromptFocus(props.autoFocus);
   const control = {
     onInput,
     className: styles.control ?? '',
@@ -54,6 +56,7 @@ export function TextField(props: TextFieldProps) {
   };
   return (
     <RacTextField
+      ref={box}
       {...rest}
       {...(hideLabel && { 'aria-label': label })}
       isInvalid={Boolean(error)}

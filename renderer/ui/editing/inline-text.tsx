@@ -90,7 +90,6 @@ function Field(props: InlineTextProps & { readonly onDone: (byKey: boolean) => v
     // Looking something up in another window does not finish a value.
     onBlur: () => (autosave || document.hasFocus()) && finish(true, false),
     onKeyDown: (event: KeyboardEvent) => {
-      if (event.nativeEvent.isComposing) return;
       if (event.key === 'Enter' && !(props.multiline && event.shiftKey)) {
         event.preventDefault();
         finish(true, true);

@@ -175,7 +175,8 @@ test('a small meeting, left running overnight', async () => {
   await begin();
   await press('library.startNow');
   await check('small-started', 'timer.elapsed');
-  await byRole(page, 'textbox', 'run.newItem').pressSequentially(own('Budget 10m\nHiring 5m\n'));
+  await byRole(page, 'textbox', 'run.newItem').click();
+  await page.keyboard.type(own('Budget 10m\nHiring 5m\n'));
   await control('run.times.title');
   await check('small-times-empty', 'run.times.empty');
   await click('link', 'run.times.back');

@@ -1,5 +1,6 @@
 // A tour visits screens in the pseudo-locale and checks each for untranslated text, clipped text and accessibility.
 // QUORUM_LOCALE=de-DE takes it in another language, and QUORUM_SHOTS=folder saves a picture of each screen.
+// QUORUM_TOUR=translated,hasty,slow takes it under page translation, with a quick typist, and on a slow computer.
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
@@ -7,9 +8,12 @@ import { loadTranslator, matchLanguage } from '../../../shared/i18n/load-transla
 import type { MessageKey, MessageValues } from '../../../shared/i18n/message.ts';
 import { type App, type AppOptions, startApp } from './app.ts';
 import { axeViolations } from './axe.ts';
+import { slowDown, typeAfterEveryAct } from './hasty-typist.ts';
 import { clippedText, plainWords } from './screen-text.ts';
+import { simulateTranslation } from './translation.ts';
 
 export const LOCALE = process.env.QUORUM_LOCALE ?? 'en-XA';
+const CONDITIONS = process.env.QUORUM_TOUR?.split(',') ?? [];
 const IS_PSEUDO = LOCALE === 'en-XA';
 
 export const t = (await loadTranslator(matchLanguage([LOCALE]))).format;
@@ -45,7 +49,11 @@ export async function startTour(options: AppOptions = {}): Promise<{ app: App; p
       .replace(/Library managers(, spring review)?/g, own);
     await route.fulfill({ response, body });
   });
-  return { app, page: await app.open() };
+  if (CONDITIONS.includes('translated')) await app.context.addInitScript(simulateTranslation, '');
+  if (CONDITIONS.includes('hasty')) await app.context.addInitScript(typeAfterEveryAct);
+  const page = await app.open();
+  if (CONDITIONS.includes('slow')) await slowDown(page);
+  return { app, page };
 }
 
 /** From an empty Home to the sample meeting's Plan view. */
@@ -62,7 +70,7 @@ export async function tourView(page: Page, view: 'plan' | 'run' | 'actions' | 'p
 export async function checkScreen(page: Page, screen: string, names: readonly string[] = []): Promise<void> {
   const folder = process.env.QUORUM_SHOTS;
   if (folder) await page.screenshot({ path: join(folder, `${screen}.png`), animations: 'disabled' });
-  if (!IS_PSEUDO) return;
+  if (!IS_PSEUDO || CONDITIONS.length > 0) return;
   const problems = [
     ...(await axeViolations(page)),
     ...(await page.evaluate(plainWords, [...UNTRANSLATED, ...names])).map((text) => `untranslated: ${text}`),

@@ -13,7 +13,13 @@ import { useRegister } from '../register-context.ts';
 import styles from './action-details.module.css';
 import { LineText } from './task-tickets.tsx';
 
-export function Progress({ entry }: { readonly entry: ActionEntry }) {
+export function Progress({
+  entry,
+  autoFocus = false,
+}: {
+  readonly entry: ActionEntry;
+  readonly autoFocus?: boolean;
+}) {
   const question = missingReason(entry);
   const { edit, readOnly, today, me, people } = useRegister(entry);
   const [text, setText] = useState('');
@@ -56,12 +62,12 @@ export function Progress({ entry }: { readonly entry: ActionEntry }) {
           label={question ? t('actions.askReason', { status: question }) : t('actions.addNote')}
           hideLabel={!question}
           placeholder={question ? '' : t('actions.addNote')}
+          autoFocus={autoFocus}
           value={text}
           onChange={setText}
           // Whoever only looks something up in another window has not finished the note.
           onBlur={() => document.hasFocus() && add()}
           onKeyDown={(event) => {
-            if (event.nativeEvent.isComposing) return;
             if (event.key === 'Enter') add();
             // What is written is not left by closing the details.
             if (event.key === 'Escape' && text !== '') event.stopPropagation();

@@ -1,7 +1,7 @@
 // Adds a task outside a meeting: to the private list, or to a series.
 
 import { Plus } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -12,6 +12,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { DateField } from '../../../ui/controls/date-field.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
+import { holdTyping } from '../../../ui/hold-typing.ts';
 import { FormDialog } from '../../../ui/overlays/dialog.tsx';
 import { teamRegisters } from '../model/team.ts';
 import { useSelf } from '../use-self.ts';
@@ -41,6 +42,8 @@ export function AddTaskButton({ onAdded }: Pick<Props, 'onAdded'>): ReactNode {
 
 export function AddTaskDialog(props: Props): ReactNode {
   const all = useRegisters();
+  const [isLate] = useState(!all);
+  useLayoutEffect(() => (isLate ? holdTyping() : undefined), [isLate]);
   return all && <AddTaskForm {...props} all={all} />;
 }
 

@@ -34,6 +34,9 @@ export const TaskRow = memo(function TaskRow(props: {
   const { entry, isMine } = props;
   const { today, readOnly, reviewing } = useRegister();
   const [isExpanded, setExpanded] = useState(false);
+  // The field mounts again when anybody changes the status, and must not take the focus then.
+  const [openedAt, setOpenedAt] = useState<ActionEntry['status'] | null>(null);
+  if (openedAt !== null && openedAt !== entry.status) setOpenedAt(null);
   const { text, status, statusThen = status, progress } = entry;
   return (
     <li className={cx(styles.row, entry.confidential && styles.confidential)}>
@@ -51,7 +54,10 @@ export const TaskRow = memo(function TaskRow(props: {
         aria-expanded={isExpanded}
         isDisabled={readOnly && progress.length === 0}
         icon={<MessageSquareText size={14} />}
-        onPress={() => setExpanded(!isExpanded)}
+        onPress={() => {
+          setExpanded(!isExpanded);
+          setOpenedAt(isExpanded ? null : status);
+        }}
       >
         {progress.length || ''}
       </Button>
@@ -75,7 +81,7 @@ export const TaskRow = memo(function TaskRow(props: {
       </div>
       {isExpanded && (
         <div className={styles.details}>
-          <TaskNotes entry={entry} />
+          <TaskNotes entry={entry} autoFocus={openedAt !== null} />
           {!readOnly && isTaskList(entry.of) && <DeleteTask entry={entry} />}
         </div>
       )}
@@ -104,7 +110,13 @@ function Origin({
 }
 
 /** The progress notes of a row. Only a note needs to know who sits here, and matching the people of a long series is slow. */
-function TaskNotes({ entry }: { readonly entry: ActionEntry }): ReactNode {
+function TaskNotes({
+  entry,
+  autoFocus,
+}: {
+  readonly entry: ActionEntry;
+  readonly autoFocus: boolean;
+}): ReactNode {
   const screen = useRegister();
   const all = useRegisters();
   const { of } = entry;
@@ -115,7 +127,7 @@ function TaskNotes({ entry }: { readonly entry: ActionEntry }): ReactNode {
   const { me } = useMe(people);
   return (
     <RegisterContext value={{ ...screen, people, me }}>
-      <Progress key={entry.status} entry={entry} />
+      <Progress key={entry.status} entry={entry} autoFocus={autoFocus} />
     </RegisterContext>
   );
 }

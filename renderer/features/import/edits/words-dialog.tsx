@@ -23,7 +23,7 @@ export function WordsDialog(props: {
         multiline
         autoFocus
         onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.nativeEvent.isComposing || text === '') return;
+          if (event.key !== 'Enter' || text === '') return;
           event.preventDefault();
           save();
           props.onClose();

@@ -12,6 +12,7 @@ import { Form } from '../../../ui/controls/form.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
+import { holdTyping } from '../../../ui/hold-typing.ts';
 import { asCalendarDate } from '../logic/calendar-date.ts';
 import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
@@ -42,6 +43,7 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
   const calendar = useMeetingCalendar();
   const submit = (): void => {
     if (!date) return;
+    holdTyping();
     onDay(addFrom(date, count));
     requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-cell="quick"]')?.focus());
   };

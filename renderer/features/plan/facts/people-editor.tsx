@@ -85,7 +85,7 @@ function AddPeople() {
         onChange={setText}
         placeholder={t('plan.people.example')}
         onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+          if (event.key !== 'Enter' || event.shiftKey) return;
           event.preventDefault();
           if (fresh.length > 0) add();
         }}

@@ -38,7 +38,11 @@ export function PasteHost(props: {
     <PasteAgendaContext value={paste}>
       {props.children}
       {pasted && (
-        <LazyDialog code={DIALOG} props={{ ...pasted, onDay: props.onDay, onClose: () => setPasted(null) }} />
+        <LazyDialog
+          code={DIALOG}
+          expectsTyping
+          props={{ ...pasted, onDay: props.onDay, onClose: () => setPasted(null) }}
+        />
       )}
     </PasteAgendaContext>
   );

@@ -95,6 +95,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
       {pasted !== null && (
         <LazyDialog
           code={SEVERAL}
+          expectsTyping
           props={{ text: pasted, onClose: () => setPasted(null), onAdded: onClose }}
         />
       )}

@@ -66,7 +66,7 @@ export function FindInRun(props: {
   };
   return (
     <>
-      {bar && <LazyView code={BAR} props={bar} waiting={null} onCancelTyping={bar.onEnd} />}
+      {bar && <LazyView code={BAR} props={bar} waiting={null} expectsTyping onCancel={bar.onEnd} />}
       <IsFinding value={finding !== null}>{props.children}</IsFinding>
     </>
   );

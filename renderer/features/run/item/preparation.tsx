@@ -31,12 +31,16 @@ export function Preparation(props: {
   const empty = useIsEmpty(text);
   const carets = useCaretSource(item.id, 'prep');
   const id = useId();
+  const write = (): void => {
+    setFolded(false);
+    setWriting(true);
+  };
 
   if (empty && !writing) {
     if (readOnly || props.isCompact) return null;
     return (
       <div className={styles.noPrep}>
-        <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={() => setWriting(true)}>
+        <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={write}>
           {t('run.prep.add')}
         </Button>
       </div>
@@ -52,12 +56,7 @@ export function Preparation(props: {
           </button>
         </h2>
         {!folded && !writing && !readOnly && (
-          <IconButton
-            size="sm"
-            label={t('run.prep.edit')}
-            icon={<Pencil size={14} />}
-            onPress={() => setWriting(true)}
-          />
+          <IconButton size="sm" label={t('run.prep.edit')} icon={<Pencil size={14} />} onPress={write} />
         )}
         {writing && !folded && (
           <Button size="sm" variant="quiet" onPress={() => setWriting(false)}>

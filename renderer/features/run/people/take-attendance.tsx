@@ -97,8 +97,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
         placeholder={t('people.findOrAddHint')}
         aria-describedby={hintId}
         onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.nativeEvent.isComposing || event.ctrlKey || event.metaKey)
-            return;
+          if (event.key !== 'Enter' || event.ctrlKey || event.metaKey) return;
           event.preventDefault();
           enter();
         }}

@@ -59,7 +59,6 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const start = entry && !isSlot ? placeEntry(read(), times, props.block, entry).start : null;
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.nativeEvent.isComposing) return;
     if (event.key === 'Escape' && lines.join('') !== '') {
       event.stopPropagation();
       setLines(waiting);
