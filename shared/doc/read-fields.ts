@@ -1,8 +1,4 @@
-// Tolerant reading of single values: a peer may have written anything, and what is no such value reads as its default.
-
-import { isTimeZone } from '../domain/calendar/zones.ts';
-import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../domain/time.ts';
-import { DAY_MINUTES } from '../domain/time.ts';
+import type { CalendarDate, Instant } from '../domain/time.ts';
 import { isCalendarDate } from '../text/rich-text-attrs.ts';
 
 export function text(value: unknown): string {
@@ -29,19 +25,6 @@ export function instant(value: unknown): Instant | null {
   return at !== null && at <= LAST_INSTANT ? (at as Instant) : null;
 }
 
-export function timeOfDay(value: unknown): TimeOfDay | null {
-  const minutes = whole(value);
-  return minutes !== null && minutes < DAY_MINUTES ? (minutes as TimeOfDay) : null;
-}
-
 export function calendarDate(value: unknown): CalendarDate | null {
   return isCalendarDate(value) ? (value as CalendarDate) : null;
-}
-
-export function timeZone(value: unknown): TimeZone | null {
-  return typeof value === 'string' && isTimeZone(value) ? value : null;
-}
-
-export function contentHash(value: unknown): string | null {
-  return typeof value === 'string' && /^[0-9a-f]{64}$/.test(value) ? value : null;
 }

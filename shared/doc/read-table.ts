@@ -1,8 +1,11 @@
 // Reads an entity's fields as its table describes them. A peer may have written anything, so an invalid value reads as the default.
 
+import { isTimeZone } from '../domain/calendar/zones.ts';
 import type { AnyTable, Field, FieldType, Values } from '../domain/fields/field.ts';
+import { isSha256 } from '../domain/files/file-pieces.ts';
 import { parseRecurrence } from '../domain/series/recurrence.ts';
 import { trackerLine } from '../domain/tickets/tracker.ts';
+import { DAY_MINUTES } from '../domain/time.ts';
 import { isHeadcount, isVotingRules } from '../text/result-attr.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
@@ -16,18 +19,20 @@ const valid =
     const value = entity.get(name);
     return isValid(value, field) ? value : field.default;
   };
-const text = valid((value) => typeof value === 'string');
-const id = valid((value) => typeof value === 'string' && isEntityId(value));
+const textThat = (test: (text: string) => boolean): Reader =>
+  valid((value) => typeof value === 'string' && test(value));
+const text = textThat(() => true);
+const id = textThat(isEntityId);
 
 const READERS: Readonly<Record<FieldType, Reader>> = {
   ...{ text, length: text, id, item: id, texts: membersOf, people: membersOf, items: membersOf },
   choice: valid((value, { options }) => options?.includes(value)),
   flag: valid((value) => typeof value === 'boolean'),
   mark: valid((value) => value === true),
-  hash: valid(read.contentHash),
+  hash: textThat(isSha256),
   date: valid(read.calendarDate),
-  time: valid((value) => read.timeOfDay(value) !== null),
-  zone: valid(read.timeZone),
+  time: valid((value) => (read.whole(value) ?? Infinity) < DAY_MINUTES),
+  zone: textThat(isTimeZone),
   instant: valid((value) => read.instant(value) !== null),
   size: valid((value) => read.whole(value) !== null),
   integer: valid(Number.isSafeInteger),

@@ -18,13 +18,8 @@ export function addDay(
   fields: { readonly date: CalendarDate; readonly title?: string },
 ): DayId {
   const id = newId() as DayId;
-  command(doc, () =>
-    addEntity(doc, 'days', id, {
-      ...storedDefaults(DAY),
-      ...fields,
-      ...additionFields(doc, 'days', fields.date),
-    }),
-  );
+  const addition = additionFields(doc, 'days', fields.date);
+  command(doc, () => addEntity(doc, 'days', id, { ...storedDefaults(DAY), ...fields, ...addition }));
   return id;
 }
 
