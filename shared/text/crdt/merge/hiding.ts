@@ -4,6 +4,7 @@
 import { keyOf } from '../char-ids.ts';
 import type { Char, Overlap, Version } from '../model.ts';
 import { areLive, areTyped, isDeletedTwice } from './history.ts';
+import { withWholeWords } from './purged-words.ts';
 import { type Range, type Sequence, say, sumOf } from './sequence.ts';
 import { virtual } from './versions.ts';
 import { wordsOf } from './words.ts';
@@ -47,7 +48,10 @@ export function disputed(
     rivals.map(({ chars }) => chars),
     known,
   );
-  const versions = [...rivals, ...others].map(({ client, chars }) => ({ client, chars }));
+  const versions = [...rivals, ...others].map(({ client, chars }) => ({
+    client,
+    chars: withWholeWords(sequence, range, chars),
+  }));
   return place(sequence, range, versions[0]?.chars ?? [], versions);
 }
 

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// Rule D69, judged only by what each person saw: no merge, undo or restore shows what nobody wrote.
+// Rule D69, judged only by what each person saw: no merge, undo or restore may show what nobody wrote.
 import { expect, test } from 'vitest';
 import { syncKey } from '../../../../renderer/editor/binding/sync-state.ts';
 import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
@@ -15,7 +15,7 @@ import { picker } from '../at-random/hands.ts';
 import { Peer } from '../merge/peer.ts';
 import { CORRECTIONS, OTHER_EDITS, wordsOf } from './acts.ts';
 import { gather } from './gather.ts';
-import { LIMITS, playMeetings } from './seeds.ts';
+import { knownFaults, LIMITS, type Meeting, playMeetings } from './seeds.ts';
 
 const wordsIn = (lines: readonly string[]) =>
   lines.flatMap((line) => line.match(/[\p{L}\p{N}]+(?:,+[\p{L}\p{N}]+)*/gu) ?? []);
@@ -66,73 +66,77 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
 /** Meetings of long runs that reach cases which the first seeds do not. */
 const RARE = {
   corrections: [48, 5054, 5108, 5162],
-  words: [44, 63, 284, 381, 420, 497, 620, 636, 1305, 7161, 400109, 2000601],
+  words: [44, 63, 284, 381, 420, 497, 620, 636, 1305, 7161, 400109, 2000601, 3000700],
   bullets: [281],
   actions: [42, 114, 441, 476, 487, 499, 967, 988, 1048, 1049, 1453],
   conversions: [448, 2505, 3121, 3310, 3539],
 };
 
 test('D69: every word shown is one that somebody left standing', LIMITS, () =>
-  playMeetings(async (meeting) => {
-    const { pick } = meeting;
-    const lines = ['Pay 4000 now', 'not 1,500'];
-    const { start, peers, any, newClient, gossip, meet, act } = gather(meeting, lines, 2 + pick(3));
-    const standing = new Set(wordsIn(lines));
-    const versions = [start];
-    const commands = new Map<Peer, ReturnType<typeof createUndoManager>>();
-    const check = (peer: Peer) => {
-      const invented = wordsIn(peer.outline).filter((word) => !standing.has(word));
-      expect(invented, 'words that nobody wrote').toEqual([]);
-    };
-    const edits = Object.entries({ ...CORRECTIONS, ...OTHER_EDITS });
-    const choose = (peer: Peer) => {
-      const choice = any(any(findFindings(peer.text))?.versions ?? [])?.choice;
-      if (choice) peer.doc.transact(choice.apply, syncKey);
-    };
-    const others = Object.entries<(peer: Peer) => unknown>({
-      undo: (peer) => peer.editor.commands.undo(),
-      'undo twice, redo': ({ editor }) =>
-        editor.commands.undo() && editor.commands.undo() && editor.commands.redo(),
-      restore: (peer) => {
-        commands.set(peer, commands.get(peer) ?? createUndoManager(peer.doc));
-        restoreVersion(peer.doc, new Peer(any(versions), 9).doc, () => 'new');
-      },
-      'undo a restore': (peer) => {
-        const [manager, step] = [commands.get(peer), commands.get(peer)?.undoStack.at(-1)];
-        if (manager && step) takeStep(manager, 'undo', step);
-      },
-      purge: (peer) => purgeDeletedText(peer.doc),
-      choose,
-      'leave and come back': (peer) => renewClient(peer.doc, newClient()),
-    });
-    for (let round = 0; round < 3; round += 1) {
-      const place = pick(4);
-      for (let left = 2 + pick(5); left > 0; left -= 1) {
-        const who = pick(peers.length);
-        if (pick(20) === 0) {
-          peers[who]?.close();
-          peers[who] = new Peer((peers[who] as Peer).saved, newClient()).offline();
-        }
-        const peer = peers[who] as Peer;
-        const word = wordsOf(peer)[place + Number(pick(3) === 0)] ?? wordsOf(peer)[0];
-        if (word && pick(4) > 0) {
-          const [name, run] = any(edits);
-          const isAtCaret = name in CORRECTIONS && peer.editor.state.selection.head === word.to;
-          await act(peer, name, () => run(peer, word, pick));
-          // Typing on continues one's own version, also where another is shown.
-          const own = /^type|backspace/.test(name) || isAtCaret ? peer.offered : [];
-          for (const written of wordsIn([...peer.outline, ...own])) standing.add(written);
-        } else {
-          const [name, run] = any(others);
-          await act(peer, name, () => run(peer));
-          check(peer);
-        }
-        gossip(check);
-      }
-      versions.push(meet(check).saved);
-    }
-  }, RARE.words),
+  playMeetings(editWords, RARE.words),
 );
+
+knownFaults(editWords, { 3000045: 'rneee', 3000301: 'aet', 3001536: '0rtts', 3001804: 'ot' });
+
+async function editWords(meeting: Meeting): Promise<void> {
+  const { pick } = meeting;
+  const lines = ['Pay 4000 now', 'not 1,500'];
+  const { start, peers, any, newClient, gossip, meet, act } = gather(meeting, lines, 2 + pick(3));
+  const standing = new Set(wordsIn(lines));
+  const versions = [start];
+  const commands = new Map<Peer, ReturnType<typeof createUndoManager>>();
+  const check = (peer: Peer) => {
+    const invented = wordsIn(peer.outline).filter((word) => !standing.has(word));
+    expect(invented, 'words that nobody wrote').toEqual([]);
+  };
+  const edits = Object.entries({ ...CORRECTIONS, ...OTHER_EDITS });
+  const choose = (peer: Peer) => {
+    const choice = any(any(findFindings(peer.text))?.versions ?? [])?.choice;
+    if (choice) peer.doc.transact(choice.apply, syncKey);
+  };
+  const others = Object.entries<(peer: Peer) => unknown>({
+    undo: (peer) => peer.editor.commands.undo(),
+    'undo twice, redo': ({ editor }) =>
+      editor.commands.undo() && editor.commands.undo() && editor.commands.redo(),
+    restore: (peer) => {
+      commands.set(peer, commands.get(peer) ?? createUndoManager(peer.doc));
+      restoreVersion(peer.doc, new Peer(any(versions), 9).doc, () => 'new');
+    },
+    'undo a restore': (peer) => {
+      const [manager, step] = [commands.get(peer), commands.get(peer)?.undoStack.at(-1)];
+      if (manager && step) takeStep(manager, 'undo', step);
+    },
+    purge: (peer) => purgeDeletedText(peer.doc),
+    choose,
+    'leave and come back': (peer) => renewClient(peer.doc, newClient()),
+  });
+  for (let round = 0; round < 3; round += 1) {
+    const place = pick(4);
+    for (let left = 2 + pick(5); left > 0; left -= 1) {
+      const who = pick(peers.length);
+      if (pick(20) === 0) {
+        peers[who]?.close();
+        peers[who] = new Peer((peers[who] as Peer).saved, newClient()).offline();
+      }
+      const peer = peers[who] as Peer;
+      const word = wordsOf(peer)[place + Number(pick(3) === 0)] ?? wordsOf(peer)[0];
+      if (word && pick(4) > 0) {
+        const [name, run] = any(edits);
+        const isAtCaret = name in CORRECTIONS && peer.editor.state.selection.head === word.to;
+        await act(peer, name, () => run(peer, word, pick));
+        // Typing on continues one's own version, also where another is shown.
+        const own = /^type|backspace/.test(name) || isAtCaret ? peer.offered : [];
+        for (const written of wordsIn([...peer.outline, ...own])) standing.add(written);
+      } else {
+        const [name, run] = any(others);
+        await act(peer, name, () => run(peer));
+        check(peer);
+      }
+      gossip(check);
+    }
+    versions.push(meet(check).saved);
+  }
+}
 
 test('D69: a bullet stands under a parent that somebody gave it', LIMITS, () =>
   playMeetings(async (meeting) => {

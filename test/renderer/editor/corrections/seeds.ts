@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { type Pick, picker } from '../at-random/hands.ts';
 import { closeAll } from '../merge/peer.ts';
 
@@ -39,4 +39,16 @@ export async function playMeetings(
   console.log(`${merges} merges in ${count} meetings, ${faults.length} with a violation`);
   const shortest = faults.sort((a, b) => a.length - b.length).slice(0, 8);
   if (faults.length > 0) expect.fail(shortest.join('\n\n'));
+}
+
+/** Holds meetings that break the rule, each with the word that nobody wrote. A seed that passes joins the rare ones. */
+export function knownFaults(
+  play: (meeting: Meeting) => Promise<void>,
+  words: Readonly<Record<number, string>>,
+): void {
+  test.each(Object.entries(words))('D69, expected failure: seed %s shows "%s"', LIMITS, async (key, word) => {
+    const seed = Number(key);
+    const played = play({ seed, pick: picker(seed), log: [], merges: 0 }).finally(closeAll);
+    await expect(played).rejects.toThrow(`expected [ '${word}' ] to deeply equal []`);
+  });
 }

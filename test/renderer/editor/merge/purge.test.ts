@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
+import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { purgeExpired } from '../../../../renderer/session/meeting/text/deleted-text.ts';
 import { copyMeeting } from '../../../../shared/doc/copy-meeting.ts';
@@ -101,5 +102,47 @@ test.each(['', ' here'])(
       false,
       false,
     ]);
+  },
+);
+
+type Correction = (peer: Peer) => unknown;
+const replace =
+  (old: string, by: string): Correction =>
+  (peer) =>
+    peer.select(old).type(by);
+
+test.each<[string, string, Correction, Correction?]>([
+  ['4000', '4000', replace('0', '0')],
+  ['4000', '4500', replace('0', '5')],
+  ['4000', '5000', replace('4', '5')],
+  ['4001', '4002', replace('1', '2')],
+  ['4 000', '5 000', replace('4', '5')],
+  ['1,500', '1.500', replace(',', '.')],
+  ['4001', '4501', replace('0', '5'), replace('1', '2')],
+  ['4001', '4701', replace('0', '7'), replace('7', '8')],
+])(
+  'a deleted line that a late edit brings back has no part of %s, but its purged correction %s',
+  (old, figure, correct, again) => {
+    for (const isDeletedByThird of [false, true]) {
+      const start = startWith([`Pay ${old} by noon`, 'End']);
+      const [a, b, c] = [
+        new Peer(start, 1).offline(),
+        new Peer(start, 2).offline(),
+        new Peer(start, 3).offline(),
+      ];
+      b.after('noon').type(' today');
+      correct(a);
+      purgeDeletedText(a.doc);
+      again?.(a);
+      if (isDeletedByThird) sync(a, c);
+      deleteLines((isDeletedByThird ? c : a).after('Pay').editor);
+      sync(a, c);
+      sync(a, b);
+      const line = `Pay ${figure} by noon today`;
+      expect([a.marked, b.marked]).toEqual([0, 1].map(() => [`«${line}»`, 'End']));
+      b.doc.transact(() => findFindings(b.text)[0]?.versions[0]?.choice?.apply());
+      sync(a, b);
+      expect(a.marked).toEqual([line, 'End']);
+    }
   },
 );
