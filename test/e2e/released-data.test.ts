@@ -9,12 +9,18 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { type AppOptions, startApp } from './support/app.ts';
+import { expectHarbourMinutes, expectHarbourTranscriptAndDispute } from './support/harbour.ts';
 import { exportAs, minutesOf, openView } from './support/meeting.ts';
 import { expectOrchardDispute, expectOrchardMinutes } from './support/orchard.ts';
+import { chooseFormat, pdfText } from './support/publish.ts';
+import { pickVersion } from './support/versions.ts';
 
 const FROZEN = join(ROOT, 'test', 'fixtures', 'released-4f8ff74');
 const SECOND = join(ROOT, 'test', 'fixtures', 'released-c126677e');
 const THIRD = join(ROOT, 'test', 'fixtures', 'released-881e2861');
+const FOURTH = join(ROOT, 'test', 'fixtures', 'released-d6bd50ea');
+/** The fourth set is opened the day after its meeting, so that its series always has the same coming dates. */
+const DAY_AFTER = '2026-12-30T09:00:00Z';
 const MINUTES = 'Frozen minutes: Ærøskøbing, Größe, 予算.';
 
 test('meeting JSON 1 opens whole', async () => {
@@ -85,6 +91,37 @@ test('meeting Markdown 2 opens with its minutes and its vote', async () => {
   await expectOrchardMinutes(await importFile('meeting.md', THIRD));
 });
 
+test('the database of d6bd50ea opens whole, with its choices in Publish', async () => {
+  const page = await openProfile(await unpackDatabase(FOURTH, 5192), DAY_AFTER);
+  await page.evaluate(() => location.assign('#/m/9rk58CAzdff3rEWe9i4o_g/publish'));
+  await expectFields(page, join(FOURTH, 'meeting.json'));
+  await chooseFormat(page, 'PDF');
+  await pickVersion(page, 'Draft');
+  expect(pdfText(await exportAs(page, 'PDF'))).toContain('Registered cooperative 4471');
+  await expectHarbourMinutes(page);
+  await expectHarbourTranscriptAndDispute(page);
+});
+
+test('the bundle of d6bd50ea opens whole', async () => {
+  const page = await importFile('meeting.quorum', FOURTH);
+  await expectFields(page, join(FOURTH, 'meeting.json'), ['schedule.days', 'schedule.meetings']);
+  await expectHarbourTranscriptAndDispute(page);
+});
+
+test('meeting JSON 3 opens whole', async () => {
+  const page = await importFile('meeting.json', FOURTH);
+  const disputedLine = 'days.0.blocks.0.items.0.minutes.content.2.content';
+  await expectFields(page, join(FOURTH, 'meeting.json'), [
+    'schedule.days',
+    'schedule.meetings',
+    disputedLine,
+  ]);
+});
+
+test('meeting Markdown 3 opens with its minutes and its vote', async () => {
+  await expectHarbourMinutes(await importFile('meeting.md', FOURTH));
+});
+
 test.each([
   ['during the backup', 'keptBytes'],
   ['between the backup and the upgrade', 'updates'],
@@ -135,9 +172,7 @@ async function killWhileWriting(page: Page, table: string): Promise<void> {
 }
 
 async function importFile(name: string, folder = FROZEN): Promise<Page> {
-  const app = await startApp();
-  onTestFinished(() => app.close());
-  const page = await app.open('#/meetings');
+  const page = await openProfile({}, folder === FOURTH ? DAY_AFTER : undefined);
   const chooser = page.waitForEvent('filechooser');
   await page
     .getByRole('button', { name: /^Import/ })
@@ -160,9 +195,10 @@ async function unpackDatabase(folder = FROZEN, port = 4799): Promise<AppOptions>
   return { served, profile };
 }
 
-async function openProfile(options: AppOptions): Promise<Page> {
+async function openProfile(options: AppOptions, today?: string): Promise<Page> {
   const app = await startApp(options);
   onTestFinished(() => app.close());
+  if (today) await app.context.clock.setSystemTime(today);
   return app.open('#/meetings');
 }
 

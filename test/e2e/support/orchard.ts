@@ -13,7 +13,7 @@ const LINES = [
 ];
 const CELLS = ['Variety', 'Trees', 'Kilos', 'Boskoop', '12', '480', 'Topaz', '7', '215'];
 
-async function openMinutes(page: Page, name: string): Promise<Locator> {
+export async function openMinutes(page: Page, name: string): Promise<Locator> {
   await openView(page, 'Run');
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name }).click();
   await page.getByRole('heading', { name, level: 1 }).waitFor();

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
+import { enterPersonal, newDevice } from '../../../../renderer/session/access/personal/manage-devices.ts';
 import { inheritSeries } from '../../../../renderer/session/access/series-link.ts';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
@@ -12,9 +13,11 @@ import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
 import { nextMeetingId, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { decodeInvite } from '../../../../shared/invite/find-invite.ts';
+import { decodePersonalCode } from '../../../../shared/invite/personal-code.ts';
 import orchardLinks from '../../../fixtures/released-881e2861/links.json' with { type: 'json' };
 import links from '../../../fixtures/released-c126677e/links.json' with { type: 'json' };
 import offline from '../../../fixtures/released-c126677e/offline-week.json' with { type: 'json' };
+import harbourLinks from '../../../fixtures/released-d6bd50ea/links.json' with { type: 'json' };
 import { date, deskOf } from '../series/desk.ts';
 import { testPage } from '../test-session.ts';
 import { type Device, eventually, startDevice, startServer } from './team.ts';
@@ -107,3 +110,29 @@ test.for(['edit', 'view', 'series', 'seriesView'] as const)(
     await eventually(async () => JSON.stringify(await device.library.read(id))).toContain(line);
   },
 );
+
+test.for(['view', 'series'] as const)('the %s link of d6bd50ea gives the meeting', async (kind) => {
+  const database = readFileSync(new URL('../released-d6bd50ea/relay.sqlite', RELAY));
+  const server = await startServer({ now: () => 0 }, database);
+  const invite = decodeInvite(harbourLinks[kind].slice(harbourLinks[kind].indexOf('v2.')));
+  if (!invite.ok) throw new Error(invite.error.code);
+  const device = await startDevice(kind, () => Date.UTC(2026, 11, 30, 9) as Instant);
+  await device.join({ ...invite.value, relays: [server.address] });
+  const { meeting } = invite.value;
+  await arrived(device, meeting);
+  await eventually(async () => JSON.stringify(await device.library.read(meeting))).toContain(
+    'Written while the owner was away.',
+  );
+  if (kind === 'series') await arrived(device, 'd244bce45df8a67d9644578f79ee497c' as MeetingId);
+});
+
+test('the recovery code of d6bd50ea gives the owner’s name and key', async () => {
+  const database = readFileSync(new URL('../released-d6bd50ea/relay.sqlite', RELAY));
+  const server = await startServer({ now: () => 0 }, database);
+  const [code, invite] = [decodePersonalCode(harbourLinks.recovery), decodeInvite(harbourLinks.series)];
+  if (!code.ok || !invite.ok) throw new Error('A code cannot be read');
+  const { hub, library } = await startDevice('New laptop');
+  await enterPersonal(hub, code.value.access.secret, [server.address], newDevice('new', 'New laptop'));
+  expect((await library.settings.get('preferences')).name).toBe('Ilse Varga');
+  expect((await hub.inRoom(null)).device.publicKey).toEqual(invite.value.owner);
+});
