@@ -25,14 +25,14 @@ interface Conditions extends LinkShape {
   readonly cpuSlowdown: number;
 }
 
-const FAST: Conditions = {
+export const FAST: Conditions = {
   name: 'fast link',
   down: Infinity,
   up: Infinity,
   roundTripMs: 0,
   cpuSlowdown: 1,
 };
-const SLOW: Conditions = {
+export const SLOW: Conditions = {
   name: 'slow link',
   down: 1_600_000,
   up: 750_000,
@@ -69,17 +69,7 @@ async function compare(
   subjects: readonly Subject[],
   conditions: Conditions,
 ): Promise<BenchResult[]> {
-  const runs = subjects.map((subject) => ({ subject, visits: [] as Visit[] }));
-  for (let round = 0; round < ROUNDS; round += 1)
-    for (const { subject, visits } of round % 2 ? runs : runs.toReversed())
-      visits.push(await visit(subject, conditions));
-  const medians = (key: keyof Visit) =>
-    runs.map(({ visits }) =>
-      quantile(
-        visits.map((each) => each[key]),
-        0.5,
-      ),
-    );
+  const medians = await measureVisits(subjects, conditions, ROUNDS);
   const [[msBefore = 0, ms = 0], [bytesBefore = 0, bytes = 0]] = [medians('ms'), medians('bytes')];
   const [fieldBefore = 0, field = 0] = medians('fieldMs');
   return [
@@ -95,7 +85,26 @@ async function compare(
   ];
 }
 
-async function withMeetings(
+/** Returns a function that gives each subject's median of a measure. */
+export async function measureVisits(
+  subjects: readonly Subject[],
+  conditions: Conditions,
+  rounds: number,
+): Promise<(key: keyof Visit) => number[]> {
+  const runs = subjects.map((subject) => ({ subject, visits: [] as Visit[] }));
+  for (let round = 0; round < rounds; round += 1)
+    for (const { subject, visits } of round % 2 ? runs : runs.toReversed())
+      visits.push(await visit(subject, conditions));
+  return (key) =>
+    runs.map(({ visits }) =>
+      quantile(
+        visits.map((each) => each[key]),
+        0.5,
+      ),
+    );
+}
+
+export async function withMeetings(
   checkouts: readonly string[],
   hostname: string,
   use: (subjects: readonly Subject[]) => Promise<void>,

@@ -31,10 +31,10 @@ async function benchOpening(big: BigMeeting): Promise<readonly BenchResult[]> {
     await putMeeting(page, MEETING, big.snapshot);
     await page.close();
     // The first start lists the meeting, which is new to it; nobody waits for that.
-    await measureOpen(app, big, 0);
+    await measureOpen(app, big.items[0]);
     const opens: number[] = [];
     for (let round = 1; round <= ROUNDS; round += 1) {
-      opens.push(await measureOpen(app, big, round));
+      opens.push(await measureOpen(app, big.items[round]));
     }
     return [
       figure('first paint, median', quantile(paints, 0.5), 'ms', 300),
@@ -79,7 +79,7 @@ async function measureFirstPaints(app: App): Promise<number[]> {
 }
 
 /** From the click that opens the meeting to text that can be edited, painted; the app has come to rest before. */
-async function measureOpen(app: App, { items }: BigMeeting, round: number): Promise<number> {
+export async function measureOpen(app: App, item: string | undefined): Promise<number> {
   const page = await app.context.newPage();
   await page.goto(`${app.url}#/`, { waitUntil: 'networkidle' });
   const time = await page.evaluate(
@@ -92,7 +92,7 @@ async function measureOpen(app: App, { items }: BigMeeting, round: number): Prom
         if (texts.some((text) => (text.textContent ?? '').length > 1_000)) return performance.now() - start;
       }
     },
-    { hash: `#/m/${MEETING}/run/${items[round]}`, editor: EDITOR },
+    { hash: `#/m/${MEETING}/run/${item}`, editor: EDITOR },
   );
   await page.close();
   return time;

@@ -9,7 +9,7 @@ import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import type { BigMeeting } from './big-meeting.ts';
 import { putMeeting } from './put-meeting.ts';
-import { releaseCheckout } from './release.ts';
+import { type Release, releaseCheckout } from './release.ts';
 
 const RELEASE = '4f8ff74';
 const MEETING = 'bench-meeting-000000000';
@@ -20,7 +20,23 @@ const ROUNDS = 9;
 const SETTLE_MS = 2_500;
 
 export async function bench(): Promise<readonly BenchResult[]> {
-  const released = releaseCheckout(RELEASE);
+  const { big, medians } = await timeBoth(RELEASE, ROUNDS, timeStart);
+  const [before = 0, now = 0] = medians;
+  return [
+    figure('the meeting, stored', big.snapshot.byteLength / 1e6, 'MB'),
+    figure(`start to editable text, median, ${RELEASE}`, before, 'ms'),
+    figure('start to editable text, median', now, 'ms'),
+    figure('start to editable text, ratio', now / before, 'x', 0.5),
+  ];
+}
+
+/** Gives the median of `time` for the release, then for today's build. */
+export async function timeBoth(
+  release: Release,
+  rounds: number,
+  time: typeof timeStart,
+): Promise<{ big: BigMeeting; medians: number[] }> {
+  const released = releaseCheckout(release);
   const generator = await import(pathToFileURL(join(released, 'test', 'bench', 'big-meeting.ts')).href);
   const big: BigMeeting = generator.buildBigMeeting(36, 5_000);
   const subjects: { app: App; times: number[] }[] = [];
@@ -37,18 +53,12 @@ export async function bench(): Promise<readonly BenchResult[]> {
       await page.goto('about:blank');
       subjects.push({ app, times: [] });
     }
-    for (const item of big.items.slice(0, WARM_UPS + ROUNDS))
-      for (const { app, times } of subjects) times.push(await timeStart(app, item));
+    for (const item of big.items.slice(0, WARM_UPS + rounds))
+      for (const { app, times } of subjects) times.push(await time(app, item));
   } finally {
     for (const each of running.reverse()) await each.close();
   }
-  const [before = 0, now = 0] = subjects.map(({ times }) => quantile(times.slice(WARM_UPS), 0.5));
-  return [
-    figure('the meeting, stored', big.snapshot.byteLength / 1e6, 'MB'),
-    figure(`start to editable text, median, ${RELEASE}`, before, 'ms'),
-    figure('start to editable text, median', now, 'ms'),
-    figure('start to editable text, ratio', now / before, 'x', 0.5),
-  ];
+  return { big, medians: subjects.map(({ times }) => quantile(times.slice(WARM_UPS), 0.5)) };
 }
 
 async function timeStart(app: App, item: string): Promise<number> {

@@ -1,0 +1,38 @@
+// Opening a large meeting, and a guest's first download, beside the last release. Both builds take turns.
+import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
+import { ROOT } from '../../build/scripts/project.ts';
+import { FAST, measureVisits, SLOW, withMeetings } from './guest.bench.ts';
+import { measureOpen } from './open.bench.ts';
+import { releaseCheckout } from './release.ts';
+import { timeBoth } from './start.bench.ts';
+
+const RELEASE = 'd6bd50ea';
+/** A round is one guest and three openings for each build. */
+const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
+
+export async function bench(): Promise<readonly BenchResult[]> {
+  const { medians } = await timeBoth(RELEASE, 3 * ROUNDS, measureOpen);
+  const results = compare('opening a meeting from Home', medians, 'ms');
+  await withMeetings([releaseCheckout(RELEASE), ROOT], '127.0.0.1', async (subjects) => {
+    // The first guest makes the relay read its files.
+    await measureVisits(subjects, FAST, 1);
+    const of = await measureVisits(subjects, SLOW, ROUNDS);
+    results.push(
+      ...compare('a guest on a slow link: link to typing', of('ms'), 'ms'),
+      ...compare(
+        'a guest on a slow link: received until then',
+        of('bytes').map((bytes) => bytes / 1_000),
+        'kB',
+      ),
+    );
+  });
+  return results;
+}
+
+function compare(name: string, [before = 0, now = 0]: readonly number[], unit: string): BenchResult[] {
+  return [
+    figure(`${name}, ${RELEASE}`, before, unit),
+    figure(name, now, unit),
+    figure(`${name}, ratio`, now / before, 'x', 1.05),
+  ];
+}
