@@ -6,7 +6,7 @@ import type { Rolldown } from 'vite';
  * The lazy modules that a guest needs (renderer/app/routes/guest-code.ts), step by step. What they share with other views
  * is kept apart from `shared`, which a guest therefore does not wait for.
  */
-const GUEST_STEPS = {
+export const GUEST_STEPS = {
   joining: /[\\/]join-view\.tsx$/,
   meeting: /[\\/](?:meeting-frame|waiting-screen|connection|sync-hub|background-sync|manage-access)\.tsx?$/,
   editing: /[\\/](?:run-view|live-editor)\.tsx$/,

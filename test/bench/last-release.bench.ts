@@ -1,8 +1,10 @@
 // Opening a large meeting, and a guest's first download, beside the last release. Both builds take turns.
+
+import { GUEST_STEPS } from '../../build/chunk-groups.ts';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { FAST, measureVisits, SLOW, withMeetings } from './guest.bench.ts';
-import { measureOpen } from './open.bench.ts';
+import { initialScriptBytes, measureOpen } from './open.bench.ts';
 import { releaseCheckout } from './release.ts';
 import { timeBoth } from './start.bench.ts';
 
@@ -13,7 +15,11 @@ const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 export async function bench(): Promise<readonly BenchResult[]> {
   const { medians } = await timeBoth(RELEASE, 3 * ROUNDS, measureOpen);
   const results = compare('opening a meeting from Home', medians, 'ms');
-  await withMeetings([releaseCheckout(RELEASE), ROOT], '127.0.0.1', async (subjects) => {
+  const checkouts = [releaseCheckout(RELEASE), ROOT];
+  // This size does not depend on timing. The bytes received do, because precaching begins once the meeting is shown.
+  const sizes = checkouts.map((each) => initialScriptBytes(each, Object.values(GUEST_STEPS)) / 1_000);
+  results.push(...compare('the scripts that a guest needs, gzipped', sizes, 'kB'));
+  await withMeetings(checkouts, '127.0.0.1', async (subjects) => {
     // The first guest makes the relay read its files.
     await measureVisits(subjects, FAST, 1);
     const of = await measureVisits(subjects, SLOW, ROUNDS);

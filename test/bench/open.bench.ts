@@ -124,9 +124,9 @@ async function pressKeys(page: Page): Promise<readonly PressTimes[]> {
   );
 }
 
-/** The entry script and all that it imports statically, as Vite's manifest lists them. */
-function initialScriptBytes(): number {
-  const folder = join(ROOT, 'dist', 'renderer');
+/** The gzipped size of the entry script, the modules that match `lazy`, and all that they import statically. */
+export function initialScriptBytes(checkout = ROOT, lazy: readonly RegExp[] = []): number {
+  const folder = join(checkout, 'dist', 'renderer');
   const manifest: Record<string, { file: string; imports?: string[] }> = JSON.parse(
     readFileSync(join(folder, '.vite', 'manifest.json'), 'utf8'),
   );
@@ -138,5 +138,6 @@ function initialScriptBytes(): number {
     for (const next of chunk.imports ?? []) visit(next);
   };
   visit('index.html');
+  for (const name of Object.keys(manifest)) if (lazy.some((pattern) => pattern.test(name))) visit(name);
   return [...seen].reduce((sum, file) => sum + gzipSync(readFileSync(join(folder, file))).byteLength, 0);
 }
