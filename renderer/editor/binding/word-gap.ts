@@ -6,8 +6,11 @@ import { runsTogether } from '../../../shared/text/crdt/merge/words.ts';
 import { DISPUTED } from '../../../shared/text/runs.ts';
 import { MERGED, movesCaret } from './sync-state.ts';
 
-/** `free`: the user left the caret between words. `spaced`: they are typing in front of a space that was added for them. */
-type Caret = 'free' | 'spaced' | null;
+/**
+ * `free`: the user left the caret between words. `spaced`: they are typing in front of a space that was added for them.
+ * `touching`: they are typing in front of a colleague's word, and have needed no space so far, as in Chinese.
+ */
+type Caret = 'free' | 'spaced' | 'touching' | null;
 
 const key = new PluginKey<Caret>('wordGap');
 
@@ -21,10 +24,10 @@ export function wordGap(): Plugin<Caret> {
         if (!caret || from < to || isAtConflict(state)) return false;
         const [left, right] = sidesOf(state);
         const { tr } = state;
-        const start = runsTogether(left, text) ? ` ${text}` : text;
+        const start = caret === 'free' && runsTogether(left, text) ? ` ${text}` : text;
         const end = runsTogether(text, right) ? ' ' : '';
         if (caret === 'spaced' && text + right === '  ') tr.setMeta(key, 'free');
-        else if (caret === 'free' && start + end !== text)
+        else if (caret !== 'spaced' && start + end !== text)
           tr.insertText(start + end, from).setMeta(key, end ? 'spaced' : null);
         else return false;
         dispatch(tr.setSelection(TextSelection.create(tr.doc, from + start.length)).scrollIntoView());
@@ -43,14 +46,22 @@ export function stayOutOfWords(tr: Transaction, before: EditorState): void {
 }
 
 function nextCaret(tr: Transaction, caret: Caret, before: EditorState, state: EditorState): Caret {
-  if (tr.getMeta(MERGED))
-    return sidesOf(before).join('').trim() === '' && !isAtConflict(before) ? 'free' : caret;
+  const [left, right] = sidesOf(state);
+  const isTouching = right.trim() !== '' && !runsTogether(left, right);
+  if (tr.getMeta(MERGED)) {
+    const [hadLeft, hadRight] = sidesOf(before).map((side) => side.trim() !== '');
+    if (hadRight || isAtConflict(before)) return caret;
+    return hadLeft ? (caret ?? (isTouching ? 'touching' : null)) : 'free';
+  }
   if (!tr.docChanged) return movesCaret(tr) ? null : caret;
   // A space or Enter does not begin the word yet.
-  const isBegun = sidesOf(state)[0].trim() !== '';
-  if (tr.doc.nodeSize <= tr.before.nodeSize) return null;
+  const isBegun = left.trim() !== '';
+  if (tr.doc.nodeSize <= tr.before.nodeSize)
+    return caret !== 'free' && isBegun && right === sidesOf(before)[1] ? caret : null;
   if (isAtConflict(before)) return isBegun ? null : 'free';
-  return isBegun === (caret === 'spaced') ? caret : null;
+  if (caret === 'spaced') return isBegun ? caret : null;
+  if (!caret || !isBegun) return caret && 'free';
+  return isTouching ? 'touching' : null;
 }
 
 /** There, the typist's own version may not be the one beside the caret. */

@@ -35,9 +35,9 @@ export function takeText(
   if (tr.selection.head !== from + text.length) view.dispatch(tr);
   else {
     const { selection } = view.state;
-    if (selection.from !== from || selection.to !== to)
-      view.dispatch(select(view.state.tr, from, 0, to - from));
-    typeText(view, text);
+    const isAtCaret = selection.to === to && (selection.empty || selection.from === from);
+    if (!isAtCaret) view.dispatch(select(view.state.tr, from, 0, to - from));
+    typeText(view, text, from);
   }
   return true;
 }
@@ -84,7 +84,7 @@ export function followInput(view: EditorView, composition: Composition): Dispose
       },
       input: (event) => {
         const { inputType, isComposing } = event as InputEvent;
-        if (inputType === 'insertText' && !isComposing) confirm();
+        if (!isComposing && (inputType === 'insertText' || composition.isDetached)) confirm();
       },
       compositionupdate: ({ data }) => {
         if (!composition.isDetached) composition.reported = data;
