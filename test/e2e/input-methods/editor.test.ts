@@ -82,6 +82,15 @@ describe.each([
   });
 });
 
+test('a figure typed behind a word without spaces stays apart from a colleague’s', async () => {
+  const [ana, ben] = await pair('conversion', 'Notes: ');
+  await ana.enter('か');
+  await ben.keys('400');
+  await sync(ana, ben);
+  await ana.enter(' 50');
+  expect(await sync(ana, ben)).toEqual(['Notes: か 50 400']);
+});
+
 test('a clause stands once when two compose at its ends', async () => {
   const [ana, ben] = await pair('conversion', '');
   await ana.enter('会议');
@@ -93,7 +102,7 @@ test('a clause stands once when two compose at its ends', async () => {
   await ana.press('Backspace');
   await ana.enter('今天讨论项目');
   await sync(ana, ben);
-  await ben.press('Home');
+  await ben.toStart();
   for (let keys = 1; keys <= 5; keys += 1) {
     await ana.compose('jindu'.slice(0, keys));
     await ben.compose('women'.slice(0, keys));
@@ -136,7 +145,7 @@ describe('on Android', () => {
     const [ana, ben] = await pair('Android', 'Ask ');
     await ana.enter('@');
     await ana.compose('S');
-    await ben.press('Home');
+    await ben.toStart();
     await ben.keys('So ');
     await sync(ana, ben);
     await ana.compose('Sa');

@@ -7,6 +7,8 @@ import type { BundledPage } from '../support/bundled-page.ts';
 export const METHODS = ['keys', 'dead key', 'conversion', 'Android', 'autocorrection', 'dictation'] as const;
 export type Method = (typeof METHODS)[number];
 
+type InPage = Omit<Window['typist'], 'editor'>;
+
 const ANDROID = 'Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
 export class Typist {
@@ -49,11 +51,9 @@ export class Typist {
       await this.commit(word.charAt(0));
       await this.keys(word.slice(1));
     } else if (this.method === 'autocorrection') {
-      await this.keys(`${word.charAt(0)}q`);
-      await this.page.evaluate((rest) => {
-        getSelection()?.modify('extend', 'backward', 'character');
-        document.execCommand(rest ? 'insertText' : 'delete', false, rest);
-      }, word.slice(1));
+      // The first letter is doubled by mistake, and the keyboard replaces the second one.
+      await this.keys(word.charAt(0).repeat(2));
+      await this.#call('correct', word.slice(1));
     } else await this.commit(word);
   }
 
@@ -69,15 +69,28 @@ export class Typist {
 
   keys = (text: string) => this.page.keyboard.type(text);
   press = (key: string) => this.page.keyboard.press(key);
-  toEnd = (line: number) => this.page.evaluate((at) => window.typist.toEnd(at), line);
-  select = (words: string) => this.page.evaluate((part) => window.typist.select(part), words);
-  toggleList = () => this.page.evaluate(() => window.typist.editor.commands.toggleBulletList());
-  send = () => this.page.evaluate(() => window.typist.send());
-  receive = (updates: number[][]) => this.page.evaluate((all) => window.typist.receive(all), updates);
+  toEnd = (line: number) => this.#call('toEnd', line);
+  select = (words: string) => this.#call('select', words);
+  /** ProseMirror takes back a press of Home that comes straight after the focus. */
+  toStart = () => this.select('');
+  toggleList = () => this.#call('toggleList');
+  send = () => this.#call('send');
+  receive = (updates: number[][]) => this.#call('receive', updates);
 
   async read() {
-    const read = await this.page.evaluate(() => window.typist.read());
+    const read = await this.#call('read');
     return { ...read, outline: toOutline(read.stored) };
+  }
+
+  /** Calls the page directly, which is cheaper than Playwright's `evaluate`. */
+  async #call<Name extends keyof InPage>(name: Name, ...values: Parameters<InPage[Name]>) {
+    const expression = `typist.${name}(...${JSON.stringify(values)})`;
+    const { result, exceptionDetails } = await this.client.send('Runtime.evaluate', {
+      expression,
+      returnByValue: true,
+    });
+    if (exceptionDetails) throw new Error(result.description);
+    return result.value as ReturnType<InPage[Name]>;
   }
 
   #imeKey = () =>
@@ -95,7 +108,10 @@ export function typistsOf({ browser, url }: BundledPage, onError: (error: Error)
     const key = `${seat} ${method === 'Android'}`;
     let typist = known.get(key);
     if (!typist) {
-      const page = await browser.newPage(method === 'Android' ? { userAgent: ANDROID } : {});
+      const page = await browser.newPage({
+        viewport: { width: 320, height: 200 },
+        ...(method === 'Android' && { userAgent: ANDROID }),
+      });
       await page.on('pageerror', onError).goto(url);
       typist = new Typist(page, await page.context().newCDPSession(page));
       known.set(key, typist);

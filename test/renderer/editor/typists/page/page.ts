@@ -55,6 +55,7 @@ function open(client: number, content: RichDoc, isStock: boolean) {
   else start.transact(() => replaceText(start.getXmlFragment('text'), content));
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(start));
   editor.view.dom.style.whiteSpace = 'pre-wrap';
+  editor.view.dom.style.caretColor = 'transparent';
   const outbox: number[][] = [];
   doc.on('update', (update: Uint8Array, origin) => origin !== 'network' && outbox.push([...update]));
   const select = (from: number, to = from) => {
@@ -71,6 +72,12 @@ function open(client: number, content: RichDoc, isStock: boolean) {
   return {
     editor,
     dispose,
+    toggleList: () => editor.commands.toggleBulletList(),
+    /** Replaces the character before the caret without a key, as autocorrection does. */
+    correct: (words: string) => {
+      getSelection()?.modify('extend', 'backward', 'character');
+      document.execCommand(words ? 'insertText' : 'delete', false, words);
+    },
     send: () => outbox.splice(0),
     receive: (updates: number[][]) => {
       for (const update of updates) Y.applyUpdate(doc, Uint8Array.from(update), 'network');
