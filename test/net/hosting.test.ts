@@ -35,6 +35,37 @@ labTest(
 );
 
 labTest(
+  'Share, Join and the status say why sharing over the internet does not work',
+  400_000,
+  async ({ onTestFinished }) => {
+    const lab = await openLab(3);
+    onTestFinished(() => lab.close().then(removeTemporaryDatabases));
+    const [internet, first, second] = lab.computers as [Computer, Computer, Computer];
+    await lab.router.set({
+      nats: { 1: 'symmetric', 2: 'symmetric' },
+      cuts: [{ from: 1, to: 0, carries: 'udp' }],
+    });
+    const bootstrap = await startTestnet(internet);
+    const [anna, ben] = [personAt(first), personAt(second)];
+    await anna.launch(bootstrap);
+    await Promise.all([anna.openSample(), ben.launch(bootstrap)]);
+    const link = await anna.share('Share over the internet', 'Connect and share');
+    await anna.read('Network blocked');
+    await anna.press('^Share$');
+    await anna.press('free trial server');
+    await anna.read('After 15 idle minutes');
+    await ben.askToJoin(link);
+    await ben.read('Nobody else who shares this meeting is online.');
+    await lab.router.set({ cuts: [] });
+    await ben.read('your routers can’t connect');
+    await lab.router.set({ down: [2] });
+    await ben.read('You are offline');
+    await lab.router.set({ down: [], nats: { 1: 'cone', 2: 'cone' } });
+    await ben.read('2 online');
+  },
+);
+
+labTest(
   'a LAN meeting survives a restart and a new address, and moves to a relay that stores no text',
   280_000,
   async ({ onTestFinished, skip }) => {

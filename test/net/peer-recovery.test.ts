@@ -1,9 +1,11 @@
 // The tunnel comes back from every kind of outage, and says why where it cannot work. `npm run bench -- recovery` times it.
+import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect } from 'vitest';
 import { releaseCheckout } from '../bench/release.ts';
 import { removeTemporaryDatabases } from '../relay/support/temporary.ts';
 import { HANG_MS, until } from './app/until.ts';
 import { labTest } from './lab/available.ts';
+import { type Computer, openLab } from './lab/lab.ts';
 import { MISHAPS } from './peer/mishaps.ts';
 import { openPair, ROLES, type Side } from './peer/pair.ts';
 
@@ -50,3 +52,20 @@ describe.concurrent('sharing over the internet', () => {
     await reports(pair.guest, 'online no-route');
   });
 });
+
+labTest(
+  "the default route's address is found without sending a packet",
+  60_000,
+  async ({ onTestFinished }) => {
+    const lab = await openLab(1);
+    onTestFinished(lab.close);
+    const computer = lab.computers[0] as Computer;
+    const source = JSON.stringify(new URL('../../electron/relay/lan-addresses.ts', import.meta.url));
+    const script = `console.log(String(await (await import(${source})).defaultRouteAddress()))`;
+    const ask = (): Promise<string> => text(computer.spawn(process.execPath, ['-e', script]).stdout);
+    expect(await ask()).toBe(`${computer.address}\n`);
+    expect((await lab.router.set({})).lost).toBe(0);
+    await computer.setAdapter('down');
+    expect(await ask()).toBe('null\n');
+  },
+);

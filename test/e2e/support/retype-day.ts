@@ -24,7 +24,7 @@ export interface Job {
   readonly measure?: (host: Page) => Promise<void>;
 }
 
-const wordsIn = (text: string): string[] => text.normalize('NFKC').match(/[\p{L}\p{N}]+/gu) ?? [];
+export const wordsIn = (text: string): string[] => text.normalize('NFKC').match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /** Throws unless every browser shows exactly the typed words. Gives those words, and the ones that the PDF lacks. */
 export async function retypeDay({ pace, maxPhrases, measure }: Job) {
@@ -69,20 +69,24 @@ export async function retypeDay({ pace, maxPhrases, measure }: Job) {
     }
     await open(host);
     await measure?.(host);
-    const printed = wordsIn(pdfText(await exportAs(host, 'PDF')));
-    const typed = items.flatMap(({ phrases }) => wordsIn(phrases.join(' ')));
-    const missing = typed.filter(
-      (word) => !printed.includes(word) || !printed.splice(printed.indexOf(word), 1),
-    );
-    return { typed, missing };
+    return compareWithPdf(items, await exportAs(host, 'PDF'));
   } finally {
     await Promise.all(apps.map((app) => app.close())).finally(() => served.close());
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
+export function compareWithPdf(items: readonly { phrases: readonly string[] }[], pdf: Uint8Array) {
+  const printed = wordsIn(pdfText(pdf));
+  const typed = items.flatMap(({ phrases }) => wordsIn(phrases.join(' ')));
+  const missing = typed.filter(
+    (word) => !printed.includes(word) || !printed.splice(printed.indexOf(word), 1),
+  );
+  return { typed, missing };
+}
+
 /** Saves the meeting without its texts, and gives the first day's as phrases of six words, without punctuation. */
-function prepare(file: string, maxPhrases: number) {
+export function prepare(file: string, maxPhrases: number) {
   const { record } = importText('page.md', readFileSync(WIKI_PAGE, 'utf8'));
   const emptied = JSON.stringify(record, (_, value) => (value?.type === 'doc' ? EMPTY_RICH_DOC : value));
   writeFileSync(file, writeMeetingJson(JSON.parse(emptied)));
@@ -142,7 +146,7 @@ async function slowLink(context: BrowserContext) {
   };
 }
 
-async function untilShown(page: Page, words: readonly string[]) {
+export async function untilShown(page: Page, words: readonly string[]) {
   const field = await minutesOf(page).elementHandle();
   const read = await field?.evaluateHandle(
     ({ editor }: TiptapEditorHTMLElement) =>

@@ -1,14 +1,22 @@
 // Runs inside a computer of the laboratory and works the desktop app, or a browser, there. See person.ts.
-import { cpSync, mkdtempSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { type LaunchedApp, launchApp } from '../../doubles/launch-app.ts';
-import { answerQuestions, questionsAsked } from '../../doubles/shell-answers.ts';
+import {
+  answerOpenDialog,
+  answerQuestions,
+  answerSaveDialog,
+  questionsAsked,
+} from '../../doubles/shell-answers.ts';
 import { startApp } from '../../e2e/support/app.ts';
 import { blockTransport } from '../../e2e/support/block-transport.ts';
+import { showPlan } from '../../e2e/support/import-page.ts';
 import { appendToMinutes, minutesOf, openView } from '../../e2e/support/meeting.ts';
+import { chooseFormat } from '../../e2e/support/publish.ts';
+import { untilShown, wordsIn } from '../../e2e/support/retype-day.ts';
 import { until } from '../app/until.ts';
 
 const PATIENCE_MS = 60_000;
@@ -97,11 +105,14 @@ const steps = {
     await page.keyboard.press('Escape');
     return link;
   },
-  async join(link: string): Promise<void> {
-    await go(link.slice(link.indexOf('#')));
-    await page.getByRole('textbox', { name: 'Your name' }).fill('Ben');
-    await click('Join');
+  async join(link: string, name = 'Ben'): Promise<void> {
+    await steps.askToJoin(link, name);
     await openView(page, 'Run');
+  },
+  async askToJoin(link: string, name = 'Ben'): Promise<void> {
+    await go(link.slice(link.indexOf('#')));
+    await page.getByRole('textbox', { name: 'Your name' }).fill(name);
+    await click('Join');
   },
   async move(server: string): Promise<string | null> {
     await click('Share');
@@ -112,6 +123,47 @@ const steps = {
     await page.keyboard.press('Escape');
     return outcome;
   },
+  async importAndStart(file: string): Promise<void> {
+    await answerOpenDialog(app, file);
+    await steps.press('^Import');
+    await steps.press('^Import this meeting');
+    await showPlan(page);
+    await openView(page, 'Run');
+    await steps.press('^Start');
+    await click('Start today');
+  },
+  async openItem(id: string, title: string): Promise<void> {
+    await go(new URL(page.url()).hash.replace(/\/run.*/, `/run/${id}`));
+    await page.getByRole('textbox', { name: title }).and(minutesOf(page)).focus();
+  },
+  /** Types at the end of the open minutes, as fast as a very quick person. */
+  async type(text: string): Promise<void> {
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.type(text, { delay: 40 });
+  },
+  /** Waits until the open minutes have exactly these words, in any order. */
+  seeWords: (text: string): Promise<void> => untilShown(page, wordsIn(text).sort()),
+  timer: (): Promise<string | null> => page.getByRole('timer').first().textContent(),
+  async savePdf(file: string): Promise<void> {
+    await answerSaveDialog(app, file);
+    await openView(page, 'Publish');
+    await chooseFormat(page, 'PDF');
+    await click('Save PDF');
+    await until('the PDF is saved', PATIENCE_MS, async () => existsSync(file));
+  },
+  /** Presses the first button or link whose name matches a regular expression. */
+  press(pattern: string): Promise<void> {
+    const name = new RegExp(pattern);
+    return page.getByRole('button', { name }).or(page.getByRole('link', { name })).first().click();
+  },
+  key: (key: string): Promise<void> => page.keyboard.press(key),
+  read: (text: string): Promise<void> => page.getByText(text).filter({ visible: true }).first().waitFor(),
+  /** Saves a screenshot, and returns the accessibility tree. */
+  async look(path: string): Promise<string> {
+    await page.screenshot({ path });
+    return page.locator('body').ariaSnapshot();
+  },
+  quit: (): Promise<void> => app.quit(),
   write: (text: string): Promise<void> => appendToMinutes(page, text),
   see: (text: string): Promise<void> => minutesOf(page).filter({ hasText: text }).waitFor(),
   questions: (): Promise<string[]> => questionsAsked(app),
