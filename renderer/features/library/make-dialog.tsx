@@ -100,14 +100,13 @@ function MakeForm(
       )}
       {!isWhole && (
         <>
-          <TextField label={t('common.title')} value={title} onChange={setTitle} autoFocus={!isCopy} />
+          <TextField label={t('common.title')} value={title} onChange={setTitle} autoFocus />
           {hasDays && (
             <TextField
               label={source.dates.length > 1 ? t('library.create.firstDay') : t('common.date')}
               type="date"
               value={text}
               onChange={setText}
-              autoFocus={isCopy}
             />
           )}
           {hasDays && (

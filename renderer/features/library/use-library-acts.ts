@@ -138,7 +138,10 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         const { createSample } = await import('./create-sample.ts');
         onMade(await createSample(services));
       }, t('library.failed.create')),
-      duplicate: (id) => onAsk({ kind: 'duplicate', id }),
+      duplicate: (id) => {
+        holdTyping();
+        onAsk({ kind: 'duplicate', id });
+      },
       skip: (meeting) => {
         const { id, seriesId, occurrence } = meeting;
         if (!seriesId || !occurrence) return;
