@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { whenSettled } from '../../../shared/base/disposer.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -24,14 +24,21 @@ export function useChoices(name: string, series: Series | null): readonly [Choic
     [listed],
   );
   const [seriesKey] = keys;
+  /** What the user chose during a read, which starts again when the meeting's series becomes known. */
+  const meanwhile = useRef<Partial<Choices>>({});
   useEffect(() => {
+    meanwhile.current = {};
     const read = <K extends SettingKey>(key: K) => settings.get(key).catch(console.warn);
     return whenSettled(Promise.all([read(meetingKey), ...keys.map(read)]), ([meeting, ...shared]) =>
-      setChoices({ series: shared.find(Boolean) ?? {}, meeting: meeting ?? {} }),
+      setChoices({
+        series: { ...(shared.find(Boolean) ?? {}), ...meanwhile.current.series },
+        meeting: { ...(meeting ?? {}), ...meanwhile.current.meeting },
+      }),
     );
   }, [settings, keys, meetingKey]);
 
   const choose: Choose = (scope, change) => {
+    meanwhile.current = { ...meanwhile.current, [scope]: { ...meanwhile.current[scope], ...change } };
     setChoices((before) => before && { ...before, [scope]: { ...before[scope], ...change } });
     settings
       .update(scope === 'series' ? seriesKey : meetingKey, (kept) => ({
