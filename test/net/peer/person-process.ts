@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { JSHandle, Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { type LaunchedApp, launchApp } from '../../doubles/launch-app.ts';
 import {
@@ -24,14 +24,41 @@ const PATIENCE_MS = 60_000;
 const AGREE = 1;
 let app: LaunchedApp;
 let page: Page;
+let checkout = ROOT;
+let letterTimes: JSHandle<{ pressed: number[]; shown: number[] }>;
 
 const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 const go = (hash: string): Promise<string> => page.evaluate((to) => (location.hash = to), hash);
 
 const steps = {
+  /** Later launches start the app that is built in this folder. */
+  async runRelease(folder: string): Promise<void> {
+    checkout = folder;
+  },
+  profile: async (): Promise<string> => app.userData,
+  goHome: (): Promise<string> => go('#/'),
+  /** Notes from now on when this letter is pressed, and when one more of it stands in the minutes. */
+  async timeLetter(letter: string): Promise<void> {
+    letterTimes = await minutesOf(page).evaluateHandle((minutes, wanted) => {
+      const times = { pressed: [] as number[], shown: [] as number[] };
+      const count = (): number => minutes.textContent.split(wanted).length;
+      const before = count();
+      addEventListener('keydown', ({ key }) => key === wanted && times.pressed.push(Date.now()), true);
+      new MutationObserver(() => {
+        while (times.shown.length < count() - before) times.shown.push(Date.now());
+      }).observe(minutes, { subtree: true, childList: true, characterData: true });
+      return times;
+    }, letter);
+  },
+  letterTimes: () => letterTimes.jsonValue(),
   async launch(bootstrap: string, userData?: string): Promise<void> {
     process.env.QUORUM_DHT_BOOTSTRAP = bootstrap;
-    app = await launchApp({ renderer: join(ROOT, 'dist/renderer'), ...(userData && { userData }) });
+    app = await launchApp({
+      renderer: join(checkout, 'dist/renderer'),
+      prepare: (folder) =>
+        cpSync(join(checkout, 'dist/electron'), join(folder, 'dist/electron'), { recursive: true }),
+      ...(userData && { userData }),
+    });
     page = await app.page();
     page.setDefaultTimeout(PATIENCE_MS);
     await answerQuestions(app, AGREE);
