@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useFilter } from 'react-aria-components/Autocomplete';
 import { Button } from 'react-aria-components/Button';
 import { ComboBox as RacComboBox } from 'react-aria-components/ComboBox';
@@ -11,7 +11,7 @@ import { Text } from 'react-aria-components/Text';
 import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../cx.ts';
 import { useUnsubmitted } from '../editing/use-draft.ts';
-import { usePromptFocus } from '../late-focus.ts';
+import { holdTyping } from '../hold-typing.ts';
 import field from './field.module.css';
 import styles from './list-box.module.css';
 import type { SelectProps } from './select.tsx';
@@ -31,7 +31,13 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
   const { label, items, onText, search } = props;
   const [typed, setTyped] = useState('');
   const { contains } = useFilter({ sensitivity: 'base' });
-  const box = usePromptFocus(props.autoFocus);
+  const box = useRef<HTMLDivElement>(null);
+  const takesFocus = useRef(props.autoFocus);
+  // React Aria may focus the field a frame late. The keys wait for that, because focusing it sooner leaves its list closed.
+  useEffect(() => {
+    const input = takesFocus.current && box.current?.querySelector('input');
+    return input && input !== document.activeElement ? holdTyping({ field: input }) : undefined;
+  }, []);
   const chosen = items.find(({ id }) => id === props.value);
   // The field shows what is chosen: that is not being looked for.
   const wanted = typed === chosen?.label ? '' : typed;
