@@ -33,8 +33,11 @@ test(`${STEPS} events: all who reach each other converge, and the removed get no
   const seriesKeyOf = async ({ device }: Desktop) => (await device.room(id))?.invite.series?.secret.join();
   const seriesKeys = [await seriesKeyOf(ana)];
 
-  async function write(member: Desktop, word: string) {
-    const meeting = pick(meetings.filter((each) => factsOf(member).has(each)));
+  async function write(
+    member: Desktop,
+    word: string,
+    meeting = pick(meetings.filter((each) => factsOf(member).has(each))),
+  ) {
     const heard = seriesKeys.indexOf(await seriesKeyOf(member));
     for (const { secrets } of removals.slice(0, heard)) secrets.push(word);
     await member.device.write(meeting, word);
@@ -67,14 +70,16 @@ test(`${STEPS} events: all who reach each other converge, and the removed get no
   }
 
   for (let step = 0; step < STEPS; step += 1) {
-    const event = (SEED === 1 && EVENTS[step]) || pick(EVENTS);
-    const [actor, other] = [pick(team), pick(team.slice(1))];
+    // The default seed begins with the hardest case: a meeting is planned while the owner is away and removes somebody.
+    const scripted = SEED === 1 && EVENTS[step];
+    const event = scripted || pick(EVENTS);
+    const [actor, other] = [pick(team.slice(scripted ? 1 : 0)), pick(team.slice(1))];
     if (event === 'cut') {
       const names = [...facts.keys()].map(({ name }) => name);
       const pairs = names.flatMap((a) =>
         names.flatMap((b) => (a < b && prng.real53(random) < 0.3 ? `${a} ${b}` : [])),
       );
-      const cuts = [...pairs, pick(['Ana', other.name, ''])];
+      const cuts = scripted && step === 0 ? ['Ana'] : [...pairs, pick(['Ana', other.name, ''])];
       story.push(`cut ${cuts}`);
       internet.cut(...cuts);
     } else if (event === 'restart') {
@@ -117,6 +122,8 @@ test(`${STEPS} events: all who reach each other converge, and the removed get no
   }
   story.push('all return');
   internet.cut();
+  await settle();
+  for (const [at, meeting] of meetings.entries()) await write(pick(team), `last-${at}-word`, meeting);
   await settle();
   for (const { keys, secrets } of removals) {
     const overheard = internet.overheard(keys(meetings));
