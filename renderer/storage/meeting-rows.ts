@@ -70,7 +70,8 @@ export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> 
     await versions.delete();
     await damaged.where('meeting').equals(id).delete();
     await brought.where('[meeting+sha256]').between([id, ''], [id, '\uffff']).delete();
-    await Promise.all([deleteDerived(db, id), meetings.delete(id), purgeSettings(db, id)]);
+    await purgeSettings(db, id);
+    await Promise.all([deleteDerived(db, id), meetings.delete(id)]);
   });
   forgetEntries(id);
 }

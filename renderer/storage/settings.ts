@@ -67,9 +67,18 @@ export function createSettings(db: LibraryDb): Settings {
   };
 }
 
-/** Deletes the settings that a meeting or a series owns. */
-export async function purgeSettings({ settings }: LibraryDb, id: MeetingId): Promise<void> {
-  for (const key of OWNED_KEYS) {
+/** Deletes a document's settings, and those of its series if no other document is in it. Call it before its summary is deleted. */
+export async function purgeSettings(db: LibraryDb, id: MeetingId): Promise<void> {
+  await deleteOwned(db, OWNED_KEYS.meeting, id);
+  const series = (await db.summaries.get(id))?.summary.seriesId;
+  if (series !== id) await deleteOwned(db, OWNED_KEYS.series, id);
+  if (!series) return;
+  const others = db.summaries.filter((row) => row.id !== id && row.summary.seriesId === series);
+  if (!(await others.first())) await deleteOwned(db, OWNED_KEYS.series, series);
+}
+
+async function deleteOwned({ settings }: LibraryDb, keys: readonly string[], id: MeetingId): Promise<void> {
+  for (const key of keys) {
     if (key.endsWith('*')) await settings.delete(key.slice(0, -1) + id);
     else await settings.update(key, ({ value }) => id in Object(value) && delete Object(value)[id]);
   }

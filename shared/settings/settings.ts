@@ -38,7 +38,7 @@ const MEETING = {
   'hosting.restored': recordOf(STRINGS),
 };
 
-/** These settings are purged with the document whose id replaces the `*`: a series, or a meeting that has none. */
+/** These settings are purged with a series' last document. Its id replaces the `*`, or that of a meeting without a series. */
 const SERIES = {
   'publish.seriesId.*': LAYOUT,
   'calendar.sent.*': listOf(SENT_EVENT),
@@ -109,7 +109,10 @@ export type SettingValue<K> = {
 }[Declared];
 
 /** The keys of the settings that hold something of a meeting or a series. */
-export const OWNED_KEYS: readonly string[] = Object.keys({ ...MEETING, ...SERIES });
+export const OWNED_KEYS: Readonly<Record<'meeting' | 'series', readonly string[]>> = {
+  meeting: Object.keys(MEETING),
+  series: Object.keys(SERIES),
+};
 
 const DECLARED: readonly (readonly [string, Schema<unknown>])[] = Object.entries(SCHEMAS);
 

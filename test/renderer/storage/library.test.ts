@@ -274,6 +274,28 @@ describe('the library', () => {
     expect(after.filter(Boolean)).toEqual(rowsOf(`${id}0`));
   });
 
+  test.for(['series meeting', 'meeting series'])(
+    'keeps a series’ settings until its last document is purged: %s',
+    async (order) => {
+      const { library } = await openTestLibrary();
+      const ids = order.split(' ') as MeetingId[];
+      for (const id of ids)
+        await library.create(
+          (doc) => {
+            initMeeting('Board')(doc);
+            editMeta(doc, { seriesId: 'series' as MeetingId, ...(id === 'series' && { kind: 'series' }) });
+          },
+          { id },
+        );
+      await library.settings.put('publish.seriesId.series', { footer: 'Ours' });
+      for (const id of ids) {
+        expect(await library.settings.get('publish.seriesId.series')).toEqual({ footer: 'Ours' });
+        await library.purge(id);
+      }
+      expect(await library.settings.get('publish.seriesId.series')).toBeNull();
+    },
+  );
+
   test('says so when a meeting is not there', async () => {
     const { library } = await openTestLibrary();
     expect(await library.open('nowhere' as MeetingId)).toMatchObject({
