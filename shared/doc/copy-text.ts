@@ -15,13 +15,23 @@ export function copyText(from: SharedText, to: SharedText, newId: NewId): void {
 
 /** Puts below a text what another says beyond it. Nothing that is there is touched: somebody may be writing in it. */
 export function addText(from: SharedText, to: SharedText, newId: NewId): void {
+  addBlocks(copyOf(from), to, newId);
+}
+
+/** Appends a paragraph for each line that the text lacks. */
+export function addLines(lines: readonly string[], to: SharedText, newId: NewId): void {
+  const blocks = lines.map((text): RichBlock => ({ type: 'paragraph', content: [{ type: 'text', text }] }));
+  if (blocks.length > 0) addBlocks(blocks, to, newId);
+}
+
+function addBlocks(blocks: readonly RichBlock[], to: SharedText, newId: NewId): void {
   const { content } = readRichText(to).doc;
   if (content.every(isBlank)) {
-    copyText(from, to, newId);
+    replaceText(to, copied(blocks, newId));
     return;
   }
   const said = new Set(copyOf(to).map(wordsOf));
-  const added = copyOf(from).filter((block) => !isBlank(block) && !said.has(wordsOf(block)));
+  const added = blocks.filter((block) => !isBlank(block) && !said.has(wordsOf(block)));
   replaceText(to, { type: 'doc', content: [...content, ...copied(added, newId).content] });
 }
 

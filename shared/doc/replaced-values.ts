@@ -52,11 +52,13 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
 
 /** A map entry's origin is the value that its writer overwrote. */
 function followsFrom(entity: Entity, field: string, write: Y.ID): boolean {
-  let item = entity._map.get(field) ?? null;
-  while (item && entity.doc) {
-    const offset = write.clock - item.id.clock;
-    if (item.id.client === write.client && offset >= 0 && offset < item.length) return true;
-    item = item.origin && findItem(entity.doc, item.origin);
+  let id = entity._map.get(field)?.lastId;
+  while (id && entity.doc) {
+    const item = findItem(entity.doc, id);
+    if (!item) break;
+    // Yjs merges one writer's consecutive values into one item, of which only those up to `id` were seen.
+    if (id.client === write.client && item.id.clock <= write.clock && write.clock <= id.clock) return true;
+    id = item.origin ?? undefined;
   }
   return false;
 }

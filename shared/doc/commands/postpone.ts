@@ -1,10 +1,14 @@
 // What becomes of an agenda item that its day has no time for.
 
 import type * as Y from 'yjs';
+import { pick } from '../../domain/fields/field.ts';
+import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
+import type { AgendaItem } from '../../domain/meeting.ts';
 import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
 import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
-import { addText } from '../copy-text.ts';
+import { isBareLength } from '../../domain/versions/passages.ts';
+import { addLines, addText } from '../copy-text.ts';
 import { command } from '../entity.ts';
 import { findDay, findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
@@ -35,15 +39,23 @@ export function returnToProposals(doc: Y.Doc, newId: NewId, id: ItemId): Proposa
   const item = findItem(meeting, id);
   if (!item) return null;
   return command(doc, () => {
-    const origin = proposalsOf(meeting.proposals, id).find(({ state }) => state === 'scheduled')?.id;
+    const origin = proposalsOf(meeting.proposals, id).find(({ state }) => state === 'scheduled');
     const { title, duration, presenterNote, presenters } = item;
     const fields = { title, estimate: duration, requestNote: presenterNote, requestedBy: presenters };
     const proposal =
-      origin ??
+      origin?.id ??
       addProposal(doc, newId, marked<ProposalFields>(fields, confidentialItems(meeting.days).has(id)));
     const [prep, notes] = [itemText(doc, id, 'prep'), proposalNotes(doc, proposal)];
     if (prep && notes) addText(prep, notes, newId);
+    if (notes) addLines(textsBeyond(item, origin ?? fields), notes, newId);
     removeItem(doc, id);
     return proposal;
   });
+}
+
+/** The texts in the item's fields that the proposal's fields lack. */
+function textsBeyond(item: AgendaItem, { title, estimate, requestNote }: ProposalFields): string[] {
+  return Object.entries(pick(ITEM, item, ({ typed, carried }) => typed && carried))
+    .flatMap(([name, value]) => (isBareLength(name, value) ? [] : [value].flat().join(', ')))
+    .filter((text) => !['', title, estimate, requestNote].includes(text));
 }

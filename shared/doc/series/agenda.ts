@@ -1,6 +1,8 @@
 // Changes of an agenda that come from its series.
 
 import * as Y from 'yjs';
+import { pick } from '../../domain/fields/field.ts';
+import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { isClosedSession } from '../../domain/plan/confidential.ts';
@@ -90,6 +92,7 @@ export function addTopicItem(
           : addPerson(doc, () => id, { name, kind: 'named' }),
       );
     const fields = {
+      ...(item && pick(ITEM, item, ({ typed, carried }) => typed && carried)),
       title: topic.title,
       duration: topic.estimate ?? '',
       confidential: topic.confidential || isClosedSession(block),

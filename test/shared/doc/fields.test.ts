@@ -7,6 +7,7 @@ import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { duplicateItem } from '../../../shared/doc/commands/duplicate-item.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../shared/doc/commands/people.ts';
+import { returnToProposals } from '../../../shared/doc/commands/postpone.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { setMembers } from '../../../shared/doc/entity.ts';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
@@ -16,9 +17,11 @@ import { repairDocument } from '../../../shared/doc/repair-document.ts';
 import { watchValues } from '../../../shared/doc/replaced-values.ts';
 import { restoreVersion } from '../../../shared/doc/restore-version.ts';
 import { type Entity, entityOf, metaOf } from '../../../shared/doc/schema.ts';
+import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
 import { changePlan } from '../../../shared/doc/series/change-plan.ts';
 import { readPlan } from '../../../shared/doc/series/plan.ts';
 import { rowsOf } from '../../../shared/doc/series/plan-rows.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { eraseFromVersions } from '../../../shared/doc/versions/later-changes.ts';
 import { compareRecords } from '../../../shared/domain/compare/compare-records.ts';
 import {
@@ -29,7 +32,7 @@ import {
   namesWhere,
 } from '../../../shared/domain/fields/field.ts';
 import { ALL_FIELDS, BLANK_RECORD_ITEM, TABLES } from '../../../shared/domain/fields/tables.ts';
-import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { DayId, ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { passagesOf } from '../../../shared/domain/search/passages.ts';
@@ -70,6 +73,7 @@ const OPTIONS = {
 const paths = (test: (field: Typed) => unknown): string[] => TYPED.filter(test).map(({ path }) => path);
 const allBut = (...left: string[]): string[] =>
   paths(({ root, path }) => !left.includes(path) && !left.includes(root));
+const isPlanned = ({ root, carried }: Typed): boolean => root === 'items' && carried;
 const entity = (doc: Y.Doc, root: Root): Entity =>
   root === 'meta' ? metaOf(doc) : present(entityOf(doc, root, root));
 
@@ -188,6 +192,28 @@ describe('a word in every typed field', () => {
     expect(found(copy)).toEqual(paths(({ root, duplicated }) => root === 'items' && duplicated));
   });
 
+  for (const state of ['declined', 'scheduled'])
+    property(`goes back to the proposals with its item, beside a ${state} proposal`, (doc, found) => {
+      entity(doc, 'proposals').set('state', state);
+      entity(doc, 'proposals').set('item', ITEM);
+      const secret = fork(doc);
+      editItem(secret, ITEM, { confidential: true });
+      for (const each of [doc, secret]) returnToProposals(each, newId, ITEM);
+      expect(found(readRecord(doc).proposals)).toEqual(
+        paths((field) => isPlanned(field) || field.root === 'proposals'),
+      );
+      expect(found(redact(readRecord(secret), OPTIONS).record).join()).not.toContain('items.');
+    });
+
+  property('follows its item through the inbox of a series', (doc, found, later) => {
+    entity(doc, 'items').set('cancelled', null);
+    const { title, duration: estimate } = itemOf(doc, ITEM);
+    const of = readRegister('earlier' as MeetingId, doc);
+    const topic = { id: ITEM, entity: ITEM, title, estimate, of, confidential: false, isOpen: true };
+    addTopicItem(later, newId, { ...topic, kind: 'item' }, readRecord(doc), 'days' as DayId);
+    expect(found(readRecord(later))).toEqual(paths(isPlanned));
+  });
+
   property('is searched as its row says', (doc, found) => {
     const record = readRecord(doc);
     // The index adds the meeting's title and series itself.
@@ -240,10 +266,17 @@ describe('a word in every typed field', () => {
   });
 
   property('is printed in the agenda or the minutes', (doc, found) => {
-    const pages = (['agenda', 'minutes'] as const).map((what) =>
-      renderWebPage(readRecord(doc), { ...OPTIONS, what }),
+    // A guest's items are printed instead of their attendance.
+    setMembers(entity(doc, 'people'), 'guestOf', []);
+    const pages = (['agenda', 'minutes'] as const).map(
+      (what) =>
+        // The page's head holds the whole meeting as JSON.
+        renderWebPage(readRecord(doc), { ...OPTIONS, what }).split('</head>')[1],
     );
     expect(found(pages)).toEqual(allBut('people.email'));
+    const missing = pages.map((page) => paths(isPlanned).filter((path) => !found(page).includes(path)));
+    // Minutes give an item's times instead of its length.
+    expect(missing).toEqual([[], ['items.duration']]);
   });
 });
 
@@ -255,6 +288,19 @@ test.for(namesWhere(SERIES, ({ typed }) => typed))('a series’ %s syncs and is 
   metaOf(doc).set(name, 'second');
   eraseFromVersion(saved, doc);
   expect(readPlan(saved)).toHaveProperty(name, 'second');
+});
+
+test('a replaced value is reported when it was its writer’s second in a row, unless the colleague had seen it', () => {
+  const doc = blankMeeting();
+  editItem(doc, ITEM, { title: 'Hall' });
+  const apart = fork(doc);
+  apart.clientID = doc.clientID + 1;
+  editItem(doc, ITEM, { title: 'Garden' });
+  const informed = fork(doc);
+  const finders = [doc, informed].map(watchValues);
+  for (const each of [apart, informed]) editItem(each, ITEM, { title: 'Roof' });
+  meet(doc, apart);
+  expect(finders.map((find) => find())).toEqual([[{ was: 'Garden', now: 'Roof' }], []]);
 });
 
 test('fields of one name are stored alike, and no table has a label twice', () => {
