@@ -15,13 +15,12 @@ import type {
   NextMeetingId,
   PersonId,
   ProposalId,
-  PublicationId,
 } from './ids.ts';
 import type { Language } from './language.ts';
 import type { RunEvent } from './run/run-event.ts';
 import type { FromSeries } from './series/from-series.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
-import type { Approval, AsVersion } from './versions/version-facts.ts';
+import type { AsVersion, Publication } from './versions/version-facts.ts';
 import type { Headcount, VotingRules } from './voting/rules.ts';
 
 export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal = Proposal> {
@@ -188,7 +187,7 @@ export interface RecordProposal extends Proposal {
   readonly notes: RichDoc;
 }
 
-export type { Comment };
+export type { Comment, Publication };
 
 /** Somebody was there from one moment to another. Whoever comes and goes has several; they may overlap. */
 export interface AttendanceSpan {
@@ -225,25 +224,4 @@ export interface NextMeeting {
   readonly dates: string;
   readonly mode: string;
   readonly note: string;
-}
-
-/** The minutes were declared a version that people can refer to. */
-export interface Publication {
-  readonly id: PublicationId;
-  readonly at: Instant;
-  /** Name of who did, as known at that moment. */
-  readonly by: string;
-  /** What the record said then (shared/publish/published.ts). */
-  readonly seal: string;
-  /** Names of the lines that publishing alone has numbered, as releases before 0.3 did, in the order of their numbers. */
-  readonly lines: readonly string[];
-  /** Names of the lines that stood in confidential items. */
-  readonly hidden: readonly string[];
-  /** Releases before 0.3 stored neither this nor the content. */
-  readonly number?: number;
-  /** The record itself (versions/frozen.ts). */
-  readonly frozen?: string;
-  /** What it has of confidential text that is deleted by now: ids, and places of passages. */
-  readonly withheld?: readonly string[];
-  readonly approval?: Approval;
 }

@@ -1,4 +1,4 @@
-import type { MeetingId } from '../ids.ts';
+import type { MeetingId, PublicationId } from '../ids.ts';
 import type { CalendarDate, Instant } from '../time.ts';
 
 /** Somebody recorded that a version was approved. */
@@ -22,4 +22,25 @@ export interface AsVersion<R> {
   readonly withheld: readonly string[];
   /** The approved version that it amends. */
   readonly amends?: R;
+}
+
+/** The minutes were declared a version that people can refer to. */
+export interface Publication {
+  readonly id: PublicationId;
+  readonly at: Instant;
+  /** Name of who did, as known at that moment. */
+  readonly by: string;
+  /** What the record said then (shared/publish/published.ts). */
+  readonly seal: string;
+  /** Names of the lines that publishing alone has numbered, as releases before 0.3 did, in the order of their numbers. */
+  readonly lines: readonly string[];
+  /** Names of the lines that stood in confidential items. */
+  readonly hidden: readonly string[];
+  /** Releases before 0.3 stored neither this nor the content. */
+  readonly number?: number;
+  /** The record itself (versions/frozen.ts). */
+  readonly frozen?: string;
+  /** What it has of confidential text that is deleted by now: ids, and places of passages. */
+  readonly withheld?: readonly string[];
+  readonly approval?: Approval;
 }
