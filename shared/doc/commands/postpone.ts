@@ -8,6 +8,7 @@ import type { AgendaItem } from '../../domain/meeting.ts';
 import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
 import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
 import { isBareLength } from '../../domain/versions/passages.ts';
+import { editEntity } from '../change.ts';
 import { addLines, addText } from '../copy-text.ts';
 import { command } from '../entity.ts';
 import { findDay, findItem } from '../locate.ts';
@@ -32,7 +33,7 @@ export function postponeItem(doc: Y.Doc, newId: NewId, item: ItemId, to: DayId):
 
 /**
  * Puts the item back among the proposals: the one it was made of is open again (D40), or there is a new one. The
- * preparation notes go along, below what was noted there since; they began as a copy of the proposal's.
+ * item's texts and those of its slots go along, below the proposal's notes.
  */
 export function returnToProposals(doc: Y.Doc, newId: NewId, id: ItemId): ProposalId | null {
   const meeting = readMeeting(doc);
@@ -45,9 +46,19 @@ export function returnToProposals(doc: Y.Doc, newId: NewId, id: ItemId): Proposa
     const proposal =
       origin?.id ??
       addProposal(doc, newId, marked<ProposalFields>(fields, confidentialItems(meeting.days).has(id)));
-    const [prep, notes] = [itemText(doc, id, 'prep'), proposalNotes(doc, proposal)];
-    if (prep && notes) addText(prep, notes, newId);
+    if (item.slots.some(({ confidential }) => confidential))
+      editEntity(doc, 'proposals', proposal, { confidential: true });
+    const notes = proposalNotes(doc, proposal);
+    const addTexts = (from: ItemId): void => {
+      for (const text of [itemText(doc, from, 'prep'), itemText(doc, from, 'minutes')])
+        if (text && notes) addText(text, notes, newId);
+    };
+    addTexts(id);
     if (notes) addLines(textsBeyond(item, origin ?? fields), notes, newId);
+    for (const slot of item.slots) {
+      if (notes) addLines(textsBeyond(slot, {}), notes, newId);
+      addTexts(slot.id);
+    }
     removeItem(doc, id);
     return proposal;
   });

@@ -5,10 +5,11 @@ import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { duplicateItem } from '../../../shared/doc/commands/duplicate-item.ts';
-import { editItem } from '../../../shared/doc/commands/items.ts';
+import { addSlot, editItem } from '../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { returnToProposals } from '../../../shared/doc/commands/postpone.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
+import { addLines } from '../../../shared/doc/copy-text.ts';
 import { setMembers } from '../../../shared/doc/entity.ts';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { eraseFromVersion } from '../../../shared/doc/erase-version.ts';
@@ -22,6 +23,7 @@ import { changePlan } from '../../../shared/doc/series/change-plan.ts';
 import { readPlan } from '../../../shared/doc/series/plan.ts';
 import { rowsOf } from '../../../shared/doc/series/plan-rows.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { itemText } from '../../../shared/doc/texts.ts';
 import { eraseFromVersions } from '../../../shared/doc/versions/later-changes.ts';
 import { compareRecords } from '../../../shared/domain/compare/compare-records.ts';
 import {
@@ -301,6 +303,17 @@ test('a replaced value is reported when it was its writer’s second in a row, u
   for (const each of [apart, informed]) editItem(each, ITEM, { title: 'Roof' });
   meet(doc, apart);
   expect(finders.map((find) => find())).toEqual([[{ was: 'Garden', now: 'Roof' }], []]);
+});
+
+test('a round goes back to the proposals with its minutes and slots, and a confidential slot stays withheld', () => {
+  const doc = blankMeeting();
+  editItem(doc, ITEM, { kind: 'round' });
+  const slot = present(addSlot(doc, newId, ITEM, { title: 'Payroll', confidential: true }));
+  addLines(['Begun early'], present(itemText(doc, ITEM, 'minutes')), newId);
+  addLines(['Two raises'], present(itemText(doc, slot, 'prep')), newId);
+  returnToProposals(doc, newId, ITEM);
+  expect(JSON.stringify(readRecord(doc).proposals)).toMatch(/Begun early.*Payroll.*Two raises/);
+  expect(JSON.stringify(redact(readRecord(doc), OPTIONS).record)).not.toMatch(/Payroll|Two raises/);
 });
 
 test('fields of one name are stored alike, and no table has a label twice', () => {
