@@ -55,11 +55,11 @@ labTest(
     await anna.press('free trial server');
     await anna.read('After 15 idle minutes');
     await ben.askToJoin(link);
-    await ben.read('Nobody else who shares this meeting is online.');
+    await ben.read('None of the computers that this one knows for this meeting is online.');
     await lab.router.set({ cuts: [] });
     await ben.read('your routers can’t connect');
     await lab.router.set({ down: [2] });
-    await ben.read('You are offline');
+    await ben.read('lost its internet connection');
     await lab.router.set({ down: [], nats: { 1: 'cone', 2: 'cone' } });
     await ben.read('2 online');
   },

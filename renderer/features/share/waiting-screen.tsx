@@ -22,6 +22,7 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
   const { what, advice } = room?.ended
     ? { what: t(`share.ended.${room.ended}`), advice: '' }
     : waitingWords(status, room);
+  const canTry = !room?.ended && status.unreachable !== 'off';
   return (
     <main className={styles.page}>
       <div className={styles.box}>
@@ -40,7 +41,7 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
           </Strip>
         )}
         <dl className={styles.relays}>
-          {(room && !room.ended ? room.invite.relays : []).map((url) => {
+          {(room && canTry ? room.invite.relays : []).map((url) => {
             const relay = details.relays.find((entry) => entry.url === url);
             return (
               <div key={url}>
@@ -51,7 +52,7 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
           })}
         </dl>
         <div className={styles.acts}>
-          {room?.ended ? null : room?.offline ? (
+          {!canTry ? null : room?.offline ? (
             <Button variant="primary" onPress={() => void sync.setOffline(false)}>
               {t('share.waiting.goOnline')}
             </Button>

@@ -1,8 +1,10 @@
 // Asks before the owner changes who has access, and shows how far the key rotation has come.
 
 import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
+import { usesStandIns } from '../../../../shared/invite/stand-in.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { usePeopleHere, useSync } from '../../../session/meeting/meeting-context.tsx';
 import type { AccessChange, Member, Room } from '../../../session/sync-types.ts';
@@ -32,6 +34,7 @@ interface QuestionProps {
 
 export function ResetQuestion({ scope, ...rest }: QuestionProps): ReactNode {
   const sync = useSync();
+  const { room } = useStore(sync.room);
   const { show } = useToasts();
   return (
     <Question
@@ -45,7 +48,7 @@ export function ResetQuestion({ scope, ...rest }: QuestionProps): ReactNode {
       }}
     >
       <p>{t('share.reset.effect', { scope })}</p>
-      <p>{t('share.reset.others')}</p>
+      <p>{t(room && usesStandIns(room.invite) ? 'share.change.othersLater' : 'share.reset.others')}</p>
     </Question>
   );
 }
@@ -134,7 +137,7 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
         ))}
       <div role="status">{exceptions.length > 0 && <strong>{exceptions.join(' ')}</strong>}</div>
       <p>{t('share.reset.effect', { scope })}</p>
-      <p>{t('share.change.others')}</p>
+      <p>{t(usesStandIns(room.invite) ? 'share.change.othersLater' : 'share.change.others')}</p>
     </Question>
   );
 }

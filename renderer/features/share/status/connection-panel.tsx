@@ -44,7 +44,8 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
       <ul className={styles.facts}>
         <SavedFact />
         <EvictionFact />
-        {shared && <ConfirmedFact />}
+        {/* Changes that can no longer be sent are not counted, so nothing is claimed about them. */}
+        {shared && !facts.ended && !facts.room?.hasUnsendable && <ConfirmedFact />}
         {shared && <ClockFact />}
       </ul>
       {shared ? (
