@@ -3,6 +3,7 @@
 import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { Selection } from '@tiptap/pm/state';
+import { halfWidth } from '../../../shared/base/half-width.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import { markerOf, tickOf } from '../../../shared/grammar/markers.ts';
 import { anyOf, only } from '../../../shared/grammar/words.ts';
@@ -16,11 +17,6 @@ const AMENDMENT = only(anyOf('amendment'));
 function labelsOf(kind: LineKind): readonly string[] {
   const { letter, names, synonyms = [] } = specOf(kind);
   return [letter, ...names, ...synonyms].map(foldName);
-}
-
-/** Chinese and Japanese input methods write "ｄ：" for "d:". */
-function halfWidth(text: string): string {
-  return text.replace(/[\u3000\uff01-\uff5e]/g, (char) => char.normalize('NFKC'));
 }
 
 export interface LinePrefix {

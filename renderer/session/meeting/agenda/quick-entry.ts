@@ -1,6 +1,7 @@
 // One typed line becomes an agenda item: "10:30 45m Recovery rehearsals @ruya @ben #DOC-118", "break 15", "12:00 lunch
 // 1h", "9:00-9:30 Welcome". Reads, creates nothing: who is not yet in the meeting is returned by name.
 
+import { halfWidth } from '../../../../shared/base/half-width.ts';
 import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
 import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
 import type { AgendaItem, ItemKind, Person } from '../../../../shared/domain/meeting.ts';
@@ -90,7 +91,7 @@ function capitalised(title: string): string {
 }
 
 function takeTime(text: string): { start: TimeOfDay | null; length: string; rest: string } {
-  const span = SPAN.exec(text);
+  const span = SPAN.exec(halfWidth(text));
   const [from, to] = [parseTypedClock(span?.[1] ?? ''), parseTypedClock(span?.[2] ?? '')];
   if (span && from !== null && to !== null) {
     // "6:30-7:30" and "7-8pm" are one hour on a 12-hour clock, not thirteen.
@@ -102,7 +103,7 @@ function takeTime(text: string): { start: TimeOfDay | null; length: string; rest
       rest: text.slice(span[0].length).trim(),
     };
   }
-  const alone = START.exec(text);
+  const alone = START.exec(halfWidth(text));
   const start = parseTypedClock(alone?.[1] ?? '');
   return { start, length: '', rest: alone && start !== null ? text.slice(alone[0].length).trim() : text };
 }
@@ -112,16 +113,13 @@ function takeTime(text: string): { start: TimeOfDay | null; length: string; rest
 function takeLength(words: readonly string[], afterTime: boolean): { duration: string; title: string } {
   const most = Math.min(MOST_LENGTH_WORDS, words.length);
   for (let count = most; count > 0; count -= 1) {
-    const first = words.slice(0, count).join(' ');
+    const first = halfWidth(words.slice(0, count).join(' '));
     const title = words.slice(count).join(' ');
     const isBare = count === 1 && BARE_LENGTH.test(first) && (afterTime || kindOf(title) !== 'topic');
     if (isBare || isLength(first)) return { duration: first, title };
   }
   for (let count = Math.min(most, words.length - 1); count > 0; count -= 1) {
-    const last = words
-      .slice(-count)
-      .join(' ')
-      .replace(/^\((.*)\)$/, '$1');
+    const last = halfWidth(words.slice(-count).join(' ')).replace(/^\((.*)\)$/, '$1');
     const title = words.slice(0, -count).join(' ').replace(/[,:]$/, '');
     const isBare = count === 1 && BARE_LENGTH.test(last) && kindOf(title) !== 'topic';
     if (isBare || isLength(last)) return { duration: last, title };

@@ -174,3 +174,8 @@ test.each([
 ])('a number with # stays in the title of "%s", unless it follows the length', (line, title, tickets) => {
   expect(parseQuickEntry(line, [])).toMatchObject({ title, tickets, duration: '5m' });
 });
+
+test('reads a full-width time and duration, and leaves the title as typed', () => {
+  for (const line of ['１０：３０　予算Ａ　１０ｍ', '１０：３０　１０ｍ　予算Ａ'])
+    expect(parseQuickEntry(line, [])).toMatchObject({ start: 630, duration: '10m', title: '予算Ａ' });
+});
