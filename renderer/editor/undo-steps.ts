@@ -35,7 +35,8 @@ export const UndoSteps = Extension.create({
 function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
   let last: Change | null = null;
   let letters = 0;
-  let isEnter = false;
+  /** The kind of change that the current event makes, whatever its steps look like. */
+  let announced: Change | null = null;
   /** One act can be several changes: a paste over a selection, for one. */
   let isSameAct = false;
 
@@ -54,7 +55,7 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
         if (!tr.selection.eq(before.selection)) last = null;
         return true;
       }
-      const change = isEnter ? 'newline' : changeOf(tr);
+      const change = announced ?? changeOf(tr);
       if (!goesOn(change, tr, before)) {
         beginStep(before);
         letters = 0;
@@ -64,12 +65,17 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
       isSameAct = true;
       queueMicrotask(() => {
         isSameAct = false;
-        isEnter = false;
+        announced = null;
       });
       return true;
     },
     props: {
       handleDOMEvents: {
+        // A selection over several lines or cells is deleted before the composition's first stage.
+        compositionstart: ({ state }) => {
+          announced = state.selection.empty ? null : 'letters';
+          return false;
+        },
         // The browser's own undo, from its menu, would take back pieces of the page, whoever wrote them. It has one for all
         // fields: by the keys of an empty one it comes here too, and nobody means this text then.
         beforeinput: (view, event) => {
@@ -81,7 +87,7 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
         },
       },
       handleKeyDown: (_view, { key, ctrlKey, altKey, metaKey }) => {
-        isEnter = key === 'Enter' && !ctrlKey && !altKey && !metaKey;
+        announced = key === 'Enter' && !ctrlKey && !altKey && !metaKey ? 'newline' : null;
         return false;
       },
     },

@@ -72,7 +72,13 @@ export function followInput(view: EditorView, composition: Composition): Dispose
       beforeinput: (event) => {
         const { inputType, data, target } = event;
         if (target instanceof HTMLInputElement) return;
-        if (inputType === 'insertCompositionText' || (inputType === 'insertText' && composition.isDetached))
+        const { isDetached, isPending, reported } = composition;
+        // The keyboard confirms a stored word unchanged. Typing it again would undo a colleague's edit of that word.
+        if (inputType === 'insertText' && isDetached && !isPending && data === reported) {
+          event.preventDefault();
+          return confirm();
+        }
+        if (inputType === 'insertCompositionText' || (inputType === 'insertText' && isDetached))
           resume(data ?? '');
         const lines = inputType === 'insertParagraph' ? '\n' : inputType === 'insertText' ? data : null;
         const isKey = isEnterKey && lines === '\n';

@@ -82,6 +82,15 @@ describe.each([
   });
 });
 
+test('a word composed over several lines is undone in one step', async () => {
+  const ana = await seat(0, 'conversion', ['Roof', 'Door']);
+  await ana.page.evaluate(() => window.typist.editor.commands.setTextSelection({ from: 3, to: 9 }));
+  await ana.enter('か');
+  expect((await ana.read()).outline).toEqual(['Roかor']);
+  await ana.press('ControlOrMeta+z');
+  expect((await ana.read()).outline).toEqual(['Roof', 'Door']);
+});
+
 test('a figure typed behind a word without spaces stays apart from a colleague’s', async () => {
   const [ana, ben] = await pair('conversion', 'Notes: ');
   await ana.enter('か');
@@ -168,6 +177,22 @@ describe('on Android', () => {
     await ana.compose('te');
     await ana.commit('the');
     expect(await sync(ana, ben)).toEqual(['Fix the roof']);
+  });
+
+  test('a word that the keyboard only took up stays replaced by a colleague', async () => {
+    const [ana, ben] = await pair('Android', 'The cost');
+    await ana.client.send('Input.imeSetComposition', {
+      text: 'cost',
+      selectionStart: 4,
+      selectionEnd: 4,
+      replacementStart: 4,
+      replacementEnd: 8,
+    });
+    await ben.select('cost');
+    await ben.keys('price');
+    await sync(ana, ben);
+    await ana.commit('cost');
+    expect(await sync(ana, ben)).toEqual(['The price']);
   });
 
   test('a word that is left unconfirmed reaches colleagues, and can be continued', async () => {
