@@ -37,11 +37,13 @@ import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/log/save-problem.ts';
 import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
+import { finishPressOnRollover } from './ui/keyboard/rollover.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
 import { tolerateTranslation } from './ui/page-translation.ts';
 import { onPrint } from './ui/printing.ts';
 
 maskInputMethodKeys();
+finishPressOnRollover();
 const host = createHost();
 const vault = host.shell && createVault(host.shell);
 languageStore.subscribe(({ language }) => host.shell?.setLanguage(language).catch(console.error));

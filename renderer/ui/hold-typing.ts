@@ -2,8 +2,8 @@
 
 import type { Dispose } from '../../shared/base/disposer.ts';
 import { listen } from '../stores/listen.ts';
-import { canReplay, FIELD, type HeldKey, isCharacter, replay } from './keyboard/replay-key.ts';
-import { IS_MAC } from './keyboard/shortcuts.ts';
+import { canReplay, FIELD, type HeldKey, isCharacter, isShortcut, replay } from './keyboard/replay-key.ts';
+import { createStandIn, type StandIn } from './keyboard/stand-in.ts';
 
 /** Milliseconds after which a field is given up on, so that one that never comes does not disable the keyboard. */
 const TIMEOUT_MS = 30_000;
@@ -21,25 +21,44 @@ let awaited: (HoldOptions & { readonly ignored: readonly Element[] }) | null = n
 let queue: (HeldKey | DataTransfer)[] = [];
 let isDraining = false;
 let isReplaying = false;
+let standIn: StandIn | null = null;
+/** The focus is moving to or from the stand-in, which the app must not notice. */
+let isDiverting = false;
 let stopListening: Dispose | null = null;
 
-/** Holds what is typed or pasted until the field has the focus. A click, Escape or the returned function ends that. */
+/** Holds what is typed, composed or pasted until the field has the focus. A click, Escape or the returned function ends that. */
 export function holdTyping(options: HoldOptions = {}): Dispose {
+  closeStandIn();
   // A dialog that closes gives the focus back to a field behind it, which is not the one that was asked for.
   const ignored = [...document.querySelectorAll(FIELD)].filter((field) => field.matches(':focus, [inert] *'));
   const hold = { ...options, ignored };
   awaited = hold;
   stopListening ??= listen(
     window,
-    { keydown: onKeyDown, beforeinput: onText, paste: onPaste, pointerdown: release, focusin: onFocus },
+    {
+      keydown: onKeyDown,
+      beforeinput: onText,
+      paste: onPaste,
+      pointerdown: release,
+      focusin: onFocus,
+      focusout: hideDiversion,
+      focus: hideDiversion,
+      blur: hideDiversion,
+      compositionstart: divert,
+    },
     { capture: true },
   );
   const giveUp = (): void => void (awaited === hold && release());
-  Promise.resolve(options.work).then(() => setTimeout(giveUp, TIMEOUT_MS), giveUp);
+  Promise.resolve(options.work).then(() => {
+    // What opens now may depend on the selection, as a comment does.
+    if (awaited === hold) closeStandIn();
+    setTimeout(giveUp, TIMEOUT_MS);
+  }, giveUp);
   return giveUp;
 }
 
 function release(): void {
+  closeStandIn();
   stopListening?.();
   stopListening = null;
   awaited = null;
@@ -48,9 +67,8 @@ function release(): void {
 
 function onKeyDown(event: KeyboardEvent): void {
   const { key, keyCode, shiftKey } = event;
-  // AltGr, and Option on a Mac, type characters.
-  const hasModifier = event.metaKey || event.ctrlKey || (event.altKey && !IS_MAC);
-  if (isReplaying || !key || !canReplay(key) || (hasModifier && !event.getModifierState('AltGraph'))) return;
+  if (key === 'Process' || key === 'Dead') divert(event);
+  if (isReplaying || !key || !canReplay(key) || isShortcut(event)) return;
   const onCancel = awaited?.onCancel;
   if (key === 'Escape' && onCancel) {
     release();
@@ -64,9 +82,37 @@ function onKeyDown(event: KeyboardEvent): void {
 
 /** Dictation, an emoji picker and some dead keys insert text without a key press. */
 function onText(event: InputEvent): void {
+  if (event.target === standIn?.field) event.stopImmediatePropagation();
   if (isReplaying || event.inputType !== 'insertText' || !event.data) return;
-  for (const key of event.data) queue.push({ key, keyCode: 0, shiftKey: false });
+  holdText(event.data);
   consume(event);
+}
+
+function holdText(text: string): void {
+  for (const key of text) queue.push({ key, keyCode: 0, shiftKey: false });
+}
+
+/** Sends a composition that is about to begin to the stand-in. */
+function divert(event: Event): void {
+  if (!awaited) return;
+  event.stopImmediatePropagation();
+  standIn ??= createStandIn(holdText);
+  if (document.activeElement !== standIn.field) unnoticed(standIn.open);
+}
+
+function closeStandIn(): void {
+  if (standIn) unnoticed(standIn.close);
+  standIn = null;
+}
+
+function unnoticed(moveFocus: () => void): void {
+  isDiverting = true;
+  moveFocus();
+  isDiverting = false;
+}
+
+function hideDiversion(event: FocusEvent): void {
+  if (isDiverting) event.stopImmediatePropagation();
 }
 
 function onPaste(event: ClipboardEvent): void {
@@ -84,7 +130,11 @@ function consume(event: Event): void {
   event.stopImmediatePropagation();
 }
 
-function onFocus({ target }: FocusEvent): void {
+function onFocus(event: FocusEvent): void {
+  const { target } = event;
+  hideDiversion(event);
+  if (isDiverting || target === standIn?.field) return;
+  closeStandIn();
   if (!awaited || !(target instanceof Element)) return;
   if (target !== awaited.field && (!target.matches(FIELD) || awaited.ignored.includes(target))) return;
   awaited = null;

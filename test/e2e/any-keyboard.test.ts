@@ -48,6 +48,23 @@ test('on a slow computer, every key after New meeting reaches its field', async 
   expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe('Committee');
 });
 
+test.each(['Enter', 'Space'])(
+  'a key pressed while %s is still down reaches the button’s field',
+  async (key) => {
+    const rollOver = async (from: Locator): Promise<void> => {
+      await from.focus();
+      await page.keyboard.down(key);
+      await page.keyboard.type('R');
+      await page.keyboard.up(key);
+      await page.keyboard.type('oof');
+    };
+    await rollOver(button(page, /^Start .*now.*/).first());
+    await expect.poll(() => minutesOf(page).textContent()).toBe('Roof');
+    await rollOver(button(page, 'Add preparation notes'));
+    await expect.poll(() => page.getByRole('textbox', { name: /^Preparation/ }).textContent()).toBe('Roof');
+  },
+);
+
 test('keys reach the minutes of a new meeting, its preparation notes and a progress note', async () => {
   await startNow();
   await page.keyboard.type('Roof\nd: Mend it\n');

@@ -119,6 +119,31 @@ test.each([
   await expect.poll(() => minutesOf(page).textContent()).toContain(`${keys} one two`);
 });
 
+test.each([
+  ['the find bar', 'find-bar', 'find'],
+  ['the palette', 'command-palette', 'palette'],
+  ['a comment', 'text-comments', 'comment'],
+] as const)('a composition waits for %s, and leaves the selected words alone', async (_, chunk, keys) => {
+  const deliver = await openWithout(chunk);
+  const session = await app.context.newCDPSession(page);
+  const compose = (text: string): Promise<unknown> =>
+    session.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
+  await appendToMinutes(page, ' 60000');
+  const before = await minutesOf(page).textContent();
+  await page.keyboard.press('Shift+ArrowLeft');
+  await page.keyboard.press(shortcut(keys));
+  await compose('ㅎ');
+  await page.keyboard.insertText('한');
+  await page.keyboard.type(' 2');
+  await compose('글');
+  await deliver();
+  await expect
+    .poll(() => page.evaluate(() => (document.activeElement as HTMLInputElement).value))
+    .toBe('한 2글');
+  expect(await page.locator('main [contenteditable="true"]').last().textContent()).toBe(before);
+  await page.locator(':focus').fill('');
+});
+
 test('the key right after a dialog closes reaches the caret', async () => {
   await appendToMinutes(page, ' Before the palette');
   await page.keyboard.press(shortcut('palette'));

@@ -1,5 +1,7 @@
 // The browser does nothing by itself for a key that a script presses, so this does what it would have done.
 
+import { IS_MAC } from './shortcuts.ts';
+
 export type HeldKey = Pick<KeyboardEvent, 'key' | 'keyCode' | 'shiftKey'>;
 
 // i18n-ignore: a CSS selector
@@ -35,6 +37,10 @@ const DEFAULT_ACTIONS: Readonly<Record<string, (shiftKey: boolean, target: Eleme
 };
 
 export const isCharacter = (key: string): boolean => [...key].length === 1;
+
+/** AltGr, and Option on a Mac, type characters. */
+export const isShortcut = (event: KeyboardEvent): boolean =>
+  (event.metaKey || event.ctrlKey || (event.altKey && !IS_MAC)) && !event.getModifierState('AltGraph');
 
 export const canReplay = (key: string): boolean =>
   isCharacter(key) || key === 'Escape' || Object.hasOwn(DEFAULT_ACTIONS, key);

@@ -44,13 +44,6 @@ export function typeAfterEveryAct(): void {
     true,
   );
   addEventListener('click', (event) => begin(event, 'A click'), true);
-  // React Aria presses a button when Enter is released.
-  addEventListener(
-    'keyup',
-    (event) =>
-      event.key === 'Enter' && (event.target as Element).matches('[data-pressed]') && begin(event, 'Enter'),
-    true,
-  );
   addEventListener(
     'keydown',
     (event) => {
