@@ -100,6 +100,8 @@ test.each([
   await page.keyboard.type(' right?');
   await expect.poll(typed).toBe('Is this right?');
   expect(await page.locator('main [contenteditable="true"]').last().textContent()).toBe(before);
+  // An unsent comment would come back in the next test.
+  await page.locator(':focus').fill('');
 });
 
 test.each([

@@ -9,8 +9,10 @@ import { cellAt } from './place.ts';
 export function acrossCells(): Plugin {
   return new Plugin({
     props: {
-      handleKeyDown: (view, { key, ctrlKey, metaKey }) => {
-        if (key === 'Enter' && !ctrlKey && !metaKey) clear(view);
+      handleKeyDown: (view, { key, code, keyCode, ctrlKey, metaKey }) => {
+        // Chromium drops a composition whose cells are emptied only as it starts, and leaves its first letter behind.
+        const isComposed = keyCode === 229 && /^(Key|Digit)/.test(code);
+        if ((key === 'Enter' || isComposed) && !ctrlKey && !metaKey) clear(view);
         return (key === 'Backspace' || key === 'Delete') && clear(view);
       },
       handleTextInput: (view, _from, _to, text) => {

@@ -91,6 +91,17 @@ test('a word composed over several lines is undone in one step', async () => {
   expect((await ana.read()).outline).toEqual(['Roof', 'Door']);
 });
 
+test('a word composed over several cells leaves none of its stages', async () => {
+  const ana = await seat(0, 'conversion', ['']);
+  await ana.page.evaluate(() => {
+    const { editor } = window.typist;
+    editor.commands.setContent('<table><tr><td><p>aa</p></td><td><p>bb</p></td></tr></table>');
+    editor.commands.setTextSelection({ from: 6, to: 12 });
+  });
+  await ana.enter('火');
+  expect((await ana.read()).outline[0]).toBe('|火||');
+});
+
 test('a figure typed behind a word without spaces stays apart from a colleague’s', async () => {
   const [ana, ben] = await pair('conversion', 'Notes: ');
   await ana.enter('か');

@@ -97,6 +97,7 @@ export class Typist {
     this.client.send('Input.dispatchKeyEvent', {
       type: 'rawKeyDown',
       key: 'Process',
+      code: 'KeyK',
       windowsVirtualKeyCode: 229,
     });
 }
