@@ -2,8 +2,8 @@
 
 import type { Dispose } from '../../shared/base/disposer.ts';
 import { listen } from '../stores/listen.ts';
+import { createHiddenField, type HiddenField } from './keyboard/hidden-field.ts';
 import { canReplay, FIELD, type HeldKey, isCharacter, isShortcut, replay } from './keyboard/replay-key.ts';
-import { createStandIn, type StandIn } from './keyboard/stand-in.ts';
 
 /** Milliseconds after which a field is given up on, so that one that never comes does not disable the keyboard. */
 const TIMEOUT_MS = 30_000;
@@ -21,14 +21,14 @@ let awaited: (HoldOptions & { readonly ignored: readonly Element[] }) | null = n
 let queue: (HeldKey | DataTransfer)[] = [];
 let isDraining = false;
 let isReplaying = false;
-let standIn: StandIn | null = null;
-/** The focus is moving to or from the stand-in, which the app must not notice. */
+let hidden: HiddenField | null = null;
+/** The focus is moving to or from the hidden field, which the app must not notice. */
 let isDiverting = false;
 let stopListening: Dispose | null = null;
 
 /** Holds what is typed, composed or pasted until the field has the focus. A click, Escape or the returned function ends that. */
 export function holdTyping(options: HoldOptions = {}): Dispose {
-  closeStandIn();
+  closeHiddenField();
   // A dialog that closes gives the focus back to a field behind it, which is not the one that was asked for.
   const ignored = [...document.querySelectorAll(FIELD)].filter((field) => field.matches(':focus, [inert] *'));
   const hold = { ...options, ignored };
@@ -51,14 +51,14 @@ export function holdTyping(options: HoldOptions = {}): Dispose {
   const giveUp = (): void => void (awaited === hold && release());
   Promise.resolve(options.work).then(() => {
     // What opens now may depend on the selection, as a comment does.
-    if (awaited === hold) closeStandIn();
+    if (awaited === hold) closeHiddenField();
     setTimeout(giveUp, TIMEOUT_MS);
   }, giveUp);
   return giveUp;
 }
 
 function release(): void {
-  closeStandIn();
+  closeHiddenField();
   stopListening?.();
   stopListening = null;
   awaited = null;
@@ -82,7 +82,7 @@ function onKeyDown(event: KeyboardEvent): void {
 
 /** Dictation, an emoji picker and some dead keys insert text without a key press. */
 function onText(event: InputEvent): void {
-  if (event.target === standIn?.field) event.stopImmediatePropagation();
+  if (event.target === hidden?.field) event.stopImmediatePropagation();
   if (isReplaying || event.inputType !== 'insertText' || !event.data) return;
   holdText(event.data);
   consume(event);
@@ -92,17 +92,17 @@ function holdText(text: string): void {
   for (const key of text) queue.push({ key, keyCode: 0, shiftKey: false });
 }
 
-/** Sends a composition that is about to begin to the stand-in. */
+/** Sends a composition that is about to begin to the hidden field. */
 function divert(event: Event): void {
   if (!awaited) return;
   event.stopImmediatePropagation();
-  standIn ??= createStandIn(holdText);
-  if (document.activeElement !== standIn.field) unnoticed(standIn.open);
+  hidden ??= createHiddenField(holdText);
+  if (document.activeElement !== hidden.field) unnoticed(hidden.open);
 }
 
-function closeStandIn(): void {
-  if (standIn) unnoticed(standIn.close);
-  standIn = null;
+function closeHiddenField(): void {
+  if (hidden) unnoticed(hidden.close);
+  hidden = null;
 }
 
 function unnoticed(moveFocus: () => void): void {
@@ -133,8 +133,8 @@ function consume(event: Event): void {
 function onFocus(event: FocusEvent): void {
   const { target } = event;
   hideDiversion(event);
-  if (isDiverting || target === standIn?.field) return;
-  closeStandIn();
+  if (isDiverting || target === hidden?.field) return;
+  closeHiddenField();
   if (!awaited || !(target instanceof Element)) return;
   if (target !== awaited.field && (!target.matches(FIELD) || awaited.ignored.includes(target))) return;
   awaited = null;

@@ -2,7 +2,7 @@
 
 import { listen } from '../../stores/listen.ts';
 
-export interface StandIn {
+export interface HiddenField {
   readonly field: HTMLTextAreaElement;
   /** Takes the focus. */
   open(): void;
@@ -10,7 +10,7 @@ export interface StandIn {
   close(): void;
 }
 
-export function createStandIn(onText: (text: string) => void): StandIn {
+export function createHiddenField(onText: (text: string) => void): HiddenField {
   const previous = document.activeElement as HTMLElement | null;
   const selection = getSelection();
   const range = selection?.rangeCount ? selection.getRangeAt(0).cloneRange() : null;
