@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { bundlePage } from '../support/bundled-page.ts';
 import { byRole, checkScreen, LOCALE, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
@@ -74,6 +74,8 @@ test('sharing, joining and removing', async () => {
   await press(page, 'common.remove');
   await guest.getByText(t('app.readOnly.removed')).waitFor();
   await guest.locator('[data-connection-chip]').click();
+  await guest.getByText(t('share.panel.workOffline')).waitFor();
+  expect(await guest.getByText(t('share.panel.synced')).count()).toBe(0);
   await press(guest, 'share.panel.share');
   await check(guest, 'removed', 'share.ended.keep');
 

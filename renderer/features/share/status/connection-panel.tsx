@@ -45,7 +45,7 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
         <SavedFact />
         <EvictionFact />
         {/* Changes that can no longer be sent are not counted, so nothing is claimed about them. */}
-        {shared && !facts.ended && !facts.room?.hasUnsendable && <ConfirmedFact />}
+        {shared && !facts.ended && !facts.hasUnsendable && <ConfirmedFact />}
         {shared && <ClockFact />}
       </ul>
       {shared ? (

@@ -20,6 +20,8 @@ export interface ChipWords {
 /** What the chip knows beside the status. */
 export interface ChipFacts {
   readonly shared: boolean;
+  /** This device became a viewer while it had changes that nobody else has. */
+  readonly hasUnsendable?: boolean | undefined;
   readonly ended?: Room['ended'];
   /** Not shared yet, but it goes to the members of its series as soon as a relay answers. */
   readonly isWaiting?: boolean;
@@ -32,11 +34,14 @@ export function asksForAct(hint: SyncHint): boolean {
   return hint !== 'some-unreached' && hint !== 'use-team-server';
 }
 
-export function chipWords(status: SyncStatus, { shared, onTheWay, ended, isWaiting }: ChipFacts): ChipWords {
+export function chipWords(
+  status: SyncStatus,
+  { shared, onTheWay, ended, isWaiting, hasUnsendable }: ChipFacts,
+): ChipWords {
   if (ended) return { shape: 'ring', main: t('share.status.ended'), rest: '' };
   if (isWaiting) return { shape: 'dashed', main: t('share.status.waiting'), rest: '' };
   const { state, peers, hint } = status;
-  const pending = unsentWords(status);
+  const pending = hasUnsendable ? t('share.status.unsendable') : unsentWords(status);
   const nobodyElse: ChipWords = {
     shape: 'ring',
     main: t('share.status.alone'),

@@ -26,6 +26,7 @@ export function useSyncFacts(): SyncFacts {
       status,
       room,
       ended: room?.ended,
+      hasUnsendable: room?.hasUnsendable,
       shared: room !== null,
       byChoice: room?.offline ?? false,
       onTheWay,

@@ -82,12 +82,12 @@ export function routeMeeting(
     const chosen = choose();
     connectTo(chosen);
     keepAlert(isOpen ? chosen.filter((address) => address !== own) : []);
-    const visitors = visits.get(own ?? '')?.others() ?? [];
-    if (visitors.length > 0) routes.visited.add(invite.meeting);
+    if (visits.get(own ?? '')?.others().length) routes.visited.add(invite.meeting);
     else routes.visited.delete(invite.meeting);
+    const met = [...visits.values()].flatMap((roster) => roster.others());
     for (const roster of visits.values()) {
-      // A visitor who cannot reach that relay draws its users here, where they see each other's typing and share the timer.
-      const hasAll = visitors.every(({ device }) => roster.others().some((other) => other.device === device));
+      // If somebody is missing on that relay, its users come to this stand-in too, and see that member there.
+      const hasAll = met.every(({ device }) => roster.others().some((other) => other.device === device));
       roster.update((hasAll && own) || '');
     }
   }

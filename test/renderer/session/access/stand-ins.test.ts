@@ -40,15 +40,19 @@ test('two go on without the host, after a restart too, and plan, invite and retu
   await eventually(() => team.map(({ name }) => internet.dialled(name))).toEqual([[], ['Ana'], ['Ana']]);
 });
 
-test('two who cannot connect meet at a third, and see each other there', async () => {
-  const { internet, team, id } = await startInternetTeam('Ben', 'Cem');
-  const [ana, , cem] = team;
-  internet.cut('Ana Cem');
-  const [open] = await Promise.all([ana.device.open(id), cem.device.open(id)]);
-  await cem.device.write(id, 'Roof');
-  await sees(ana, id, 'Roof');
-  await eventually(() => open.sync.status.getState().peers).toBe(1);
-});
+// Which stand-in is chosen depends on the order of their addresses.
+test.each([1, 2] as const)(
+  'the host and member %i cannot connect, meet at the third, and see each other there',
+  async (at) => {
+    const { internet, team, id } = await startInternetTeam('Ben', 'Cem');
+    const [ana, far] = [team[0], team[at]];
+    internet.cut(`Ana ${far.name}`);
+    const [open] = await Promise.all([ana.device.open(id), far.device.open(id)]);
+    await far.device.write(id, 'Roof');
+    await sees(ana, id, 'Roof');
+    await eventually(() => open.sync.status.getState().peers).toBe(1);
+  },
+);
 
 test('a change that only this computer’s stand-in has is not synced', async () => {
   const { internet, team, id } = await startInternetTeam('Ben');

@@ -156,3 +156,8 @@ test('a relay counts connections, as two windows are two', () => {
   expect(relayState({ state: 'trying', members: 3 })).toBe('connecting');
   expect(relayState({ state: 'refused', members: null })).toBe('connection refused');
 });
+
+test('a viewer whose last edits can no longer be sent is not synced', () => {
+  const facts = { shared: true, onTheWay: 0, hasUnsendable: true };
+  expect(chipWords({ ...ALONE, state: 'live', peers: 1 }, facts).rest).toBe('Not all synced');
+});

@@ -30,11 +30,9 @@ describe('the log', () => {
   test('names a sync server by its host, not by its address', () => {
     const at = (state: 'up' | 'down' | 'refused') =>
       meshState({ relays: [{ url: 'wss://relay.example:4718/signal', state, members: null }] });
-    expect(meshWords(null, at('up'))).toEqual(['Connected to the sync server relay.example:4718']);
-    expect(meshWords(at('up'), at('down'))).toEqual(['Disconnected from the sync server relay.example:4718']);
-    expect(meshWords(at('down'), at('refused'))).toEqual([
-      'The sync server relay.example:4718 refused the connection',
-    ]);
+    expect(meshWords(null, at('up'))).toEqual(['Connected to relay.example:4718']);
+    expect(meshWords(at('up'), at('down'))).toEqual(['Disconnected from relay.example:4718']);
+    expect(meshWords(at('down'), at('refused'))).toEqual(['Connection refused by relay.example:4718']);
   });
 
   test('calls who gave no name somebody', () => {
