@@ -170,7 +170,8 @@ describe('with others played by the test', () => {
       await button('Share over the internet').waitFor();
       expect(await page.getByText('HyperDHT').count()).toBe(0);
       await button('Share over the internet').click();
-      await page.getByRole('alertdialog').getByText('HyperDHT').waitFor();
+      await page.getByRole('alertdialog').getByText('through HyperDHT').waitFor();
+      await page.getByRole('alertdialog').getByText('this computer is announced').waitFor();
       await button('Cancel').click();
       expect(await asked()).toEqual([]);
       await button('Share on this network').click();
