@@ -19,21 +19,21 @@ function LazyComments(props: TextCommentsProps): ReactNode {
   return <LazyView code={COMMENTS} props={{ ...props, isAsked: use(AskedContext) }} waiting={null} />;
 }
 
-/** Whether the shortcut for a comment was pressed on the present selection before the code for comments was here. */
-function useEarlyShortcut(): boolean {
+/** Whether the shortcut for a comment was pressed on the present selection before the texts' comments were mounted. */
+function useEarlyShortcut(isNeeded: boolean): boolean {
   const [isAsked, setAsked] = useState(false);
   useEffect(() => {
     const ask = (event: KeyboardEvent): void => {
       const selection = getSelection();
       const text = selection?.anchorNode?.parentElement?.closest('[data-findable]');
-      if (COMMENTS.loaded || selection?.type !== 'Range' || !text) return;
+      if ((isNeeded && COMMENTS.loaded) || selection?.type !== 'Range' || !text) return;
       event.preventDefault();
       // Or else the comment would replace the selected words.
       holdTyping({ work: COMMENTS.fetch(), onCancel: () => setAsked(false) });
       setAsked(true);
     };
     return bindKeys({ [toBinding(KEYS.comment)]: ask }, { capture: true });
-  }, []);
+  }, [isNeeded]);
   useEffect(() => {
     if (!isAsked) return;
     const forget = (): void => setAsked(false);
@@ -49,8 +49,8 @@ function useEarlyShortcut(): boolean {
 export function CommentsProvider({ children }: { readonly children: ReactNode }): ReactNode {
   const [hasSelected, setHasSelected] = useState(false);
   const hasComments = useHasComments();
-  const isAsked = useEarlyShortcut();
   const isNeeded = hasComments || hasSelected;
+  const isAsked = useEarlyShortcut(isNeeded);
   useEffect(() => {
     if (isNeeded) return;
     // A fetch that fails is tried again with the next selection.
