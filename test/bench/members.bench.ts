@@ -14,8 +14,9 @@ import { removeTemporaryDatabases } from '../relay/support/temporary.ts';
 import { releaseCheckout } from './release.ts';
 
 const MEMBERS = Number(process.env.QUORUM_BROWSERS ?? 10);
-const KEYS = 60;
-const KEY_MS = 250;
+const KEYS = 40;
+/** All the apps share this computer's cores. Quicker typing would measure their queue for the processor. */
+const KEY_MS = 600;
 /** A joined app goes on loading code and writing versions for a while. */
 const SETTLE_MS = 20_000;
 const IDLE_MS = 15_000;
@@ -27,13 +28,16 @@ const median = (values: readonly number[]): number =>
 async function idleLoad(people: readonly Person[]): Promise<number> {
   await delay(SETTLE_MS);
   const profiles = await Promise.all(people.map((person) => person.profile()));
-  const read = () => profiles.map((profile) => threadSecondsOf(`--user-data-dir=${profile}`));
+  // Command lines are split at spaces, and the profiles' path has one.
+  const read = () =>
+    profiles.map((profile) => threadSecondsOf(`--user-data-dir=${profile}`.replace(/.* /, '')));
   const [start, before] = [performance.now(), read()];
   await delay(IDLE_MS);
   const [end, after] = [performance.now(), read()];
   const used = after.map((threads, at) =>
     [...threads].reduce((sum, [id, seconds]) => sum + seconds - (before[at]?.get(id) ?? 0), 0),
   );
+  if (used.includes(0)) throw new Error('The processes of an app were not found.');
   return (median(used) * 100_000) / (end - start);
 }
 
