@@ -17,13 +17,13 @@ export const CHECK_STEPS: readonly Step[] = [
   })),
 ];
 
-/** Runs the steps in order, all of them, and says how each went; gives the number that failed. */
-export async function runSteps(steps: readonly Step[]): Promise<number> {
-  let failed = 0;
+/** Runs the steps in order, all of them, and says how each went; returns the names of those that failed. */
+export async function runSteps(steps: readonly Step[]): Promise<readonly string[]> {
+  const failed: string[] = [];
   for (const step of steps) {
     const passed = await step.run();
     console.log(`${passed ? 'ok  ' : 'FAIL'}  ${step.name}`);
-    if (!passed) failed += 1;
+    if (!passed) failed.push(step.name);
   }
   return failed;
 }

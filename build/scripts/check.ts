@@ -7,4 +7,4 @@ const layers = {
   run: async () =>
     (await run(bin('vitest'), ['run', '--config', 'build/vitest.config.ts', 'test/architecture'])) === 0,
 };
-process.exitCode = (await runSteps([...CHECK_STEPS, layers])) === 0 ? 0 : 1;
+process.exitCode = (await runSteps([...CHECK_STEPS, layers])).length === 0 ? 0 : 1;

@@ -44,10 +44,11 @@ const reports = [...(await runTier())];
 if (tier === 'release' && isWholeTier) reports.push(...(await runOnOtherPlatforms(select(['pure', 'fast']))));
 if (isWholeTier) printSlowestFiles(reports);
 printFailures(reports);
+for (const name of failedSteps) console.log(`FAILED ${name}`);
 const sum = (count: (report: Report) => number) => reports.reduce((all, report) => all + count(report), 0);
-const passed = steps.length - failedSteps + sum((report) => report.numPassedTests);
+const passed = steps.length - failedSteps.length + sum((report) => report.numPassedTests);
 // A run that broke without a failed test (a crash, a file that does not load) is a failure all the same.
-const failed = failedSteps + sum((report) => report.numFailedTests || (report.success ? 0 : 1));
+const failed = failedSteps.length + sum((report) => report.numFailedTests || (report.success ? 0 : 1));
 const pending = sum((report) => report.numPendingTests);
 if (failed > 0) console.log(`Random cases came from QUORUM_SEED=${process.env.QUORUM_SEED ?? 1}.`);
 process.exitCode = failed === 0 ? 0 : 1;

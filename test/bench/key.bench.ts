@@ -12,7 +12,7 @@ import { putMeeting } from './put-meeting.ts';
 import { releaseCheckout } from './release.ts';
 
 const MEETING = 'bench-key-0000000000000';
-const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 40);
+const ROUNDS = 40;
 const KEYS = [...'the roof needs repair '];
 
 export async function bench(): Promise<readonly BenchResult[]> {

@@ -4,7 +4,7 @@ import type { Duration } from '../time.ts';
 export interface TopicLine {
   /** The same in every meeting that has this topic. */
   readonly id: string;
-  /** Its id in this document. */
+  /** The topic's id in this document. */
   readonly entity: string;
   /** `other` can only pass on a confidential mark: a day, a block, a sub-slot, or what was removed. */
   readonly kind: 'item' | 'proposal' | 'remark' | 'other';
@@ -14,7 +14,7 @@ export interface TopicLine {
   readonly wasUnmarked?: boolean;
   /** It has not been dealt with here. */
   readonly isOpen: boolean;
-  /** Its planned length, as written. */
+  /** The topic's planned length, as written. */
   readonly estimate?: string;
   /** Who asked for a proposal. */
   readonly requestedBy?: string;
