@@ -5,8 +5,10 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
-import { thaw, withShortNames } from '../domain/versions/frozen.ts';
+import { beforeReviews } from '../domain/series/before-review.ts';
+import { thaw } from '../domain/versions/frozen.ts';
 import { canonical, hasOtherApprovals, whatIsSaid } from '../domain/versions/said.ts';
+import { withShortNames } from '../domain/versions/short-names.ts';
 import { type ApprovedVersion, approvedVersions, versionsOf } from '../domain/versions/versions.ts';
 import { type Translate, translator } from './labels/labels.ts';
 import { hasMinutes, type PublishWhat } from './publish-options.ts';
@@ -41,7 +43,7 @@ export function latestPublished(record: MeetingRecord): Published | null {
     // A colleague with an older release publishes without the short names that the meeting has.
     const known = (frozen.format ?? 1) < 3 ? withShortNames(record, []) : record;
     return (
-      whatIsSaid(frozen.record, stage) !== whatIsSaid(known, stage) ||
+      whatIsSaid(beforeReviews(frozen.record), stage) !== whatIsSaid(beforeReviews(known), stage) ||
       hasOtherApprovals(record, frozen.record)
     );
   };

@@ -77,6 +77,20 @@ test('a person whom 0.4.0 erases from a version loses their short name there too
   expect(`${stored()} ${Buffer.from(today.state())}`.match(/Mia Holt|Mimi/g)).toBeNull();
 });
 
+test('a short name leaves a file of 0.4.0 together with its confidential person', () => {
+  const [old, today] = [peerOf(RELEASE), peerOf(ROOT)];
+  const secret = person('zoe', 'Zoe Kern', { shortName: 'Zozo', kind: 'guest', confidential: true });
+  today.load('doc/record').writeRecord(today.doc, { ...RECORD, people: [...RECORD.people, secret] });
+  today.publish();
+  old.receive(today);
+  old.load('doc/commands/people').removePerson(old.doc, 'zoe');
+  const { publications } = old.load('publish/versions/open-version').completeRecord(old.read(), true);
+  for (const { load } of [old, today]) {
+    const stored = JSON.stringify(publications.map(load('domain/versions/frozen').thaw));
+    expect(stored.match(/Zoe Kern|Zozo|Mimi/g)).toEqual(['Mimi']);
+  }
+});
+
 test('both create an occurrence by the same operations, so neither replaces the other’s edits', () => {
   const [old, today] = [RELEASE, ROOT].map((root) => {
     const { load, doc, state } = peerOf(root);

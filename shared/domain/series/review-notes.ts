@@ -1,15 +1,13 @@
 // A progress note is stored with its action item, and printed in the minutes of the meeting in whose review it was written.
 
-import { mapBlocks } from '../../text/map-blocks.ts';
-import type { RichBlock } from '../../text/rich-text.ts';
-import type { MeetingId } from '../ids.ts';
+import type { ActionItemNode, ProgressNote } from '../../text/rich-text.ts';
 import type { MeetingRecord } from '../meeting.ts';
-import { isChangeNote, statusBefore } from '../registers/change-notes.ts';
+import { isChangeNote, lacksFormerValue } from '../registers/change-notes.ts';
 import type { ActionLine, MeetingRegister, ProgressLine } from '../registers/register-lines.ts';
-import { plainText, progressNotes } from '../registers/registers.ts';
+import { progressNotes } from '../registers/registers.ts';
 import type { Task } from '../registers/tasks.ts';
-import { mapItems } from '../versions/said.ts';
-import type { ExportedTask } from './from-series.ts';
+import { beforeReviews, createRewind, mapActions } from './before-review.ts';
+import type { ExportedTask, NamedPerson } from './from-series.ts';
 import { inOrder, type Series } from './series-registers.ts';
 
 type Noted = Pick<ActionLine, 'id' | 'day' | 'progress'>;
@@ -26,7 +24,7 @@ export const NOTE_KEY: RegExp = /^[\w-]{1,128}\/\d{4}-\d\d-\d\d\/\d{1,6}$/;
 function reviewNotes(
   { id, day, progress }: Noted,
   meetings: readonly MeetingRegister[],
-): readonly { readonly key: string; readonly text: string; readonly meeting: MeetingId }[] {
+): readonly { readonly key: string; readonly text: string; readonly of: MeetingRegister }[] {
   const byDate = new Map<string, MeetingRegister>();
   return progress.flatMap(({ date, text }, index) => {
     if (date === null || id === '') return [];
@@ -46,49 +44,67 @@ function reviewNotes(
       );
     if (!found) return [];
     byDate.set(date, found);
-    return { key, text, meeting: found.meeting };
+    return { key, text, of: found };
   });
 }
 
-/** What people wrote on an action item in the review of `own`. */
-export function notesWrittenIn(
+/** Under the name that each had then, and the one they have now. */
+function namedIn({ people }: MeetingRegister): readonly NamedPerson[] {
+  return people.flatMap(({ id, name, currentName = name }) =>
+    [name, currentName].map((name) => ({ id, name })),
+  );
+}
+
+/** An action item as the review of `own` left it, with what people wrote there. `now` is how it reads today. */
+export function asReviewedIn(
   own: MeetingRegister,
   task: Task,
   { all }: Series,
-): NonNullable<ExportedTask['notes']> {
-  if (task.progress.length === 0) return [];
-  const names = task.of.people.flatMap(({ name, currentName = name }) => [name, currentName]);
-  return reviewNotes(task, [...all.filter(({ meeting }) => meeting !== own.meeting), own].sort(inOrder))
-    .filter(({ meeting, text }) => meeting === own.meeting && text !== '' && !isChangeNote(text, names))
+  now: ExportedTask,
+): ExportedTask {
+  if (task.progress.length === 0) return now;
+  const people = namedIn(task.of);
+  const names = people.map(({ name }) => name);
+  const found = reviewNotes(
+    task,
+    [...all.filter(({ meeting }) => meeting !== own.meeting), own].sort(inOrder),
+  );
+  const notes = found
+    .filter(({ of, text }) => of === own && text !== '' && !isChangeNote(text, names))
     .map(({ key, text }) => ({ key, text }));
+  const later = found.flatMap(({ of, text }) => (of !== own && inOrder(own, of) < 0 ? text : []));
+  return {
+    ...now,
+    ...createRewind(people, task.id.slice(0, 100))(now, later),
+    ...(own.isFinal && { status: now.status }),
+    ...(notes.length > 0 && { notes }),
+  };
 }
 
 /** The keys of the notes on a meeting's own action items that belong to other minutes. */
 export function notesWrittenLater(own: MeetingRegister, { all }: Series): readonly string[] {
   const others = all.filter(({ meeting }) => meeting !== own.meeting);
-  return own.actions.flatMap((line) => reviewNotes(line, others).map(({ key }) => key));
+  const names = namedIn(own).map(({ name }) => name);
+  return own.actions.flatMap((line) =>
+    reviewNotes(line, others).flatMap(({ key, text }) => (lacksFormerValue(text, names) ? [] : key)),
+  );
 }
 
-/** Minutes also leave out the status that a later review set: a list of action items keeps it. */
+/** Minutes also leave out what a later review changed: a list of action items keeps it. */
 export function withoutLaterNotes(
   { laterNotes, ...record }: MeetingRecord,
   isMinutes: boolean,
 ): MeetingRecord {
   if (!laterNotes) return record;
-  const line = (block: RichBlock): RichBlock => {
-    if (block.type !== 'actionItem') return block;
-    const notes = progressNotes(block);
+  const laterIn = (action: ActionItemNode): readonly ProgressNote[] => {
+    const notes = progressNotes(action);
     const dates = notes.map(({ attrs }) => attrs);
-    const later = notes.filter(({ attrs }, index) =>
-      laterNotes.includes(noteKey(block.attrs.id, attrs, dates.slice(0, index))),
+    return notes.filter(({ attrs }, index) =>
+      laterNotes.includes(noteKey(action.attrs.id, attrs, dates.slice(0, index))),
     );
-    const [status] = isMinutes ? later.flatMap((note) => statusBefore(plainText(note)) ?? []) : [];
-    const attrs = status ? { ...block.attrs, status, deferredTo: null } : block.attrs;
-    return { ...block, attrs, content: block.content.filter((part) => !later.some((note) => note === part)) };
   };
-  return mapItems(record, (item) => ({
-    ...item,
-    prep: mapBlocks(item.prep, line),
-    minutes: mapBlocks(item.minutes, line),
-  }));
+  return mapActions(isMinutes ? beforeReviews(record, laterIn) : record, (action) => {
+    const later = laterIn(action);
+    return { ...action, content: action.content.filter((part) => !later.some((note) => note === part)) };
+  });
 }

@@ -13,7 +13,7 @@ import type { ExportedTask, NamedPerson } from './from-series.ts';
 import { lateMarks } from './late-marks.ts';
 import { advance, formatRecurrence } from './recurrence.ts';
 import { type ReviewedTask, reviewOf } from './review.ts';
-import { notesWrittenIn, notesWrittenLater } from './review-notes.ts';
+import { asReviewedIn, notesWrittenLater } from './review-notes.ts';
 import { currentRule, EMPTY_PLAN } from './series-plan.ts';
 import type { Series } from './series-registers.ts';
 import { scheduleOfSeries } from './series-schedule.ts';
@@ -39,10 +39,7 @@ export function withSeries(
   const tracker = series.document?.tracker;
   const withheld = withheldTasks(record, series);
   const laterNotes = notesWrittenLater(own, series);
-  const withNotes = (task: ReviewedTask): ExportedTask => {
-    const notes = notesWrittenIn(own, task, series);
-    return { ...exportedTask(task), ...(notes.length > 0 && { notes }) };
-  };
+  const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own, series);
   return {
     ...withApprovals(result, own, series),
     meta: {
@@ -52,24 +49,24 @@ export function withSeries(
       ...(tracker !== undefined && { tracker }),
     },
     ...(item &&
-      tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(withNotes), missing } }),
+      tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(reviewed), missing } }),
     ...(laterNotes.length > 0 && { laterNotes }),
     ...(schedule && { schedule }),
     ...(withheld.length > 0 && { withheldTasks: withheld }),
   };
 }
 
-export function exportedTask(task: ReviewedTask): ExportedTask {
+export function exportedTask(task: ReviewedTask, own: MeetingRegister, series: Series): ExportedTask {
   const { id, of, text, due, statusThen, confidential = false } = task;
   const named = (ids: readonly PersonId[]): readonly NamedPerson[] =>
     ids.flatMap((id) =>
       of.people.flatMap((each) => (each.id === id ? { id, name: each.currentName ?? each.name } : [])),
     );
-  return {
+  return asReviewedIn(own, task, series, {
     ...{ id, meeting: of.meeting, ...originOf(task), text },
     ...{ assignees: named(task.assignees), helpers: named(task.helpers) },
     ...{ due, status: statusThen, confidential },
-  };
+  });
 }
 
 /** The latest rule that has this date. A series that has ended gives none, or an import would start it again. */

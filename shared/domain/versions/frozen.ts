@@ -9,6 +9,7 @@ import type { NextMeetingId } from '../ids.ts';
 import type { Attachment, Meeting, MeetingRecord, Publication } from '../meeting.ts';
 import { type Passage, passagesIn, withGaps } from './passages.ts';
 import { whatIsSaid } from './said.ts';
+import { packShortNames, unpackShortNames } from './short-names.ts';
 
 /**
  * How a stored version is read and laid out. Release 0.3.0 wrote no number, which is format 1: its copies date a day by the plan,
@@ -45,20 +46,8 @@ const CACHED = 16;
 
 /** `SIZE.BASE64`. */
 export function freeze(frozen: Frozen): string {
-  // Release 0.4.0 compares a version's people with those that it reads, and would take a short name for an amendment.
-  const shortNames = frozen.record.people.map(({ shortName }) => shortName);
-  const apart = shortNames.some(Boolean) && { record: withShortNames(frozen.record, []), shortNames };
-  const bytes = strToU8(JSON.stringify({ ...frozen, ...apart }));
+  const bytes = strToU8(JSON.stringify(packShortNames(frozen)));
   return `${bytes.length}.${toBase64(deflateSync(bytes, { level: 9 }))}`;
-}
-
-/** Replaces the short names of the record's people, in their order. */
-export function withShortNames(record: MeetingRecord, names: readonly unknown[]): MeetingRecord {
-  const people = record.people.map(({ shortName: _, ...person }, index) => {
-    const shortName = names[index];
-    return typeof shortName === 'string' ? { ...person, shortName } : person;
-  });
-  return { ...record, people };
 }
 
 const cache = new Map<string, Frozen | null>();
@@ -79,8 +68,7 @@ function parse(text: string): Frozen | null {
   if (!(Number(size) <= MAX_JSON_BYTES) || text.length > MAX_FROZEN) return null;
   try {
     const bytes = inflateSync(fromBase64(data), { out: new Uint8Array(Number(size)) });
-    const { shortNames, ...frozen }: Frozen & { shortNames?: unknown } = JSON.parse(strFromU8(bytes));
-    if (Array.isArray(shortNames)) frozen.record = withShortNames(frozen.record, shortNames);
+    const frozen: Frozen = unpackShortNames(JSON.parse(strFromU8(bytes)));
     // Whatever throws here would throw in a list or in sync later.
     whatIsSaid(frozen.record, 'approved');
     passagesOf(frozen);

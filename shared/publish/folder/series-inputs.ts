@@ -2,6 +2,7 @@ import type { ItemId } from '../../domain/ids.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { lateMarks } from '../../domain/series/late-marks.ts';
 import { reviewOf } from '../../domain/series/review.ts';
+import { notesWrittenLater } from '../../domain/series/review-notes.ts';
 import { inOrder, type Series } from '../../domain/series/series-registers.ts';
 import { dateAfter, scheduleOfSeries } from '../../domain/series/series-schedule.ts';
 import { isReviewItem } from '../../domain/series/standing.ts';
@@ -42,7 +43,8 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
       ],
       schedule && dateAfter(schedule, own.hours?.at(-1)?.date),
       lateMarks(own, series, today),
-      [review?.tasks.map(exportedTask), review?.missing, approved, earlier],
+      notesWrittenLater(own, series),
+      [review?.tasks.map((task) => exportedTask(task, own, series)), review?.missing, approved, earlier],
     ];
   };
 }

@@ -1,8 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { entryOf } from '../../../renderer/features/actions/model/action-entry.ts';
+import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
+import { noteKeys, withChangeNote } from '../../../renderer/features/actions/model/change-note.ts';
 import { editAction, noteProgress } from '../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
+import { editPerson } from '../../../shared/doc/commands/people.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
@@ -20,11 +24,13 @@ import { collectRegisters, numbersOfLines } from '../../../shared/domain/registe
 import { inboxOf } from '../../../shared/domain/series/inbox.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { noteKey } from '../../../shared/domain/series/review-notes.ts';
+import { seriesInputs } from '../../../shared/publish/folder/series-inputs.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, publicationOf, sealRecord } from '../../../shared/publish/published.ts';
 import { embeddedRecord, redact } from '../../../shared/publish/redact.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
+import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { STATUSES } from '../../../shared/text/rich-text-attrs.ts';
 import { date, newId, present } from '../doc/peers.ts';
@@ -216,6 +222,81 @@ describe('a progress note in the review', () => {
     const { series, second, write } = noted('2026-02-09');
     for (const text of ['Status: In Arbeit → Erledigt', 'Status: Done → Open']) write(text, second);
     expect(await exportedText('readable', series.exported(FIRST))).toMatch(/Pay the rent.*in progress/i);
+  });
+
+  describe('that changes the due date or the people', () => {
+    const SAM = { id: 'sam', name: 'Lee, Sam', email: '' };
+    function changed() {
+      const weeks = twoWeeks();
+      const change = (meeting: typeof weeks.second, on: string, patch: object): void => {
+        const entry = entryOf(present(weeks.tasks().find(({ id }) => id === 'pay')));
+        const author = { id: null, name: 'mara' };
+        const noted = withChangeNote({ entry, patch, newcomer: SAM as never }, author, date(on));
+        applyChanges(weeks.first, [noted]);
+        recordReview(meeting, [entry], true);
+        recordReviewNotes(meeting, noteKeys([noted]), false);
+      };
+      const printed = (id = FIRST, what: 'minutes' | 'actions' = 'minutes') =>
+        exportedText('readable', weeks.series.exported(id), { ...now, what });
+      return { ...weeks, change, printed };
+    }
+    const PATCHES = [
+      { due: '2026-04-17' },
+      { due: null },
+      { assignees: ['sam'] },
+      { assignees: [] },
+      { assignees: ['marco', 'sam'], due: '2026-05-01' },
+      { assignees: ['marco'], helpers: ['sam'], status: 'in-progress' },
+    ];
+
+    test.each(PATCHES)('leaves all earlier minutes as they were: %j, then any other', async (patch) => {
+      for (const next of PATCHES) {
+        const { series, id, second, change, printed } = changed();
+        const [first, list] = [await printed(), await printed(FIRST, 'actions')];
+        change(second, '2026-02-09', patch);
+        expect(await printed()).toBe(first);
+        expect(await printed(FIRST, 'actions')).not.toBe(list);
+        const reviewed = await printed(id);
+        expect(reviewed).not.toContain('→');
+        change(series.open('2026-02-16')[1], '2026-02-16', next);
+        expect([await printed(), await printed(id)]).toEqual([first, reviewed]);
+      }
+    });
+
+    test('amends no published version, but a correction of the line does', async () => {
+      const { first, second, change, printed } = changed();
+      publishMinutes(first, newId, freezeVersion(readRecord(first), { by: '', options: minutes }));
+      change(second, '2026-02-09', { due: '2026-04-17', assignees: ['sam'] });
+      expect(latestPublished(readRecord(first))?.isAmended).toBe(false);
+      editAction(first, 'money' as never, 'pay' as never, { due: date('2026-03-25') });
+      expect(latestPublished(readRecord(first))?.isAmended).toBe(true);
+      expect(await printed()).toMatch(/Marco.*Pay the rent.*25 Mar/);
+    });
+
+    test('keeps the first assignee when people are renamed', async () => {
+      const { first, second, change, printed } = changed();
+      change(second, '2026-02-09', { assignees: ['sam'] });
+      editPerson(first, 'marco' as never, { name: 'Marco Rossi' });
+      expect(await printed()).toMatch(/Marco.*Pay the rent/);
+    });
+
+    test('stays under the line where an older release did not record the former value', async () => {
+      const { series, second, write } = noted('2026-02-09', false);
+      write('Due date: 2026-03-20', second);
+      expect(await exportedText('readable', series.exported(FIRST))).toContain('Due date: 2026-03-20');
+    });
+  });
+
+  test('makes a Markdown folder write both meetings again', () => {
+    const { series, id, first, second, write } = noted('2026-03-01');
+    write('ZZone', null);
+    const inputs = () =>
+      [readRegister(FIRST, first), readRegister(id, second)].map(
+        seriesInputs(series.read(), date('2026-03-01')),
+      );
+    const before = inputs();
+    write('ZZtwo', second);
+    for (const [index, after] of inputs().entries()) expect(after).not.toEqual(before[index]);
   });
 
   test('stays with its meeting when three are written up on one day', async () => {

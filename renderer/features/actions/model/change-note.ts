@@ -1,6 +1,7 @@
 // What a change in a review leaves behind: a progress note with the task, and its status with the meeting. Pure.
 
 import type { PersonId } from '../../../../shared/domain/ids.ts';
+import { ARROW } from '../../../../shared/domain/registers/change-notes.ts';
 import type { Task } from '../../../../shared/domain/registers/tasks.ts';
 import { noteKey } from '../../../../shared/domain/series/review-notes.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
@@ -48,12 +49,13 @@ function changeWords(change: ActionChange): string {
   const now = { ...entry, ...changedLine(change) };
   const labelled = (label: string, value: string): string => t('history.labelled', { label, value });
   const names = (role: 'assignees' | 'helpers'): string =>
-    namesOf(now, now[role]).join(', ') || t('actions.nobody');
+    [entry, now].map((each) => namesOf(now, each[role]).join(', ') || t('actions.nobody')).join(ARROW);
+  const dates = [entry, now].map(({ due }) => due ?? t('actions.noDate')).join(ARROW);
   const differs = (role: 'assignees' | 'helpers'): boolean => now[role].join() !== entry[role].join();
-  const before = entry.status === 'open' ? '' : `${t(`common.status.${entry.status}`)} → `;
+  const before = entry.status === 'open' ? '' : t(`common.status.${entry.status}`) + ARROW;
   return [
     now.status !== entry.status && labelled(t('actions.status'), before + t(`common.status.${now.status}`)),
-    now.due !== entry.due && labelled(t('actions.dueDate'), now.due ?? t('actions.noDate')),
+    now.due !== entry.due && labelled(t('actions.dueDate'), dates),
     differs('assignees') && labelled(t('actions.assignedTo'), names('assignees')),
     differs('helpers') && labelled(t('actions.with'), names('helpers')),
     now.text !== entry.text && t('actions.reworded'),
