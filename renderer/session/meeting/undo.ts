@@ -1,7 +1,7 @@
 // Undo and redo of what this person did to the meeting, for buttons and keys. What counts and what does not is the
 // document's affair (shared/doc/undo.ts).
 
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
@@ -24,6 +24,8 @@ export interface Undo {
    * also where it wrote over the step.
    */
   undo(step?: UndoStep): boolean;
+  /** Adds a step for a change to another document, such as a tick in the review. `take` undoes or redoes it. */
+  add(take: (way: 'undo' | 'redo') => void): UndoStep;
   /** What was done last. */
   last(): UndoStep | null;
   /** `then` follows once what was done last has been taken back, by whatever way: it leads to where that can be seen. */
@@ -50,6 +52,8 @@ const TYPED = 'typed';
 const THEN = 'then';
 /** The step was made under the lock on approved minutes, so taking it back is no amendment either. */
 const LOCKED = 'locked';
+/** The function that takes a step in another document. */
+const ELSEWHERE = 'elsewhere';
 
 type Outcome = 'done' | 'nothing' | 'refused';
 
@@ -79,11 +83,17 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
     const last = state.getState();
     if (next.canUndo !== last.canUndo || next.canRedo !== last.canRedo) state.setState(next);
   };
+  const takeElsewhere = (way: 'undo' | 'redo', step: UndoStep): true => {
+    manager[`${way}Stack`] = manager[`${way}Stack`].filter((other) => other !== step);
+    manager[way === 'undo' ? 'redoStack' : 'undoStack'].push(step);
+    step.meta.set(TYPED, typed).get(ELSEWHERE)(way);
+    return true;
+  };
   const take = (way: 'undo' | 'redo', step: UndoStep): Outcome => {
     if (!manager[`${way}Stack`].includes(step)) return 'nothing';
     if (isLocked(doc) && !step.meta.get(LOCKED)) return 'refused';
     pressed = 'nothing';
-    const isDone = takeStep(manager, way, step);
+    const isDone = step.meta.has(ELSEWHERE) ? takeElsewhere(way, step) : takeStep(manager, way, step);
     tell();
     const outcome = isDone ? 'done' : pressed;
     if (outcome === 'done') step.meta.get(THEN)?.();
@@ -110,6 +120,14 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
   manager.on('stack-cleared', tell);
   const undo: Omit<Undo, 'dispose'> = {
     undo: (step) => (step ? take('undo', step) === 'done' : takeLast('undo')),
+    add: (takeThere) => {
+      const meta = new Map().set(ELSEWHERE, takeThere).set(TYPED, typed).set(LOCKED, isLocked(doc));
+      const step = { insertions: Y.createDeleteSet(), deletions: Y.createDeleteSet(), meta };
+      manager.clear(false, true);
+      manager.undoStack.push(step);
+      tell();
+      return step;
+    },
     last: () => manager.undoStack.at(-1) ?? null,
     whenUndone: (then) => manager.undoStack.at(-1)?.meta.set(THEN, then),
     discard: (step) => {

@@ -4,11 +4,12 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { useOpenMeetingIfAny } from '../../../session/meeting/meeting-context.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { type ActionEntry, meetingTitle } from '../model/action-entry.ts';
-import { type ActionChange, applyChanges, changedLine, inverseOf } from '../model/change-action.ts';
+import { type ActionChange, applyChanges, changedLine, inverseOf, redoOf } from '../model/change-action.ts';
 
-/** `words` say what was done, for the offer to undo it; '' is the undoing itself. */
+/** `words` say what was done, for the offer to undo it. */
 export type Edit = (changes: readonly ActionChange[], words: string) => void;
 
 /** Shown, and not yet in the rows that come from the minutes. */
@@ -18,13 +19,19 @@ interface Waiting {
   readonly written: boolean;
 }
 
+interface Applied {
+  readonly done: readonly ActionChange[];
+  readonly isShared: boolean;
+}
+
 /** `onApplied` is called as changes enter their document, before any list shows them. */
 export function useEditing(
   entries: readonly ActionEntry[],
   write: EditMeeting,
   onApplied?: (changes: readonly ActionChange[], isUndo: boolean) => void,
 ): { readonly entries: readonly ActionEntry[]; readonly edit: Edit } {
-  const { show } = useToasts();
+  const { show, drop } = useToasts();
+  const open = useOpenMeetingIfAny();
   const [waiting, setWaiting] = useState<readonly Waiting[]>([]);
   useEffect(() => {
     setWaiting((list) => {
@@ -33,8 +40,8 @@ export function useEditing(
     });
   }, [entries]);
 
-  const edit = useCallback<Edit>(
-    (changes, words) => {
+  const apply = useCallback(
+    async (changes: readonly ActionChange[], isUndo: boolean): Promise<Applied> => {
       const lines = changes.map((change) => ({
         key: change.entry.key,
         line: changedLine(change),
@@ -46,7 +53,7 @@ export function useEditing(
         const own = changes.filter(({ entry }) => entry.of === of);
         const result = await write(of.meeting, (doc, isTrial) => {
           const found = applyChanges(doc, own);
-          if (found && !isTrial) onApplied?.(own, words === '');
+          if (found && !isTrial) onApplied?.(own, isUndo);
           return found;
         });
         const isOwn = (one: Waiting) => lines.includes(one) && own.some(({ entry }) => entry.key === one.key);
@@ -58,15 +65,29 @@ export function useEditing(
         setWaiting((list) => list.map((one) => (isOwn(one) ? { ...one, written: true } : one)));
         return { own, shared: result.value.shared };
       });
-      void Promise.all(written).then((parts) => {
-        const done = parts.flatMap(({ own }) => own);
-        if (done.length === 0 || words === '') return;
-        const text = parts.some(({ shared }) => shared) ? t('actions.syncsLater', { change: words }) : words;
-        const subject = done.map(({ entry }) => entry.key).join(' ');
-        show({ text, subject, undo: () => edit(done.map(inverseOf), '') });
-      });
+      const parts = await Promise.all(written);
+      return { done: parts.flatMap(({ own }) => own), isShared: parts.some(({ shared }) => shared) };
     },
     [write, show, onApplied],
+  );
+  const edit = useCallback<Edit>(
+    (changes, words) => {
+      const applied = apply(changes, false);
+      const subject = changes.map(({ entry }) => entry.key).join(' ');
+      const take = (way: 'undo' | 'redo'): void =>
+        void applied.then(({ done }) => {
+          drop(subject);
+          return apply(done.map(way === 'undo' ? inverseOf : redoOf), way === 'undo');
+        });
+      // The open meeting records the steps in its own document by itself.
+      const step = changes.some(({ entry }) => entry.of.meeting === open?.id) ? null : open?.undo.add(take);
+      void applied.then(({ done, isShared }) => {
+        if (done.length === 0) return void (step && open?.undo.discard(step));
+        const text = isShared ? t('actions.syncsLater', { change: words }) : words;
+        show({ text, subject, undo: () => (step && open?.undo.undo(step)) || take('undo') });
+      });
+    },
+    [apply, open, show, drop],
   );
   const shown = useMemo(() => withWaiting(entries, waiting), [entries, waiting]);
   return { entries: shown, edit };

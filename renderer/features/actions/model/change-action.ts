@@ -10,6 +10,7 @@ import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { rewordAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { command } from '../../../../shared/doc/entity.ts';
 import { findEntity } from '../../../../shared/doc/locate.ts';
+import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import type { PersonLine, ProgressLine } from '../../../../shared/domain/registers/register-lines.ts';
 import type { ActionStatus, RichInline } from '../../../../shared/text/rich-text.ts';
 import type { ActionEntry } from './action-entry.ts';
@@ -22,6 +23,8 @@ export interface ActionChange {
   readonly patch?: TaskPatch;
   /** The patch's text with its formatting. */
   readonly formatted?: readonly RichInline[];
+  /** For undo and redo: the text that the patch may replace. Other words were written since, and stay. */
+  readonly over?: string;
   /** Somebody whom the patch names and the task's meeting does not list. */
   readonly newcomer?: PersonLine;
   /** A progress note to add. */
@@ -37,17 +40,20 @@ export function applyChanges(doc: Document, changes: readonly ActionChange[]): b
   return command(doc, () => changes.map((change) => applyChange(doc, change)).some(Boolean));
 }
 
-/** The formatted words that a change has replaced, for its undo. */
-const replaced = new WeakMap<ActionChange, readonly RichInline[]>();
+/** The formatted words that a change has replaced, and the text that it left, for its undo. */
+const replaced = new WeakMap<ActionChange, Pick<ActionChange, 'formatted' | 'over'>>();
 
 function applyChange(doc: Document, change: ActionChange): boolean {
-  const { entry, patch: { text, ...attrs } = {}, formatted, newcomer, note, unnote } = change;
+  const { entry, patch: { text, ...attrs } = {}, formatted, over, newcomer, note, unnote } = change;
   const { item, id } = entry;
   if (!editAction(doc, item, id, attrs)) return false;
   if (newcomer && !findEntity(doc, 'people', newcomer.id))
     addPerson(doc, () => newcomer.id, { name: newcomer.name, kind: 'named' });
-  const before = text !== undefined && rewordAction(doc, item, id, formatted ?? text);
-  if (before) replaced.set(change, before);
+  const words = (): string =>
+    readRegister(entry.of.meeting, doc).actions.find((line) => line.id === id)?.text ?? '';
+  const rewords = text !== undefined && (over === undefined || over === words());
+  const before = rewords && rewordAction(doc, item, id, formatted ?? text);
+  if (before) replaced.set(change, { formatted: before, over: words() });
   if (note) noteProgress(doc, item, id, note);
   if (unnote) takeBackProgress(doc, item, id, unnote);
   return true;
@@ -66,8 +72,11 @@ export function inverseOf(change: ActionChange): ActionChange {
   const { entry, patch, note } = change;
   const names = Object.keys(patch ?? {}) as (keyof TaskPatch)[];
   const before: TaskPatch = Object.fromEntries(names.map((name) => [name, entry[name]]));
-  const formatted = replaced.get(change);
-  return { entry, patch: before, ...(formatted && { formatted }), ...(note && { unnote: note }) };
+  return { entry, patch: before, ...replaced.get(change), ...(note && { unnote: note }) };
+}
+
+export function redoOf(change: ActionChange): ActionChange {
+  return { ...change, over: change.entry.text };
 }
 
 /** What it is deferred to goes with another state. */

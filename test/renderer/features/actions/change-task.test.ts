@@ -5,6 +5,7 @@ import {
   type ActionChange,
   applyChanges,
   inverseOf,
+  redoOf,
   toStatus,
 } from '../../../../renderer/features/actions/model/change-action.ts';
 import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/model/change-note.ts';
@@ -71,6 +72,21 @@ describe('a task outside its minutes', () => {
     expect(first()).toMatchObject({ text: 'Pay $5000 for the invoice', links: [LINK], progress: [] });
   });
 
+  test('keeps a colleague’s later wording through undo and redo', () => {
+    const { doc, first } = taskList();
+    const reword = (text: string): ActionChange => {
+      const change = { entry: first(), patch: { text } };
+      applyChanges(doc, [change]);
+      return change;
+    };
+    const own = reword('Ask Dana');
+    reword('Ask Dana and Sam');
+    for (const step of [inverseOf(own), redoOf(own)]) {
+      applyChanges(doc, [step]);
+      expect(first().text).toBe('Ask Dana and Sam');
+    }
+  });
+
   test('that two people reworded apart does not take the label of its dispute as words', () => {
     const [ours, theirs] = [taskList(), new Y.Doc()];
     Y.applyUpdate(theirs, Y.encodeStateAsUpdate(ours.doc));
@@ -92,7 +108,7 @@ describe('a task outside its minutes', () => {
     expect(readRecord(doc).people).toMatchObject([{ id: 'sam', name: 'Sam Lee', kind: 'named' }]);
     expect(first()).toMatchObject({
       assignees: ['sam'],
-      progress: [{ by: 'sam', text: 'Assigned to: Sam Lee' }],
+      progress: [{ by: 'sam', text: 'Assigned to: nobody → Sam Lee' }],
     });
   });
 

@@ -86,6 +86,21 @@ test('a tick and a new assignee are written to the task, with who changed what',
   );
 });
 
+test('a tick is the meeting’s next step to undo and redo, even before it is stored', async () => {
+  const { desk, open, tick } = await secondWeek();
+  const task = () => expect.poll(async () => (await desk.tasks()).find(({ id }) => id === 'pay'), SOON);
+  addPerson(open.doc, () => 'sam', { name: 'Sam Lee' });
+  const earlier = open.undo.last();
+  tick.click();
+  open.undo.undo();
+  expect(open.undo.last()).toBe(earlier);
+  open.undo.redo();
+  await task().toMatchObject({ status: 'done', progress: [{ date: '2026-11-03' }] });
+  open.undo.undo();
+  await task().toMatchObject({ status: 'open', progress: [] });
+  expect(open.undo.last()).toBe(earlier);
+});
+
 test('a meeting that is over shows the status then, a late confidential mark, and what is missing', async () => {
   const { desk, open } = await secondWeek();
   desk.start(open);
