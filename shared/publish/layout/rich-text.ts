@@ -6,6 +6,7 @@ import { isLine } from '../../text/line-nodes.ts';
 import type { ImageNode, LineNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { isEmptyText } from '../cut-record.ts';
+import { predates } from '../publish-options.ts';
 import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context, ItemReference } from './context.ts';
 import type { Line } from './line.ts';
@@ -61,6 +62,13 @@ export function createTextLayout(
 
   const nested = (parent: { readonly content: readonly RichBlock[] }): readonly Block[] =>
     parent.content.flatMap((node) => block(node, true));
+  // Enter after the last point leaves an empty one.
+  const list = (start: number | null, all: readonly (readonly Block[])[]): readonly Block[] => {
+    const items = predates(3, context.options)
+      ? all
+      : all.slice(0, all.findLastIndex(({ length }) => length > 0) + 1);
+    return items.length > 0 ? [{ type: 'list', start, items }] : [];
+  };
   const block = (node: RichBlock, isNested: boolean): readonly Block[] => {
     if (isLine(node)) return [line(node)];
     switch (node.type) {
@@ -75,9 +83,9 @@ export function createTextLayout(
         return [{ type: 'heading', level: lastLevel, spans }];
       }
       case 'bulletList':
-        return [{ type: 'list', start: null, items: node.content.map(nested) }];
+        return list(null, node.content.map(nested));
       case 'orderedList':
-        return [{ type: 'list', start: node.attrs.start, items: node.content.map(nested) }];
+        return list(node.attrs.start, node.content.map(nested));
       case 'blockquote':
         return [{ type: 'box', style: 'quote', blocks: nested(node) }];
       case 'codeBlock': {

@@ -207,3 +207,10 @@ describe('a .quorum file', () => {
     expect(readEmbeddedMeeting(strToU8(pdf))).toEqual(strToU8('zip'));
   });
 });
+
+test('an empty last bullet is not printed', async () => {
+  const empty: ListItem = { type: 'listItem', content: [{ type: 'paragraph' }] };
+  const printed = (...items: ListItem[]) =>
+    exportedText('readable', held([], { items: [item('one', { minutes: doc(bullets(...items)) })] }));
+  expect(await printed(point('Roof'), empty)).toBe(await printed(point('Roof')));
+});
