@@ -36,6 +36,7 @@ import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/log/save-problem.ts';
+import { guardClearedFields } from './ui/keyboard/cleared-field.ts';
 import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
 import { finishPressOnRollover } from './ui/keyboard/rollover.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
@@ -44,6 +45,7 @@ import { onPrint } from './ui/printing.ts';
 
 maskInputMethodKeys();
 finishPressOnRollover();
+guardClearedFields();
 const host = createHost();
 const vault = host.shell && createVault(host.shell);
 languageStore.subscribe(({ language }) => host.shell?.setLanguage(language).catch(console.error));

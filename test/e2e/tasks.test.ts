@@ -79,6 +79,11 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
   await page.getByRole('textbox', { name: 'Add a note' }).fill('The axis was wrong');
   await page.keyboard.press('Enter');
   await button('3 progress notes: fix the sales chart').waitFor();
+  await page.keyboard.press('ControlOrMeta+z');
+  await button('2 progress notes: fix the sales chart').waitFor();
+  await page.keyboard.press('ControlOrMeta+Shift+z');
+  await button('3 progress notes: fix the sales chart').waitFor();
+  expect(await page.getByRole('textbox', { name: 'Add a note' }).inputValue()).toBe('');
   const notes = async () => JSON.parse(String(await saveExport(page, 'json'))).review.tasks[0].notes;
   await expect.poll(notes).toMatchObject([{ text: 'The axis was wrong' }]);
 

@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { isLocked } from '../../session/library/lock.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
+import { wasCleared } from '../../ui/keyboard/cleared-field.ts';
 import { IS_MAC } from '../../ui/keyboard/shortcuts.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
@@ -10,14 +11,19 @@ import { hasTextFocus, isInRichText } from '../focus/text-focus.ts';
 
 /**
  * Undo and redo of what was done to the meeting. A text that has the focus keeps these keys for itself, but for what was done
- * after all that was typed: whoever moves on from within the minutes takes that back, and no words.
+ * after all that was typed: whoever moves on from within the minutes takes that back, and no words. So does a field marked
+ * `data-undoable` once it is submitted.
  */
 export function useMeetingKeys(): void {
   const { doc, undo } = useOpenMeeting();
   const { drop, show } = useToasts();
   useEffect(() => {
     const step = (way: 'undo' | 'redo', done: string) => (event: KeyboardEvent) => {
-      const isTexts = hasTextFocus() && !(isInRichText() && undo.isNewest(way));
+      const isSubmitted =
+        event.target instanceof Element &&
+        event.target.closest('[data-undoable]') &&
+        wasCleared(event.target);
+      const isTexts = hasTextFocus() && !isSubmitted && !(isInRichText() && undo.isNewest(way));
       if (event.defaultPrevented || isTexts) return;
       event.preventDefault();
       event.stopPropagation();

@@ -34,7 +34,7 @@ export function Progress({
     edit([{ entry, note }], t('actions.noteAdded', { text: note.text }));
   };
   return (
-    <section aria-labelledby={title} className={styles.part}>
+    <section aria-labelledby={title} className={styles.part} data-undoable>
       <h3 id={title}>{t('actions.progress')}</h3>
       {entry.progress.length > 0 && (
         <ol className={styles.notes}>
