@@ -5,6 +5,7 @@ import { purgeDeletedText } from './purge.ts';
 import { erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
+import { isNoteMark } from './series/later-notes.ts';
 import { reviewEntriesOf } from './series/review-entries.ts';
 
 /**
@@ -21,7 +22,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim());
     meta.set('createdAt', createdAt);
     detachFromSeries(to);
-    reviewEntriesOf(to).clear();
+    for (const key of reviewEntriesOf(to).keys()) if (!isNoteMark(key)) reviewEntriesOf(to).delete(key);
     sentNumbersOf(to).clear();
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.
     for (const log of [runOf(to), erasuresOf(to)]) log.delete(0, log.length);

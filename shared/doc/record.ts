@@ -16,6 +16,7 @@ import { IMPORTED } from './origins.ts';
 import { readMeeting } from './read-meeting.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
+import { withLaterNotes, writeLaterNotes } from './series/later-notes.ts';
 import { reviewEntriesOf } from './series/review-entries.ts';
 import { itemText, proposalNotes, writeRichText } from './texts.ts';
 import { withSettledVersions } from './versions/later-changes.ts';
@@ -39,7 +40,9 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(withTexts) })),
   }));
   const [proposals, comments] = [meeting.proposals.map(withNotes), recordComments(doc, meeting)];
-  const record = resolveAliases({ ...meeting, days, proposals, comments, ...readNumbers(doc) });
+  const record = resolveAliases(
+    withLaterNotes(doc, { ...meeting, days, proposals, comments, ...readNumbers(doc) }),
+  );
   return withSettledVersions(doc, markLeftovers(doc, record));
 }
 
@@ -71,6 +74,7 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
       reviewEntriesOf(doc).set(id, { meeting, status });
     for (const { key } of record.review?.tasks.flatMap(({ notes = [] }) => notes) ?? [])
       reviewEntriesOf(doc).set(key, true);
+    writeLaterNotes(doc, record);
     runOf(doc).push(record.run.map((event) => ({ ...event })));
   }, IMPORTED);
 }

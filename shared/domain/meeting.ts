@@ -17,6 +17,7 @@ import type {
   ProposalId,
 } from './ids.ts';
 import type { Language } from './language.ts';
+import type { LaterNote } from './registers/later-note.ts';
 import type { RunEvent } from './run/run-event.ts';
 import type { FromSeries } from './series/from-series.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
@@ -43,6 +44,8 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
 export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, FromSeries {
   /** Absent until a number has left the app. */
   readonly numbers?: readonly SentNumber[];
+  /** The progress notes that were added after the meeting, which its minutes leave out. */
+  readonly laterNotes?: readonly LaterNote[];
   /** It is a published version as it was stored (publish/versions/open-version.ts). No document or file has this. */
   readonly asVersion?: AsVersion<MeetingRecord>;
 }

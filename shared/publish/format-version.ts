@@ -40,10 +40,11 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
  * JSON also holds the run log. Readers of version 1 take a reset for an undo, ignore a correction to a later time, and know
  * the confidential mark on items and proposals only. They know no review, stored numbers, moved agenda, tracker or threads.
  * Readers of version 2 take a rule that they do not know for damage, and a transcript in a document for a paper to publish.
- * Readers of version 3 drop the notes that were written in a review.
+ * Readers of version 3 drop the notes that were written in a review, or print them in the wrong minutes.
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 | 3 | 4 {
-  if (hasFieldsSince4(record) || record.review?.tasks.some(({ notes }) => notes?.length)) return 4;
+  if (hasFieldsSince4(record) || record.laterNotes || record.review?.tasks.some(({ notes }) => notes?.length))
+    return 4;
   const rules = [record.meta, ...(record.schedule?.rules ?? [])];
   if (rules.some(({ repeat }) => isNewRule(parseRecurrence(repeat)))) return 3;
   if (record.attachments.some(({ name, transcript }) => transcript && !isTranscript({ name }))) return 3;

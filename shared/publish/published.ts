@@ -4,8 +4,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
+import { withoutLaterNotes } from '../domain/registers/later-notes.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
-import { beforeReviews } from '../domain/series/before-review.ts';
 import { thaw } from '../domain/versions/frozen.ts';
 import { canonical, hasOtherApprovals, whatIsSaid } from '../domain/versions/said.ts';
 import { withShortNames } from '../domain/versions/short-names.ts';
@@ -42,10 +42,12 @@ export function latestPublished(record: MeetingRecord): Published | null {
     if (!frozen) return from.seal !== sealRecord(record);
     // A colleague with an older release publishes without the short names that the meeting has.
     const known = (frozen.format ?? 1) < 3 ? withShortNames(record, []) : record;
-    return (
-      whatIsSaid(beforeReviews(frozen.record), stage) !== whatIsSaid(beforeReviews(known), stage) ||
-      hasOtherApprovals(record, frozen.record)
-    );
+    const said = (each: MeetingRecord): string => whatIsSaid(withoutLaterNotes(each, true), stage);
+    // An older release also publishes without the marks of later notes, so with the values that they set.
+    const isSame =
+      said(frozen.record) === said(known) ||
+      (!frozen.record.laterNotes && said(frozen.record) === whatIsSaid(known, stage));
+    return !isSame || hasOtherApprovals(record, frozen.record);
   };
   const all = approvedVersions(record.publications);
   const [approved, others] = [all.at(-1), all.slice(0, -1).map((each) => each.name)];

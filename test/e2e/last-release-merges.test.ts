@@ -37,6 +37,15 @@ function startPair(publisher = 'today') {
   today.load('doc/record').writeRecord(today.doc, RECORD);
   today.load('doc/series/layout').setLayout(today.doc, { footer: 'Charity 123' });
   today.load('doc/series/review-entries').recordReviewNotes(today.doc, ['task/2027-01-05/0'], false);
+  const [{ item, id }] = today.load('doc/series/read-register').readRegister('meeting', today.doc).actions;
+  const note = {
+    date: '2027-01-05',
+    by: null,
+    text: 'Postponed',
+    inReview: true,
+    before: { due: '2020-01-01' },
+  };
+  today.load('doc/commands/actions').noteProgress(today.doc, item, id, note);
   old.receive(today);
   (publisher === 'today' ? today : old).publish();
   old.receive(today);
@@ -45,7 +54,7 @@ function startPair(publisher = 'today') {
 }
 
 test.for(['today', '0.4.0'])(
-  'a short name does not amend a version that was published by %s',
+  'neither a short name nor a later note amends a version that was published by %s',
   (publisher) => {
     for (const { load, read } of Object.values(startPair(publisher)))
       expect(load('publish/published').latestPublished(read()).isAmended).toBe(false);
@@ -58,6 +67,7 @@ test('what 0.4.0 does not know passes its check, its erasure and its Quorum file
   old.erase();
   const { load, doc, read, receive } = peerOf(ROOT);
   receive({ state: () => old.load('doc/without-deleted').encodeWithoutDeleted(old.doc) });
+  expect(read().laterNotes).toMatchObject([{ before: { due: '2020-01-01' } }]);
   expect(read().people).toEqual(today.read().people);
   expect(read().publications[0]?.frozen).toBe(today.read().publications[0]?.frozen);
   expect(load('doc/series/layout').readLayout(doc)).toEqual({ footer: 'Charity 123' });

@@ -25,7 +25,8 @@ export interface Choices {
 }
 
 export function hasBegun(record: MeetingRecord): boolean {
-  return record.run.length > 0 || agendaItems(record.days).some(isMinuted);
+  const hasNotes = record.review?.tasks.some(({ notes }) => notes) === true;
+  return record.run.length > 0 || hasNotes || agendaItems(record.days).some(isMinuted);
 }
 
 export const partsKey = (what: PublishWhat): 'minutes' | 'agenda' =>

@@ -6,6 +6,7 @@ import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { command } from '../../../shared/doc/entity.ts';
 import { findEntity } from '../../../shared/doc/locate.ts';
 import { seedRecord } from '../../../shared/doc/seed-record.ts';
+import { writeLaterNotes } from '../../../shared/doc/series/later-notes.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
@@ -88,12 +89,8 @@ export async function moveTasksToSeries(
   const tasks = openTasksIn(await readRegisters(services.library), meeting);
   const [first] = tasks;
   if (!first?.of.seriesId) return;
-  const lines = new Map(
-    collectRegisters(labelDisputes(await services.library.read(meeting))).actions.map(({ action }) => [
-      action.attrs.id,
-      action,
-    ]),
-  );
+  const record = labelDisputes(await services.library.read(meeting));
+  const lines = new Map(collectRegisters(record).actions.map(({ action }) => [action.attrs.id, action]));
   const moved = (confidential: boolean): readonly ActionItemNode[] =>
     tasks.flatMap((task) => {
       const line = Boolean(task.confidential) === confidential && lines.get(task.id);
@@ -103,13 +100,16 @@ export async function moveTasksToSeries(
     tasks.flatMap(({ assignees, helpers, progress }) => [
       ...assignees,
       ...helpers,
-      ...progress.map(({ by }) => by),
+      ...progress.flatMap(({ by, before }) => [by, ...(before?.assignees ?? []), ...(before?.helpers ?? [])]),
     ]),
   );
   await editList(
     services,
     first.of.seriesId,
     first.of.people.filter(({ id }) => named.has(id)),
-    (doc) => appendBlocks(doc, TASKS, moved(false)) && appendBlocks(doc, SECRET_TASKS, moved(true)),
+    (doc) => {
+      command(doc, () => writeLaterNotes(doc, record));
+      return appendBlocks(doc, TASKS, moved(false)) && appendBlocks(doc, SECRET_TASKS, moved(true));
+    },
   );
 }

@@ -26,8 +26,10 @@ import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Approval } from '../versions/version-facts.ts';
 import type { VotingRules } from '../voting/rules.ts';
+import type { Details } from './later-note.ts';
+import { keyedNotes } from './later-notes.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
-import { collectRegisters, itemNumbers, lineText, progressNotes } from './registers.ts';
+import { collectRegisters, itemNumbers, lineText } from './registers.ts';
 import type { TopicLine } from './topic-line.ts';
 
 export interface PersonLine extends Pick<Person, 'id' | 'name' | 'shortName' | 'email'> {
@@ -56,6 +58,10 @@ export interface ProgressLine {
   readonly date: CalendarDate | null;
   readonly by: PersonId | null;
   readonly text: string;
+  /** The note was written in the review of a later meeting. */
+  readonly inReview?: true;
+  /** The note is automatic, and its change replaced these values. */
+  readonly before?: Partial<Details>;
 }
 
 export const INHERITED = ['status', 'due'] as const;
@@ -154,6 +160,9 @@ export function registerLines(record: MeetingRecord): RegisterLines {
   const { meta, people } = record;
   const { actions, decisions, motions, remarks } = collectRegisters(record);
   const placeOf = placesIn(record);
+  const later = new Map(
+    record.laterNotes?.map(({ key, before }) => [key, before ? { before } : { inReview: true as const }]),
+  );
   const roomOf = decisions.length === 0 ? null : roomsIn(record);
   return {
     title: meta.title,
@@ -166,10 +175,13 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     actions: actions.flatMap(({ action, item, text, ...number }) => {
       const place = placeOf(item, action.attrs.id);
       if (!place) return [];
-      const progress = progressNotes(action).map((note) => ({
-        ...note.attrs,
-        text: lineText(note, meta.language),
-      }));
+      const progress = keyedNotes(action).map(
+        ([key, note]): ProgressLine => ({
+          ...note.attrs,
+          text: lineText(note, meta.language),
+          ...later.get(key),
+        }),
+      );
       const links = linksIn(action.content.flatMap(({ content = [] }) => content));
       return [{ ...action.attrs, ...place, ...number, text, links, progress }];
     }),

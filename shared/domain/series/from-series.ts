@@ -13,8 +13,6 @@ export interface FromSeries {
   readonly approved?: readonly ApprovedMinutes[];
   /** Tasks that a published version reviews, and that are confidential by now. */
   readonly withheldTasks?: readonly string[];
-  /** The keys of its progress notes that the minutes of later meetings print instead (review-notes.ts). */
-  readonly laterNotes?: readonly string[];
 }
 
 export interface ApprovedMinutes {

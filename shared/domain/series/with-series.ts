@@ -38,7 +38,7 @@ export function withSeries(
   const repeat = repeatOf(series, schedule?.meetings.find(({ isOwn }) => isOwn)?.date ?? own.occurrence);
   const tracker = series.document?.tracker;
   const withheld = withheldTasks(record, series);
-  const laterNotes = notesWrittenLater(own, series);
+  const laterNotes = [...(record.laterNotes ?? []), ...notesWrittenLater(own, series)];
   const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own, series);
   return {
     ...withApprovals(result, own, series),
@@ -57,16 +57,18 @@ export function withSeries(
 }
 
 export function exportedTask(task: ReviewedTask, own: MeetingRegister, series: Series): ExportedTask {
-  const { id, of, text, due, statusThen, confidential = false } = task;
+  const { id, of, text, statusThen, confidential = false } = task;
+  const { status, due, assignees, helpers, notes } = { ...task, ...asReviewedIn(own, task, series) };
   const named = (ids: readonly PersonId[]): readonly NamedPerson[] =>
     ids.flatMap((id) =>
       of.people.flatMap((each) => (each.id === id ? { id, name: each.currentName ?? each.name } : [])),
     );
-  return asReviewedIn(own, task, series, {
+  return {
     ...{ id, meeting: of.meeting, ...originOf(task), text },
-    ...{ assignees: named(task.assignees), helpers: named(task.helpers) },
-    ...{ due, status: statusThen, confidential },
-  });
+    ...{ assignees: named(assignees), helpers: named(helpers) },
+    ...{ due, status: own.isFinal ? statusThen : status, confidential },
+    ...(notes && { notes }),
+  };
 }
 
 /** The latest rule that has this date. A series that has ended gives none, or an import would start it again. */

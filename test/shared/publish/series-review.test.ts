@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import * as Y from 'yjs';
 import { entryOf } from '../../../renderer/features/actions/model/action-entry.ts';
 import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
 import { noteKeys, withChangeNote } from '../../../renderer/features/actions/model/change-note.ts';
@@ -8,7 +9,10 @@ import { editAction, noteProgress } from '../../../shared/doc/commands/actions.t
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { editPerson } from '../../../shared/doc/commands/people.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
+import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { markRemoved } from '../../../shared/doc/removal.ts';
+import { entityOf } from '../../../shared/doc/schema.ts';
 import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
 import { readPlan, setRecipients, setSkipped } from '../../../shared/doc/series/plan.ts';
@@ -20,10 +24,11 @@ import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
 import { LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { isChangeNote } from '../../../shared/domain/registers/change-notes.ts';
+import { noteKey } from '../../../shared/domain/registers/later-notes.ts';
 import { collectRegisters, numbersOfLines } from '../../../shared/domain/registers/registers.ts';
 import { inboxOf } from '../../../shared/domain/series/inbox.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
-import { noteKey } from '../../../shared/domain/series/review-notes.ts';
+import { publicNotes } from '../../../shared/domain/series/review-notes.ts';
 import { seriesInputs } from '../../../shared/publish/folder/series-inputs.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -177,7 +182,12 @@ describe('a progress note in the review', () => {
     const weeks = twoWeeks();
     const write = (text: string, meeting: typeof weeks.second | null, id = 'pay'): void => {
       const task = present(weeks.tasks().find((each) => each.id === id));
-      const note = { date: date(on), by: null, text };
+      const note = {
+        date: date(on),
+        by: null,
+        text,
+        ...(meeting && isRecorded && { inReview: true as const }),
+      };
       if (meeting) recordReview(meeting, [task], true);
       if (meeting && isRecorded) recordReviewNotes(meeting, [noteKey(id, note, task.progress)], false);
       noteProgress(weeks.first, task.item, task.id, note);
@@ -195,7 +205,7 @@ describe('a progress note in the review', () => {
     ['written up later', '2026-03-01', true],
   ])('is in this week’s minutes only, once: %s', async (_, on, isRecorded) => {
     const { series, second, write, record } = noted(on, isRecorded);
-    for (const text of ['ZZquote', 'Status: Done (Mara Lind)', 'Status: waiting']) write(text, second);
+    for (const text of ['ZZquote', 'Status: waiting']) write(text, second);
     write('ZZhush', second, 'fire');
     expect(JSON.parse(writeMeetingJson(record())).version).toBe(4);
     const viaJson = (each: MeetingRecord) => reopen('a.json', strToU8(writeMeetingJson(each))).record;
@@ -207,32 +217,48 @@ describe('a progress note in the review', () => {
     expect(await notesIn(series.exported(series.open('2026-02-16')[0]))).toEqual([]);
   });
 
-  test('takes the status that it reports out of last week’s minutes', async () => {
-    const { series, first, second, write, tasks } = noted('2026-02-09');
-    recordReview(second, tasks(), true);
-    editAction(first, 'money' as never, 'pay' as never, { status: 'done' });
-    const saysDone = async (what: 'minutes' | 'actions') =>
-      /\bdone\b|\[x\]/i.test(await exportedText('readable', series.exported(FIRST), { what }));
-    expect(await saysDone('minutes')).toBe(true);
-    write('Status: Done (Mara Lind)', second);
-    expect([await saysDone('minutes'), await saysDone('actions')]).toEqual([false, true]);
+  test('that was typed is printed, even if it reads like an automatic one', async () => {
+    const { series, second, write, record } = noted('2026-02-09');
+    write('Status: Done', second);
+    expect([await notesIn(record()), await notesIn(series.exported(FIRST))]).toEqual([['Status: Done'], []]);
   });
 
-  test('gives last week’s minutes the status that the first change replaced', async () => {
-    const { series, second, write } = noted('2026-02-09');
-    for (const text of ['Status: In Arbeit → Erledigt', 'Status: Done → Open']) write(text, second);
-    expect(await exportedText('readable', series.exported(FIRST))).toMatch(/Pay the rent.*in progress/i);
+  test('of a confidential review stays out of other exports, also once that review is gone', async () => {
+    const { series, id, first, second, write, record, tasks } = noted('2026-02-09');
+    write('ZZhush', second);
+    const line = present(tasks().find((task) => task.id === 'pay'));
+    const review = present(record().review).item;
+    expect(publicNotes(line, series.read().all)).toMatchObject([{ text: 'ZZhush' }]);
+    for (const step of [
+      () => editItem(second, review, { confidential: true }),
+      () => markRemoved(present(entityOf(second, 'items', review))),
+      () => series.meetings.delete(id),
+    ]) {
+      step();
+      const file = reopen('a.json', strToU8(writeMeetingJson(series.exported(FIRST)))).record;
+      const copy = new Y.Doc();
+      copyMeeting(first, copy, NOW);
+      for (const each of [series.exported(FIRST), readRecord(docOf(file)), readRecord(copy)])
+        expect(await notesIn(each)).toEqual([]);
+      expect(publicNotes(line, series.read().all)).toEqual([]);
+    }
   });
 
   describe('that changes the due date or the people', () => {
     const SAM = { id: 'sam', name: 'Lee, Sam', email: '' };
     function changed() {
       const weeks = twoWeeks();
-      const change = (meeting: typeof weeks.second, on: string, patch: object): void => {
+      const change = (meeting: typeof weeks.second | null, on: string, patch: object): void => {
         const entry = entryOf(present(weeks.tasks().find(({ id }) => id === 'pay')));
         const author = { id: null, name: 'mara' };
-        const noted = withChangeNote({ entry, patch, newcomer: SAM as never }, author, date(on));
+        const noted = withChangeNote(
+          { entry, patch, newcomer: SAM as never },
+          author,
+          date(on),
+          meeting !== null,
+        );
         applyChanges(weeks.first, [noted]);
+        if (!meeting) return;
         recordReview(meeting, [entry], true);
         recordReviewNotes(meeting, noteKeys([noted]), false);
       };
@@ -243,6 +269,7 @@ describe('a progress note in the review', () => {
     const PATCHES = [
       { due: '2026-04-17' },
       { due: null },
+      { status: 'done' },
       { assignees: ['sam'] },
       { assignees: [] },
       { assignees: ['marco', 'sam'], due: '2026-05-01' },
@@ -257,8 +284,9 @@ describe('a progress note in the review', () => {
         expect(await printed()).toBe(first);
         expect(await printed(FIRST, 'actions')).not.toBe(list);
         const reviewed = await printed(id);
-        expect(reviewed).not.toContain('→');
+        expect(reviewed).not.toContain('(mara)');
         change(series.open('2026-02-16')[1], '2026-02-16', next);
+        change(null, '2026-02-20', { due: '2026-12-01', assignees: [] });
         expect([await printed(), await printed(id)]).toEqual([first, reviewed]);
       }
     });
@@ -266,7 +294,7 @@ describe('a progress note in the review', () => {
     test('amends no published version, but a correction of the line does', async () => {
       const { first, second, change, printed } = changed();
       publishMinutes(first, newId, freezeVersion(readRecord(first), { by: '', options: minutes }));
-      change(second, '2026-02-09', { due: '2026-04-17', assignees: ['sam'] });
+      change(second, '2026-02-09', { assignees: ['sam'] });
       expect(latestPublished(readRecord(first))?.isAmended).toBe(false);
       editAction(first, 'money' as never, 'pay' as never, { due: date('2026-03-25') });
       expect(latestPublished(readRecord(first))?.isAmended).toBe(true);
@@ -277,19 +305,35 @@ describe('a progress note in the review', () => {
       const { first, second, change, printed } = changed();
       change(second, '2026-02-09', { assignees: ['sam'] });
       editPerson(first, 'marco' as never, { name: 'Marco Rossi' });
-      expect(await printed()).toMatch(/Marco.*Pay the rent/);
+      expect(await printed()).toMatch(/Marco Rossi.*Pay the rent/);
     });
 
+    test.each([1, 2 ** 32 - 1])(
+      'is told from a note that client %i typed at the same time',
+      async (client) => {
+        const { first, id, second, change, printed } = changed();
+        const [before, theirs] = [await printed(), new Y.Doc()];
+        Y.applyUpdate(theirs, Y.encodeStateAsUpdate(first));
+        theirs.clientID = client;
+        const note = { date: date('2026-02-09'), by: null, text: 'ZZquote', inReview: true } as const;
+        noteProgress(theirs, 'money' as never, 'pay' as never, note);
+        change(second, '2026-02-09', { due: '2026-04-17' });
+        Y.applyUpdate(first, Y.encodeStateAsUpdate(theirs));
+        expect(await printed()).toBe(before);
+        expect((await printed(id)).match(/ZZquote|mara/g)).toEqual(['ZZquote']);
+      },
+    );
+
     test('stays under the line where an older release did not record the former value', async () => {
-      const { series, second, write } = noted('2026-02-09', false);
-      write('Due date: 2026-03-20', second);
+      const { series, second, write, record } = noted('2026-02-09', false);
+      write('Due date: 2026-03-20 (Mara Lind)', second);
+      expect(await exportedText('readable', record())).not.toContain('Mara Lind');
       expect(await exportedText('readable', series.exported(FIRST))).toContain('Due date: 2026-03-20');
     });
   });
 
   test('makes a Markdown folder write both meetings again', () => {
-    const { series, id, first, second, write } = noted('2026-03-01');
-    write('ZZone', null);
+    const { series, id, first, second, write } = noted('2026-02-09', false);
     const inputs = () =>
       [readRegister(FIRST, first), readRegister(id, second)].map(
         seriesInputs(series.read(), date('2026-03-01')),

@@ -5,9 +5,12 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { useOpenMeetingIfAny } from '../../../session/meeting/meeting-context.tsx';
+import { useToday } from '../../../session/series/use-today.ts';
+import { useServices } from '../../../session/services.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { type ActionEntry, meetingTitle } from '../model/action-entry.ts';
 import { type ActionChange, applyChanges, changedLine, inverseOf, redoOf } from '../model/change-action.ts';
+import { isFollowUp, withChangeNote } from '../model/change-note.ts';
 
 /** `words` say what was done, for the offer to undo it. */
 export type Edit = (changes: readonly ActionChange[], words: string) => void;
@@ -32,6 +35,7 @@ export function useEditing(
 ): { readonly entries: readonly ActionEntry[]; readonly edit: Edit } {
   const { show, drop } = useToasts();
   const open = useOpenMeetingIfAny();
+  const [{ name }, today] = [useServices().me, useToday()];
   const [waiting, setWaiting] = useState<readonly Waiting[]>([]);
   useEffect(() => {
     setWaiting((list) => {
@@ -71,7 +75,12 @@ export function useEditing(
     [write, show, onApplied],
   );
   const edit = useCallback<Edit>(
-    (changes, words) => {
+    (wanted, words) => {
+      const changes = wanted.map((change) =>
+        change.entry.of.meeting !== open?.id && isFollowUp(change, today)
+          ? withChangeNote(change, { id: null, name }, today)
+          : change,
+      );
       const applied = apply(changes, false);
       const subject = changes.map(({ entry }) => entry.key).join(' ');
       const take = (way: 'undo' | 'redo'): void =>
@@ -87,7 +96,7 @@ export function useEditing(
         show({ text, subject, undo: () => (step && open?.undo.undo(step)) || take('undo') });
       });
     },
-    [apply, open, show, drop],
+    [apply, open, name, today, show, drop],
   );
   const shown = useMemo(() => withWaiting(entries, waiting), [entries, waiting]);
   return { entries: shown, edit };

@@ -57,15 +57,16 @@ export function ReviewList(props: {
     write,
     record,
   );
+  const hasItem = own.notes !== undefined;
   const edit = useCallback<Edit>(
     (changes, words) =>
       editing.edit(
         changes.map((change) =>
-          withChangeNote(change, { id: people.idIn(change.entry.of, me), name }, today),
+          withChangeNote(change, { id: people.idIn(change.entry.of, me), name }, today, hasItem),
         ),
         words,
       ),
-    [editing.edit, people, me, name, today],
+    [editing.edit, people, me, name, today, hasItem],
   );
   const isAlone = series.all.every(({ meeting }) => meeting === id);
   // Until the review is final, only the tasks that somebody has changed in it are known to be missing.

@@ -1,13 +1,12 @@
 // What a change in a review leaves behind: a progress note with the task, and its status with the meeting. Pure.
 
 import type { PersonId } from '../../../../shared/domain/ids.ts';
-import { ARROW } from '../../../../shared/domain/registers/change-notes.ts';
+import { detailsIn, noteKey } from '../../../../shared/domain/registers/later-notes.ts';
 import type { Task } from '../../../../shared/domain/registers/tasks.ts';
-import { noteKey } from '../../../../shared/domain/series/review-notes.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { namesOf } from './action-entry.ts';
-import { type ActionChange, changedLine } from './change-action.ts';
+import { isTaskList, namesOf } from './action-entry.ts';
+import { type ActionChange, changedLine, inverseOf } from './change-action.ts';
 
 export interface Author {
   /** In the task's meeting; `null` where it does not list them, and then the note has their name. */
@@ -19,10 +18,22 @@ export function withChangeNote(
   change: ActionChange,
   { id, name }: Author,
   today: CalendarDate,
+  inReview = false,
 ): ActionChange {
   const words = change.note?.text ?? changeWords(change);
   if (words === '') return change;
-  return { ...change, note: { date: today, by: id, text: id || !name ? words : `${words} (${name})` } };
+  const text = id || !name ? words : `${words} (${name})`;
+  const marks = {
+    ...(inReview && { inReview }),
+    ...(!change.note && { before: detailsIn(inverseOf(change).patch) }),
+  };
+  return { ...change, note: { date: today, by: id, text, ...marks } };
+}
+
+/** A list changes the date or people of a past meeting's action item. Without a note, that would rewrite its minutes. */
+export function isFollowUp({ entry, patch = {}, note }: ActionChange, today: CalendarDate): boolean {
+  const isPast = isTaskList(entry.of) ? entry.of.seriesId !== undefined : entry.day < today;
+  return isPast && !note && ['due', 'assignees', 'helpers'].some((name) => name in patch);
 }
 
 /** A meeting that is over keeps the status that it recorded, unless that is what was changed. */
@@ -49,13 +60,11 @@ function changeWords(change: ActionChange): string {
   const now = { ...entry, ...changedLine(change) };
   const labelled = (label: string, value: string): string => t('history.labelled', { label, value });
   const names = (role: 'assignees' | 'helpers'): string =>
-    [entry, now].map((each) => namesOf(now, each[role]).join(', ') || t('actions.nobody')).join(ARROW);
-  const dates = [entry, now].map(({ due }) => due ?? t('actions.noDate')).join(ARROW);
+    namesOf(now, now[role]).join(', ') || t('actions.nobody');
   const differs = (role: 'assignees' | 'helpers'): boolean => now[role].join() !== entry[role].join();
-  const before = entry.status === 'open' ? '' : t(`common.status.${entry.status}`) + ARROW;
   return [
-    now.status !== entry.status && labelled(t('actions.status'), before + t(`common.status.${now.status}`)),
-    now.due !== entry.due && labelled(t('actions.dueDate'), dates),
+    now.status !== entry.status && labelled(t('actions.status'), t(`common.status.${now.status}`)),
+    now.due !== entry.due && labelled(t('actions.dueDate'), now.due ?? t('actions.noDate')),
     differs('assignees') && labelled(t('actions.assignedTo'), names('assignees')),
     differs('helpers') && labelled(t('actions.with'), names('helpers')),
     now.text !== entry.text && t('actions.reworded'),

@@ -109,6 +109,7 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
       context.lost(part.line, unmask(part.heading));
       // The tasks of a review live in other meetings.
       if (part.heading !== 'Review') texts.minutes.push(...part.blocks);
+      else for (const block of part.blocks) context.lost(block.line, blockText(block));
     }
   }
   const item: RecordItem = {

@@ -1,7 +1,7 @@
 // What a meeting's JSON holds of its series (domain/series/from-series.ts).
 
 import * as v from 'valibot';
-import { NOTE_KEY } from '../../../domain/series/review-notes.ts';
+import { NOTE_KEY } from '../../../domain/registers/later-notes.ts';
 import { STATUSES } from '../../../text/rich-text-attrs.ts';
 import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
 
@@ -18,6 +18,11 @@ const task = v.object({
     confidential: v.boolean(),
     notes: v.exactOptional(many(v.object({ key: noteKey, text }))),
   },
+});
+const details = v.object({
+  status: v.exactOptional(v.picklist(STATUSES)),
+  due: v.exactOptional(v.nullable(date)),
+  ...v.entriesFromList(['assignees', 'helpers'], v.exactOptional(many(id))),
 });
 const review = v.object({
   item: id,
@@ -46,6 +51,6 @@ export const seriesFields = {
   schedule: v.exactOptional(schedule),
   lateMarks: v.exactOptional(many(id)),
   approved: v.exactOptional(many(v.object({ day: date, version: text }))),
-  laterNotes: v.exactOptional(many(noteKey)),
+  laterNotes: v.exactOptional(many(v.object({ key: noteKey, before: v.exactOptional(details) }))),
   withheldTasks: v.exactOptional(many(id)),
 };
