@@ -142,6 +142,12 @@ function leave(state: EditorState, tr: Transaction, write: boolean): boolean {
     tr.deleteSelection().insert(line.pos, paragraph.create()).scrollIntoView();
     return true;
   }
+  // A dated note may belong to a later meeting, so its rest must not become text of this one.
+  if ($to.parent.attrs.date && $from.sameParent($to) && rest.size > 0) {
+    tr.deleteSelection();
+    if ($from.parentOffset > 0) tr.split($from.pos).scrollIntoView();
+    return true;
+  }
   tr.delete($from.pos, $to.end());
   const after = tr.mapping.map(line.pos + line.node.nodeSize, -1);
   const text = paragraph.create(null, rest);

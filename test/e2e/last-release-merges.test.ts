@@ -43,7 +43,7 @@ function startPair(publisher = 'today') {
     by: null,
     text: 'Postponed',
     inReview: true,
-    before: { due: '2020-01-01' },
+    change: { before: { due: '2020-01-01' }, after: {}, length: 9 },
   };
   today.load('doc/commands/actions').noteProgress(today.doc, item, id, note);
   old.receive(today);
@@ -67,7 +67,7 @@ test('what 0.4.0 does not know passes its check, its erasure and its Quorum file
   old.erase();
   const { load, doc, read, receive } = peerOf(ROOT);
   receive({ state: () => old.load('doc/without-deleted').encodeWithoutDeleted(old.doc) });
-  expect(read().laterNotes).toMatchObject([{ before: { due: '2020-01-01' } }]);
+  expect(read().laterNotes).toMatchObject([{ change: { before: { due: '2020-01-01' } } }]);
   expect(read().people).toEqual(today.read().people);
   expect(read().publications[0]?.frozen).toBe(today.read().publications[0]?.frozen);
   expect(load('doc/series/layout').readLayout(doc)).toEqual({ footer: 'Charity 123' });

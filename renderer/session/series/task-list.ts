@@ -100,7 +100,10 @@ export async function moveTasksToSeries(
     tasks.flatMap(({ assignees, helpers, progress }) => [
       ...assignees,
       ...helpers,
-      ...progress.flatMap(({ by, before }) => [by, ...(before?.assignees ?? []), ...(before?.helpers ?? [])]),
+      ...progress.map(({ by }) => by),
+      ...progress.flatMap(({ change }) =>
+        [change?.before.assignees ?? [], change?.before.helpers ?? []].flat(),
+      ),
     ]),
   );
   await editList(

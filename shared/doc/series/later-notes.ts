@@ -1,7 +1,7 @@
 // Marks the later notes (domain/registers/later-notes.ts) of a document's own action items. A new attribute on the note would
 // be unknown content to release 0.4.0, so the marks are in the map `review`, under keys that it skips:
 //   NOTE_KEY/       This note was written in a review, and so were those after it on that date.
-//   NOTE_KEY/HASH   The note with these words is automatic. The value holds what its change replaced.
+//   NOTE_KEY/HASH   The note that begins with these words is automatic. The value is its change.
 // The hash finds the note when its rank has changed, as it does when two people add one at once.
 
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -11,7 +11,7 @@ import { groupBy } from '../../base/group-by.ts';
 import type { PersonId } from '../../domain/ids.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { canonicalIds } from '../../domain/people/aliases.ts';
-import type { LaterNote } from '../../domain/registers/later-note.ts';
+import type { Details, LaterNote } from '../../domain/registers/later-note.ts';
 import { detailsIn, keyedNotes } from '../../domain/registers/later-notes.ts';
 import type { ProgressLine } from '../../domain/registers/register-lines.ts';
 import { collectRegisters, plainText } from '../../domain/registers/registers.ts';
@@ -31,23 +31,23 @@ export const isNoteMark = (key: string): boolean => MARK.test(key);
 export function markNote(
   doc: Y.Doc,
   key: string,
-  { text, inReview, before }: Pick<ProgressLine, 'text' | 'inReview' | 'before'>,
+  { text, inReview, change }: Pick<ProgressLine, 'text' | 'inReview' | 'change'>,
   isUndo = false,
 ): void {
   const marks = reviewEntriesOf(doc);
   const write = (mark: string, value: unknown): unknown =>
     isUndo ? marks.delete(mark) : marks.set(mark, value);
   if (inReview) write(`${key}/`, true);
-  if (before) write(`${key}/${hashOf(text)}`, before);
+  if (change) write(`${key}/${hashOf(text.slice(0, change.length))}`, change);
 }
 
 /** Gives `doc`, which has the action items of `record`, the same marks. */
 export function writeLaterNotes(doc: Y.Doc, record: MeetingRecord): void {
   if (!record.laterNotes) return;
   const notes = new Map(notesIn(record));
-  for (const { key, before } of record.laterNotes) {
+  for (const { key, change } of record.laterNotes) {
     const note = notes.get(key);
-    if (note) markNote(doc, key, { text: plainText(note), ...(before ? { before } : { inReview: true }) });
+    if (note) markNote(doc, key, { text: plainText(note), ...(change ? { change } : { inReview: true }) });
   }
 }
 
@@ -55,7 +55,7 @@ export function writeLaterNotes(doc: Y.Doc, record: MeetingRecord): void {
 export function withLaterNotes(doc: Y.Doc, record: MeetingRecord): MeetingRecord {
   const marks = [...reviewEntriesOf(doc)].slice(0, MAX_ENTRIES).flatMap(([key, value]) => {
     const [, day, rank, hash] = MARK.exec(key) ?? [];
-    return day ? { day, rank: Number(rank), hash, value } : [];
+    return day ? { day, rank: Number(rank), hash, value: Object(value) } : [];
   });
   if (marks.length === 0) return record;
   const byDay = groupBy(
@@ -63,16 +63,22 @@ export function withLaterNotes(doc: Y.Doc, record: MeetingRecord): MeetingRecord
     ({ day }) => day,
   );
   const used = new Set<unknown>();
-  const canonical = (ids: unknown): unknown => canonicalIds(record.people, ids as PersonId[]);
+  const details = (value: unknown): Partial<Details> =>
+    withPeopleMapped('actionItem', detailsIn(value), (ids) => canonicalIds(record.people, ids as PersonId[]));
   const laterNotes = notesIn(record).flatMap(([key, note]): LaterNote[] => {
     const [, day = '', rank] = MARK.exec(`${key}/`) ?? [];
     const own = byDay.get(day) ?? [];
-    const words = own.length > 0 && hashOf(plainText(note));
-    const alike = own.filter(({ hash }) => hash === words);
-    const change = alike.find((mark) => !used.has(mark)) ?? alike[0];
-    used.add(change);
-    if (change) return [{ key, before: withPeopleMapped('actionItem', detailsIn(change.value), canonical) }];
-    return own.some((mark) => mark.hash === '' && mark.rank <= Number(rank)) ? [{ key }] : [];
+    const text = plainText(note);
+    const alike = own.filter(
+      ({ hash, value: { length } }) => Number.isSafeInteger(length) && hash === hashOf(text.slice(0, length)),
+    );
+    alike.sort((a, b) => b.value.length - a.value.length);
+    const found =
+      alike.find((mark) => !used.has(mark)) ?? alike.find(({ value }) => value.length === text.length);
+    if (!found) return own.some((mark) => mark.hash === '' && mark.rank <= Number(rank)) ? [{ key }] : [];
+    used.add(found);
+    const { before, after, length } = found.value;
+    return [{ key, change: { before: details(before), after: details(after), length } }];
   });
   return laterNotes.length > 0 ? { ...record, laterNotes } : record;
 }

@@ -4,8 +4,15 @@ import type { ActionItemNode } from '../../text/rich-text.ts';
 
 export type Details = Pick<ActionItemNode['attrs'], 'status' | 'due' | 'assignees' | 'helpers'>;
 
+export interface Change {
+  readonly before: Partial<Details>;
+  readonly after: Partial<Details>;
+  /** The length of the note's automatic words. Any after them were typed. */
+  readonly length: number;
+}
+
 export interface LaterNote {
   readonly key: string;
-  /** Only an automatic note has this: the values that its change replaced. */
-  readonly before?: Partial<Details>;
+  /** The change for which the note was written automatically. */
+  readonly change?: Change;
 }

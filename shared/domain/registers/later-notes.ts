@@ -6,7 +6,7 @@ import type { ActionItemNode, ProgressNote, RichBlock } from '../../text/rich-te
 import { DATE, PEOPLE, type RichAttr, STATUS } from '../../text/rich-text-attrs.ts';
 import type { MeetingRecord } from '../meeting.ts';
 import { mapItems } from '../versions/said.ts';
-import type { Details, LaterNote } from './later-note.ts';
+import type { Details } from './later-note.ts';
 import { progressNotes } from './registers.ts';
 
 type Dated = Pick<ProgressNote['attrs'], 'date'>;
@@ -36,11 +36,6 @@ export function detailsIn(value: unknown): Partial<Details> {
   );
 }
 
-/** The values before the first of these notes that changed each. */
-export function detailsBefore(notes: readonly Pick<LaterNote, 'before'>[]): Partial<Details> {
-  return Object.assign({}, ...notes.map(({ before }) => before).reverse());
-}
-
 /** Minutes also leave out what those notes changed: a list of action items keeps it. */
 export function withoutLaterNotes(
   { laterNotes, ...record }: MeetingRecord,
@@ -51,7 +46,8 @@ export function withoutLaterNotes(
   const line = (block: RichBlock): RichBlock => {
     if (block.type !== 'actionItem') return block;
     const later = keyedNotes(block).filter(([key]) => byKey.has(key));
-    const then = isMinutes ? detailsBefore(later.flatMap(([key]) => byKey.get(key) ?? [])) : {};
+    const changes = isMinutes ? later.map(([key]) => byKey.get(key)?.change?.before) : [];
+    const then: Partial<Details> = Object.assign({}, ...changes.reverse());
     return {
       ...block,
       attrs: { ...block.attrs, ...then, ...(then.status && { deferredTo: null }) },

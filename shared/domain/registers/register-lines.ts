@@ -26,7 +26,7 @@ import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Approval } from '../versions/version-facts.ts';
 import type { VotingRules } from '../voting/rules.ts';
-import type { Details } from './later-note.ts';
+import type { Change } from './later-note.ts';
 import { keyedNotes } from './later-notes.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, lineText } from './registers.ts';
@@ -60,8 +60,8 @@ export interface ProgressLine {
   readonly text: string;
   /** The note was written in the review of a later meeting. */
   readonly inReview?: true;
-  /** The note is automatic, and its change replaced these values. */
-  readonly before?: Partial<Details>;
+  /** The change for which the note was written automatically. */
+  readonly change?: Change;
 }
 
 export const INHERITED = ['status', 'due'] as const;
@@ -161,7 +161,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
   const { actions, decisions, motions, remarks } = collectRegisters(record);
   const placeOf = placesIn(record);
   const later = new Map(
-    record.laterNotes?.map(({ key, before }) => [key, before ? { before } : { inReview: true as const }]),
+    record.laterNotes?.map(({ key, change }) => [key, change ? { change } : { inReview: true as const }]),
   );
   const roomOf = decisions.length === 0 ? null : roomsIn(record);
   return {

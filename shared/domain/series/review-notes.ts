@@ -1,16 +1,17 @@
 // A progress note is stored with its action item, and printed in the minutes of the meeting in whose review it was written.
 
+import { sameValue } from '../../text/flatten.ts';
 import type { ItemId } from '../ids.ts';
 import { isChangeNote } from '../registers/change-notes.ts';
 import type { Details, LaterNote } from '../registers/later-note.ts';
-import { detailsBefore, noteKey } from '../registers/later-notes.ts';
+import { noteKey } from '../registers/later-notes.ts';
 import type { ActionLine, MeetingRegister, ProgressLine } from '../registers/register-lines.ts';
 import type { Task } from '../registers/tasks.ts';
 import type { ExportedTask } from './from-series.ts';
 import { inOrder, type Series } from './series-registers.ts';
 import { isReviewItem } from './standing.ts';
 
-type Noted = Pick<ActionLine, 'id' | 'day' | 'progress'>;
+type Noted = Pick<ActionLine, 'id' | 'day' | 'carriedFrom' | 'progress'>;
 
 interface PlacedNote extends ProgressLine {
   readonly key: string;
@@ -19,7 +20,7 @@ interface PlacedNote extends ProgressLine {
 }
 
 function placeNotes(
-  { id, day, progress }: Noted,
+  { id, day, carriedFrom, progress }: Noted,
   meetings: readonly MeetingRegister[],
 ): readonly PlacedNote[] {
   const byDate = new Map<string, MeetingRegister | undefined>();
@@ -33,7 +34,7 @@ function placeNotes(
       meetings.find(
         ({ review, notes, firstDay, lastDay }) =>
           notes &&
-          date > day &&
+          (date > day || carriedFrom !== null) &&
           firstDay &&
           firstDay <= date &&
           date <= (lastDay ?? firstDay) &&
@@ -45,15 +46,15 @@ function placeNotes(
 }
 
 /** An older release wrote it for a change, and did not record what that replaced. */
-function isOldChange({ text, inReview, before }: ProgressLine, { people }: MeetingRegister): boolean {
-  if (inReview || before) return false;
+function isOldChange({ text, inReview, change }: ProgressLine, { people }: MeetingRegister): boolean {
+  if (inReview || change) return false;
   return isChangeNote(
     text,
     people.flatMap(({ name, currentName = name }) => [name, currentName]),
   );
 }
 
-/** What people wrote on an action item in the review of `own`, and the details that it had then, where they changed since. */
+/** What people wrote on an action item in the review of `own`, and the details that it had then. */
 export function asReviewedIn(
   own: MeetingRegister,
   task: Task,
@@ -65,14 +66,35 @@ export function asReviewedIn(
     [...all.filter(({ meeting }) => meeting !== own.meeting), own].sort(inOrder),
   );
   const notes = placed
-    .filter((note) => note.of === own && note.text !== '' && !note.before && !isOldChange(note, task.of))
+    .filter((note) => note.of === own && isTyped(note) && !isOldChange(note, task.of))
     .map(({ key, text }) => ({ key, text }));
-  // Minutes may be written up days later, so nothing counts as later until their own last change.
-  const later = placed
-    .slice(placed.findLastIndex(({ of }) => of === own) + 1)
-    .filter(({ of, date }) => !of && date && own.lastDay && date > own.lastDay);
-  const since = placed.filter((note) => (note.of ? inOrder(own, note.of) < 0 : later.includes(note)));
-  return { ...detailsBefore(since), ...(notes.length > 0 && { notes }) };
+  const details = (['status', 'due', 'assignees', 'helpers'] as const).map((name) => [
+    name,
+    detailIn(own, name, placed, task),
+  ]);
+  return { ...Object.fromEntries(details), ...(notes.length > 0 && { notes }) };
+}
+
+const isTyped = ({ text, change }: ProgressLine): boolean => text.length > (change?.length ?? 0);
+
+/** The value that the review of `own` set, or else the one that it found. */
+function detailIn(
+  own: MeetingRegister,
+  name: keyof Details,
+  notes: readonly PlacedNote[],
+  now: Details,
+): unknown {
+  const changes = notes.filter(({ change }) => change?.before[name] !== undefined);
+  const set = changes.filter(({ of }) => of === own);
+  const last =
+    set.at(-1) ??
+    changes.findLast(({ of, date }) =>
+      of ? inOrder(of, own) < 0 : !own.lastDay || (date ?? '') <= own.lastDay,
+    );
+  const left = (changes[last ? changes.indexOf(last) + 1 : 0]?.change?.before ?? now)[name];
+  // Of two values that were set at once, the one that was kept counts.
+  const values = set.map(({ change }) => change?.after[name]).filter((value) => value !== undefined);
+  return values.length === 0 || values.some((value) => sameValue(value, left)) ? left : values.at(-1);
 }
 
 /** The notes on a meeting's own action items that belong to other minutes, though they are not marked. */
@@ -80,18 +102,20 @@ export function notesWrittenLater(own: MeetingRegister, { all }: Series): readon
   const others = all.filter(({ meeting }) => meeting !== own.meeting);
   return own.actions
     .flatMap((line) => placeNotes(line, others))
-    .filter((note) => note.of && !note.inReview && !note.before && !isOldChange(note, own))
+    .filter((note) => note.of && !note.inReview && !note.change && !isOldChange(note, own))
     .map(({ key }) => ({ key }));
 }
 
-/** The notes that a public list may have: none that was typed in a confidential review, or in one that is not among `meetings`. */
+export function hasSecretReview({ topics = [] }: MeetingRegister): boolean {
+  return topics.some(
+    ({ entity, title, confidential }) =>
+      confidential && isReviewItem({ id: entity as ItemId, kind: 'topic', title }),
+  );
+}
+
+/** The notes that a public list may have: none of a confidential review, or typed in one that is not among `meetings`. */
 export function publicNotes(line: Noted, meetings: readonly MeetingRegister[]): readonly ProgressLine[] {
-  const isSecret = ({ topics = [] }: MeetingRegister): boolean =>
-    topics.some(
-      ({ entity, title, confidential }) =>
-        confidential && isReviewItem({ id: entity as ItemId, kind: 'topic', title }),
-    );
-  return placeNotes(line, meetings).filter(
-    ({ of, inReview, before }) => before || (of ? !isSecret(of) : !inReview),
+  return placeNotes(line, meetings).filter((note) =>
+    note.of ? !hasSecretReview(note.of) : !((note.inReview || note.change) && isTyped(note)),
   );
 }

@@ -186,6 +186,13 @@ describe('leaving a line', () => {
     expect(shown(editor)).toBe('actionItem(p"Book it" progressNote"asked") p"|and pay"');
   });
 
+  test('Enter inside a dated note makes two notes of that date', () => {
+    const editor = open(action('Book it', { ...note('asked|twice'), attrs: { date: '2026-02-09' } }));
+    editor.commands.leaveLine();
+    expect(shown(editor)).toBe('actionItem(p"Book it" progressNote"asked" progressNote"|twice")');
+    expect(editor.state.selection.$from.parent.attrs.date).toBe('2026-02-09');
+  });
+
   test('Enter goes on with a list that only such lines have interrupted', () => {
     const editor = open(ul(li(p('one'))), decision('Keep it'), action('Book it|'));
     editor.commands.leaveLine();

@@ -19,7 +19,7 @@ import { readPlan, setRecipients, setSkipped } from '../../../shared/doc/series/
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { recordReview, recordReviewNotes } from '../../../shared/doc/series/review-entries.ts';
 import { setRule } from '../../../shared/doc/series/rules.ts';
-import { itemText } from '../../../shared/doc/texts.ts';
+import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
 import { LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -37,6 +37,7 @@ import { embeddedRecord, redact } from '../../../shared/publish/redact.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
+import { readRichText } from '../../../shared/text/crdt/read/read-rich-text.ts';
 import { STATUSES } from '../../../shared/text/rich-text-attrs.ts';
 import { date, newId, present } from '../doc/peers.ts';
 import { importDocument } from '../import/documents.ts';
@@ -299,6 +300,32 @@ describe('a progress note in the review', () => {
       editAction(first, 'money' as never, 'pay' as never, { due: date('2026-03-25') });
       expect(latestPublished(readRecord(first))?.isAmended).toBe(true);
       expect(await printed()).toMatch(/Marco.*Pay the rent.*25 Mar/);
+    });
+
+    test('stands in the review that made it, whatever is changed where afterwards', async () => {
+      const { series, id, first, second, change, printed } = changed();
+      const [last, third] = series.open('2026-02-16');
+      change(second, '2026-02-09', { due: '2026-04-01' });
+      change(null, '2026-02-11', { due: '2026-05-01' });
+      change(third, '2026-02-16', { due: '2026-06-01' });
+      change(second, '2026-02-16', { due: '2026-04-02' });
+      editAction(first, 'money' as never, 'pay' as never, { due: date('2026-12-24') });
+      const dueIn = async (each: typeof id) =>
+        /Pay the rent.*?due (\d+ \w+) 2026/.exec(await printed(each))?.[1];
+      expect(await Promise.all([FIRST, id, last].map(dueIn))).toEqual(['20 Mar', '2 Apr', '1 Jun']);
+    });
+
+    test('stays with its review when somebody adds words to it', async () => {
+      const { id, first, second, change, printed } = changed();
+      const before = await printed();
+      change(second, '2026-02-09', { assignees: ['sam'] });
+      const text = present(itemText(first, 'money' as ItemId, 'minutes'));
+      writeRichText(
+        text,
+        JSON.parse(JSON.stringify(readRichText(text).doc).replace('(mara)', '(mara) ZZwhy')),
+      );
+      expect(await printed()).toBe(before);
+      expect(await printed(id)).toContain('ZZwhy');
     });
 
     test('keeps the first assignee when people are renamed', async () => {

@@ -4,6 +4,7 @@ import { useId, useState } from 'react';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { displayLanguage } from '../../../../shared/domain/calendar/region.ts';
 import { missingReason, reasonNote } from '../../../../shared/domain/registers/status-reason.ts';
+import { hasSecretReview } from '../../../../shared/domain/series/review-notes.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
@@ -21,9 +22,11 @@ export function Progress({
   readonly autoFocus?: boolean;
 }) {
   const question = missingReason(entry);
-  const { edit, readOnly, today, me, people } = useRegister(entry);
+  const { edit, readOnly, today, me, people, reviewing } = useRegister(entry);
   const [text, setText] = useState('');
   useUnsubmitted(text.trim() !== '');
+  // The note would be stored in a public item of another meeting.
+  const isRefused = reviewing && hasSecretReview(reviewing) && !entry.confidential && text === '';
   const title = useId();
   const add = () => {
     const words = text.trim();
@@ -57,7 +60,8 @@ export function Progress({
           })}
         </ol>
       )}
-      {!readOnly && (
+      {!readOnly && isRefused && <p className={styles.when}>{t('actions.review.confidential')}</p>}
+      {!readOnly && !isRefused && (
         <TextField
           label={question ? t('actions.askReason', { status: question }) : t('actions.addNote')}
           hideLabel={!question}

@@ -23,9 +23,10 @@ export function withChangeNote(
   const words = change.note?.text ?? changeWords(change);
   if (words === '') return change;
   const text = id || !name ? words : `${words} (${name})`;
+  const [before, after] = [detailsIn(inverseOf(change).patch), detailsIn(change.patch)];
   const marks = {
     ...(inReview && { inReview }),
-    ...(!change.note && { before: detailsIn(inverseOf(change).patch) }),
+    ...(!change.note && { change: { before, after, length: text.length } }),
   };
   return { ...change, note: { date: today, by: id, text, ...marks } };
 }

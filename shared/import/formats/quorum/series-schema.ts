@@ -24,6 +24,7 @@ const details = v.object({
   due: v.exactOptional(v.nullable(date)),
   ...v.entriesFromList(['assignees', 'helpers'], v.exactOptional(many(id))),
 });
+const change = v.object({ before: details, after: details, length: v.pipe(v.number(), v.safeInteger()) });
 const review = v.object({
   item: id,
   tasks: many(task),
@@ -51,6 +52,6 @@ export const seriesFields = {
   schedule: v.exactOptional(schedule),
   lateMarks: v.exactOptional(many(id)),
   approved: v.exactOptional(many(v.object({ day: date, version: text }))),
-  laterNotes: v.exactOptional(many(v.object({ key: noteKey, before: v.exactOptional(details) }))),
+  laterNotes: v.exactOptional(many(v.object({ key: noteKey, change: v.exactOptional(change) }))),
   withheldTasks: v.exactOptional(many(id)),
 };

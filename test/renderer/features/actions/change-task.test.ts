@@ -108,7 +108,7 @@ describe('a task outside its minutes', () => {
     expect(readRecord(doc).people).toMatchObject([{ id: 'sam', name: 'Sam Lee', kind: 'named' }]);
     expect(first()).toMatchObject({
       assignees: ['sam'],
-      progress: [{ by: 'sam', text: 'Assigned to: Sam Lee', before: { assignees: [] } }],
+      progress: [{ by: 'sam', text: 'Assigned to: Sam Lee', change: { before: { assignees: [] } } }],
     });
   });
 

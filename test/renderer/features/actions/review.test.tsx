@@ -14,8 +14,10 @@ import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
 import { readReview } from '../../../../shared/doc/series/review-entries.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { reviewItemOf } from '../../../../shared/domain/series/standing.ts';
 import { readSetting } from '../../../../shared/settings/settings.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action } from '../../../shared/publish/sample-record.ts';
@@ -99,6 +101,17 @@ test('a tick is the meeting’s next step to undo and redo, even before it is st
   open.undo.undo();
   await task().toMatchObject({ status: 'open', progress: [] });
   expect(open.undo.last()).toBe(earlier);
+});
+
+test('a confidential review takes no note on a public action item', async () => {
+  const { open } = await secondWeek();
+  (await find('0 progress notes: Pay the rent')).click();
+  await find('Add a note');
+  editItem(open.doc, present(reviewItemOf(agendaItems(open.meeting.getState().days))).id, {
+    confidential: true,
+  });
+  await shown().toContain('isn’t confidential');
+  expect(named('Add a note')).toBeNull();
 });
 
 test('a meeting that is over shows the status then, a late confidential mark, and what is missing', async () => {
