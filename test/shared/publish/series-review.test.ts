@@ -7,7 +7,7 @@ import { applyChanges } from '../../../renderer/features/actions/model/change-ac
 import { noteKeys, withChangeNote } from '../../../renderer/features/actions/model/change-note.ts';
 import { editAction, noteProgress } from '../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
-import { editPerson } from '../../../shared/doc/commands/people.ts';
+import { editPerson, removePerson } from '../../../shared/doc/commands/people.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -326,6 +326,14 @@ describe('a progress note in the review', () => {
       );
       expect(await printed()).toBe(before);
       expect(await printed(id)).toContain('ZZwhy');
+    });
+
+    test('names no later assignee in place of one who is removed', async () => {
+      const { series, id, first, second, change, printed } = changed();
+      change(second, '2026-02-09', { assignees: ['sam'] });
+      change(series.open('2026-02-16')[1], '2026-02-16', { assignees: ['sam', 'marco'] });
+      removePerson(first, 'sam' as never);
+      expect(await printed(id)).toMatch(/^(?!.*Marco).*Pay the rent/m);
     });
 
     test('keeps the first assignee when people are renamed', async () => {
