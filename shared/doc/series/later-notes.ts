@@ -27,7 +27,7 @@ const notesIn = (record: MeetingRecord): ReturnType<typeof keyedNotes> =>
 
 export const isNoteMark = (key: string): boolean => MARK.test(key);
 
-/** With `isUndo`, the note is being taken back. */
+/** Writes the marks of a note, or removes them if `isUndo` is set. */
 export function markNote(
   doc: Y.Doc,
   key: string,
