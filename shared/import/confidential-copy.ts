@@ -15,15 +15,22 @@ import { partText } from './tree/sections.ts';
 
 const WORD = '(?:Confidential|Vertraulich|Confidentiel|Confidencial)';
 const STATUS = new RegExp(`^${WORD} · `, 'm');
+/** After a series' name, or in a page header, the status is told by the date of the copy. */
+const DATED_STATUS = new RegExp(`${WORD} · .{1,200},\\s.{5,25}\\d{4}\\b`);
 const ROW_MARK = new RegExp(`\\[${WORD}\\]$`, 'i');
 
 /** Whether a line is the status of a confidential copy. */
 export function saysConfidential(text: string): boolean {
-  return STATUS.test(text);
+  return STATUS.test(text) || DATED_STATUS.test(text);
 }
 
-export function isConfidentialCopy({ isConfidential, parts }: Page): boolean {
-  return isConfidential || parts.some((part) => part.kind === 'text' && saysConfidential(partText(part)));
+export function isConfidentialCopy({ isConfidential, parts, findings = [] }: Page): boolean {
+  const margins = findings.filter(({ reason }) => reason?.key === 'import.finding.headerFooter');
+  return (
+    isConfidential ||
+    margins.some(({ text }) => DATED_STATUS.test(text)) ||
+    parts.some((part) => part.kind === 'text' && saysConfidential(partText(part)))
+  );
 }
 
 /** A page without its marked rows, and one with only those; `null` where it has none. */
