@@ -17,7 +17,7 @@ import {
 } from '../../shared/publish/publish-options.ts';
 import { completeRecord } from '../../shared/publish/versions/open-version.ts';
 import { withoutAccess } from '../../shared/publish/without-access.ts';
-import { countConfidential } from '../../shared/publish/without-confidential.ts';
+import { holdsConfidential } from '../../shared/publish/without-confidential.ts';
 import { writeBundle } from '../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import { CommandError } from './command-error.ts';
@@ -107,7 +107,7 @@ function warnOfDisputes(record: MeetingRecord, warn: (message: string) => void):
 
 function privateParts(record: MeetingRecord): readonly string[] {
   return [
-    countConfidential(record) > 0 && 'confidential items',
+    holdsConfidential(record) && 'confidential items',
     withoutAccess(record) !== record && 'dial-in details',
     record.people.some(({ email }) => email !== '') && 'e-mail addresses',
   ].filter((part) => part !== false);

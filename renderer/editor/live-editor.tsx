@@ -23,6 +23,7 @@ import { useVoteNotice } from './motions/use-vote-notice.ts';
 import type { Obstacle } from './mount.ts';
 import { mountEditor } from './mount.ts';
 import { LineHandle } from './move/line-handle.tsx';
+import { secretNotes } from './nodes/secret-notes.ts';
 import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
@@ -84,7 +85,7 @@ export function LiveEditor(props: TextEditorProps) {
         placeholder,
         carets,
         images,
-      }).concat(TypeAhead),
+      }).concat(TypeAhead, secretNotes(text)),
       attributes: { 'aria-label': label, ...FIELD },
       onObstacle: (found) => {
         setEditor(null);

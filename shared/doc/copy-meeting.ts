@@ -5,7 +5,7 @@ import { purgeDeletedText } from './purge.ts';
 import { erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
-import { isNoteMark } from './series/later-notes.ts';
+import { isNoteMark } from './series/note-marks.ts';
 import { reviewEntriesOf } from './series/review-entries.ts';
 
 /**

@@ -17,7 +17,7 @@ import { readMeeting } from './read-meeting.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
 import { withLaterNotes, writeLaterNotes } from './series/later-notes.ts';
-import { reviewEntriesOf } from './series/review-entries.ts';
+import { REVIEW_WRITTEN, reviewEntriesOf } from './series/review-entries.ts';
 import { itemText, proposalNotes, writeRichText } from './texts.ts';
 import { withSettledVersions } from './versions/later-changes.ts';
 
@@ -40,8 +40,9 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(withTexts) })),
   }));
   const [proposals, comments] = [meeting.proposals.map(withNotes), recordComments(doc, meeting)];
+  const written = reviewEntriesOf(doc).has(REVIEW_WRITTEN) && { isReviewWritten: true as const };
   const record = resolveAliases(
-    withLaterNotes(doc, { ...meeting, days, proposals, comments, ...readNumbers(doc) }),
+    withLaterNotes(doc, { ...meeting, days, proposals, comments, ...readNumbers(doc), ...written }),
   );
   return withSettledVersions(doc, markLeftovers(doc, record));
 }
@@ -74,6 +75,7 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
       reviewEntriesOf(doc).set(id, { meeting, status });
     for (const { key } of record.review?.tasks.flatMap(({ notes = [] }) => notes) ?? [])
       reviewEntriesOf(doc).set(key, true);
+    if (record.isReviewWritten) reviewEntriesOf(doc).set(REVIEW_WRITTEN, true);
     writeLaterNotes(doc, record);
     runOf(doc).push(record.run.map((event) => ({ ...event })));
   }, IMPORTED);

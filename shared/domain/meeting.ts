@@ -46,6 +46,8 @@ export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, From
   readonly numbers?: readonly SentNumber[];
   /** The progress notes that were added after the meeting, which its minutes leave out. */
   readonly laterNotes?: readonly LaterNote[];
+  /** The minutes were imported: their text has the review of action items, and the series adds none to it. */
+  readonly isReviewWritten?: true;
   /** It is a published version as it was stored (publish/versions/open-version.ts). No document or file has this. */
   readonly asVersion?: AsVersion<MeetingRecord>;
 }

@@ -22,6 +22,8 @@ export interface OpenedFile extends ImportResult {
   readonly kind: 'page' | 'json' | 'bundle';
   /** Bytes of the files that came with it, by SHA-256 in hex. */
   readonly attachments: ReadonlyMap<string, Uint8Array>;
+  /** The meeting came out of a PDF or a web page. */
+  readonly isEmbedded?: true;
   readonly history?: BundleHistory;
 }
 
@@ -56,7 +58,10 @@ export function openFile(
     const record = readMeetingJson(inPage ? meetingIn(text) : text);
     if (!record.ok) return record;
     const whole = withPageImages(record.value, inPage ? text : '');
-    return ok(exact('json', name, whole.record, whole.attachments));
+    return ok({
+      ...exact('json', name, whole.record, whole.attachments),
+      ...(inPage && { isEmbedded: true }),
+    });
   }
   const page = importPage({ name, text }, options);
   if (!page.ok) return page;
@@ -69,7 +74,9 @@ const ENCODING: Finding = createFinding('encoding', null, '', message('import.fi
 
 function openPdf(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
   const bundle = readEmbeddedMeeting(bytes);
-  return bundle ? openBundle(name, bundle) : refuse('no-meeting', 'import.error.pdf');
+  if (!bundle) return refuse('no-meeting', 'import.error.pdf');
+  const opened = openBundle(name, bundle);
+  return opened.ok ? ok({ ...opened.value, isEmbedded: true }) : opened;
 }
 
 function openBundle(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {

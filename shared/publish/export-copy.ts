@@ -23,7 +23,7 @@ import { writeMarkdown } from './render-markdown.ts';
 import { writeWebPage } from './render-web-page.ts';
 import { statedDays } from './stated-days.ts';
 import { redactWithAmendments } from './versions/amendments.ts';
-import { countConfidential } from './without-confidential.ts';
+import { countConfidential, holdsConfidential } from './without-confidential.ts';
 import { writeTable } from './write-table.ts';
 
 /** What differs between Node and the app: where files are, and where the two large writers run. */
@@ -136,9 +136,9 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
     datedName(record.meta.title, first?.date, t('untitledMeeting')),
     language === 'en' ? content : t(content),
     hasMinutes(what) && versionInName(record, isRedacted(format), t),
-    (options.confidential || !isRedacted(format)) &&
-      countConfidential(record) > 0 &&
-      t('confidential').toLowerCase(),
+    (isRedacted(format)
+      ? options.confidential && countConfidential(record) > 0
+      : holdsConfidential(record)) && t('confidential').toLowerCase(),
   ];
   return `${parts.filter(Boolean).join(', ')}.${extensionOf(format)}`;
 }

@@ -99,6 +99,11 @@ export function countConfidential({
   return parts.filter(({ confidential }) => confidential).length;
 }
 
+/** Whether a JSON or Quorum file has anything confidential. Unlike a copy, it also has the notes of later reviews. */
+export function holdsConfidential(record: MeetingRecord): boolean {
+  return countConfidential(record) > 0 || (record.laterNotes ?? []).some(({ confidential }) => confidential);
+}
+
 /** An item that followed a confidential one gets a pinned start, so that it keeps its time. */
 function openPart(day: Day<RecordItem>, { slots }: DayPlan): Day<RecordItem> {
   let followsGap = false;

@@ -39,11 +39,12 @@ export function writeMeetingJson(record: MeetingRecord): string {
     publications: record.publications.map((each) => ordered(each, PUBLICATION)),
     numbers: record.numbers?.map((each) => ordered(each, NUMBER)),
     review: record.review,
+    isReviewWritten: record.isReviewWritten,
     schedule: record.schedule,
     lateMarks: record.lateMarks,
     approved: record.approved,
     withheldTasks: record.withheldTasks,
-    laterNotes: record.laterNotes,
+    laterNotes: record.laterNotes?.map(({ review: _, ...note }) => note),
   };
   return `${JSON.stringify(file, null, 2)}\n`;
 }

@@ -98,6 +98,27 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
     .waitFor();
 });
 
+test('a note is labelled while its review is confidential, and Backspace does not make it public', async () => {
+  const earlier = page.url();
+  await page.goBack();
+  await openView(page, 'Plan');
+  const plan = page.url();
+  const toggle = async () => {
+    await page.goto(plan);
+    await button('Options for Review of action items', page.getByRole('table')).click();
+    await page.getByRole('menuitem', { name: /confidential/i }).click();
+    await page.goto(earlier);
+  };
+  await toggle();
+  const note = page.locator('[data-secret="Confidential"]');
+  await note.click();
+  await page.keyboard.press('Home');
+  await page.keyboard.press('Backspace');
+  expect(await note.textContent()).toBe('The axis was wrong');
+  await toggle();
+  await page.locator('[data-progress-note]:not([data-secret])', { hasText: 'The axis was wrong' }).waitFor();
+});
+
 test('tasks added outside a meeting are mine on Home, and go into a calendar file', async () => {
   await link('Home').click();
   await page.keyboard.press('ControlOrMeta+k');

@@ -128,7 +128,10 @@ export function VersionPage(props: VersionPageProps) {
           // Changes quote both states and cannot be redacted, so the full text is printed in their place.
           (whole ||
           !comparison.changes ||
-          (isPrinting && [record, ...comparison.states].some((state) => countConfidential(state) > 0)) ? (
+          (isPrinting &&
+            [record, ...comparison.states].some(
+              (state) => countConfidential(state) > 0 || state.laterNotes,
+            )) ? (
             <WholeView
               record={
                 isPrinting

@@ -12,6 +12,7 @@ import { canAdopt } from '../../session/library/file-sync/merge-bundle.ts';
 import { listMeetings } from '../../session/library/read-library.ts';
 import { whyNotKept } from '../../session/meeting/files/attach-files.ts';
 import type { Services } from '../../session/services.tsx';
+import { withWrittenReview } from './written-review.ts';
 
 type MeetingShelf = ReturnType<Services['library']['shelf']>;
 
@@ -35,7 +36,7 @@ export async function makeMeeting(
     isSecondCopy ||
     (from && (await listMeetings(library)).some((each) => each.id === from && each.deletedAt === null));
   const record: MeetingRecord = {
-    ...opened.record,
+    ...withWrittenReview(opened, wallTime(services.now(), services.ownZone).date),
     ...(isCopy && { meta: withoutSeries(opened.record.meta) }),
     attachments: [...opened.record.attachments, ...original],
   };

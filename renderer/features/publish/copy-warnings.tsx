@@ -6,7 +6,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type FormatId, isRedacted } from '../../../shared/publish/export-formats.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { countConfidential } from '../../../shared/publish/without-confidential.ts';
+import { countConfidential, holdsConfidential } from '../../../shared/publish/without-confidential.ts';
 import { hasLooseNumbers } from '../../session/library/exports/fix-numbers.ts';
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
@@ -28,7 +28,7 @@ export function CopyWarnings(props: {
   const { record } = outgoing;
   // A viewer cannot store the numbers that they hand on.
   const areNumbersLoose = useReadOnly() && outgoing.numbered.some(hasLooseNumbers);
-  const confidential = countConfidential(record) > 0;
+  const confidential = isRedacted(format) ? countConfidential(record) > 0 : holdsConfidential(record);
   const unended = unendedItem(record, options.what);
   return (
     <>

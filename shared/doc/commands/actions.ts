@@ -17,7 +17,7 @@ import type { ActionItemNode, LineNode } from '../../text/rich-text.ts';
 import { textOf, toRuns } from '../../text/runs.ts';
 import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
-import { markNote } from '../series/later-notes.ts';
+import { markNote } from '../series/note-marks.ts';
 import { overrideInherited } from '../series/old-copies.ts';
 import { itemText } from '../texts.ts';
 

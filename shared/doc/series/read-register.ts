@@ -17,7 +17,8 @@ import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
 import { parseRecurrence } from '../../domain/series/recurrence.ts';
 import type { SeriesFacts } from '../../domain/series/series-plan.ts';
 import { hoursOf, venueOf } from '../../domain/series/series-schedule.ts';
-import { isReviewItem, reviewItemOf } from '../../domain/series/standing.ts';
+import { hasSecretReview, isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/standing.ts';
+import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
 import { isDerivedClient } from '../derived-writes.ts';
 import { readRoster } from '../people/read-claims.ts';
@@ -86,10 +87,32 @@ export function readRegister(
     }),
     topics: readTopics(doc, record, run),
     review: readReview(doc),
-    ...(reviewItemOf(agendaItems(record.days)) && { notes: readReviewNotes(doc) }),
+    ...readReviewFacts(doc, record),
     ...(record.meta.kind === 'series' && { layout: readLayout(doc) }),
     ...(comments.length > 0 && { comments }),
     ...(ticketCache.length > 0 && { ticketCache }),
+  };
+}
+
+function readReviewFacts(
+  doc: Y.Doc,
+  record: MeetingRecord,
+): Pick<MeetingRegister, 'notes' | 'hasSecretReview' | 'isReviewUnmarked' | 'isReviewWritten'> {
+  const { meta, days, run } = record;
+  const item = reviewItemOf(agendaItems(days));
+  const entity = item && entityOf(doc, 'items', item.id);
+  if (!item || !entity) return {};
+  // Releases up to 0.4 did not record an import. Its sign is a meeting that was added after its date, and not by its series.
+  const isOldImport = (): boolean =>
+    item.id !== REVIEW_ID &&
+    run.length === 0 &&
+    !metaOf(doc).has('standing') &&
+    days.every(({ date }) => Date.parse(date) + 2 * DAY_MINUTES * MINUTE < meta.createdAt);
+  return {
+    notes: readReviewNotes(doc),
+    ...(hasSecretReview(days) && { hasSecretReview: true }),
+    ...(wasUnmarked(entity) && { isReviewUnmarked: true }),
+    ...((record.isReviewWritten || isOldImport()) && { isReviewWritten: true }),
   };
 }
 

@@ -65,3 +65,6 @@ export function recordReviewNotes(doc: Y.Doc, keys: readonly string[], isUndo: b
   });
   return true;
 }
+
+/** The key of a record's `isReviewWritten`. It is no id, so older releases skip it. */
+export const REVIEW_WRITTEN = '/written';

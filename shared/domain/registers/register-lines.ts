@@ -26,7 +26,7 @@ import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Approval } from '../versions/version-facts.ts';
 import type { VotingRules } from '../voting/rules.ts';
-import type { Change } from './later-note.ts';
+import type { LaterNote } from './later-note.ts';
 import { keyedNotes } from './later-notes.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, lineText } from './registers.ts';
@@ -54,14 +54,12 @@ interface ItemOfLine {
   readonly confidential?: boolean;
 }
 
-export interface ProgressLine {
+export interface ProgressLine extends Omit<LaterNote, 'key'> {
   readonly date: CalendarDate | null;
   readonly by: PersonId | null;
   readonly text: string;
   /** The note was written in the review of a later meeting. */
   readonly inReview?: true;
-  /** The change for which the note was written automatically. */
-  readonly change?: Change;
 }
 
 export const INHERITED = ['status', 'due'] as const;
@@ -153,6 +151,11 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly review?: Readonly<Record<string, ReviewEntry>>;
   /** The keys of the progress notes that were written in its review. Absent without a review item to print them. */
   readonly notes?: readonly string[];
+  readonly hasSecretReview?: true;
+  /** Somebody took the confidential mark off its review item. */
+  readonly isReviewUnmarked?: true;
+  /** Its minutes were written elsewhere, so its review lists only what it has recorded. */
+  readonly isReviewWritten?: true;
 }
 
 /** In agenda order. */
@@ -161,7 +164,10 @@ export function registerLines(record: MeetingRecord): RegisterLines {
   const { actions, decisions, motions, remarks } = collectRegisters(record);
   const placeOf = placesIn(record);
   const later = new Map(
-    record.laterNotes?.map(({ key, change }) => [key, change ? { change } : { inReview: true as const }]),
+    record.laterNotes?.map(({ key, ...note }) => [
+      key,
+      note.change ? note : { ...note, inReview: true as const },
+    ]),
   );
   const roomOf = decisions.length === 0 ? null : roomsIn(record);
   return {

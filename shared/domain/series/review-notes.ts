@@ -1,7 +1,6 @@
 // A progress note is stored with its action item, and printed in the minutes of the meeting in whose review it was written.
 
 import { sameValue } from '../../text/flatten.ts';
-import type { ItemId } from '../ids.ts';
 import { isChangeNote } from '../registers/change-notes.ts';
 import type { Details, LaterNote } from '../registers/later-note.ts';
 import { noteKey } from '../registers/later-notes.ts';
@@ -9,7 +8,6 @@ import type { ActionLine, MeetingRegister, ProgressLine } from '../registers/reg
 import type { Task } from '../registers/tasks.ts';
 import type { ExportedTask } from './from-series.ts';
 import { inOrder, type Series } from './series-registers.ts';
-import { isReviewItem } from './standing.ts';
 
 type Noted = Pick<ActionLine, 'id' | 'day' | 'carriedFrom' | 'progress'>;
 
@@ -27,9 +25,10 @@ function placeNotes(
   return progress.map((note, index) => {
     const [{ date }, key] = [note, noteKey(id, note, progress.slice(0, index))];
     if (date === null || id === '') return { ...note, key, of: undefined };
-    // Two notes that were written apart are recorded under one key, and older releases record none: then the date decides.
-    const of =
-      meetings.findLast(({ notes }) => notes?.includes(key)) ??
+    const named = meetings.find(({ meeting }) => meeting === note.review);
+    // An imported meeting has a new id, but knows the keys of its notes. Older releases record neither: then the date decides.
+    const byKey = (): MeetingRegister | undefined => meetings.findLast(({ notes }) => notes?.includes(key));
+    const guess = (): MeetingRegister | undefined =>
       byDate.get(date) ??
       meetings.find(
         ({ review, notes, firstDay, lastDay }) =>
@@ -40,6 +39,12 @@ function placeNotes(
           date <= (lastDay ?? firstDay) &&
           review?.[id],
       );
+    const found = named ?? byKey() ?? (note.review && !note.change ? undefined : guess());
+    // A public item that replaces a confidential review does not get its notes.
+    const of =
+      found?.notes && (!note.confidential || found.hasSecretReview || found.isReviewUnmarked)
+        ? found
+        : undefined;
     byDate.set(date, of);
     return { ...note, key, of };
   });
@@ -97,25 +102,24 @@ function detailIn(
   return values.length === 0 || values.some((value) => sameValue(value, left)) ? left : values.at(-1);
 }
 
-/** The notes on a meeting's own action items that belong to other minutes, though they are not marked. */
-export function notesWrittenLater(own: MeetingRegister, { all }: Series): readonly LaterNote[] {
+/** The notes on a meeting's own action items that belong to other minutes. A review that is here says whether they are confidential. */
+export function notesWrittenLater(own: MeetingRegister, { all }: Pick<Series, 'all'>): readonly LaterNote[] {
   const others = all.filter(({ meeting }) => meeting !== own.meeting);
   return own.actions
     .flatMap((line) => placeNotes(line, others))
-    .filter((note) => note.of && !note.inReview && !note.change && !isOldChange(note, own))
-    .map(({ key }) => ({ key }));
-}
-
-export function hasSecretReview({ topics = [] }: MeetingRegister): boolean {
-  return topics.some(
-    ({ entity, title, confidential }) =>
-      confidential && isReviewItem({ id: entity as ItemId, kind: 'topic', title }),
-  );
+    .flatMap((note): LaterNote[] => {
+      const { key, of, change } = note;
+      if (!of || isOldChange(note, own)) return [];
+      const isSecret = of.hasSecretReview && isTyped(note);
+      return [
+        { key, ...(change && { change }), review: of.meeting, ...(isSecret && { confidential: true }) },
+      ];
+    });
 }
 
 /** The notes that a public list may have: none of a confidential review, or typed in one that is not among `meetings`. */
 export function publicNotes(line: Noted, meetings: readonly MeetingRegister[]): readonly ProgressLine[] {
   return placeNotes(line, meetings).filter((note) =>
-    note.of ? !hasSecretReview(note.of) : !((note.inReview || note.change) && isTyped(note)),
+    note.of ? !note.of.hasSecretReview : !((note.inReview || note.change) && isTyped(note)),
   );
 }

@@ -18,14 +18,15 @@ export interface Review {
 }
 
 export function reviewOf(own: MeetingRegister, series: Series): Review {
-  const { review = {}, isFinal } = own;
+  const { review = {}, isFinal, isReviewWritten } = own;
   const others = series.all.filter(({ meeting, kind }) => meeting !== own.meeting && kind !== 'series');
   const all = tasksOf([...others, own]);
   const seen = new Set<string>(own.actions.map(({ id }) => id));
   const tasks = all.flatMap((task): ReviewedTask[] => {
     const { of } = task.origin;
     const entry = Object.hasOwn(review, task.id) ? review[task.id] : undefined;
-    const isDue = !isFinal && !isClosed(task) && (of.kind === 'tasks' || inOrder(of, own) < 0);
+    const isDue =
+      !isFinal && !isReviewWritten && !isClosed(task) && (of.kind === 'tasks' || inOrder(of, own) < 0);
     if (!(entry || isDue) || seen.has(task.id)) return [];
     seen.add(task.id);
     return [{ ...task, statusThen: isFinal && entry ? entry.status : task.status }];

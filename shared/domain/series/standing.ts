@@ -3,8 +3,8 @@
 import { BLANK_RECORD_ITEM } from '../fields/tables.ts';
 import type { ItemId, MeetingId } from '../ids.ts';
 import type { Language } from '../language.ts';
-import type { AgendaItem, Block, MeetingRecord, RecordItem } from '../meeting.ts';
-import { isClosedSession } from '../plan/confidential.ts';
+import type { AgendaItem, Block, Meeting, MeetingRecord, RecordItem } from '../meeting.ts';
+import { confidentialItems, isClosedSession } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { shiftDays } from '../plan/shift-dates.ts';
@@ -36,6 +36,11 @@ export function reviewItemOf<I extends AgendaItem>(items: readonly I[]): I | und
     held.some(isReviewItem) ? isReviewItem : ({ kind, title }) => kind === 'topic' && readsAsReview(title),
   );
   return reviews.find(({ confidential }) => !confidential) ?? reviews[0];
+}
+
+export function hasSecretReview(days: Meeting['days']): boolean {
+  const review = reviewItemOf(agendaItems(days));
+  return review !== undefined && confidentialItems(days).has(review.id);
 }
 
 /** The user chooses whether it repeats. */

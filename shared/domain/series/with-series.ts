@@ -38,7 +38,8 @@ export function withSeries(
   const repeat = repeatOf(series, schedule?.meetings.find(({ isOwn }) => isOwn)?.date ?? own.occurrence);
   const tracker = series.document?.tracker;
   const withheld = withheldTasks(record, series);
-  const laterNotes = [...(record.laterNotes ?? []), ...notesWrittenLater(own, series)];
+  const later = [...(record.laterNotes ?? []), ...notesWrittenLater(own, series)];
+  const laterNotes = [...new Map(later.map((note) => [note.key, note])).values()];
   const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own, series);
   return {
     ...withApprovals(result, own, series),

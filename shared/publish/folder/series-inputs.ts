@@ -1,11 +1,9 @@
-import type { ItemId } from '../../domain/ids.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { lateMarks } from '../../domain/series/late-marks.ts';
 import { reviewOf } from '../../domain/series/review.ts';
 import { notesWrittenLater } from '../../domain/series/review-notes.ts';
 import { inOrder, type Series } from '../../domain/series/series-registers.ts';
 import { dateAfter, scheduleOfSeries } from '../../domain/series/series-schedule.ts';
-import { isReviewItem } from '../../domain/series/standing.ts';
 import { exportedTask } from '../../domain/series/with-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 
@@ -18,11 +16,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
   const first = all.find(({ kind }) => !kind);
   const schedule = first && scheduleOfSeries(first, series);
   return (own) => {
-    const review = own.topics?.some(({ entity, title }) =>
-      isReviewItem({ id: entity as ItemId, kind: 'topic', title }),
-    )
-      ? reviewOf(own, series)
-      : null;
+    const review = own.notes ? reviewOf(own, series) : null;
     const approved = all.flatMap(({ firstDay, plannedDay, approvals }) =>
       approvals?.some(({ meeting, date }) => meeting === own.meeting || date === own.firstDay)
         ? [firstDay, plannedDay, approvals]

@@ -1,4 +1,4 @@
-// The review as Markdown. Reading passes over it: the tasks live in other meetings.
+// The review as Markdown.
 
 import { words } from '../layout/blocks.ts';
 import type { Context } from '../layout/context.ts';

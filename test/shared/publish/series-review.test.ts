@@ -5,6 +5,7 @@ import * as Y from 'yjs';
 import { entryOf } from '../../../renderer/features/actions/model/action-entry.ts';
 import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
 import { noteKeys, withChangeNote } from '../../../renderer/features/actions/model/change-note.ts';
+import { withWrittenReview } from '../../../renderer/features/import/written-review.ts';
 import { editAction, noteProgress } from '../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { editPerson, removePerson } from '../../../shared/doc/commands/people.ts';
@@ -15,6 +16,7 @@ import { markRemoved } from '../../../shared/doc/removal.ts';
 import { entityOf } from '../../../shared/doc/schema.ts';
 import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
+import { writeSecrecy } from '../../../shared/doc/series/later-notes.ts';
 import { readPlan, setRecipients, setSkipped } from '../../../shared/doc/series/plan.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { recordReview, recordReviewNotes } from '../../../shared/doc/series/review-entries.ts';
@@ -29,6 +31,8 @@ import { collectRegisters, numbersOfLines } from '../../../shared/domain/registe
 import { inboxOf } from '../../../shared/domain/series/inbox.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { publicNotes } from '../../../shared/domain/series/review-notes.ts';
+import { REVIEW_ID } from '../../../shared/domain/series/standing.ts';
+import { extensionOf } from '../../../shared/publish/export-formats.ts';
 import { seriesInputs } from '../../../shared/publish/folder/series-inputs.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -97,6 +101,34 @@ test('no file that holds the review gives a second task', async () => {
     await importDocument('a.docx', word),
   ];
   for (const each of imported) expect(collectRegisters(readRecord(docOf(each.record))).actions).toEqual([]);
+});
+
+test.each([
+  ['2026-02-09T20:00Z', 3],
+  ['2026-06-01T12:00Z', 0],
+])('"Matters arising" in a meeting that was added at %s lists %i action items', (at, count) => {
+  const { series, id, second, record } = twoWeeks();
+  const days = [day('d', '2026-02-09', [item('own', { title: 'Matters arising' })])];
+  series.meetings.set(
+    id,
+    docOf(emptyRecord({ days, meta: { ...readRecord(second).meta, createdAt: instant(at) } })),
+  );
+  expect(record().review?.tasks ?? []).toHaveLength(count);
+});
+
+test.each(
+  (['docx', 'pdf', 'html', 'readable', 'md'] as const).flatMap((format) =>
+    (['minutes', 'actions'] as const).map((what) => [format, what] as const),
+  ),
+)('what is confidential in a series’ %s %s stays so when they are imported', async (format, what) => {
+  const { bytes } = await exported(format, twoWeeks().series.exported(FIRST), {
+    what,
+    confidential: true,
+    embed: false,
+  });
+  const { record } = await importDocument(`a.${extensionOf(format)}`, bytes);
+  expect(await exportedText('md', record, { confidential: true })).toContain('ZZsecret');
+  expect(await exportedText('md', record)).not.toContain('ZZsecret');
 });
 
 test('the summary lists what was still open then, and a copy says what it lacks', () => {
@@ -187,7 +219,10 @@ describe('a progress note in the review', () => {
         date: date(on),
         by: null,
         text,
-        ...(meeting && isRecorded && { inReview: true as const }),
+        ...(meeting &&
+          isRecorded && {
+            review: present([...weeks.series.meetings].find(([, each]) => each === meeting))[0],
+          }),
       };
       if (meeting) recordReview(meeting, [task], true);
       if (meeting && isRecorded) recordReviewNotes(meeting, [noteKey(id, note, task.progress)], false);
@@ -245,6 +280,71 @@ describe('a progress note in the review', () => {
     }
   });
 
+  test.each([0, 1, 2].flatMap((gone) => ['$&', 'Now $&', '$& again'].map((edit) => [gone, edit] as const)))(
+    'stays in its minutes when note %i of that day is deleted, and the others become "%s"',
+    async (gone, edit) => {
+      const { series, id, first, second, write } = noted('2026-03-01');
+      const [last, third] = series.open('2026-02-16');
+      const words = ['ZZtypedInList', 'ZZsecondMeeting', 'ZZthirdWeek'];
+      for (const [i, meeting] of [null, second, third].entries()) write(present(words[i]), meeting);
+      const text = present(itemText(first, 'money' as ItemId, 'minutes'));
+      const edited = JSON.parse(JSON.stringify(readRichText(text).doc).replace(/ZZ\w+/g, edit));
+      edited.content[0].content.splice(gone + 1, 1);
+      writeRichText(text, edited);
+      const printed = await Promise.all([FIRST, id, last].map((each) => notesIn(series.exported(each))));
+      expect(printed).toEqual(words.map((word, i) => (i === gone ? [] : [word])));
+    },
+  );
+
+  test('of a deleted confidential review does not pass to the item that replaces it', async () => {
+    const { series, first, second, write, record } = noted('2026-02-09');
+    write('ZZhush', second);
+    editItem(second, REVIEW_ID, { confidential: true });
+    writeSecrecy(first, readRecord(first), present(series.exported(FIRST).laterNotes));
+    markRemoved(present(entityOf(second, 'items', REVIEW_ID)));
+    editItem(second, 'money' as ItemId, { title: 'Open actions' });
+    expect(record().review?.item).toBe('money');
+    expect(await notesIn(record())).toEqual([]);
+  });
+
+  describe.each(['md', 'html', 'pdf', 'docx'] as const)('in imported %s minutes', (format) => {
+    async function imported(options: object) {
+      const { series, id, first, second, write, record } = noted('2026-02-09');
+      write('ZZquote', second);
+      const { bytes } = await exported(format, record(), { ...now, embed: true, ...options });
+      const file = await importDocument(`a.${format}`, bytes);
+      const json = writeMeetingJson(withWrittenReview(file, date('2026-02-09')));
+      const { meta, ...rest } = reopen('a.json', strToU8(json)).record;
+      series.meetings.set(
+        id,
+        docOf({ ...rest, meta: { ...readRecord(second).meta, createdAt: instant('2026-02-09T12:00Z') } }),
+      );
+      addBlocks(present(itemText(first, 'money' as ItemId, 'minutes')), action('new', 'ZZunreviewed'));
+      return record();
+    }
+
+    test('is kept with its action item, and the series adds no other', async () => {
+      const record = await imported({});
+      expect(await notesIn(record)).toEqual(['ZZquote']);
+      expect((await exportedText('md', record)).match(/Pay the rent/g)).toHaveLength(1);
+      expect(await exportedText('md', record)).toMatch(/2\sFeb\sA2.*Marco.*Pay the rent.*due/);
+      expect(collectRegisters(record).actions).toEqual([]);
+    });
+
+    test('stays confidential beside a confidential action item', async () => {
+      const record = await imported({ confidential: true });
+      expect(await notesIn(record)).toEqual([]);
+      expect(await notesIn(record, 'md', { confidential: true })).toEqual(
+        expect.arrayContaining(['ZZsecret', 'ZZquote']),
+      );
+    });
+
+    if (format !== 'docx')
+      test('but an agenda takes the review of its series', async () => {
+        expect(await notesIn(await imported({ what: 'agenda' }))).toContain('ZZunreviewed');
+      });
+  });
+
   describe('that changes the due date or the people', () => {
     const SAM = { id: 'sam', name: 'Lee, Sam', email: '' };
     function changed() {
@@ -256,7 +356,7 @@ describe('a progress note in the review', () => {
           { entry, patch, newcomer: SAM as never },
           author,
           date(on),
-          meeting !== null,
+          [...weeks.series.meetings].find(([, each]) => each === meeting)?.[0],
         );
         applyChanges(weeks.first, [noted]);
         if (!meeting) return;

@@ -4,7 +4,6 @@ import { useId, useState } from 'react';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { displayLanguage } from '../../../../shared/domain/calendar/region.ts';
 import { missingReason, reasonNote } from '../../../../shared/domain/registers/status-reason.ts';
-import { hasSecretReview } from '../../../../shared/domain/series/review-notes.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
@@ -12,6 +11,7 @@ import { useUnsubmitted } from '../../../ui/editing/use-draft.ts';
 import { type ActionEntry, namesOf } from '../model/action-entry.ts';
 import { useRegister } from '../register-context.ts';
 import styles from './action-details.module.css';
+import { ConfidentialMark } from './confidential-mark.tsx';
 import { LineText } from './task-tickets.tsx';
 
 export function Progress({
@@ -26,7 +26,7 @@ export function Progress({
   const [text, setText] = useState('');
   useUnsubmitted(text.trim() !== '');
   // The note would be stored in a public item of another meeting.
-  const isRefused = reviewing && hasSecretReview(reviewing) && !entry.confidential && text === '';
+  const isRefused = reviewing?.hasSecretReview && !entry.confidential && text === '';
   const title = useId();
   const add = () => {
     const words = text.trim();
@@ -53,6 +53,7 @@ export function Progress({
                     {when}
                     {name && `, ${name}`}
                   </span>
+                  <ConfidentialMark of={note} />
                   <LineText of={entry.of} text={note.text} />
                 </div>
               </li>

@@ -25,7 +25,8 @@ export function ReviewTasks({ lineHref }: { readonly lineHref: LineHref }): Reac
   const review = useReview();
   // The copies that an older release wrote into the minutes are that meeting's review.
   const hasCopies = review?.own.actions.some(({ carriedFrom }) => carriedFrom !== null);
-  if (!review || (hasCopies && review.tasks.length + review.missing === 0)) return null;
+  if (!review || ((hasCopies || review.own.isReviewWritten) && review.tasks.length + review.missing === 0))
+    return null;
   return <ReviewList review={review} title={t('actions.openTasks')} lineHref={lineHref} />;
 }
 
@@ -57,16 +58,16 @@ export function ReviewList(props: {
     write,
     record,
   );
-  const hasItem = own.notes !== undefined;
+  const review = own.notes ? id : null;
   const edit = useCallback<Edit>(
     (changes, words) =>
       editing.edit(
         changes.map((change) =>
-          withChangeNote(change, { id: people.idIn(change.entry.of, me), name }, today, hasItem),
+          withChangeNote(change, { id: people.idIn(change.entry.of, me), name }, today, review),
         ),
         words,
       ),
-    [editing.edit, people, me, name, today, hasItem],
+    [editing.edit, people, me, name, today, review],
   );
   const isAlone = series.all.every(({ meeting }) => meeting === id);
   // Until the review is final, only the tasks that somebody has changed in it are known to be missing.

@@ -1,6 +1,6 @@
 // What a change in a review leaves behind: a progress note with the task, and its status with the meeting. Pure.
 
-import type { PersonId } from '../../../../shared/domain/ids.ts';
+import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { detailsIn, noteKey } from '../../../../shared/domain/registers/later-notes.ts';
 import type { Task } from '../../../../shared/domain/registers/tasks.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
@@ -18,14 +18,14 @@ export function withChangeNote(
   change: ActionChange,
   { id, name }: Author,
   today: CalendarDate,
-  inReview = false,
+  review: MeetingId | null = null,
 ): ActionChange {
   const words = change.note?.text ?? changeWords(change);
   if (words === '') return change;
   const text = id || !name ? words : `${words} (${name})`;
   const [before, after] = [detailsIn(inverseOf(change).patch), detailsIn(change.patch)];
   const marks = {
-    ...(inReview && { inReview }),
+    ...(review && { inReview: true as const, review }),
     ...(!change.note && { change: { before, after, length: text.length } }),
   };
   return { ...change, note: { date: today, by: id, text, ...marks } };

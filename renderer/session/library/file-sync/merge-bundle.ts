@@ -61,7 +61,15 @@ export async function canAdopt(
     Y.applyUpdate(original, history.state);
     const [read, previewed] = [readRecord(doc), record].map((one) => {
       // What the file has of its series is in no history.
-      const { review: _, schedule: __, approved: _a, withheldTasks: _w, laterNotes: _l, ...own } = one;
+      const {
+        review: _,
+        schedule: __,
+        approved: _a,
+        withheldTasks: _w,
+        laterNotes: _l,
+        isReviewWritten: _r,
+        ...own
+      } = one;
       return JSON.parse(
         writeMeetingJson({ ...own, meta: { ...own.meta, series: '', repeat: '', tracker: '' } }),
       );

@@ -14,12 +14,14 @@ import {
   type MarkdownSection,
   sectionsOf,
 } from './meeting-markdown-fields.ts';
+import { hasSecretTask, withoutTicks } from './meeting-markdown-review.ts';
 import { type MarkdownTextContext, markdownText, namesIn } from './meeting-markdown-text.ts';
 import { type MarkdownBlock, unmask } from './meeting-markdown-tree.ts';
 
 export interface MarkdownDayContext extends MarkdownTextContext {
   /** Item by its number in the file ("1.4"); filled while days are read. */
   readonly items: Map<string, ItemId>;
+  readonly isReviewWritten: boolean;
 }
 
 /** "Day 1: 2026-03-10, Title"; `null` for any other heading. */
@@ -102,12 +104,14 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
   const fields = hasFacts ? known : new Map<string, string>();
   // Text that somebody wrote right below the heading belongs to the preparation.
   const texts = { prep: intro.slice(hasFacts ? 1 : 0), minutes: [] as MarkdownBlock[] };
+  const review = sections.find(({ heading }) => heading === 'Review' && context.isReviewWritten);
   for (const part of sections) {
     if (part.heading === 'Preparation') texts.prep.push(...part.blocks);
     else if (part.heading === 'Minutes') texts.minutes.push(...part.blocks);
+    else if (part === review) texts.minutes.push(...part.blocks.map(withoutTicks));
     else {
       context.lost(part.line, unmask(part.heading));
-      // The tasks of a review live in other meetings.
+      // An agenda takes its review from the series.
       if (part.heading !== 'Review') texts.minutes.push(...part.blocks);
       else for (const block of part.blocks) context.lost(block.line, blockText(block));
     }
@@ -123,6 +127,7 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
     duration: field(fields, 'duration'),
     cancelled: fields.has('cancelled') ? field(fields, 'cancelled') : section.isStruck ? '' : null,
     ...confidentialMark(fields),
+    ...(review?.blocks.some(hasSecretTask) && { confidential: true }),
     tickets: namesIn(fields.get('tickets') ?? ''),
     prep: markdownText(texts.prep, context),
     minutes: markdownText(texts.minutes, context),

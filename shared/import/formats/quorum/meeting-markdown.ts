@@ -43,6 +43,7 @@ import {
 import { readVotingFields } from './meeting-markdown-motion.ts';
 import { readMarkdownPeople } from './meeting-markdown-people.ts';
 import { readMarkdownProposals } from './meeting-markdown-proposals.ts';
+import { hasWrittenReview } from './meeting-markdown-review.ts';
 import { decisionNumber } from './meeting-markdown-text.ts';
 import { type MarkdownBlock, parseMarkdownTree, unmask } from './meeting-markdown-tree.ts';
 
@@ -65,7 +66,9 @@ export function readMeetingMarkdown(
   const named = (heading: string): MarkdownSection[] =>
     sections.filter((section) => section.heading === heading);
   const people = readMarkdownPeople(named('People'), newId, lost);
+  const { title, fields } = readHead(intro, lost);
   const context: MarkdownDayContext = {
+    isReviewWritten: hasWrittenReview(tree, fields),
     newId,
     person: people.named,
     decision: decisionIds(tree, newId),
@@ -73,7 +76,6 @@ export function readMeetingMarkdown(
     items: new Map<string, ItemId>(),
     files: new Map<string, AttachmentId>(),
   };
-  const { title, fields } = readHead(intro, lost);
   const zone = field(fields, 'time zone');
   const language = field(fields, 'language');
   const tracker = trackerLine(field(fields, 'tracker'));
@@ -119,6 +121,7 @@ export function readMeetingMarkdown(
     people: people.finish(context.items),
     days,
     ...proposals,
+    ...(context.isReviewWritten && { isReviewWritten: true }),
     attachments,
     next: linesIn('Next meetings').map((line): NextMeeting => readNext(line, title, newId)),
   };

@@ -49,9 +49,18 @@ const schedule = v.object({
 
 export const seriesFields = {
   review: v.exactOptional(review),
+  isReviewWritten: v.exactOptional(v.literal(true)),
   schedule: v.exactOptional(schedule),
   lateMarks: v.exactOptional(many(id)),
   approved: v.exactOptional(many(v.object({ day: date, version: text }))),
-  laterNotes: v.exactOptional(many(v.object({ key: noteKey, change: v.exactOptional(change) }))),
+  laterNotes: v.exactOptional(
+    many(
+      v.object({
+        key: noteKey,
+        change: v.exactOptional(change),
+        confidential: v.exactOptional(v.literal(true)),
+      }),
+    ),
+  ),
   withheldTasks: v.exactOptional(many(id)),
 };
