@@ -39,7 +39,7 @@ function plugin(meeting: Y.Doc): Plugin<DecorationSet> {
     props: {
       decorations: (state) => key.getState(state),
       handleKeyDown: ({ state }, event) =>
-        ['Backspace', 'Delete'].includes(event.key) && joinsSecret(state, event.key === 'Delete'),
+        (event.key === 'Backspace' || event.key === 'Delete') && joinsSecret(state, event.key === 'Delete'),
     },
     view: (view) => {
       const read = (): void => {

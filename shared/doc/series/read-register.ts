@@ -11,6 +11,7 @@ import { confidentialItems, withOwnMarks } from '../../domain/plan/confidential.
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { type MeetingRegister, registerLines } from '../../domain/registers/register-lines.ts';
 import { plainText } from '../../domain/registers/registers.ts';
+import type { ReviewFacts } from '../../domain/registers/review-facts.ts';
 import type { TopicLine } from '../../domain/registers/topic-line.ts';
 import { isMeetingOver } from '../../domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
@@ -94,10 +95,7 @@ export function readRegister(
   };
 }
 
-function readReviewFacts(
-  doc: Y.Doc,
-  record: MeetingRecord,
-): Pick<MeetingRegister, 'notes' | 'hasSecretReview' | 'isReviewUnmarked' | 'isReviewWritten'> {
+function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
   const { meta, days, run } = record;
   const item = reviewItemOf(agendaItems(days));
   const entity = item && entityOf(doc, 'items', item.id);

@@ -3,7 +3,7 @@
 import type * as Y from 'yjs';
 import type { MeetingId } from '../../domain/ids.ts';
 import { NOTE_KEY } from '../../domain/registers/later-notes.ts';
-import type { ReviewEntry } from '../../domain/registers/register-lines.ts';
+import type { ReviewEntry } from '../../domain/registers/review-facts.ts';
 import type { Task } from '../../domain/registers/tasks.ts';
 import { STATUS } from '../../text/rich-text-attrs.ts';
 import { MAX_ENTRIES } from '../check-document.ts';

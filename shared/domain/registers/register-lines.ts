@@ -2,13 +2,7 @@
 
 import { LINE_KINDS, type SimpleKind } from '../../text/line-kinds.ts';
 import { isSettled, kindOf } from '../../text/line-nodes.ts';
-import type {
-  ActionItemNode,
-  ActionStatus,
-  DecisionNode,
-  MotionNode,
-  RichInline,
-} from '../../text/rich-text.ts';
+import type { ActionItemNode, DecisionNode, MotionNode, RichInline } from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, roomOfDecision } from '../attendance/room-words.ts';
 import type { CommentLine } from '../comments/notifications.ts';
@@ -30,6 +24,7 @@ import type { LaterNote } from './later-note.ts';
 import { keyedNotes } from './later-notes.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, lineText } from './registers.ts';
+import type { ReviewFacts } from './review-facts.ts';
 import type { TopicLine } from './topic-line.ts';
 
 export interface PersonLine extends Pick<Person, 'id' | 'name' | 'shortName' | 'email'> {
@@ -113,17 +108,8 @@ export interface RegisterLines extends Omit<MeetingDates, 'lastDay'> {
   readonly motions?: readonly (LineNumber & { readonly id: DecisionId })[];
 }
 
-/** That a task was reviewed, by reference and without its wording. */
-export interface ReviewEntry {
-  /** Where the task lived then. */
-  readonly meeting: MeetingId;
-  readonly status: ActionStatus;
-  /** It was changed in this review, so ending the meeting leaves the entry as it is. */
-  readonly isEdited?: boolean;
-}
-
 /** Among those of other meetings. */
-export interface MeetingRegister extends RegisterLines, SeriesFacts {
+export interface MeetingRegister extends RegisterLines, SeriesFacts, ReviewFacts {
   readonly meeting: MeetingId;
   readonly hours?: readonly DayHours[];
   readonly venue?: Venue;
@@ -147,15 +133,6 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly ticketCache?: readonly TicketDetails[];
   readonly comments?: readonly CommentLine[];
   readonly topics?: readonly TopicLine[];
-  /** By the task's id. */
-  readonly review?: Readonly<Record<string, ReviewEntry>>;
-  /** The keys of the progress notes that were written in its review. Absent without a review item to print them. */
-  readonly notes?: readonly string[];
-  readonly hasSecretReview?: true;
-  /** Somebody took the confidential mark off its review item. */
-  readonly isReviewUnmarked?: true;
-  /** Its minutes were written elsewhere, so its review lists only what it has recorded. */
-  readonly isReviewWritten?: true;
 }
 
 /** In agenda order. */

@@ -36,7 +36,7 @@ test('a cancelled archive leaves no meeting behind', async () => {
     newId: countingIds(),
     now: () => NOW,
   });
-  const services = { library, newId: countingIds('m') } as Services;
+  const services = { library, newId: countingIds('m'), now: () => NOW, ownZone: 'UTC' } as Services;
   const control = new AbortController();
   const options = {
     series: 'Garden',
