@@ -48,7 +48,7 @@ const UNREAD = {
 };
 /** Divides the words of an action from what is said about it. */
 export const REMARKS = ' — Update: ';
-const SENTENCE_END = /(?<![.\s])[.!?)]\s+/g;
+const SENTENCE_END = /(?<![.\s])(?:[.!?]\s+|\)\s+(?!done and ))/g;
 const DONE = new RegExp(`(?: [–—-] | [([])${anyOf('done')}[)\\]]?\\.?$`, 'i');
 
 export function readActionText(line: string, context: ActionContext, given?: Head): ActionText {

@@ -2,7 +2,7 @@
 
 import { countIn } from './counts.ts';
 import { AMENDMENT } from './motion-text.ts';
-import { clausesOf } from './result.ts';
+import { clausesOf, readVote, resultOf } from './result.ts';
 import { isAll, kindsOf, SUBJECTS, statedIn } from './vote-clause.ts';
 import { anyOf, words } from './words.ts';
 
@@ -37,6 +37,13 @@ export function isAdopted(text: string, { headings, lead, after }: Surroundings)
     isCarried ||= clauses.some(mayCarry) || isOutvoted(line) === false;
   }
   return isCarried || !isMoved;
+}
+
+/** Whether a line is nothing but the result of a vote that did not carry. */
+export function isFailedVote(line: string): boolean {
+  const vote = readVote(line, 'near');
+  const result = vote?.at === 0 && resultOf([vote]);
+  return Boolean(result && (result.stated ? result.stated !== 'carried' : isOutvoted(line)));
 }
 
 const isFailure = (clause: string, ofAnything = false): boolean =>

@@ -28,7 +28,7 @@ const GOES_ON = /^(?:, \p{Ll}| (?!Update\b)\p{L})/u;
 const NEEDS_MORE = / (?:is|are|was|were|be|on|for|before|around|the|ist|sind|am|est|sont|le|es|el) $/;
 /** The date says what the task is about. */
 const NOT_DUE =
-  / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
+  / (?:of|to|in|for|from|since|after|and|or|dated|end(?:s|ing|ed)|start(?:s|ing)|begin(?:s|ning)|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
 const SINCE = new RegExp(`\\b${anyOf('since')} ((?:\\S+ ){0,3}?\\S+) ?$`, 'i');
 const UNTIL = new RegExp(`^ ?${anyOf('until')}`, 'i');
 const NO_DEADLINE = new RegExp(anyOf('noDeadline', 'notBefore'), 'i');

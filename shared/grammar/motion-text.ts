@@ -28,13 +28,16 @@ const MOTION = words(anyOf('moving'));
 const NO_MOTION = words(anyOf('noMotion'));
 /** "Motion: none" is no motion, and "Motion: carried" is a result. */
 export const NO_WORDING: RegExp = only(
-  `${anyOf('nothing', 'carried', 'lost', 'withdrawn', 'postponed')}\\.?|[-–—]+`,
+  `${anyOf('nothing', 'carried', 'lost', 'withdrawn', 'postponed')}\\.?|(?=no motion )${anyOf('nothing')}[,;.] .*|[-–—]+`,
 );
 /** These are motions only where a known person moves, or somebody seconds. */
 const MOVES = /\b(?:move[ds]|motions) (?:that|to (?!the |an? |another |new |next )(?=\p{Ll}))/u;
 /** "Ravi moved to support last month" tells of a change of place. */
 const RELOCATES = words(`moved to \\p{L}+ (?:(?:\\S+ \\S+ )?${anyOf('earlier')}|team|in \\d{4})(?=[.,]|$)`);
 const SURELY_MOVES = words(anyOf('surelyMoving'));
+/** A candidate is proposed and seconded too, but no motion is put. */
+const NOMINATION =
+  /^(?:\p{Lu}\S* ){1,3}\p{Lu}\p{L}+(?:, | \()[Pp]roposed\b|\b(?:nominat(?:ed|ions?)|stands)\b.*\bproposed\b/u;
 const MOVED_EARLIER = words(`${anyOf('earlier')}.* ${anyOf('moved', 'motion')}`);
 const BARE_MOVER = /^(?:move[dr]:?|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
 const PROPOSER = /^Proposed (?:by )?\p{Lu}\S*(?: \p{Lu}\S*){0,2}$/u;
@@ -113,7 +116,8 @@ export function isNewMotion(line: string, isKnown: (name: string) => boolean): b
 /** Whether a line that `isNewMotion` cannot mean anything else. */
 export function isSurelyMoved(line: string): boolean {
   const first = line.slice(0, sentenceStarts(line)[1]);
-  return (SURELY_MOVES.test(first) || SECONDS.test(line)) && !MOVED_EARLIER.test(first);
+  const isSeconded = SECONDS.test(line) && !NOMINATION.test(first);
+  return (SURELY_MOVES.test(first) || isSeconded) && !MOVED_EARLIER.test(first);
 }
 
 /** The first stretch of `text` that says nothing but that people of these `names` moved or seconded. */

@@ -21,6 +21,7 @@ export type LineReading = {
 
 /** After a check box of a form: "Yes ☐ No", "Regular ☒ Special". */
 const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
+const HANDLE = /^@[\w.-]+$/;
 const PLACEHOLDER = only(
   `[([]?${anyOf('unsettled')}[)\\]]?(?:(?:[.,;]| [–—(-]| (?:at|until|next|to (?:the )?next|bis|auf|jusqu|hasta)\\b).*)?|\\d{1,3}(?: \\(.*\\))?|[?….]+`,
 );
@@ -47,6 +48,15 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
   if (marker && (saysNothing(line, marker) || namesOnly(line, marker, context))) return null;
   if (marker?.kind === 'action') {
     const action = readActionText(words, context);
+    // The bracket of "[Action - Noor] call" would lose its pair where the name stays in the words.
+    if (/[[(][^\])]*$/.test(marker.label) && !(action.from > 0 && action.assignees.every(context.isKnown)))
+      return {
+        kind: 'actionItem',
+        isSure: true,
+        from: bullet,
+        isTicked: false,
+        action: readActionText(line, context),
+      };
     // Without an owner or a task, "AI:" may be the subject or a speaker.
     const isSubject = /^AI ?:/.test(line) && action.assignees.length === 0 && !HAS_TASK.test(words);
     const isSure = !isSubject && !(isBox(marker) && mayBeName(words));
@@ -65,8 +75,7 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
           from,
         }
       : null;
-  if (from > bullet)
-    return isPlaceholder(words) || NO_WORDING.test(words) ? null : { kind: 'motion', isSure: true, from };
+  if (from > bullet) return isWording(words, context) ? { kind: 'motion', isSure: true, from } : null;
   if (isNewMotion(line, context.isKnown)) {
     const isSure =
       isSurelyMoved(line) || Boolean(readVoteLine(line, 'own', context.isKnown, null)?.result?.stated);
@@ -83,6 +92,11 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
       action: readActionText(line, context, head),
     };
   return DECIDED.test(line) && !NOT_DECIDED.test(line) ? { kind: 'decision', isSure: false, from } : null;
+}
+
+/** Whether the words behind "Motion:" say what is moved. A name alone says who moves. */
+export function isWording(words: string, { isKnown }: Pick<ActionContext, 'isKnown'>): boolean {
+  return !isPlaceholder(words) && !NO_WORDING.test(words) && !isKnown(words.trim().replace(/\.$/, ''));
 }
 
 /** "Resolution: Vote passed" gives the result of a motion, and is no second decision. */
@@ -122,7 +136,8 @@ export function namesOnly(
 ): boolean {
   const names = line.slice(marker.length).split(/ ?[,/&] ?| and /, 9);
   return (
-    marker.kind === 'action' && names.every((name) => (!isBox(marker) && CODE.test(name)) || isKnown(name))
+    marker.kind === 'action' &&
+    names.every((name) => (isBox(marker) ? HANDLE : CODE).test(name) || isKnown(name))
   );
 }
 

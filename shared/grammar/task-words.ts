@@ -20,7 +20,7 @@ export const TASK_WORDS = {
   ],
   /** A name behind one of these words is the object of the task, not its assignee: "ask Mia", "send it to Mia". */
   beforeObject: [
-    '(?<!assign(?:ed)? )to|with|from|for|of|about|cc|ask|tell|remind|thank|invite|ping|^(?:call|contact|e-?mail|help)',
+    '(?<!assign(?:ed)? )to|with|from|for|of|about|cc|ask|tell|remind|thank|invite|ping|~|^(?:call|contact|e-?mail|help)',
     'mit|von|für|bei|frage',
     'à|avec|pour|de|appeler|relancer|contacter',
     '(?<=r )a|con|para',

@@ -112,7 +112,12 @@ export const VOTE_WORDS = {
   ],
   voteOn: ['vot(?:e|ing) on', 'abstimmung (?:über|zu[mr]?)', 'vote sur', 'votaci[oó]n sobre'],
   /** Before "motion", these words point away from the latest one. */
-  another: ['first|earlier|(?:an)?other', 'erste|andere|weiterer', 'première|autre', 'primera|otra'],
+  another: [
+    'first|earlier|following|(?:an)?other',
+    'erste|andere|weiterer',
+    'première|autre',
+    'primera|otra',
+  ],
   /** Titles that name a step in dealing with a motion, and no new subject. */
   debate: ['discussion|debate|roll call', 'diskussion|aussprache', 'débat', 'discusi[oó]n'],
   majorityFor: ['^majority (?:in )?favou?rs?$'],
@@ -182,7 +187,7 @@ export const VOTE_WORDS = {
   ],
   /** All that a sentence has besides names, where it only tells who moved and seconded. */
   formula: [
-    'a|the|it|this|that|was|and|by|on|duly|made|motion\\w*|move[drs]|propose[dsr]|second\\w*|2nd|supported|carried|passed|unanimously|all in favou?r',
+    'a|the|it|this|that|was|and|by|on|duly|made|motion\\w*|move[drs]|propose[dsr]|second\\w*|2nd|supported|carried|passed|accepted|status|unanimously|all in favou?r',
     'gestellt|unterstützt|von',
     'proposée|appuyée|par',
     'propuesta(?: de)?|secundada|por',

@@ -33,7 +33,7 @@ export const WORDS = {
   ],
   /** A placeholder for what is not decided yet. */
   unsettled: [
-    't\\.?b\\.?[acd]|(?:still )?(?:pending|open$|outstanding)|undecided|unclear|not yet|(?:(?:yet )?to be|not(?: yet)?) (?:decided|determined|confirmed|discussed|agreed|reached|made|taken)(?: yet)?|(?:none|no (?:consensus|agreement|decision))(?: reached)?(?: yet)?|deferred|postponed',
+    't\\.?b\\.?[acd]|(?:still )?(?:pending|open$|outstanding)|undecided|unclear|not yet|(?:(?:yet )?to be|not(?: yet)?) (?:decided|determined|confirmed|discussed|agreed|reached|made|taken)(?: yet)?|(?:none|no (?:consensus|agreement|decision))(?: reached)?(?: yet)?|deferred|postponed|left (?:for|to|until) (?:the )?next (?:meeting|time)(?: (?:owing|due|because|as) .*)?|see (?:\\S+ ){0,2}(?:above|below)',
     '(?:noch )?(?:offen$|unklar|ausstehend)|steht (?:noch )?aus|folgt|entfällt|vertagt|kein (?:beschluss|konsens)',
     '[aà] (?:définir|décider|déterminer|confirmer|venir)|en (?:attente|suspens)|reportée?|pas (?:encore|de (?:décision|consensus))',
     'pendiente|por (?:definir|decidir|determinar|confirmar)|aplazad[oa]|sin (?:acuerdo|decidir)',

@@ -1,6 +1,6 @@
 // A vote from the keyboard: a count before Enter, or a command after `/`.
 
-import type { ResolvedPos } from '@tiptap/pm/model';
+import type { Node, ResolvedPos } from '@tiptap/pm/model';
 import { TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import type { Standing } from '../../../shared/domain/voting/motions.ts';
@@ -14,10 +14,12 @@ import {
 } from '../../../shared/domain/voting/record-vote.ts';
 import { countOf, type MotionResult, NO_RESULT, OUTCOMES } from '../../../shared/domain/voting/result.ts';
 import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
+import { isFailedVote } from '../../../shared/grammar/adoption.ts';
 import {
   findMovers,
   isNewMotion,
   isOtherMotion,
+  MOTION_LABEL,
   readMotionText,
   sentenceStarts,
 } from '../../../shared/grammar/motion-text.ts';
@@ -50,12 +52,14 @@ export function applyVote(tr: Transaction, host: Host, writing: Writing, keepsLi
     .split('\n')
     .filter(Boolean);
   // The result may be that of a later motion, which stayed text.
-  if (!isOwn && [...between, text].some(mayHoldMotion)) return;
+  if (!isOwn && [...between, text].some((line) => mayHoldMotion(line, writing))) return;
   if (!isOwn && hasMovedOn(motion, $from)) return;
   const isNear = between.every((line) => readMotionText(line, line, writing.isKnown)?.hasWording === false);
   const place = isOwn ? 'own' : isNear ? 'near' : 'far';
   const said = readVoteLine(text, place, writing.isKnown, host.floor().conditions.present);
   if (!said || (!isOwn && said.result?.of === (motion.attrs.amendment ? 'motion' : 'amendment'))) return;
+  const mover = writing.idOf(said.mover ?? '');
+  if (!isNear && mover && motion.attrs.mover && mover !== motion.attrs.mover) return;
   const names = (['mover', 'seconder'] as const).flatMap((role) => {
     const id = isNear && !motion.attrs[role] && writing.idOf(said[role] ?? '');
     if (id) tr.setNodeAttribute(motion.pos, role, id);
@@ -88,26 +92,35 @@ function hasMovedOn({ pos, node }: Motion, $at: ResolvedPos): boolean {
   return isOther;
 }
 
-function mayHoldMotion(line: string): boolean {
+function mayHoldMotion(line: string, { isKnown }: Writing): boolean {
   const isMoved = (from: number): boolean =>
     isNewMotion(line.slice(from), () => true) &&
     readMotionText(line.slice(from), line, () => true)?.mover !== undefined;
+  const label = MOTION_LABEL.exec(line)?.[0];
+  if (label && isKnown(line.slice(label.length))) return true;
   return /^M ?: /.test(line) || sentenceStarts(line).some(isMoved);
 }
 
-/** "Ann moved to paint it" is only offered as a motion, until the line below it seconds it or gives its result. */
+/**
+ * "Ann moved to paint it" is only offered as a motion, until the line below it seconds it or gives its result.
+ * "Be it resolved that…" is a decision, unless that line says that it failed.
+ */
 function confirmMotionAbove(tr: Transaction, host: Host, writing: Writing): void {
   const { $from } = tr.selection;
   const above = $from.depth === 1 ? tr.doc.resolve($from.before()).nodeBefore : null;
-  if (above?.type.name !== 'paragraph') return;
-  const read = readLine(wordsOf(above), writing);
-  if (read?.kind !== 'motion' || read.isSure) return;
-  const said = readVoteLine(wordsOf($from.parent), 'far', writing.isKnown, null);
-  if (!said?.seconder && !said?.result) return;
+  if (!above || !isPutToVote(above, wordsOf($from.parent), writing)) return;
   const steps = tr.steps.length;
   tr.setNodeMarkup($from.before() - above.nodeSize, above.type.schema.nodes.motion, { id: host.newId() });
   applyVote(tr.setSelection(TextSelection.create(tr.doc, $from.before() - 1)), host, writing);
   tr.setSelection(TextSelection.create(tr.doc, tr.mapping.slice(steps).map($from.pos)));
+}
+
+function isPutToVote(line: Node, below: string, writing: Writing): boolean {
+  const words = wordsOf(line);
+  if (line.type.name === 'decision') return /^that /i.test(words) && isFailedVote(below);
+  const read = line.type.name === 'paragraph' ? readLine(words, writing) : null;
+  const said = read?.kind === 'motion' && !read.isSure && readVoteLine(below, 'far', writing.isKnown, null);
+  return Boolean(said && (said.seconder || said.result));
 }
 
 /** The last motion or one of its amendments, where it is clear which of them a result is about. */

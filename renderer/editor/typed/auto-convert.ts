@@ -59,8 +59,13 @@ function autoConvert(editor: Editor, host: Host): Plugin {
     if (!label || !line || line.node.attrs.id !== label.id) return;
     const { text } = label;
     if (fitsLabel(line, text, writing())) return;
+    const names = host
+      .people()
+      .flatMap(({ id, name }) => (line.node.attrs.assignees?.includes(id) ? name : []));
     editor.commands.convertLine(line.kind);
-    editor.view.dispatch(editor.state.tr.insertText(text, editor.state.selection.$from.start()));
+    editor.view.dispatch(
+      editor.state.tr.insertText(text + names.join(', '), editor.state.selection.$from.start()),
+    );
   };
   const endLine = (event: KeyboardEvent): boolean => {
     const { empty, $from } = editor.state.selection;

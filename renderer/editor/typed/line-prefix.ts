@@ -7,8 +7,7 @@ import { halfWidth } from '../../../shared/base/half-width.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { Named } from '../../../shared/grammar/known-name.ts';
 import { markerOf, tickOf } from '../../../shared/grammar/markers.ts';
-import { NO_WORDING } from '../../../shared/grammar/motion-text.ts';
-import { isPlaceholder, readLine } from '../../../shared/grammar/read-line.ts';
+import { isPlaceholder, isWording, readLine } from '../../../shared/grammar/read-line.ts';
 import { anyOf, only } from '../../../shared/grammar/words.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import { ALL_LINE_KINDS, specOf } from '../../../shared/text/line-kinds.ts';
@@ -72,10 +71,13 @@ export function capitalPrefix($at: ResolvedPos): { readonly kind: LineKind; read
 /** Whether the finished line is still what its typed `label` made it. "Decision: TBD" is not. */
 export function fitsLabel({ kind, node }: Line, label: string, writing: Writing): boolean {
   const words = node.textContent.trim();
-  if (words === '' || node.attrs.assignees?.length > 0 || node.attrs.result) return true;
+  const isAssigned = node.attrs.assignees?.length > 0;
+  // Enter would clear an action item without words, and its names with it.
+  if (words === '') return !isAssigned;
+  if (isAssigned || node.attrs.result) return true;
   // "[]" is Quorum's own shortcut, and never a box of a form.
   if (markerOf(label) && !label.startsWith('[]')) return readLine(label + words, writing)?.isSure === true;
-  return !isPlaceholder(words) && !(kind === 'motion' && NO_WORDING.test(words));
+  return kind === 'motion' ? isWording(words, writing) : !isPlaceholder(words);
 }
 
 /** What "AI:" means, only the rest of the line tells. */

@@ -38,7 +38,10 @@ export function wordsOf(line: Node): string {
 /** Of the words of an action item. The people that it has stay its only ones. */
 export function readOwnWords(action: Node, writing: Writing): ActionText {
   const isAssigned = readAction(action).assignees.length > 0;
-  return readActionText(wordsOf(action.child(0)), writing, isAssigned ? NOBODY : undefined);
+  const words = wordsOf(action.child(0));
+  // The name of "@Ann - call" has been taken, and has left its dash.
+  const end = /^[–—-] (?=\p{L})/u.test(words) ? 2 : 0;
+  return readActionText(words, writing, isAssigned ? { ...NOBODY, end } : undefined);
 }
 
 /** Reads the line of the caret, which stays in its words. Returns whether that changed it. */

@@ -19,9 +19,11 @@ import { listedZone } from '../../../shared/domain/run/held-dates.ts';
 import { deriveRun, type RunState } from '../../../shared/domain/run/run-state.ts';
 import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
 import { countOf } from '../../../shared/domain/voting/result.ts';
+import { isFailedVote } from '../../../shared/grammar/adoption.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isFullRoll, rollCall } from '../../../shared/publish/roll-call.ts';
 import { LINE_KINDS } from '../../../shared/text/line-kinds.ts';
+import type { RichDoc } from '../../../shared/text/rich-text.ts';
 import { isMinuted, plannable } from './record-items.ts';
 
 export interface Contradiction {
@@ -97,7 +99,17 @@ export function findContradictions(record: MeetingRecord): readonly Contradictio
     ...held.flatMap(({ id, presenters }) => did('presents', presenters, id)),
     ...motions.flatMap(inMotion),
     ...cancelled.map(({ id }) => ({ item: id, text: t('publish.contradiction.cancelled') })),
+    ...agendaItems(days)
+      .filter(({ minutes }) => hasOutvotedDecision(minutes))
+      .map(({ id }) => ({ item: id, text: t('publish.contradiction.outvoted') })),
   ];
+}
+
+function hasOutvotedDecision({ content }: RichDoc): boolean {
+  return content.some(
+    (line, at) =>
+      line.type === 'paragraph' && content[at - 1]?.type === 'decision' && isFailedVote(plainText(line)),
+  );
 }
 
 /** Who missed an item, or with `null` the whole meeting, as the minutes state it. */

@@ -46,6 +46,16 @@ describe.each([
     'Last year Ravi made a motion to sell',
     'Ravi stellt den Antrag bei der Stadt',
     '[x] Mia Holt\n[ ] Noor Aziz (Acme)',
+    '[x] @naziz\n[ ] @oli-b2',
+    'Motion: Mia\nSecond: Ravi\nApproved',
+    'Motion: no motion needed, it was only a question',
+    'Action: Left for the next meeting, for lack of time.',
+    'Consensus: see the list below',
+    'Ravi Shah, proposed by Mia Holt, seconded by Mark Ode.',
+    'Noor Aziz stands (proposed: Mia, seconded: Mark)',
+    'There was one nomination, Noor (proposed: Mia, seconded: Mark)',
+    'Accepted - Mia moves, Ravi seconds',
+    'Moved by | Seconded by | Status\nMia | Ravi | Accepted',
   ])('%j stays text', async (text) => {
     expect(written(await write(text))).toEqual(['', text]);
   });
@@ -92,6 +102,30 @@ describe.each([
     ['a: Ravi will not do it, find somebody', 'action', 'Ravi will not do it, find somebody'],
     ['a: Mia to ask why it was not paid by Friday', 'action Mia Holt', 'ask why it was not paid by Friday'],
     ['a: call by Friday by 15 February', 'action 2027-02-15', 'call'],
+    ['[x] @mia\n', '', '[x] Mia Holt'],
+    ['Action: @mia\n', '', 'Action: Mia Holt'],
+    ['a: @mia\n', '', 'a: Mia Holt'],
+    ['Action: @noor - fix it', 'action Noor', 'fix it'],
+    ['Action: @mia - fix it', 'action Mia Holt', 'fix it'],
+    ['a: check the sum (not sure ~ @mia)', 'action', 'check the sum (not sure ~ Mia Holt)'],
+    ['[ACTION - Noor] - write it up', 'action', '[ACTION - Noor] - write it up'],
+    ['[ACTION - Mia] - write it up', 'action Mia Holt', 'write it up'],
+    ['a: get both forms (5 and 2) done and signed', 'action', 'get both forms (5 and 2) done and signed'],
+    ['m: Sell\nAccepted - Ravi moves, Mia seconds', MOVED, 'Sell'],
+    ['m: Sell\nThe roof\nMotion: Mia\nCarried', 'motion', 'Sell\nThe roof\nMotion: Mia\nCarried'],
+    [
+      'm: Sell. Moved by Ravi\nThe roof\nMoved by Mia. Carried',
+      'motion by Ravi Shah',
+      'Sell.\nThe roof\nMoved by Mia. Carried',
+    ],
+    [
+      'm: Sell\nThe following motion was put:\nPaint it\nThe motion was carried.',
+      'motion',
+      'Sell\nThe following motion was put:\nPaint it\nThe motion was carried.',
+    ],
+    ['Be it resolved that we sell\nVote: 1 in favor, 4 opposed', 'motion lost 1-4-0', 'that we sell'],
+    ['Be it resolved that we sell\nCarried', 'decision', 'that we sell\nCarried'],
+    ['d: No van\nVote: 1 in favor, 4 opposed', 'decision', 'No van\nVote: 1 in favor, 4 opposed'],
   ])('%j is %j', async (text, fields, words) => {
     expect(written(await write(text))).toEqual([fields, words]);
   });
@@ -170,6 +204,9 @@ test.each([
   'wait until Friday',
   'list invoices due 15 December',
   'list the grants that are due by Friday',
+  'announce the new fee. It kicks in 1 July 2027',
+  'book the hall for 5 March 2027',
+  'announce that the course starts 5 March 2027',
   'keine Zahlung vor dem 15. Februar',
   'ne pas payer avant vendredi',
   'no pagar antes del viernes',

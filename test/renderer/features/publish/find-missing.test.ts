@@ -8,6 +8,7 @@ import { A, at, plain, start } from '../../../shared/domain/presses.ts';
 import {
   action,
   day,
+  decision,
   doc,
   emptyRecord,
   ids,
@@ -106,6 +107,7 @@ describe('the checklist names', () => {
     run: [...roll.run, { id: '3', at: at(10), type: 'next', from: A, to: 'b' }],
   };
   const ballot = { ...NO_RESULT, count: 'roll-call', ballots: [{ id: 'di', name: 'Di', answer: 'yes' }] };
+  const voted = (result: string) => ({ minutes: doc(decision('d', 'Buy a van'), para(result)) });
   const counted = (yes: number) => moved({ result: { ...NO_RESULT, count: { yes, no: 0, abstain: 0 } } });
 
   test.each<[string, Partial<RecordItem>, object?]>([
@@ -124,6 +126,10 @@ describe('the checklist names', () => {
     ['1 a · M1 · More votes (3) than people present (2)', counted(3), roll],
     ['1 a · M1 · Ann both moved and seconded it', moved({ mover: 'ann', seconder: 'ann' })],
     ['1 a · Cancelled, but has a decision', { ...moved({}), cancelled: '' }],
+    ['1 a · A decision is followed by a vote that failed', voted('Vote: 1 in favour, 2 against')],
+    ['1 a · A decision is followed by a vote that failed', voted('Withdrawn.')],
+    ['', voted('Carried 2-1')],
+    ['', voted('The last attempt failed.')],
     ['', counted(3)],
     ['', moved({ mover: 'cy' })],
     ['', moved({ result: { ...ballot, rules: { ...ballot.rules, proxies: true } } })],
