@@ -4,7 +4,6 @@ import type { AnyExtension } from '@tiptap/core';
 import { Dropcursor, Gapcursor, Placeholder } from '@tiptap/extensions';
 import type { NewId } from '../../shared/domain/ids.ts';
 import { UNKNOWN_FLOOR } from '../../shared/domain/voting/quorum.ts';
-import { writingOn } from '../../shared/grammar/writing.ts';
 import type { TextImages } from '../ui/text/text-images.tsx';
 import type { CaretSource } from './carets/caret-source.ts';
 import { Carets } from './carets/carets.ts';
@@ -27,6 +26,7 @@ import { Suggestions } from './suggest/suggestions.ts';
 import { Tables } from './table/tables.ts';
 import { Tidy } from './tidy.ts';
 import { Correction } from './typed/correction.ts';
+import { writingIn } from './typed/line-choices.ts';
 import { TypedChoices, type TypedHost } from './typed/typed-choices.ts';
 import { UndoSteps } from './undo-steps.ts';
 
@@ -51,7 +51,7 @@ export interface EditorHost {
 
 export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
   const { people, now, openDetails, findLater, newId, addPerson, floor = () => UNKNOWN_FLOOR } = host;
-  const writing = () => writingOn(now().date, people.get());
+  const writing = () => writingIn(now, people.get());
   const actions = { people: people.get, onPeople: people.watch, now, openDetails, findLater };
   return [
     ...schemaExtensions({ actions, openLink: host.openLink, images: host.images }),

@@ -73,7 +73,7 @@ function partsOf(line: string, context: ActionContext, given?: Head): Omit<Actio
   const read = from > 0 ? [line.slice(0, from)] : [];
   let to = line.length;
   const notes: { from: number; to: number }[] = [];
-  if (due && !due.isInSentence) {
+  if (due && !due.isInSentence && !due.saysMore) {
     to = due.start;
     read.push(line.slice(due.start, due.end));
     notes.push(...tailNote(line, due.end, read));

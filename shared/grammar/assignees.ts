@@ -16,7 +16,7 @@ const TASK_START = new RegExp(
 );
 /** The task is about whoever stands before this: "Ann to be invited", "Lee contract to be signed". */
 const PASSIVE =
-  /^(?: (?!to |will |should |shall )\p{Ll}+){0,2} (?:(?:needs? |is |are )?to|should|must) be \p{Ll}+(?:ed|nt|en)\b/u;
+  /^(?: (?!to |will |should |shall )\p{Ll}+){0,2} (?:(?:needs? |is |are )?to|should|must) be (?:\p{Ll}+(?:ed|nt|en)|told|paid|kept|shown|made|brought|put)\b/u;
 const DECLINES = /^ (?:will (?:not|no longer)|won['’]t|can(?: ?not|['’]t)) /;
 const NO_DUTY = new RegExp(`^${anyOf('noDuty')}\\b|\\?\\s*$`, 'i');
 const TOLD = new RegExp(`^${anyOf('told')}\\b`);

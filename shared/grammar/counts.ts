@@ -6,7 +6,9 @@ import { anyOf, NUMBERS, words } from './words.ts';
 const SIDES = [anyOf('for'), anyOf('against'), anyOf('abstaining')];
 /** "2 for, 5 against" and "For: 2, against: 5" put the number on different sides. */
 export const COUNTS = [
-  SIDES.map((side) => words(`(?<!\\d)(\\d{1,6}|none|nil) (?:${anyOf('votes')} )?(?:${side})(?:-stimmen?)?`)),
+  SIDES.map((side) =>
+    words(`(?<!\\d)(\\d{1,6}|none|nil|keine) (?:${anyOf('votes')} )?(?:${side})(?:-stimmen?)?`),
+  ),
   SIDES.map((side) => words(`(?:${side})(?:-stimmen)? ?[:=–-]? ?(\\d{1,6}|none|nil)(?!\\d)`)),
 ];
 export const ABSTAINS = words(anyOf('abstaining'));

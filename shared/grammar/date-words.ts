@@ -52,15 +52,24 @@ const LENGTH = /^\d+ ?(?:[dw]|days?|weeks?|months?)$/;
 /** "Pour" and "para" also mean "for": "pour Sam" is not Saturday. "By 1.5" is an amount. */
 const NO_DEADLINE = /^(?:pour|para) (?:[\p{Lu}\d]|une? |(?!hoy)\p{L}{3}$)|^by \d+\.\d+$/u;
 
-/** A deadline such as "by Friday" at the end of `line`, and where the text before it ends. */
-export function findDeadline(
-  line: string,
-  context: DateContext,
-): { readonly date: CalendarDate; readonly to: number } | null {
+export interface Deadline {
+  readonly date: CalendarDate;
+  /** Where the text before it ends. */
+  readonly to: number;
+  /** The date alone does not say the same: "by Friday noon", "by August", "until Friday". */
+  readonly saysMore: boolean;
+}
+
+/** A deadline such as "by Friday" at the end of `line`. */
+export function findDeadline(line: string, context: DateContext): Deadline | null {
   for (const { index, 1: phrase = '' } of line.matchAll(/[\s,(]+(?=([^,;()]{6,45}?)\)?(?:\.|\s?!)?\s*$)/g)) {
     const isDeadline = BY.some((word) => word.test(phrase)) && !NO_DEADLINE.test(phrase);
     const date = isDeadline ? readDateWords(phrase, context) : null;
-    if (date) return { date, to: index };
+    if (!date) continue;
+    const words = fold(phrase);
+    const isMonth =
+      indexIn('month', /^\D* (\p{L}+)$/u.exec(words)?.[1] ?? '', LANGUAGES, true) > 0 && date.endsWith('-01');
+    return { date, to: index, saysMore: isMonth || TIME.test(words) || words.startsWith('until ') };
   }
   return null;
 }

@@ -29,6 +29,9 @@ const NEEDS_MORE = / (?:is|are|was|were|be|on|for|before|around|the|ist|sind|am|
 /** The date says what the task is about. */
 const NOT_DUE =
   / (?:of|to|in|for|from|since|after|and|or|dated|end(?:s|ing|ed)|start(?:s|ing)|begin(?:s|ning)|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:days?|weeks?|months?) before|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
+/** Without a word such as "by", this is the date of an event. */
+const OF_EVENT =
+  /(?: (?:to|for|of|at) (?:the )?(?:\S+ )?meeting(?: on)?|[a-z]{2}ed on| held on|\d ?[ap]m ?[,–-])(?: the)? $/i;
 const SINCE = new RegExp(`\\b${anyOf('since')} ((?:\\S+ ){0,3}?\\S+) ?$`, 'i');
 const UNTIL = new RegExp(`^ ?${anyOf('until')}`, 'i');
 const NO_DEADLINE = new RegExp(anyOf('noDeadline', 'notBefore'), 'i');
@@ -49,6 +52,8 @@ interface Due {
   readonly named: boolean;
   /** Without it, the text would be empty or no sentence: "Applications are". */
   readonly isInSentence: boolean;
+  /** The words stay beside the date, until another deadline replaces them. */
+  readonly saysMore?: boolean;
 }
 
 /**
@@ -88,7 +93,7 @@ function dueAt(line: string, from: number, date: WrittenDate, meeting: CalendarD
   const after = line.slice(date.index + date.length);
   const word = DUE_WORD.exec(before);
   const atEnd = /^[\s.)\]]*$/.test(after);
-  if (NOT_DUE.test(before) || (date.year === null && !(word && atEnd))) return null;
+  if (NOT_DUE.test(before) || OF_EVENT.test(before) || (date.year === null && !(word && atEnd))) return null;
   const afterSentence = /[.!?…)"”]\s*[([]?\s*$/.test(before);
   // A date that opens the line says when it was written.
   if (!word && !((atEnd || afterSentence) && WORD.test(before.slice(from)))) return null;
@@ -124,7 +129,9 @@ function dueInWords(
     return {
       start,
       end,
-      date: found.date,
+      // "By next week (3 November)"
+      date: readDateWords(/^ \(([^()]*\d[^()]*)\)/.exec(line.slice(end))?.[1] ?? '', context) ?? found.date,
+      saysMore: found.saysMore,
       named: false,
       isInSentence: !isToday || end < line.length || found.to === 0,
     };

@@ -7,13 +7,18 @@ import { anyOf, words } from './words.ts';
 const ASIDE = words(`${anyOf('poll')}|${anyOf('another')} ${anyOf('motion')}`);
 const PROCEDURAL = words(`${anyOf('shelving')}|move[ds] to amend`);
 const VOTE_ON = words(`^${anyOf('voteOn')} ([^:.]{1,200})(?=:|$)`);
+const MOTION = words(anyOf('motion', 'amendment', 'resolution'));
+const ELSEWHERE = words(
+  `${anyOf('vote')} (?:\\S+ ){0,3}(?:first|${anyOf('earlier')})|their ${anyOf('vote', 'result')}`,
+);
+const TOLD_OUTCOME = words(`^motion .* was (?:not )?${anyOf('carried', 'lost')}(?=\\.?$)`);
 const SAME_SUBJECT = words(anyOf('motion', 'amendment', 'resolution', 'debate'));
 
 /** Whether `title` names a subject that the motion's `wording` does not. */
-export function isOtherSubject(title: string, wording: string): boolean {
+export function isOtherSubject(title: string, wording: string, same = SAME_SUBJECT): boolean {
   const own = (title.toLowerCase().match(/\p{L}{3,}/gu) ?? []).filter((word) => kindsOf(word)[0] === 'other');
   const isShared = own.some((word) => wording.toLowerCase().includes(word.slice(0, 5)));
-  return own.length > 0 && !isShared && !SAME_SUBJECT.test(title);
+  return own.length > 0 && !isShared && !same.test(title);
 }
 
 /** Whether `text` tells of a straw poll, a motion to table, or a vote on something other than `wording`. */
@@ -21,10 +26,13 @@ export function isOtherVote(text: string, wording: string): boolean {
   const named = (PROCEDURAL.exec(text) ?? ASIDE.exec(text))?.[0].split(' ').at(-1);
   // "The motion to postpone carried" is the result of a motion to postpone.
   if (named) return !wording.toLowerCase().includes(named.toLowerCase()) || SAME_SUBJECT.test(named);
-  return isOtherSubject(VOTE_ON.exec(text)?.[1] ?? '', wording);
+  return isOtherSubject(VOTE_ON.exec(text)?.[1] ?? '', wording, MOTION);
 }
 
 /** Whether `text` begins such a vote, so that the next result may belong to it. */
 export function opensOtherVote(text: string, wording: string): boolean {
-  return isOtherVote(text, wording) && !readVote(text, 'near');
+  return (isOtherVote(text, wording) || ELSEWHERE.test(text)) && !readVote(text, 'near');
 }
+
+/** Whether a motion's own words end in its outcome, so that a result below is that of another. */
+export const tellsOutcome = (wording: string): boolean => TOLD_OUTCOME.test(wording);

@@ -3,36 +3,60 @@
 
 import type { Person } from '../domain/meeting.ts';
 import { shortNameAmong } from './names.ts';
+import { only } from './words.ts';
 
-export type PastedPerson = Pick<Person, 'name' | 'shortName' | 'email' | 'organisation' | 'role'>;
+export type PastedPerson = Pick<Person, 'name' | 'shortName' | 'email' | 'organisation' | 'role'> &
+  Partial<Attending>;
+type Attending = Pick<Person, 'kind' | 'apology'>;
 
 const EMAIL = /<?([^\s<>,;()]+@[^\s<>,;()]+\.[^\s<>,;()]+)>?/;
 const BRACKETS = /\(([^)]*)\)/g;
 const HANDLE = /(?<=\S[ (]+)@([\w-]+)/;
 const HEADER = /^(?:full |first )?names?$|^attendees?$|^participants?$|^people$/i;
 
+const LABELS: readonly (readonly [string, Attending])[] = [
+  [
+    'present|attendees|participants|anwesend|teilnehmer|présente?s|presentes|asistentes',
+    { kind: 'attendee', apology: null },
+  ],
+  ['apologies|regrets|excused|entschuldigt|excusée?s|excusad[oa]s', { kind: 'absent', apology: '' }],
+  ['absent|abwesend|absente?s|ausentes', { kind: 'absent', apology: null }],
+  ['guests?|gäste|invitée?s|invitad[oa]s', { kind: 'guest', apology: null }],
+];
+const LABEL = new RegExp(`^ *(${LABELS.map(([words]) => words).join('|')}) ?:`, 'imu');
+
+/** A label such as "Apologies:" holds for the names up to the next one. */
 export function parsePastedPeople(text: string): readonly PastedPerson[] {
-  const lines = text
-    .split(/\r?\n/)
-    .map((line) => line.replace(/^\s*(?:[-*•–]|\d+[.)])\s+/, '').replace(/^\[[ xX]?\]\s*/, ''))
-    .filter((line) => line.trim() !== '');
-  const [only] = lines;
-  const rows = lines.length === 1 && only !== undefined ? splitList(only) : lines;
-  const people = rows.flatMap((line, i) => {
-    const cells = line.split(/\t|\s*\|\s*/).map((cell) => cell.trim());
-    const isHeader = i === 0 && HEADER.test(cells[0] ?? '');
-    return isHeader ? [] : readPerson(cells);
+  const parts = ['', ...text.split(LABEL)];
+  const people = parts.flatMap((label, i) => {
+    if (i % 2 === 1) return [];
+    const attending = LABELS.find(([words]) => only(words).test(label))?.[1];
+    return readList(parts[i + 1] ?? '', label !== '').map((person) => ({ ...person, ...attending }));
   });
   const seen = new Set<string>();
   return people.filter(({ name }) => !seen.has(name.toLowerCase()) && seen.add(name.toLowerCase()));
 }
 
-/** A single line with semicolons, or with more than one comma, is a list of people. */
-function splitList(line: string): readonly string[] {
+function readList(text: string, isLabelled: boolean): readonly PastedPerson[] {
+  const lines = text
+    .split(/\r?\n/)
+    .map((line) => line.replace(/^\s*(?:[-*•–]|\d+[.)])\s+/, '').replace(/^\[[ xX]?\]\s*/, ''))
+    .filter((line) => line.trim() !== '');
+  const [first] = lines;
+  const rows = lines.length === 1 && first !== undefined ? splitList(first, isLabelled) : lines;
+  return rows.flatMap((line, i) => {
+    const cells = line.split(/\t|\s*\|\s*/).map((cell) => cell.trim());
+    const isHeader = i === 0 && HEADER.test(cells[0] ?? '');
+    return isHeader ? [] : readPerson(cells);
+  });
+}
+
+/** A single line with semicolons, or with more than one comma, is a list of people. Behind a label, one comma is enough. */
+function splitList(line: string, isLabelled: boolean): readonly string[] {
   if (line.includes('\t')) return [line];
   if (line.includes(';')) return line.split(';').filter((part) => part.trim() !== '');
   const parts = line.split(',');
-  return parts.length > 2 ? parts.filter((part) => part.trim() !== '') : [line];
+  return parts.length > (isLabelled ? 1 : 2) ? parts.filter((part) => part.trim() !== '') : [line];
 }
 
 function readPerson(cells: readonly string[]): PastedPerson[] {

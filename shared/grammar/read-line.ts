@@ -5,7 +5,8 @@ import { readDuty } from './assignees.ts';
 import { type Marker, markerOf, NO_OUTCOME } from './markers.ts';
 import { isNewMotion, isSurelyMoved, MOTION_LABEL, NO_WORDING, sentenceStarts } from './motion-text.ts';
 import { BODY, CODE, isPersonal, looksLikeName } from './names.ts';
-import { readVote, readVoteLine } from './result.ts';
+import { readVote } from './result.ts';
+import { readVoteLine } from './vote-line.ts';
 import { anyOf, only } from './words.ts';
 
 export type LineReading = {
@@ -21,6 +22,8 @@ export type LineReading = {
 
 /** After a check box of a form: "Yes ☐ No", "Regular ☒ Special". */
 const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
+/** A ticked agenda point: "The minutes were approved". */
+const TELLS_OUTCOME = new RegExp(`\\b${anyOf('was')} (?:\\S+ )?${anyOf('carried', 'lost')}\\.?$`, 'iu');
 const HANDLE = /^@[\w.-]+$/;
 const PLACEHOLDER = only(
   `[([]?${anyOf('unsettled')}[)\\]]?(?:(?:[.,;]| [–—(-]| (?:at|until|next|to (?:the )?next|bis|auf|jusqu|hasta)\\b).*)?|\\d{1,3}(?: \\(.*\\))?|[?….]+`,
@@ -59,7 +62,7 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
       };
     // Without an owner or a task, "AI:" may be the subject or a speaker.
     const isSubject = /^AI ?:/.test(line) && action.assignees.length === 0 && !HAS_TASK.test(words);
-    const isSure = !isSubject && !(isBox(marker) && mayBeName(words));
+    const isSure = !isSubject && !(isBox(marker) && (mayBeName(words) || TELLS_OUTCOME.test(words)));
     return { kind: 'actionItem', isSure, from, isTicked: marker.done, action };
   }
   // "D:" may be the fourth of some options.

@@ -3,7 +3,8 @@
 import { parseCount } from '../domain/voting/record-vote.ts';
 import type { Count, Outcome } from '../domain/voting/result.ts';
 import { ABSTAINS, COUNTS, countIn, needsFigures, SCORE } from './counts.ts';
-import { MOTION_LABEL, readMotionText, sentenceStarts } from './motion-text.ts';
+import { impliedBy, isAgainst, isVoteAgainst } from './implied-outcome.ts';
+import { MOTION_LABEL } from './motion-text.ts';
 import { isAll, isAllAlone, isStated, type Kind, kindsOf, type Stated, statedIn } from './vote-clause.ts';
 import { anyOf, words } from './words.ts';
 
@@ -89,10 +90,14 @@ function readClauses(sentence: string, isOwn: boolean): Vote | null {
     return stated ?? (isCounted || isAllAlone(kinds) ? null : undefined);
   });
   const first = outcomes.findIndex((outcome) => outcome !== undefined);
-  if (first < 0) return null;
-  const isFailed = clauses.some(({ kinds }) => (statedIn(kinds, true) ?? 'carried') !== 'carried');
-  const implied = !isFailed && clauses.some(({ kinds }) => isAllAlone(kinds)) ? 'carried' : null;
-  const [outcome = implied, other] = new Set(outcomes.filter(Boolean));
+  if (first < 0) return isVoteAgainst(sentence) ? { outcome: 'unclear', text: '' } : null;
+  const [
+    outcome = impliedBy(
+      clauses.map(({ text }) => text),
+      isOwn,
+    ),
+    other,
+  ] = new Set(outcomes.filter(Boolean));
   const told = clauses.slice(EXCEPTION.test(sentence) && !isOwn ? 0 : first).map(({ text }) => text);
   return { outcome: other ? 'unclear' : outcome, text: told.join(', ') };
 }
@@ -126,7 +131,7 @@ function isBesideWording(clause: string, kinds: readonly Kind[], index: number):
 }
 
 /** Nothing but a count, an outcome, or both. */
-function readAlone(text: string): Vote | null {
+export function readAlone(text: string): Vote | null {
   const bare = trimmed(text);
   if (bare.endsWith('?')) return null;
   const kinds = text.length > LONGEST || TIME.test(bare) ? [] : kindsOf(bare);
@@ -145,7 +150,7 @@ function readAlone(text: string): Vote | null {
 }
 
 /** The words at the end of a motion that are nothing but its result. */
-function readEnding(text: string, present: number | null): Vote | null {
+export function readEnding(text: string, present: number | null): Vote | null {
   for (const { index } of text.matchAll(/(?<=\s)\S/g)) {
     const vote = text.length - index > LONGEST ? null : readAlone(text.slice(index));
     const before = vote ? text.slice(0, index) : '';
@@ -153,6 +158,8 @@ function readEnding(text: string, present: number | null): Vote | null {
     const isSetOff = SET_OFF.test(before) || text[index] === '(';
     if (!vote || !wording || !isUnmistakable(vote, wording, isSetOff, present)) continue;
     // The outcome may stand in the wording: "Sell lost 3-1-1". But "that it be rejected" is what is moved.
+    if (!kindsOf(vote.text).some(isStated) && isAgainst(clausesOf(wording).slice(1).at(-1) ?? ''))
+      return null;
     const [last = [], earlier] = clausesOf(wording).map(kindsOf).reverse();
     const said = [last.at(-2) !== 'unreal' && last.at(-1), earlier && last[0]]
       .map((kind) => kind || undefined)
@@ -211,38 +218,4 @@ export function mayEndInCount(text: string): boolean {
     const vote = readAlone(end.slice(index));
     return vote && countOf(vote.text, vote.outcome);
   });
-}
-
-export interface VoteLine {
-  readonly result: Result | null;
-  /** The length of the line without the words that `result` holds. */
-  readonly at: number | undefined;
-  readonly mover: string | undefined;
-  readonly seconder: string | undefined;
-}
-
-/** What a line says of a motion: "Seconded by Bo. Nobody objected. The motion carries." `null` for a new motion below it. */
-export function readVoteLine(
-  text: string,
-  place: Place,
-  isKnown: (name: string) => boolean,
-  present: number | null,
-): VoteLine | null {
-  const whole = place === 'own' ? readEnding(text, present) : readAlone(text);
-  let here = place;
-  const parts = sentenceStarts(text).map((from, i, starts) => {
-    const sentence = text.slice(from, starts[i + 1]).trim();
-    const said = readMotionText(sentence, text, isKnown);
-    const vote = readVote(sentence, said?.hasWording ? 'own' : here, present);
-    here = said || vote || here === 'own' ? 'near' : 'far';
-    return { said, vote };
-  });
-  if (place !== 'own' && parts.some(({ said }) => said?.hasWording)) return null;
-  const votes = parts.flatMap(({ vote }) => vote ?? []);
-  return {
-    result: resultOf(place === 'own' && whole && votes.length < 2 ? [whole] : votes),
-    at: whole?.at,
-    mover: parts.find(({ said }) => said?.mover)?.said?.mover,
-    seconder: parts.find(({ said }) => said?.seconder)?.said?.seconder,
-  };
 }

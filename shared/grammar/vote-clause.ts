@@ -24,7 +24,7 @@ const TOKEN = new RegExp(
 const LONGEST_CLAUSE = 500;
 
 export const SUBJECTS: readonly Kind[] = ['motion', 'amendment', 'resolution', 'vote', 'result', 'matter'];
-const FILLERS: readonly Kind[] = ['article', 'was', 'aside', 'unanimous', 'allOf'];
+export const FILLERS: readonly Kind[] = ['article', 'was', 'aside', 'unanimous', 'allOf'];
 /** What may follow any outcome, and what may follow only a failure. */
 const HOW: readonly Kind[] = ['figure', 'with', 'manner', 'and', 'lacking'];
 const WHY: readonly Kind[] = ['reason', 'for', 'unreal'];
@@ -44,7 +44,7 @@ export const isStated = (kind?: Kind): kind is Stated => [...OUTCOMES, 'unclear'
 
 export const isAll = (kind: Kind): boolean => kind === 'unanimous' || kind === 'allOf';
 
-const without = (kinds: readonly Kind[], ...lists: (readonly Kind[])[]): Kind[] =>
+export const without = (kinds: readonly Kind[], ...lists: (readonly Kind[])[]): Kind[] =>
   kinds.filter((kind) => !lists.some((list) => list.includes(kind)));
 
 /** The outcome that is said of a motion, or with `ofAnything` of whatever the clause is about. */

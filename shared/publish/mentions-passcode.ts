@@ -5,6 +5,7 @@ import { PASSCODE_LABEL } from '../domain/plan/dial-in.ts';
 /** The words that call services put before a passcode. */
 const WORDS = [
   'pass(?:code|word|wort|ord)|kenn(?:code|wort)|code secret|mot de passe|contraseña|código de acesso|código de acceso',
+  "access code|host[ -]?key|zugangscode|code d['’]accès|clave de(?:l)? (?:organizador|anfitrión|acceso)",
   "senha|palavra-passe|codice d(?:i |['’])accesso|wachtwoord(?:code)?|toegangscode|lösen(?:ord|kod)|adgangskode|passkode",
   'salasana|tunnuskoodi|hasło|kod dostępu|heslo|přístupový kód|jelszó|parolă|cod de acces|parola|şifre|geçiş kodu',
   'пароль|код доступ[ау]|секретный код|κωδικός πρόσβασης|kode sandi|kata sandi|mật (?:mã|khẩu)|סיסמה|(?:رمز|كلمة) المرور',
@@ -20,6 +21,11 @@ export const TOKEN: string = String.raw`(?!${NO_CODE})[!-~À-ɏ]{3,63}[\wÀ-ɏ!?
 
 /** A label with a passcode that has a digit. */
 export const LABELLED_PASSCODE: RegExp = new RegExp(String.raw`${LABEL}(?=\S{0,19}\d)${TOKEN}`, 'giu');
+/** The same in a sentence. */
+export const TOLD_PASSCODE: RegExp = new RegExp(
+  String.raw`(?<= (?:is|was|lautet|ist|est|es) )(?<=(?<!\p{L})(?:${WORDS}) \w+ )(?=\S{0,19}\d)${TOKEN}`,
+  'giu',
+);
 /** A word without digits counts only where it and its label are the whole of a line's last sentence. */
 export const PASSCODE_LINE: RegExp = new RegExp(
   String.raw`(?:^[ •*-]{0,4}|(?<=[.!;] ))${LABEL}${TOKEN}(?=\.? *$| \()`,

@@ -32,7 +32,7 @@ import { hasMinutes, type PublishOptions, predates } from './publish-options.ts'
 import { statusWords } from './published.ts';
 import { redactSeries } from './redact-series.ts';
 import { statedDays } from './stated-days.ts';
-import { statedPlan, withoutStartNow } from './stated-plan.ts';
+import { statedPlan, withoutAddedItems, withoutStartNow } from './stated-plan.ts';
 import { withoutAccess } from './without-access.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
@@ -177,7 +177,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
         {
           number: index + 1,
           date: stated[index]?.date ?? day.date,
-          plan: plan(isReport ? withoutStartNow(day, meeting) : day, zone),
+          plan: plan(isReport ? withoutAddedItems(withoutStartNow(day, meeting), run) : day, zone),
         },
       ]),
     ),

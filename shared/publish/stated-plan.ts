@@ -4,9 +4,12 @@
 import { wallTime } from '../domain/calendar/zones.ts';
 import type { AgendaItem, Day, MeetingRecord } from '../domain/meeting.ts';
 import { parseEstimate } from '../domain/plan/estimate.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, type PlannedStretch, planDay } from '../domain/plan/plan-times.ts';
+import { timeOfId } from '../domain/run/line-time.ts';
+import type { RunState } from '../domain/run/run-state.ts';
 import { REVIEW_ID } from '../domain/series/standing.ts';
-import type { TimeZone } from '../domain/time.ts';
+import { MINUTE, type TimeZone } from '../domain/time.ts';
 
 /** Documents print no time for the review that a series adds, because the next item has the same. `timesReview` states it. */
 export function statedPlan(day: Day, zone: TimeZone | null, timesReview = false): DayPlan {
@@ -39,6 +42,18 @@ export function withoutStartNow(day: Day, { meta, run }: MeetingRecord): Day {
     items: block.items.map((item) =>
       item.id === start.item && item.start === minute ? { ...item, start: null } : item,
     ),
+  }));
+  return { ...day, blocks };
+}
+
+/** The day as it was planned: without the items that were added, with no time of their own, after it had begun. */
+export function withoutAddedItems(day: Day, { stays }: RunState): Day {
+  const own = new Set(agendaItems([day]).map(({ id }) => id));
+  const begun = stays.find(({ item }) => own.has(item))?.start ?? Infinity;
+  const isAdded = ({ id, start }: AgendaItem): boolean => start === null && timeOfId(id) > begun - MINUTE;
+  const blocks = day.blocks.map((block) => ({
+    ...block,
+    items: block.items.filter((item) => !isAdded(item)),
   }));
   return { ...day, blocks };
 }

@@ -13,11 +13,12 @@ import {
   PASSCODE_IN_DIGITS,
   PASSCODE_LINE,
   TOKEN,
+  TOLD_PASSCODE,
 } from './mentions-passcode.ts';
 import { type Replacement, replaceText } from './replace-text.ts';
 
 const SECRET_PARAMETER =
-  /([?&#])(?:pwd?|passcode|password|access_?code|pin|mtid|jwt|roomkey)=[^\s&#)>"]*(&?)/giu;
+  /([?&#])(?:pwd?|passcode|password|access_?code|pin|mtid|jwt|roomkey|e2eekey|(?<=#)key)=[^\s&#)>"]*(&?)/giu;
 /** Codes that are recognised outside an invitation too. The patterns are narrow, since they also apply to the minutes. */
 const CODES: readonly RegExp[] = [
   new RegExp(
@@ -27,7 +28,7 @@ const CODES: readonly RegExp[] = [
   /\b(?:(?:meeting|conference|besprechungs)[ -]id|id de r[eé]uni[oó]n|access code\)?|pin)\s?:\s?\p{Cf}?\d(?: ?\d){8,15}\p{Cf}?#?/giu,
   /\bpasscode[a-z ]{0,20}: \d{6}\b/gi,
   /\b(?:passcode|kenncode|pin)\s?: ?\d{3,4}(?:[ -]\d{3,4}\b){1,3}#?/gi,
-  new RegExp(String.raw`(?<=\bpasscode (?:is|was) )(?=\S{0,19}\d)${TOKEN}`, 'giu'),
+  TOLD_PASSCODE,
   LABELLED_PASSCODE,
   PASSCODE_IN_DIGITS,
   // One tap dials the number and the code.
@@ -132,13 +133,21 @@ function publicWay(way: JoinWay): readonly JoinWay[] {
     case 'other':
     case 'place':
     case 'slides': {
-      const value = way.value.replace(/https?:\/\/\S+/g, (link) =>
+      const whole = way.value.replace(/https?:\/\/\S+/g, (link) =>
         mentionsPasscode(link) ? bareAddress(link) : link,
       );
+      const value = (way.kind === 'place' && beforePasscode(whole)) || whole;
       if ([way.label, value].some(mentionsPasscode)) return [];
       return [{ ...way, value: withoutNumbers(value), details: withoutNumbers(harmless(way.details)) }];
     }
   }
+}
+
+/** "Room 2" of "Room 2, PIN 4711"; '' unless a later part gives a passcode. */
+function beforePasscode(place: string): string {
+  const parts = place.split(/(?=[,;] )/);
+  const at = parts.findIndex((part) => mentionsPasscode(part) && /\d{3}/.test(part));
+  return parts.slice(0, Math.max(at, 0)).join('');
 }
 
 /** A calendar's location often has the room and the number to dial in one line. */

@@ -12,7 +12,7 @@ import {
   type ResultChange,
   withCount,
 } from '../../../shared/domain/voting/record-vote.ts';
-import { countOf, type MotionResult, NO_RESULT, OUTCOMES } from '../../../shared/domain/voting/result.ts';
+import { type MotionResult, OUTCOMES } from '../../../shared/domain/voting/result.ts';
 import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
 import { isFailedVote } from '../../../shared/grammar/adoption.ts';
 import {
@@ -23,9 +23,15 @@ import {
   readMotionText,
   sentenceStarts,
 } from '../../../shared/grammar/motion-text.ts';
-import { isOtherSubject, isOtherVote, opensOtherVote } from '../../../shared/grammar/other-vote.ts';
+import {
+  isOtherSubject,
+  isOtherVote,
+  opensOtherVote,
+  tellsOutcome,
+} from '../../../shared/grammar/other-vote.ts';
 import { readLine } from '../../../shared/grammar/read-line.ts';
-import { mayEndInCount, type Result, readVote, readVoteLine } from '../../../shared/grammar/result.ts';
+import { mayEndInCount, type Result, readVote } from '../../../shared/grammar/result.ts';
+import { readVoteLine } from '../../../shared/grammar/vote-line.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import type { Command } from '../typed/choice.ts';
@@ -53,7 +59,7 @@ export function applyVote(tr: Transaction, host: Host, writing: Writing, keepsLi
     .filter(Boolean);
   // The result may be that of a later motion, which stayed text.
   if (!isOwn && [...between, text].some((line) => mayHoldMotion(line, writing))) return;
-  if (!isOwn && hasMovedOn(motion, $from)) return;
+  if (!isOwn && (hasMovedOn(motion, $from) || tellsOutcome(motion.node.textContent))) return;
   const isNear = between.every((line) => readMotionText(line, line, writing.isKnown)?.hasWording === false);
   const place = isOwn ? 'own' : isNear ? 'near' : 'far';
   const said = readVoteLine(text, place, writing.isKnown, host.floor().conditions.present);
@@ -71,12 +77,14 @@ export function applyVote(tr: Transaction, host: Host, writing: Writing, keepsLi
   if (isOwn || !keepsLine) {
     const start = $from.start();
     const rest = (): string => wordsOf(tr.doc.resolve(start).parent);
-    if (change && said.at !== undefined) tr.delete(start + said.at, $from.end());
+    // No result can say that a rejection was unanimous.
+    const isHeld = change && !isUnanimousRejection(said.result);
+    if (isHeld && said.at !== undefined) tr.delete(start + said.at, $from.end());
     for (let cut = findMovers(rest(), names); cut; cut = findMovers(rest(), names)) {
       if (isOwn && cut.to - cut.from === rest().length) break;
       tr.delete(start + cut.from, start + cut.to);
     }
-    if (change && !isOwn && readVote(rest(), 'near')?.at === 0) tr.delete(start, start + rest().length);
+    if (isHeld && !isOwn && readVote(rest(), 'near')?.at === 0) tr.delete(start, start + rest().length);
   }
   if (change) recordResult(tr, motion.pos, change, host.floor());
 }
@@ -134,22 +142,19 @@ function pendingIn(above: readonly Standing<Motion>[]): Motion | undefined {
 }
 
 function checkedChange(typed: Result, { attrs }: Motion, { conditions }: Floor): ResultChange | null {
-  const change = changeFor(typed, attrs.result, conditions.present);
+  const change = changeFor(typed, attrs.result);
   const outcome =
     change && outcomeOf(changeResult(attrs.result, change, conditionsFor(attrs, conditions), ''));
   return [typed.stated ?? outcome, 'no-quorum', 'tied'].includes(outcome) ? change : null;
 }
 
-function changeFor(
-  { count, stated }: Result,
-  old: MotionResult | null,
-  present: number | null,
-): ResultChange | null {
-  if (!count) return { declared: stated };
-  if (stated === 'withdrawn' || stated === 'postponed') return null;
-  if (count !== 'unanimous' || stated !== 'lost') return withCount(old, count);
-  const all = countOf({ ...(old ?? NO_RESULT), count, present });
-  return all && withCount(old, { yes: 0, no: all.yes, abstain: 0 });
+const isUnanimousRejection = (result: Result | null): boolean =>
+  result?.count === 'unanimous' && result.stated === 'lost';
+
+function changeFor(typed: Result, old: MotionResult | null): ResultChange | null {
+  const { count, stated } = typed;
+  if (!count || isUnanimousRejection(typed)) return { declared: stated };
+  return stated === 'withdrawn' || stated === 'postponed' ? null : withCount(old, count);
 }
 
 /** What `/` offers in the motion at `pos`. */

@@ -4,14 +4,14 @@
 import { type Editor, Extension } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import { Plugin } from '@tiptap/pm/state';
-import { type Writing, writingOn } from '../../../shared/grammar/writing.ts';
+import type { Writing } from '../../../shared/grammar/writing.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
 import { isForeign } from '../carets/caret-positions.ts';
 import { lineAt } from '../line-nodes.ts';
 import { applyVote } from '../motions/typed-votes.ts';
 import { asOneStep } from '../undo.ts';
-import type { LineHost } from './line-choices.ts';
-import { convertPrefix, findPrefix, fitsLabel, hasPrefix } from './line-prefix.ts';
+import { type LineHost, writingIn } from './line-choices.ts';
+import { convertPrefix, findPrefix, fitsLabel, hasPrefix, restoreFirstOption } from './line-prefix.ts';
 import { assignNewPerson, type PeopleHost } from './people-choices.ts';
 import { applyReading, wordsOf } from './read-lines.ts';
 import { trackDeadline } from './typed-deadline.ts';
@@ -41,7 +41,7 @@ export const AutoConvert = Extension.create<{ readonly host: Host | null }>({
 });
 
 function autoConvert(editor: Editor, host: Host): Plugin {
-  const writing = (): Writing => writingOn(host.now().date, host.people());
+  const writing = (): Writing => writingIn(host.now, host.people());
   const deadline = trackDeadline(writing);
   /** The line that the user last added to. Enter reads no other, so what is stored or undone stays as it is. */
   let written: Node | null = null;
@@ -78,6 +78,7 @@ function autoConvert(editor: Editor, host: Host): Plugin {
     [written, declined] = [null, null];
     if (wasDeclined) return false;
     const reader = { writing: writing(), newId: host.newId };
+    if (label?.text === 'a: ') restoreFirstOption(tr, label.id);
     assignNewPerson(tr, host);
     if (isWritten) applyReading(tr, reader, hasPrefix(selection.$from));
     applyVote(tr, host, reader.writing);

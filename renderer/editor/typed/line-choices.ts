@@ -9,7 +9,8 @@ import type { NewId } from '../../../shared/domain/ids.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { readDateWords } from '../../../shared/grammar/date-words.ts';
-import { byRegion } from '../../../shared/grammar/writing.ts';
+import type { Named } from '../../../shared/grammar/known-name.ts';
+import { byRegion, type Writing, writingOn } from '../../../shared/grammar/writing.ts';
 import { ENGLISH } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { choicesOf } from '../../../shared/text/line-nodes.ts';
@@ -25,8 +26,20 @@ import { LINE_FORMS } from './line-forms.ts';
 
 export interface LineHost extends VotingHost {
   readonly newId: NewId;
-  /** Today where this computer is, and the time where the meeting is. */
-  readonly now: () => { readonly date: CalendarDate; readonly time: string };
+  readonly now: () => {
+    /** Today where this computer is. */
+    readonly date: CalendarDate;
+    /** The time where the meeting is. */
+    readonly time: string;
+    /** The day of the text's agenda item, if that is over. */
+    readonly heldOn?: CalendarDate | undefined;
+  };
+}
+
+/** "By Friday" counts from the meeting, also in minutes that are written up later. */
+export function writingIn(now: LineHost['now'], people: readonly Named[]): Writing {
+  const { date, heldOn = date } = now();
+  return writingOn(heldOn, people);
 }
 
 export function lineChoices(host: LineHost, editor: Editor, typed: string): readonly Choice[] {

@@ -2,7 +2,7 @@
 
 import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
-import { Selection } from '@tiptap/pm/state';
+import { Selection, type Transaction } from '@tiptap/pm/state';
 import { halfWidth } from '../../../shared/base/half-width.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { Named } from '../../../shared/grammar/known-name.ts';
@@ -42,7 +42,8 @@ export function findPrefix(
   if (tick?.length === text.length)
     return lineAt($at) ? null : { kind: 'actionItem', status: tick.done ? 'done' : 'open' };
   const label = /^(.{1,30}?)\s?:\s$/.exec(text)?.[1]?.toLowerCase();
-  if (label === undefined || (label === 'a' && isAnswer($at))) return null;
+  if (label === undefined || (label === 'a' && isAnswer($at)) || (label === 'd' && isFourthOption($at)))
+    return null;
   if (
     CAPITAL.test(text) &&
     (label !== 'q' || people.some(({ name, shortName }) => name.startsWith('Q') || shortName === 'Q'))
@@ -92,15 +93,34 @@ export function hasPrefix($at: ResolvedPos): boolean {
   return findPrefix($at.doc.resolve($at.start()), head) !== null;
 }
 
-/** Whether the nearest line above that has text is a question ("F:" in German). */
-function isAnswer($at: ResolvedPos): boolean {
+/** The nearest line above that has text. */
+function lineAbove($at: ResolvedPos): ResolvedPos | undefined {
   let $above: ResolvedPos | undefined = $at;
   do $above = Selection.findFrom($at.doc.resolve($above.before()), -1, true)?.$from;
   while ($above?.parent.content.size === 0);
+  return $above;
+}
+
+/** Whether the line above is a question ("F:" in German). */
+function isAnswer($at: ResolvedPos): boolean {
+  const $above = lineAbove($at);
   return (
     $above !== undefined &&
     (lineAt($above)?.kind === 'question' || /^[qf]\s?:/i.test($above.parent.textContent))
   );
+}
+
+const isFourthOption = ($at: ResolvedPos): boolean => /^c: /.test(lineAbove($at)?.parent.textContent ?? '');
+
+/** Where the line at the caret begins with "b: ", makes the action item `id` above it the option "a: " again. */
+export function restoreFirstOption(tr: Transaction, id: unknown): void {
+  const { $from } = tr.selection;
+  const above = $from.depth === 1 && tr.doc.resolve($from.before()).nodeBefore;
+  if (!above || above.attrs.id !== id || !$from.parent.textContent.startsWith('b: ')) return;
+  if (above.childCount > 1 || above.attrs.assignees.length > 0 || above.attrs.due) return;
+  const { schema } = above.type;
+  const option = schema.node('paragraph', null, [schema.text('a: '), ...above.child(0).children]);
+  tr.replaceWith($from.before() - above.nodeSize, $from.before(), option);
 }
 
 /** Removes the prefix before the caret and converts the line. */

@@ -4,7 +4,6 @@ import { type Editor, Extension, InputRule, type Range } from '@tiptap/core';
 import type { Node, ResolvedPos } from '@tiptap/pm/model';
 import { Plugin, PluginKey, type Transaction } from '@tiptap/pm/state';
 import { findSuggestionMatch, Suggestion, type SuggestionProps } from '@tiptap/suggestion';
-import { writingOn } from '../../../shared/grammar/writing.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
 import { typeText } from '../input/type-text.ts';
@@ -13,7 +12,7 @@ import { actionAt } from './action-at.ts';
 import { AutoConvert, undoableByBackspace } from './auto-convert.ts';
 import type { Choice } from './choice.ts';
 import { type ChoiceList, createChoiceList } from './choice-list.ts';
-import { type LineHost, lineChoices } from './line-choices.ts';
+import { type LineHost, lineChoices, writingIn } from './line-choices.ts';
 import { assignNewPerson, type PeopleHost, peopleChoices } from './people-choices.ts';
 import { applyReading } from './read-lines.ts';
 
@@ -121,7 +120,7 @@ function choices(
             () => {
               editor.commands.command(({ tr }) => {
                 assignNewPerson(tr, host);
-                const writing = writingOn(host.now().date, host.people());
+                const writing = writingIn(host.now, host.people());
                 if (actionAt(tr.selection.$from)) applyReading(tr, { writing, newId: host.newId });
                 return true;
               });

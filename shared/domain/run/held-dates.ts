@@ -1,16 +1,19 @@
 // The dates of a meeting as lists, registers, the search and exports give them: those on which it was held, else those planned.
 
-import { computerZone, daysBetween } from '../calendar/zones.ts';
+import { computerZone, daysBetween, wallTime } from '../calendar/zones.ts';
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day, Meeting } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
-import type { CalendarDate, TimeZone } from '../time.ts';
+import { type CalendarDate, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { heldTimes, sittingDate } from './held-times.ts';
-import { sittingOfLine } from './line-time.ts';
+import { sittingOfLine, timedId } from './line-time.ts';
 import { isMeetingOver } from './meeting-over.ts';
 import { deriveRun } from './run-state.ts';
 
 type Timed<D extends Day> = Pick<Meeting, 'meta' | 'run'> & { readonly days: readonly D[] };
+
+/** A timer that has run for longer on one item was forgotten. */
+const ONE_NIGHT = 16 * 60 * MINUTE;
 
 export interface MeetingDates {
   readonly firstDay: CalendarDate | null;
@@ -62,6 +65,16 @@ export function datesOfItems(meeting: Timed<Day>): ReadonlyMap<ItemId, DateIn> {
       ),
     ),
   );
+}
+
+/** The date of an item that is over, as the meeting's own clocks have it at `now`. */
+export function heldEarlierOn(meeting: Timed<Day>, item: ItemId, now: Instant): CalendarDate | undefined {
+  if (meeting.meta.template) return undefined;
+  const { stays } = deriveRun(meeting.run);
+  const live = stays.find(({ end }) => end === null);
+  if (live && now - live.start < ONE_NIGHT) return undefined;
+  const date = datesOfItems(meeting).get(item)?.(timedId('', now));
+  return date && date < wallTime(now, listedZone(meeting)).date ? date : undefined;
 }
 
 export function datesOfMeeting(meeting: Timed<Day>): MeetingDates {

@@ -1,5 +1,5 @@
 // When a decision or a task was written. The editor puts that into the line's id, as a ULID does, so it survives every copy
-// and format that keeps ids. It tells the days apart on which one item was held.
+// and format that keeps ids. It tells the days apart on which one item was held. An item that is added in Run has such an id too.
 
 import { type Instant, MINUTE } from '../time.ts';
 
@@ -10,11 +10,16 @@ export function timedId(id: string, now: Instant): string {
   return `t${Math.floor(now / MINUTE)}-${id}`;
 }
 
+/** The start of the minute in a timed id; NaN for any other. */
+export function timeOfId(id: string): number {
+  return Number(/^t(\d{8})-/.exec(id)?.[1]) * MINUTE;
+}
+
 /** The last of `sittings` that had begun when the line was written. None for a line that was prepared, or has no time. */
 export function sittingOfLine<S extends { readonly start: Instant }>(
   sittings: readonly S[],
   line: string,
 ): S | undefined {
-  const written = Number(/^t(\d{8})-/.exec(line)?.[1]) * MINUTE;
+  const written = timeOfId(line);
   return sittings.findLast(({ start }) => start - BEFORE_THE_TIMER <= written);
 }

@@ -25,13 +25,8 @@ function read(line: string): readonly unknown[] {
   return [peer.outline[0]?.slice(2), ...results(peer)];
 }
 
-const ALL_AGAINST = 'Lost: 0 for, 5 against, 0 abstentions';
 const CARRIED = 'Carried: 3 for, 1 against, 1 abstention';
 const ENDINGS: Readonly<Record<string, readonly string[]>> = {
-  [ALL_AGAINST]: [
-    ...[', rejected unanimously', ' lost unanimously', ', rejected, unanimously', ', unanimously defeated.'],
-    ...[', rejetée à l’unanimité', ' einstimmig abgelehnt', ', rechazada por unanimidad'],
-  ],
   'Carried unanimously': [', carried unanimously', ' einstimmig angenommen', ' – adoptée à l’unanimité'],
   [CARRIED]: [
     ...[' 3-1-1.', ' (3-1-1)', ' 3:1:1', ', carried 3-1-1', ', mit 3:1:1 angenommen', ': carried (3-1-1)'],
@@ -60,6 +55,7 @@ test.each([
   ...['Sell, withdrawn 3-1-1', 'Sell, postponed unanimously', 'Sell was rejected, unanimously'],
   ...['Vendre, rejetée 3-1-1', 'Vender, rechazada 3-1-1', 'Verkauf, abgelehnt 3:1:1'],
   ...['Loans must be approved unanimously', 'Keep the offer withdrawn', 'Raise it to 40 euros 4-1'],
+  ...['Sell. No (unanimous)', 'Sell, all opposed, unanimous', 'Sell. Vote: no. Unanimous.'],
   ...['Open, 9-5', 'Admit children, 2-3', 'Start, 10:30:15', 'Pay by 12-11-27'],
   ...['Play a 4-4-2', 'Drop the 3-5-2', 'Switch to 4-3-3', 'Wir spielen ein 4-4-2', 'Jouer un 4-3-3'],
   ...['Order part 10-20-30', 'Our team plays 4-4-2', 'Use formation 3-5-2', 'Bestellt wird Modell 3-1-1'],
@@ -70,15 +66,23 @@ test.each(['That the offer be rejected', 'Replace the lost keys', 'Accounts appr
   (words) => expect(read(`${words} 3-1-1`)).toEqual([words, CARRIED]),
 );
 
-test('without attendance, a unanimous rejection stays words, with a hint', () => {
-  const peer = fresh().type('m: Sell, rejected unanimously').press('Enter');
-  expect([results(peer), hints(peer)]).toEqual([[''], 1]);
+test.each([
+  ...[', rejected unanimously', ' lost unanimously', ', rejected, unanimously', ', unanimously defeated.'],
+  ...[', rejetée à l’unanimité', ' einstimmig abgelehnt', ', rechazada por unanimidad'],
+])('"Sell%s" is lost, keeps its words, and gets no figures', (ending) =>
+  expect(read(`Sell${ending}`)).toEqual([`Sell${ending}`, 'Lost']),
+);
+
+test('a unanimous rejection below a motion stays there', () => {
+  const peer = fresh().type('m: Sell').press('Enter').type('Unanimously rejected').press('Enter');
+  expect([results(peer), peer.outline[1]]).toEqual([['Lost'], 'Unanimously rejected']);
 });
 
 test.each([
   ['3 Ja, 1 Nein, 1 Enthaltung', CARRIED],
   ['Einstimmig angenommen.', 'Carried unanimously'],
   ['Withdrawn', 'Withdrawn'],
+  ['4 Ja-Stimmen, keine Nein-Stimme und keine Enthaltungen.', 'Carried: 4 for, 0 against, 0 abstentions'],
   ['10:30', ''],
   ['Lost 3-1-1', ''],
 ])('a line "%s" below a motion gives "%s"', (line, result) => {

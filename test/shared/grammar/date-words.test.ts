@@ -169,7 +169,7 @@ describe('on a Friday', () => {
   });
 
   test('a deadline at the end of a line is read the same way', () => {
-    expect(findDeadline('book the room by Friday', FRIDAY)).toEqual({ date: NEXT, to: 13 });
+    expect(findDeadline('book the room by Friday', FRIDAY)).toEqual({ date: NEXT, to: 13, saysMore: false });
     expect(findDeadline('book the room by Monday', FRIDAY)?.date).toBe('2026-12-21');
   });
 });

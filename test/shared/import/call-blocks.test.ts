@@ -134,6 +134,13 @@ test.each([
   [`${MEET}\nID: 123 456 789\nKod: 789`, `${MEET}\nID: …\nKod: …`],
   ['Enter the passcode if asked: 482913', 'Enter the passcode if asked: …'],
   ['Senha: ab1cd2EF', 'Senha: …'],
+  ['https://signal.link/call/#key=ZZ-a', 'https://signal.link/call/'],
+  ['https://video.example.org/Oak#a=0&e2eekey=ZZ', 'https://video.example.org/Oak#a=0'],
+  ...['Zugangscode: ', 'Access code: ', 'Host key: ', 'Clave de organizador: ', 'Code d’accès : '].map(
+    (label) => [`${label}482913`, `${label}…`],
+  ),
+  ['Das Passwort lautet 482913.', 'Das Passwort lautet ….'],
+  ['The password is oak42 today', 'The password is … today'],
   ...[
     ...['Senha: ', 'Senha da reunião: ', 'Meeting password: ', 'Mot de passe : ', 'Wachtwoordcode: '],
     ...['Kod dostępu: ', 'Lösenord: ', 'Код доступа: ', 'パスコード：', '会议密码：', '암호: '],
@@ -182,6 +189,7 @@ test.each([
   'Password: weak\nPasswort: geändert\nPassword: changed\n- Password: Reset.\nPasswort: erneuert (Anna)\nContraseña: cambiada',
   `We met on ${MEET} today.\nAnn looked at the router.\nIt is old.\nPassword: changed`,
   'Change the password: 15.01.2027 at the latest.\nPassword: 12-character minimum\nNew password: 2FA/SSO replaces it.',
+  'The password is weak. Das Passwort ist 12-stellig. See https://example.org/list?key=name',
   'We renewed Zoom.\nInvoice: 123456789\nStatus: paid',
 ])('%j is not cut', (text) => {
   expect(printed(text)).toBe(text);

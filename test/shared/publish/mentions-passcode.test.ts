@@ -42,3 +42,9 @@ test('a passcode in the details does not take the street with it', async () => {
   expect(page).toContain('12 Pin Oak Drive');
   expect(page).not.toContain('4711');
 });
+
+test('nor does one behind the room', async () => {
+  const page = await minutesAt('Place', 'Oak House, Raum 2, Kenncode 4711, 0815');
+  expect(page).toContain('Oak House, Raum 2');
+  expect(page).not.toMatch(/Kenncode|4711|0815/);
+});

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordItem } from '../../../shared/domain/meeting.ts';
 import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { timedId } from '../../../shared/domain/run/line-time.ts';
 import { freeze } from '../../../shared/domain/versions/frozen.ts';
 import { NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { VOTING_WORDS } from '../../../shared/domain/voting/voting-words.ts';
@@ -249,4 +250,29 @@ test('a version of format 2 keeps the statements that it was published with, and
   expect(text).toMatch(
     /Chair\nZd\nMinutes by\nZa\n.*2 in the room.*Ztask\n4 Z3\n18:16–18:32 \(planned 17:30\)/s,
   );
+});
+
+test('an item that is added during the meeting was not planned, and moves no planned time', () => {
+  const begin = instant('2026-03-10T17:30Z');
+  const added = timedId('added', begin + 120_000);
+  const items = [
+    item('News', { start: at(17, 30), duration: '10' }),
+    { ...item('Added'), id: added },
+    item('Budget', { duration: '10' }),
+  ];
+  const minutesOf = (date: string): string => {
+    const from = instant(`${date}T17:30Z`);
+    const run = [
+      { type: 'start', item: 'News' },
+      { type: 'next', from: 'News', to: added },
+      { type: 'next', from: added, to: 'Budget' },
+      { type: 'end' },
+    ].map((press, index) => ({ id: `p${index}`, at: from + index * 300_000, by: '', ...press }));
+    const record = withMeta(emptyRecord({ days: [day('d', date, items)], run }), { timeZone: 'UTC' });
+    return wordsOf(buildPrintable(record, { ...MINUTES, timesTable: false }).blocks);
+  };
+  expect(minutesOf('2026-03-10')).toContain(
+    'Added\n17:35–17:40\n3 Budget\n17:40–17:45 (planned 17:40–17:50)',
+  );
+  expect(minutesOf('2026-03-17')).toContain('Added\n17:35–17:40 (planned 17:40–18:10)');
 });

@@ -78,8 +78,9 @@ function AddPeople() {
       for (const person of fresh) {
         const mentioned = findByName(list, person.name);
         const typed = Object.fromEntries(Object.entries(person).filter(([, value]) => value));
-        if (mentioned) editPerson(doc, mentioned.id, { ...typed, kind: 'attendee' });
-        else addPerson(doc, newId, { ...person, kind: 'attendee' });
+        const apology = person.apology === '' && { apology: mentioned?.apology ?? '' };
+        if (mentioned) editPerson(doc, mentioned.id, { kind: 'attendee', ...typed, ...apology });
+        else addPerson(doc, newId, { kind: 'attendee', ...person });
       }
     }, LOCAL);
     announce(t('plan.people.added', { count: fresh.length }));

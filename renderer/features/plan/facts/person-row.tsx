@@ -2,23 +2,21 @@ import { ChevronDown, ChevronRight, Trash2 } from 'lucide-react';
 import { memo, useId, useState } from 'react';
 import { editPerson, removePerson, setGuestOf } from '../../../../shared/doc/commands/people.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { Person, PersonKind } from '../../../../shared/domain/meeting.ts';
+import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { IconButton } from '../../../ui/controls/button.tsx';
 import { ComboBox } from '../../../ui/controls/combo-box.tsx';
-import { Select } from '../../../ui/controls/select.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { usePlan } from '../plan-context.tsx';
+import { AttendanceSelect } from './attendance-select.tsx';
 import styles from './people.module.css';
 import { PersonIdentity } from './person-identity.tsx';
 import { ZonePicker } from './zone-picker.tsx';
-
-const KINDS: readonly PersonKind[] = ['attendee', 'guest', 'absent', 'named'];
 
 /** One person: name and kind in sight, the rest unfolded. */
 export const PersonRow = memo(function PersonRow(props: {
@@ -78,20 +76,7 @@ export const PersonRow = memo(function PersonRow(props: {
             </span>
           )}
         </span>
-        <Select
-          label={t('plan.person.attendance', { name: person.name })}
-          hideLabel
-          size="sm"
-          items={KINDS.map((id) => ({ id, label: t(`plan.person.kind.${id}`) }))}
-          value={person.kind}
-          isDisabled={readOnly}
-          onChange={(kind) => {
-            const apology =
-              kind === 'absent' ? (person.apology ?? '') : person.apology === '' ? null : person.apology;
-            editPerson(doc, person.id, { kind, apology });
-          }}
-          className={styles.kind}
-        />
+        <AttendanceSelect person={person} />
         {!readOnly && (
           <IconButton
             size="sm"

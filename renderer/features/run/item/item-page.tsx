@@ -39,7 +39,7 @@ import { useShownFromTop } from './use-shown-from-top.ts';
 export function ItemPage({ found }: { readonly found: FoundItem }) {
   const { item } = found;
   const { doc } = useOpenMeeting();
-  const services = useTextServices();
+  const services = useTextServices(item.id);
   const { readOnly, focusMinutes } = useRun();
   const people = usePeople();
   const prep = itemText(doc, item.id, 'prep');

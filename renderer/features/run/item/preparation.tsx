@@ -23,7 +23,7 @@ export function Preparation(props: {
   readonly isCompact?: boolean;
 }) {
   const { item, text, people } = props;
-  const services = useTextServices();
+  const services = useTextServices(item.id);
   const { state, readOnly } = useRun();
   const [writing, setWriting] = useState(false);
   const hasBegun = state.done.has(item.id) || state.item === item.id;

@@ -76,7 +76,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
 
 function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }: SectionProps): ReactNode {
   const { doc } = useOpenMeeting();
-  const services = useTextServices();
+  const services = useTextServices(item.id);
   const readOnly = useLocked();
   const people = usePeople();
   const presenters = useNames()(item.presenters);

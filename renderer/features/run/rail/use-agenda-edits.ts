@@ -5,6 +5,7 @@ import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
 import { lastBlockOf } from '../../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
+import { timedId } from '../../../../shared/domain/run/line-time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
@@ -26,12 +27,12 @@ export interface AgendaEdits {
 }
 
 export function useAgendaEdits(): AgendaEdits {
-  const { doc, meeting } = useOpenMeeting();
+  const { doc, meeting, sync } = useOpenMeeting();
   const { newId, me } = useServices();
   const times = useTimeFormat();
   return {
     add: (dayId, text) => {
-      const { days, people } = meeting.getState();
+      const { days, people, run } = meeting.getState();
       const day = days.find(({ id }) => id === dayId);
       if (!day) return null;
       const { kind, duration, title, tickets, ...named } = parseQuickEntry(text, people);
@@ -46,7 +47,9 @@ export function useAgendaEdits(): AgendaEdits {
         const block = lastBlockOf(doc, newId, day);
         const added = named.newPeople.map((name) => addTyped(doc, newId, { name, kind: 'named' }, me));
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
-        if (block) addItem(doc, newId, block, fields, place.index);
+        // The minutes give no planned time to an item that is younger than the meeting.
+        const id = run.length > 0 ? timedId(newId(), sync.clock.now()) : newId();
+        if (block) addItem(doc, () => id, block, fields, place.index);
       });
       announce(t('run.agenda.added', { title }));
       return null;

@@ -2,7 +2,9 @@ import { useMemo } from 'react';
 import { listedName } from '../../../../shared/doc/people/read-claims.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
+import { heldEarlierOn } from '../../../../shared/domain/run/held-dates.ts';
 import { timedId } from '../../../../shared/domain/run/line-time.ts';
 import { findLaterIn } from '../../series/later-action.ts';
 import { useServices } from '../../services.tsx';
@@ -11,7 +13,7 @@ import { addTyped } from '../people/add-typed.ts';
 import { isPresent } from '../people/use-people.ts';
 
 /** What each text of the open meeting asks of the outside while it is written. */
-export function useTextServices() {
+export function useTextServices(item?: ItemId) {
   const { id, doc, meeting, sync } = useOpenMeeting();
   const { library, newId, host, now, ownZone, suggests, me } = useServices();
   return useMemo(
@@ -32,10 +34,18 @@ export function useTextServices() {
       },
       now: () => {
         // It becomes part of the text, which everybody reads and which is exported: the meeting's time.
-        const times = timeFormat({ ownZone, zoneChoice: 'meeting' }, meeting.getState().meta.timeZone);
-        return { date: wallTime(now(), ownZone).date, time: times.time(sync.clock.now()) };
+        const state = meeting.getState();
+        const times = timeFormat({ ownZone, zoneChoice: 'meeting' }, state.meta.timeZone);
+        return {
+          date: wallTime(now(), ownZone).date,
+          time: times.time(sync.clock.now()),
+          // A getter, since only a deadline needs it.
+          get heldOn() {
+            return item && heldEarlierOn(state, item, now());
+          },
+        };
       },
     }),
-    [id, doc, meeting, sync, library, newId, host, now, ownZone, suggests, me],
+    [item, id, doc, meeting, sync, library, newId, host, now, ownZone, suggests, me],
   );
 }

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { typeText } from '../../../../renderer/editor/input/type-text.ts';
 import type { Peer } from '../merge/peer.ts';
-import { fieldsIn, threeWays, typeLines, writer } from './three-ways.ts';
+import { fieldsIn, pasteLines, threeWays, typeLines, writer } from './three-ways.ts';
 
 /** The date is a Tuesday. */
 const SCENE = { names: ['Mia Holt (MHO)', 'Mark Ode', 'Ravi Shah', 'Quinn Bell'], date: '2027-01-05' };
@@ -47,6 +47,8 @@ describe.each([
     'Ravi stellt den Antrag bei der Stadt',
     '[x] Mia Holt\n[ ] Noor Aziz (Acme)',
     '[x] @naziz\n[ ] @oli-b2',
+    'a: keep it as it is\nb: move it\nc: close it\nd: sell it',
+    '[x] Das Protokoll wird angenommen.',
     'Motion: Mia\nSecond: Ravi\nApproved',
     'Motion: no motion needed, it was only a question',
     'Action: Left for the next meeting, for lack of time.',
@@ -102,6 +104,25 @@ describe.each([
     ['a: Ravi will not do it, find somebody', 'action', 'Ravi will not do it, find somebody'],
     ['a: Mia to ask why it was not paid by Friday', 'action Mia Holt', 'ask why it was not paid by Friday'],
     ['a: call by Friday by 15 February', 'action 2027-02-15', 'call'],
+    ['[ ] get the budget approved', 'action', 'get the budget approved'],
+    ['a: Mia to call\nb: then write', 'action Mia Holt', 'call\nb: then write'],
+    ['TODO for next meeting: pick a host', 'action', 'for next meeting: pick a host'],
+    ['a: call by Friday afternoon', 'action 2027-01-08', 'call by Friday afternoon'],
+    ['a: call by Friday 5pm by 15 February', 'action 2027-02-15', 'call'],
+    ['a: call by August', 'action 2027-08-01', 'call by August'],
+    ['a: act as chair until end of April', 'action 2027-04-30', 'act as chair until end of April'],
+    ['a: post it by next week (January 15th)', 'action 2027-01-15', 'post it by next week (January 15th)'],
+    [
+      'Motion to not fix it at this time was approved.\nThe other bug\nMotion not approved.',
+      'motion',
+      'Motion to not fix it at this time was approved.\nThe other bug\nMotion not approved.',
+    ],
+    [
+      'm: Sell. Upon voice vote, the motion carried unanimously.',
+      'motion carried unanimous',
+      'Sell. Upon voice vote, the motion carried unanimously.',
+    ],
+    ['m: Sell. Ask for cash, carried', 'motion carried', 'Sell. Ask for cash'],
     ['[x] @mia\n', '', '[x] Mia Holt'],
     ['Action: @mia\n', '', 'Action: Mia Holt'],
     ['a: @mia\n', '', 'a: Mia Holt'],
@@ -179,6 +200,18 @@ test.each([
   'Ravi moved to amend the motion\nCarried',
   'Another motion was raised about the shed.\nVote: 3 for, 1 against',
   'The first motion carried 3-1',
+  'No (unanimous)',
+  'Vote: no, unanimous',
+  'Vote: no. Unanimous.',
+  'The board voted no, unanimously',
+  '5 against (unanimous)',
+  '5 votes no (unanimous)',
+  'All opposed (unanimous)',
+  'Nein, einstimmig',
+  'Ravi thanked the caterers (unanimous)',
+  'Vote on closing the debate:\n5 in favour, 0 opposed',
+  'Ravi asked for a secret ballot, and we voted on that first.\nCarried 3-2',
+  'The sister club voted on this last year.\nTheir result:\n4-1',
 ])('%j gives the motion above no result when typed, pasted or imported', async (below) => {
   for (const { fields, words } of await threeWays(SCENE, `Motion: Paint it\nMotion: Buy a van\n${below}`)) {
     expect(fields.split('; ')[1]).toMatch(/^motion(?: by Ravi Shah)?$/);
@@ -198,6 +231,35 @@ test.each([
 });
 
 test.each([
+  'Unanimous',
+  '5 votes yes (unanimous)',
+  'All in favour, none opposed',
+  'All in favour, no one against',
+  'All in favour, nobody opposed',
+  'No objections, unanimous',
+  'No discussion, unanimous',
+  'We discussed it at length, all in favour',
+  'Carried. Ravi voted no.',
+])('%j carries the motion above', async (line) => {
+  for (const { fields } of await threeWays(SCENE, `Motion: Buy a van\n${line}`))
+    expect(fields).toMatch(/^motion carried/);
+});
+
+test.each(['Ravi to be told of it', 'Mia to be paid', 'Mia to be kept informed'])(
+  'the action item %j has no assignee',
+  async (words) =>
+    expect(await threeWays(SCENE, `Action: ${words}`)).toEqual(Array(3).fill({ fields: 'action', words })),
+);
+
+test('in minutes that are written up later, a deadline counts from the meeting', () => {
+  const peer = writer(SCENE);
+  peer.host = { ...peer.host, now: () => ({ date: '2027-03-10', time: '10:00', heldOn: SCENE.date }) };
+  typeLines(peer, 'a: call by Friday\na: pay by 15 January');
+  pasteLines(peer, 'Action: write by tomorrow\n');
+  expect(written(peer)[0]).toBe('action 2027-01-08; action 2027-01-15; action 2027-01-06');
+});
+
+test.each([
   'do not pay before Friday',
   'don’t announce it until 15 February',
   'never order before 15 February 2027',
@@ -205,6 +267,9 @@ test.each([
   'list invoices due 15 December',
   'list the grants that are due by Friday',
   'announce the new fee. It kicks in 1 July 2027',
+  'write up the talks conducted on the 2027-01-05',
+  'roll it over to meeting 2027-APR-20',
+  'make posters - 1-3pm - 12 March 2027',
   'book the hall for 5 March 2027',
   'announce that the course starts 5 March 2027',
   'keine Zahlung vor dem 15. Februar',

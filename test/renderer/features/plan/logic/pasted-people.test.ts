@@ -64,3 +64,14 @@ describe('pasted people', () => {
     );
   });
 });
+
+test.each([
+  ['Apologies: Ben Osei', 'Ben Osei absent apology'],
+  ['Present: Ann Lee, Ben Osei\nAbsent: Cy Dow', 'Ann Lee attendee; Ben Osei attendee; Cy Dow absent'],
+  ['Ann Lee\nEntschuldigt:\n- Ben Osei\nGäste: Cy Dow', 'Ann Lee; Ben Osei absent apology; Cy Dow guest'],
+])('a label in %j says who attends', (text, expected) => {
+  const people = parsePastedPeople(text).map(({ name, kind, apology }) =>
+    [name, kind, apology === '' && 'apology'].filter(Boolean).join(' '),
+  );
+  expect(people.join('; ')).toBe(expected);
+});
