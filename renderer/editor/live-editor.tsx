@@ -10,6 +10,7 @@ import { whenComposed } from '../ui/hold-typing.ts';
 import { useMayTakeFocus } from '../ui/late-focus.ts';
 import { LazyDialog } from '../ui/lazy-dialog.tsx';
 import { lazyCode } from '../ui/lazy-view.tsx';
+import { ToastContext } from '../ui/overlays/toast.tsx';
 import { useTextImages } from '../ui/text/text-images.tsx';
 import { VotingContext } from '../ui/text/voting.ts';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
@@ -23,6 +24,7 @@ import { useVoteNotice } from './motions/use-vote-notice.ts';
 import type { Obstacle } from './mount.ts';
 import { mountEditor } from './mount.ts';
 import { LineHandle } from './move/line-handle.tsx';
+import { type ReviewNoteEvent, reviewNotes } from './nodes/review-notes.ts';
 import { secretNotes } from './nodes/secret-notes.ts';
 import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
@@ -59,6 +61,10 @@ export function LiveEditor(props: TextEditorProps) {
   const suggests = useEffectEvent(() => props.suggests === true);
   const { floorOf } = use(VotingContext);
   const floor = useEffectEvent(() => floorOf(text));
+  const toasts = use(ToastContext);
+  const tellOfNotes = useEffectEvent((event: ReviewNoteEvent) =>
+    toasts?.show({ text: t(`editor.reviewNotes.${event}`), tone: 'warn', subject: 'meeting' }),
+  );
   const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
@@ -85,7 +91,7 @@ export function LiveEditor(props: TextEditorProps) {
         placeholder,
         carets,
         images,
-      }).concat(TypeAhead, secretNotes(text)),
+      }).concat(TypeAhead, secretNotes(text), reviewNotes(text, tellOfNotes)),
       attributes: { 'aria-label': label, ...FIELD },
       onObstacle: (found) => {
         setEditor(null);

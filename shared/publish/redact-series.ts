@@ -31,7 +31,7 @@ export function redactSeries(
       review && {
         review: hasMinutes(what)
           ? review
-          : { ...review, tasks: review.tasks.map(({ notes: _, ...task }) => task) },
+          : { ...review, tasks: review.tasks.map(({ notes: _, reworded: __, ...task }) => task) },
       }),
     ...(kept.length > 0 && { numbers: kept }),
   };

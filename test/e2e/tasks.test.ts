@@ -115,6 +115,17 @@ test('a note is labelled while its review is confidential, and Backspace does no
   await page.keyboard.press('Home');
   await page.keyboard.press('Backspace');
   expect(await note.textContent()).toBe('The axis was wrong');
+  await page
+    .getByRole('group', { name: /^Action item/ })
+    .getByText('fix the sales chart')
+    .click();
+  await page.keyboard.press('ControlOrMeta+Shift+a');
+  await region('Messages').getByText('has notes from a later meeting').waitFor();
+  expect(await note.textContent()).toBe('The axis was wrong');
+  await page.goto(plan);
+  await openView(page, 'Actions');
+  await page.getByText('so you can’t reword them here').waitFor();
+  expect(await button('Action item: fix the sales chart').count()).toBe(0);
   await toggle();
   await page.locator('[data-progress-note]:not([data-secret])', { hasText: 'The axis was wrong' }).waitFor();
 });

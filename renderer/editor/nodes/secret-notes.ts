@@ -5,18 +5,10 @@ import type { Node } from '@tiptap/pm/model';
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state';
 import { Decoration, DecorationSet } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
-import {
-  isSecretMark,
-  type KeyedText,
-  matchMarks,
-  type NoteMark,
-  readNoteMarks,
-} from '../../../shared/doc/series/note-marks.ts';
+import { isSecretMark, type NoteMark, readNoteMarks } from '../../../shared/doc/series/note-marks.ts';
 import { reviewEntriesOf } from '../../../shared/doc/series/review-entries.ts';
-import { noteKey } from '../../../shared/domain/registers/later-notes.ts';
-import type { ProgressLine } from '../../../shared/domain/registers/register-lines.ts';
-import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { reviewNotesIn } from './review-notes.ts';
 
 const key = new PluginKey<DecorationSet>('secretNotes');
 
@@ -57,24 +49,13 @@ function plugin(meeting: Y.Doc): Plugin<DecorationSet> {
 
 function labels(doc: Node, marks: readonly NoteMark[]): DecorationSet {
   if (!marks.some(isSecretMark)) return DecorationSet.empty;
-  const notes: (KeyedText & { readonly from: number; readonly to: number })[] = [];
-  const dated = ({ attrs }: Node): Pick<ProgressLine, 'date'> => ({ date: attrs.date });
-  doc.descendants((node, from, parent, index) => {
-    if (node.type.name === 'progressNote' && parent) {
-      const key = noteKey(parent.attrs.id, dated(node), parent.children.slice(1, index).map(dated));
-      notes.push({ key, text: plainText(node.toJSON()), from, to: from + node.nodeSize });
-    }
-    return !node.isTextblock;
-  });
-  const found = matchMarks(marks, notes, 'review');
   return DecorationSet.create(
     doc,
-    notes.flatMap(({ key, from, to }) => {
-      const mark = found.get(key);
-      return mark && isSecretMark(mark)
-        ? Decoration.node(from, to, { 'data-secret': t('run.confidential') })
-        : [];
-    }),
+    reviewNotesIn(doc, marks).flatMap(({ mark, from, node }) =>
+      isSecretMark(mark)
+        ? Decoration.node(from, from + node.nodeSize, { 'data-secret': t('run.confidential') })
+        : [],
+    ),
   );
 }
 

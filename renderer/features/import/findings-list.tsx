@@ -36,6 +36,8 @@ export interface FindingsListProps {
   readonly file: OpenedFile;
   readonly findings: readonly Finding[];
   readonly record: MeetingRecord;
+  /** How many action items of its review are stored in other meetings, and so do not come with this file. */
+  readonly reviewed?: number;
   readonly asking: Asking;
   readonly zone?: TimeZone | null | undefined;
   /** Given where the time zone is to be asked for. */
@@ -48,7 +50,7 @@ export interface FindingsListProps {
 }
 
 export function FindingsList(props: FindingsListProps) {
-  const { findings, asking, zone = null, onZone } = props;
+  const { findings, asking, zone = null, onZone, reviewed = 0 } = props;
   const sorted = sortFindings(findings);
   const asksZone = onZone !== undefined;
   const groups = sorted.groups.filter(({ id }) => !(asksZone && id === 'zone'));
@@ -65,7 +67,8 @@ export function FindingsList(props: FindingsListProps) {
       <SkippedFiles files={props.files ?? []} />
       {asksZone && <ZoneQuestion finding={zoneFinding} zone={zone} onZone={onZone} />}
       {count > 0 && <p className={styles.how}>{t('import.fixHint')}</p>}
-      {open === 0 && !asksZone && (
+      {reviewed > 0 && <p className={styles.how}>{t('import.reviewElsewhere', { count: reviewed })}</p>}
+      {open === 0 && !asksZone && reviewed === 0 && (
         <p className={styles.none}>
           <CircleCheck /> {t('import.noIssues')}
         </p>

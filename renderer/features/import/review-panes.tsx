@@ -217,6 +217,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
           {...props}
           file={source}
           record={record}
+          reviewed={opened.isEmbedded || props.others ? 0 : (record.review?.tasks.length ?? 0)}
           // For an archive, the time zone is asked for once, in its list.
           findings={report.findings.filter(({ kind }) => !props.others || kind !== 'time-zone')}
           source={lines && { lines, show, correct, dismiss }}

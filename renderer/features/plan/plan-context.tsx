@@ -2,10 +2,13 @@
 // by id, and acts that can be taken back from a toast. Holds no meeting data of its own.
 
 import { type ReactNode, useMemo, useRef } from 'react';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { readNoteMarks } from '../../../shared/doc/series/note-marks.ts';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
@@ -36,6 +39,12 @@ export interface PlanPeople {
 export const [PlanContext, usePlan] = createRequiredContext<Plan>('PlanContext');
 export const [PeopleContext, usePlanPeople] = createRequiredContext<PlanPeople>('PeopleContext');
 
+/** The notes that later meetings wrote on this one's action items. Their minutes lose them with the action item. */
+function countReviewNotes(doc: Plan['doc']): number {
+  const notes = readNoteMarks(doc).length > 0 ? readRecord(doc).laterNotes : undefined;
+  return notes?.filter(({ review }) => review).length ?? 0;
+}
+
 export function PlanProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
   const readOnly = useLocked();
@@ -51,9 +60,14 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
       read: () => open.meeting.getState(),
       undoable: (said, act) => {
         const before = open.undo.last();
+        const notes = countReviewNotes(open.doc);
         if (!act()) return;
         const step = open.undo.last();
-        showUndo(typeof said === 'string' ? said : said(), { step: step === before ? null : step });
+        const words = typeof said === 'string' ? said : said();
+        const losesNotes = countReviewNotes(open.doc) < notes;
+        showUndo(losesNotes ? t('plan.withReviewNotes', { words }) : words, {
+          step: step === before ? null : step,
+        });
       },
       itemPath: (item) => `/m/${open.id}/run/${item}`,
       drag,

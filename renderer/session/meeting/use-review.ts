@@ -6,7 +6,7 @@ import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { type Review, reviewOf } from '../../../shared/domain/series/review.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
-import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
+import { hasSecretReview, reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { useSeriesOf } from '../series/use-series.ts';
 import { useMeeting, useOpenMeeting } from './meeting-context.tsx';
 
@@ -25,6 +25,7 @@ export function useReview(): OpenReview | null {
   const facts = useMeeting(({ meta, days, run, publications, people }) => ({
     ...{ named: meta.seriesId, isTemplate: meta.template, run, publications, people },
     dates: days.map(({ date }) => date).join(),
+    isSecret: hasSecretReview(days),
   }));
   const found = useSeriesOf(id, facts.named);
   const series = facts.isTemplate ? null : found;

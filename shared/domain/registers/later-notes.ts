@@ -6,8 +6,8 @@ import type { ActionItemNode, ProgressNote, RichBlock } from '../../text/rich-te
 import { DATE, PEOPLE, type RichAttr, STATUS } from '../../text/rich-text-attrs.ts';
 import type { MeetingRecord } from '../meeting.ts';
 import { mapItems } from '../versions/said.ts';
-import type { Details } from './later-note.ts';
-import { progressNotes } from './registers.ts';
+import type { Details, LaterNote } from './later-note.ts';
+import { plainText, progressNotes } from './registers.ts';
 
 type Dated = Pick<ProgressNote['attrs'], 'date'>;
 
@@ -36,7 +36,12 @@ export function detailsIn(value: unknown): Partial<Details> {
   );
 }
 
-/** Minutes also leave out what those notes changed: a list of action items keeps it. */
+/** Whether a note is the automatic one for new words. It records no former value: those words may have been a secret. */
+export function isRewording({ change }: Pick<LaterNote, 'change'>): boolean {
+  return change !== undefined && Object.keys(change.before).length === 0;
+}
+
+/** Minutes also leave out what those notes changed: a list of action items keeps it. They keep the note that says "Reworded". */
 export function withoutLaterNotes(
   { laterNotes, ...record }: MeetingRecord,
   isMinutes: boolean,
@@ -45,7 +50,10 @@ export function withoutLaterNotes(
   const byKey = new Map(laterNotes.map((note) => [note.key, note]));
   const line = (block: RichBlock): RichBlock => {
     if (block.type !== 'actionItem') return block;
-    const later = keyedNotes(block).filter(([key]) => byKey.has(key));
+    const later = keyedNotes(block).filter(([key, note]) => {
+      const mark = byKey.get(key);
+      return mark && !(isMinutes && isRewording(mark) && plainText(note).length === mark.change?.length);
+    });
     const changes = isMinutes ? later.map(([key]) => byKey.get(key)?.change?.before) : [];
     const then: Partial<Details> = Object.assign({}, ...changes.reverse());
     return {

@@ -25,7 +25,7 @@ export interface ExportedReview {
   /** The item that it is printed under. */
   readonly item: ItemId;
   readonly tasks: readonly ExportedTask[];
-  /** Reviewed tasks whose meetings were not on the exporting device. */
+  /** Reviewed tasks that were deleted, or not on the exporting device. */
   readonly missing: number;
 }
 
@@ -48,6 +48,8 @@ export interface ExportedTask extends Reference {
   /** As this meeting left it. */
   readonly status: ActionStatus;
   readonly confidential: boolean;
+  /** When a later review or a list last changed its words. */
+  readonly reworded?: CalendarDate;
   /** The progress notes that were written in this review. */
   readonly notes?: readonly { readonly key: string; readonly text: string }[];
 }

@@ -3,7 +3,7 @@
 import { sameValue } from '../../text/flatten.ts';
 import { isChangeNote } from '../registers/change-notes.ts';
 import type { Details, LaterNote } from '../registers/later-note.ts';
-import { noteKey } from '../registers/later-notes.ts';
+import { isRewording, noteKey } from '../registers/later-notes.ts';
 import type { ActionLine, MeetingRegister, ProgressLine } from '../registers/register-lines.ts';
 import type { Task } from '../registers/tasks.ts';
 import type { ExportedTask } from './from-series.ts';
@@ -64,7 +64,7 @@ export function asReviewedIn(
   own: MeetingRegister,
   task: Task,
   { all }: Series,
-): Partial<Details> & Pick<ExportedTask, 'notes'> {
+): Partial<Details> & Pick<ExportedTask, 'notes' | 'reworded'> {
   if (task.progress.length === 0) return {};
   const placed = placeNotes(
     task,
@@ -77,8 +77,16 @@ export function asReviewedIn(
     name,
     detailIn(own, name, placed, task),
   ]);
-  return { ...Object.fromEntries(details), ...(notes.length > 0 && { notes }) };
+  const reworded = placed.findLast((note) => isRewording(note) && isAfter(note, own))?.date;
+  return {
+    ...Object.fromEntries(details),
+    ...(notes.length > 0 && { notes }),
+    ...(reworded && { reworded }),
+  };
 }
+
+const isAfter = ({ of, date }: PlacedNote, own: MeetingRegister): boolean =>
+  of ? inOrder(of, own) > 0 : Boolean(date && own.lastDay && date > own.lastDay);
 
 const isTyped = ({ text, change }: ProgressLine): boolean => text.length > (change?.length ?? 0);
 

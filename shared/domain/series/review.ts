@@ -13,7 +13,7 @@ export interface ReviewedTask extends Task {
 export interface Review {
   /** The oldest first. */
   readonly tasks: readonly ReviewedTask[];
-  /** Reviewed tasks whose meetings are not on this device: they have not arrived, are not shared, or were deleted. */
+  /** Reviewed tasks that were deleted afterwards, or whose meetings are not in the series on this device. */
   readonly missing: number;
 }
 
@@ -32,6 +32,8 @@ export function reviewOf(own: MeetingRegister, series: Series): Review {
     return [{ ...task, statusThen: isFinal && entry ? entry.status : task.status }];
   });
   const here = new Set<string>(others.map(({ meeting }) => meeting));
-  const missing = Object.entries(review).filter(([id, { meeting }]) => !seen.has(id) && !here.has(meeting));
+  const missing = Object.entries(review).filter(
+    ([id, { meeting }]) => !seen.has(id) && (isFinal || !here.has(meeting)),
+  );
   return { tasks: tasks.sort((a, b) => inOrder(a.origin.of, b.origin.of)), missing: missing.length };
 }

@@ -59,7 +59,10 @@ export function withSeries(
 
 export function exportedTask(task: ReviewedTask, own: MeetingRegister, series: Series): ExportedTask {
   const { id, of, text, statusThen, confidential = false } = task;
-  const { status, due, assignees, helpers, notes } = { ...task, ...asReviewedIn(own, task, series) };
+  const { status, due, assignees, helpers, notes, reworded } = {
+    ...task,
+    ...asReviewedIn(own, task, series),
+  };
   const named = (ids: readonly PersonId[]): readonly NamedPerson[] =>
     ids.flatMap((id) =>
       of.people.flatMap((each) => (each.id === id ? { id, name: each.currentName ?? each.name } : [])),
@@ -68,6 +71,7 @@ export function exportedTask(task: ReviewedTask, own: MeetingRegister, series: S
     ...{ id, meeting: of.meeting, ...originOf(task), text },
     ...{ assignees: named(assignees), helpers: named(helpers) },
     ...{ due, status: own.isFinal ? statusThen : status, confidential },
+    ...(reworded && { reworded }),
     ...(notes && { notes }),
   };
 }

@@ -82,6 +82,13 @@ export const TRANSLATIONS = {
     'actions confidentielles ({0})',
     'tareas confidenciales ({0})',
   ],
+  unlistedTasks: [
+    'Reviewed action items that are not listed: {0}',
+    'Besprochene Aufgaben, die hier fehlen: {0}',
+    'Actions revues qui manquent ici : {0}',
+    'Tareas revisadas que faltan aquí: {0}',
+  ],
+  rewordedOn: ['Reworded on {0}', 'Umformuliert am {0}', 'Reformulée le {0}', 'Reformulada el {0}'],
   missingTasks: [
     'Reviewed action items that are not listed, because their meetings were not available: {0}',
     'Besprochene Aufgaben, die fehlen, weil ihre Meetings nicht verfügbar waren: {0}',

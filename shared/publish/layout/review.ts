@@ -1,11 +1,12 @@
 // The tasks of earlier meetings, under the review item.
 
+import { formatDate } from '../../domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
 import { formatReference } from '../../domain/registers/references.ts';
 import { isClosed } from '../../domain/registers/tasks.ts';
 import type { ExportedTask, NamedPerson } from '../../domain/series/from-series.ts';
 import type { ActionItemNode } from '../../text/rich-text.ts';
-import { isExtract } from '../publish-options.ts';
+import { isExtract, predates } from '../publish-options.ts';
 import { bold, joined, paragraph, spans } from './blocks.ts';
 import type { Context } from './context.ts';
 import { describeLine } from './lines.ts';
@@ -16,6 +17,12 @@ export const namesIn = (people: readonly NamedPerson[]): string => people.map(({
 
 export function referenceIn(task: ExportedTask, { locale, today }: Context): string {
   return formatReference(task, locale, today);
+}
+
+/** What was noted in this review, and whether the words are no longer those that it reviewed. */
+export function notesOf({ notes = [], reworded }: ExportedTask, { t, locale }: Context): readonly string[] {
+  const later = reworded ? [t('rewordedOn', formatDate(reworded, 'long', locale))] : [];
+  return [...notes.map(({ text }) => text), ...later];
 }
 
 /** Who has the task, as people of this meeting. Somebody whose id it does not know is found by name. */
@@ -32,8 +39,9 @@ const inItsTerms = (words: string, { options }: Context): string =>
   options.legacyWords ? words.replace('action items', 'tasks') : words;
 
 export function missingWords(context: Context): string {
-  const { record, t } = context;
-  return record.review?.missing ? inItsTerms(t('missingTasks', record.review.missing), context) : '';
+  const { record, options, t } = context;
+  const label = predates(3, options) ? 'missingTasks' : 'unlistedTasks';
+  return record.review?.missing ? inItsTerms(t(label, record.review.missing), context) : '';
 }
 
 /** For the formats that do not end with all that was left out. */
@@ -77,7 +85,7 @@ export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines)
       register: isClosed(task) && !isExtract(options.what) ? null : line.register,
     });
     const blocks = paragraph(joined(' ', [line.lead, bold(number), line.content]));
-    const items = (task.notes ?? []).map((note) => paragraph(note.text));
+    const items = notesOf(task, context).map((note) => paragraph(note));
     const notes: readonly Block[] = items.length > 0 ? [{ type: 'list', start: null, items }] : [];
     return { type: 'box', style: line.style, anchor, blocks: [...blocks, ...notes] };
   });

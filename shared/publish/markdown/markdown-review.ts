@@ -2,7 +2,7 @@
 
 import { words } from '../layout/blocks.ts';
 import type { Context } from '../layout/context.ts';
-import { namesIn, referenceIn, unlistedWords } from '../layout/review.ts';
+import { namesIn, notesOf, referenceIn, unlistedWords } from '../layout/review.ts';
 import { joinParts } from './markdown-days.ts';
 import { escapeLineStart, fieldText, linkedText } from './markdown-text.ts';
 
@@ -16,8 +16,8 @@ export function renderReview(context: Context): string {
       task.confidential ? 'confidential' : '',
     );
     const head = words(' ', referenceIn(task, context), namesIn(task.assignees));
-    const notes = (task.notes ?? []).map(
-      ({ text }) => `\n  - ${escapeLineStart(linkedText(text, context.tracker))}`,
+    const notes = notesOf(task, context).map(
+      (text) => `\n  - ${escapeLineStart(linkedText(text, context.tracker))}`,
     );
     return `- [${task.status === 'done' ? 'x' : ' '}] ${escapeLineStart(fieldText(head))} — ${linkedText(task.text, context.tracker)} (${fieldText(facts)})${notes.join('')}`;
   });

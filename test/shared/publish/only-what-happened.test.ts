@@ -253,11 +253,10 @@ test('a version of format 2 keeps the statements that it was published with, and
 });
 
 test('an item that is added during the meeting was not planned, and moves no planned time', () => {
-  const begin = instant('2026-03-10T17:30Z');
-  const added = timedId('added', begin + 120_000);
+  const added = timedId('added', instant('2026-03-10T17:32Z'));
   const items = [
     item('News', { start: at(17, 30), duration: '10' }),
-    { ...item('Added'), id: added },
+    item(added, { title: 'Added' }),
     item('Budget', { duration: '10' }),
   ];
   const minutesOf = (date: string): string => {
@@ -268,7 +267,9 @@ test('an item that is added during the meeting was not planned, and moves no pla
       { type: 'next', from: added, to: 'Budget' },
       { type: 'end' },
     ].map((press, index) => ({ id: `p${index}`, at: from + index * 300_000, by: '', ...press }));
-    const record = withMeta(emptyRecord({ days: [day('d', date, items)], run }), { timeZone: 'UTC' });
+    const record = withMeta(emptyRecord({ days: [day('d', date, items)], run: run as never }), {
+      timeZone: 'UTC' as never,
+    });
     return wordsOf(buildPrintable(record, { ...MINUTES, timesTable: false }).blocks);
   };
   expect(minutesOf('2026-03-10')).toContain(

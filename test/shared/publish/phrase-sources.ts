@@ -11,7 +11,8 @@ export const SOURCES = {
     approval approvedOn signature vote.labelled`),
   /** These describe the export, or say that something was not entered. */
   copy: list(`draft fileDraft untitledMeeting untitledItem untitledProposal somebody noZone openEnd none leftOut someDays
-    omitPreparation omitDialIn omitAbsenceReasons omitInvites omitTasks omitAttachments omitProposals omitComments missingTasks`),
+    omitPreparation omitDialIn omitAbsenceReasons omitInvites omitTasks omitAttachments omitProposals omitComments missingTasks
+    unlistedTasks rewordedOn`),
   version:
     list(`version amended workingCopy uncheckedVersion fileUnchecked fileWorkingCopy fileAmended versionMarked
     versionWithheld versionErased basedOn`),

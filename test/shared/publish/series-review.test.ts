@@ -148,7 +148,15 @@ test('the summary lists what was still open then, and a copy says what it lacks'
   expect(summarize(redact(record(), nextYear)).text).toBe(text);
   expect(summarize(redact(record(), { ...nextYear, what: 'actions' })).text).toContain('2 Feb 2026 A2');
   series.meetings.delete(FIRST);
-  expect(summarize(redact(record(), minutes)).text).toContain('were not available: 3');
+  expect(summarize(redact(record(), minutes)).text).toContain('are not listed: 3');
+});
+
+test('minutes count a reviewed action item that was deleted afterwards', () => {
+  const { first, second, tasks, publish, record } = twoWeeks();
+  recordReview(second, tasks());
+  publish();
+  markRemoved(present(entityOf(first, 'items', 'money')));
+  expect(summarize(redact(record(), minutes)).text).toContain('Reviewed action items that are not listed: 2');
 });
 
 test('a late mark holds for a viewer, and changes neither the seal nor a number', async () => {
@@ -390,6 +398,18 @@ describe('a progress note in the review', () => {
         change(null, '2026-02-20', { due: '2026-12-01', assignees: [] });
         expect([await printed(), await printed(id)]).toEqual([first, reviewed]);
       }
+    });
+
+    test('or the words: earlier minutes say that they were reworded, and when', async () => {
+      const { series, id, second, change, printed } = changed();
+      const [last, third] = series.open('2026-02-16');
+      change(second, '2026-02-09', { due: '2026-04-01' });
+      change(third, '2026-02-16', { text: 'Withhold the rent' });
+      expect(await printed()).toMatch(/Withhold the rent.*\n.*16.Feb.*Reworded/);
+      expect(await printed(id)).toMatch(/Withhold the rent.*\n.*Reworded on 16 February 2026/);
+      const viaJson = reopen('a.json', strToU8(writeMeetingJson(series.exported(id)))).record;
+      expect(await exportedText('md', viaJson)).toContain('Reworded on 16 February 2026');
+      expect(await printed(last)).not.toContain('Reworded');
     });
 
     test('amends no published version, but a correction of the line does', async () => {

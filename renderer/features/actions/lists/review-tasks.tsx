@@ -89,6 +89,9 @@ export function ReviewList(props: {
         edit={edit}
         readOnly={readOnly}
       />
+      {own.hasSecretReview && !readOnly && tasks.some(({ confidential }) => !confidential) && (
+        <p className={styles.hint}>{t('actions.review.publicTasks')}</p>
+      )}
       {isCounted && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}
       {lacksSome && !isCounted && !isFinal && <p className={styles.hint}>{t('actions.review.partial')}</p>}
     </TaskSection>

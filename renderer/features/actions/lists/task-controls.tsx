@@ -41,7 +41,9 @@ export function TaskTick({ entry }: Props): ReactNode {
 }
 
 export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactNode {
-  const { edit, readOnly } = useRegister(entry);
+  const { edit, readOnly, reviewing } = useRegister(entry);
+  // The words would be stored in a public item of another meeting.
+  const isRefused = reviewing?.hasSecretReview === true && !entry.confidential;
   const isAmending = useIsAmending(entry.of.meeting);
   return (
     <InlineText
@@ -51,7 +53,7 @@ export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactN
       placeholder={t('actions.untitled')}
       multiline
       autosave={false}
-      readOnly={readOnly || (Boolean(entry.of.approvals?.length) && !isAmending)}
+      readOnly={readOnly || isRefused || (Boolean(entry.of.approvals?.length) && !isAmending)}
       onCommit={(typed) => {
         const text = typed.replace(/\s+/gu, ' ').trim();
         if (text !== '' && text !== entry.text)

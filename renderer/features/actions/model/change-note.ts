@@ -31,10 +31,10 @@ export function withChangeNote(
   return { ...change, note: { date: today, by: id, text, ...marks } };
 }
 
-/** A list changes the date or people of a past meeting's action item. Without a note, that would rewrite its minutes. */
+/** A list changes the words, date or people of a past meeting's action item. Without a note, that would rewrite its minutes. */
 export function isFollowUp({ entry, patch = {}, note }: ActionChange, today: CalendarDate): boolean {
   const isPast = isTaskList(entry.of) ? entry.of.seriesId !== undefined : entry.day < today;
-  return isPast && !note && ['due', 'assignees', 'helpers'].some((name) => name in patch);
+  return isPast && !note && ['text', 'due', 'assignees', 'helpers'].some((name) => name in patch);
 }
 
 /** A meeting that is over keeps the status that it recorded, unless that is what was changed. */

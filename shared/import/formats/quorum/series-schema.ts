@@ -16,6 +16,7 @@ const task = v.object({
     due: v.nullable(date),
     status: v.picklist(STATUSES),
     confidential: v.boolean(),
+    reworded: v.exactOptional(date),
     notes: v.exactOptional(many(v.object({ key: noteKey, text }))),
   },
 });

@@ -3,6 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { typeText } from '../../../../renderer/editor/input/type-text.ts';
+import { date } from '../../../shared/doc/peers.ts';
 import type { Peer } from '../merge/peer.ts';
 import { fieldsIn, pasteLines, threeWays, typeLines, writer } from './three-ways.ts';
 
@@ -253,7 +254,10 @@ test.each(['Ravi to be told of it', 'Mia to be paid', 'Mia to be kept informed']
 
 test('in minutes that are written up later, a deadline counts from the meeting', () => {
   const peer = writer(SCENE);
-  peer.host = { ...peer.host, now: () => ({ date: '2027-03-10', time: '10:00', heldOn: SCENE.date }) };
+  peer.host = {
+    ...peer.host,
+    now: () => ({ date: date('2027-03-10'), time: '10:00', heldOn: date(SCENE.date) }),
+  };
   typeLines(peer, 'a: call by Friday\na: pay by 15 January');
   pasteLines(peer, 'Action: write by tomorrow\n');
   expect(written(peer)[0]).toBe('action 2027-01-08; action 2027-01-15; action 2027-01-06');

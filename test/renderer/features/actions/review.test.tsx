@@ -128,7 +128,7 @@ test('a meeting that is over shows the status then, a late confidential mark, an
   expect(named('Confidential')).not.toBeNull();
   await desk.library.remove(FIRST);
   await shown().toBe(
-    'Open action items1 action item is in a meeting that hasn’t arrived or isn’t shared with you.',
+    'Open action items1 action item can’t be shown: it was deleted, or its meeting hasn’t arrived or isn’t shared with you.',
   );
 });
 

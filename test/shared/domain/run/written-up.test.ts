@@ -20,7 +20,7 @@ test.each([
   ['running past midnight', A, instant('2026-03-13T00:10Z'), held.slice(0, 1), {}, undefined],
   ['in a template', A, LATER, [], { template: true }, undefined],
 ])('an item %s', (_, id, now, run, meta, date) => {
-  expect(heldEarlierOn(withMeta(emptyRecord({ days, run }), { timeZone: 'UTC', ...meta }), id, now)).toBe(
-    date,
-  );
+  expect(
+    heldEarlierOn(withMeta(emptyRecord({ days, run }), { timeZone: 'UTC', ...meta } as never), id, now),
+  ).toBe(date);
 });
