@@ -68,7 +68,8 @@ export function findDeadline(line: string, context: DateContext): Deadline | nul
     if (!date) continue;
     const words = fold(phrase);
     const isMonth =
-      indexIn('month', /^\D* (\p{L}+)$/u.exec(words)?.[1] ?? '', LANGUAGES, true) > 0 && date.endsWith('-01');
+      indexIn('month', /^\D* (\p{L}+)(?: \d{4})?$/u.exec(words)?.[1] ?? '', LANGUAGES, true) > 0 &&
+      date.endsWith('-01');
     return { date, to: index, saysMore: isMonth || TIME.test(words) || words.startsWith('until ') };
   }
   return null;

@@ -100,6 +100,8 @@ function dueAt(line: string, from: number, date: WrittenDate, meeting: CalendarD
   const value = nextDate(date, meeting && addDays(meeting, -OVERDUE));
   if (value === null) return null;
   const [open, close] = [/[([]\s*$/.exec(before.slice(0, word?.index)), /^\s*[)\]]/.exec(after)];
+  // In brackets, such a date says when something was raised, or cites a source.
+  if (!word && /\([^()]*$/.test(before) && (!open || value === meeting)) return null;
   const start = (close && open ? open : (word ?? date)).index;
   const end = date.index + date.length + (close && open ? close[0].length : 0);
   const left = line.slice(from, start);

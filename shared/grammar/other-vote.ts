@@ -5,7 +5,7 @@ import { kindsOf } from './vote-clause.ts';
 import { anyOf, words } from './words.ts';
 
 const ASIDE = words(`${anyOf('poll')}|${anyOf('another')} ${anyOf('motion')}`);
-const PROCEDURAL = words(`${anyOf('shelving')}|move[ds] to amend`);
+const PROCEDURAL = words(`${anyOf('shelving')}|move[ds] to amend|(?:offered|moved|proposed) an amendment`);
 const VOTE_ON = words(`^${anyOf('voteOn')} ([^:.]{1,200})(?=:|$)`);
 const MOTION = words(anyOf('motion', 'amendment', 'resolution'));
 const ELSEWHERE = words(

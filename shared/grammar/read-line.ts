@@ -24,6 +24,8 @@ export type LineReading = {
 const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
 /** A ticked agenda point: "The minutes were approved". */
 const TELLS_OUTCOME = new RegExp(`\\b${anyOf('was')} (?:\\S+ )?${anyOf('carried', 'lost')}\\.?$`, 'iu');
+/** A ticked option or requirement: "Talks will be an hour long". */
+const STATES_RULE = /^(?:\S+ ){1,3}(?:will be|must|should) /;
 const HANDLE = /^@[\w.-]+$/;
 const PLACEHOLDER = only(
   `[([]?${anyOf('unsettled')}[)\\]]?(?:(?:[.,;]| [–—(-]| (?:at|until|next|to (?:the )?next|bis|auf|jusqu|hasta)\\b).*)?|\\d{1,3}(?: \\(.*\\))?|[?….]+`,
@@ -62,7 +64,14 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
       };
     // Without an owner or a task, "AI:" may be the subject or a speaker.
     const isSubject = /^AI ?:/.test(line) && action.assignees.length === 0 && !HAS_TASK.test(words);
-    const isSure = !isSubject && !(isBox(marker) && (mayBeName(words) || TELLS_OUTCOME.test(words)));
+    const isSure =
+      !isSubject &&
+      !(
+        isBox(marker) &&
+        (mayBeName(words) ||
+          TELLS_OUTCOME.test(words) ||
+          (marker.done && action.assignees.length === 0 && STATES_RULE.test(words)))
+      );
     return { kind: 'actionItem', isSure, from, isTicked: marker.done, action };
   }
   // "D:" may be the fourth of some options.
@@ -137,7 +146,10 @@ export function namesOnly(
   marker: Marker,
   { isKnown }: Pick<ActionContext, 'isKnown'>,
 ): boolean {
-  const names = line.slice(marker.length).split(/ ?[,/&] ?| and /, 9);
+  const names = line
+    .slice(marker.length)
+    .replace(/(?<=\p{Ll})\.$/u, '')
+    .split(/ ?[,/&] ?| and /, 9);
   return (
     marker.kind === 'action' &&
     names.every((name) => (isBox(marker) ? HANDLE : CODE).test(name) || isKnown(name))

@@ -133,7 +133,8 @@ function isBesideWording(clause: string, kinds: readonly Kind[], index: number):
 /** Nothing but a count, an outcome, or both. */
 export function readAlone(text: string): Vote | null {
   const bare = trimmed(text);
-  if (bare.endsWith('?')) return null;
+  // A result would lose the "all" of "all agreed".
+  if (/\?$|\ball agreed/i.test(bare)) return null;
   const kinds = text.length > LONGEST || TIME.test(bare) ? [] : kindsOf(bare);
   if (kinds.some((kind) => MORE.includes(kind)) || kinds.filter(isStated).length > 1) return null;
   const outcome = kinds.length > 0 ? (readClauses(bare, false)?.outcome ?? null) : 'unclear';

@@ -29,11 +29,13 @@ export function readVoteLine(
     return { said, vote };
   });
   if (place !== 'own' && parts.some(({ said }) => said?.hasWording)) return null;
+  if (place === 'far' && parts.every(({ said }) => !said) && mayHaveOwnSubject(text)) return null;
+  const [mover, rival] = new Set(parts.flatMap(({ said }) => said?.mover ?? []));
   const votes = parts.flatMap(({ vote }) => vote ?? []);
   return {
     result: resultOf(place === 'own' && whole && votes.length < 2 ? [whole] : votes),
     at: leavesFragment(text.slice(0, whole?.at)) ? undefined : whole?.at,
-    mover: parts.find(({ said }) => said?.mover)?.said?.mover,
+    mover: rival ? undefined : mover,
     seconder: parts.find(({ said }) => said?.seconder)?.said?.seconder,
   };
 }
@@ -43,4 +45,13 @@ function leavesFragment(wording: string): boolean {
   const last = sentenceStarts(wording).at(-1);
   if (!last || /[.!?]$/.test(wording)) return false;
   return kindsOf(wording.slice(last)).some((kind) => kind === 'vote' || kind === 'motion');
+}
+
+/** "A bench by the pond: approved" may be the result of something else than the motion further up. */
+function mayHaveOwnSubject(text: string): boolean {
+  const kinds = sentenceStarts(text).flatMap((from, i, all) => kindsOf(text.slice(from, all[i + 1])));
+  const others = kinds.filter((kind) => kind === 'other');
+  return (
+    others.length > 2 && !kinds.some((kind) => ['motion', 'amendment', 'resolution', 'vote'].includes(kind))
+  );
 }

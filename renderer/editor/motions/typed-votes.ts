@@ -106,6 +106,8 @@ function mayHoldMotion(line: string, { isKnown }: Writing): boolean {
     readMotionText(line.slice(from), line, () => true)?.mover !== undefined;
   const label = MOTION_LABEL.exec(line)?.[0];
   if (label && isKnown(line.slice(label.length))) return true;
+  if (/\bproposed (?:that|to|by)\b/.test(line) && readMotionText(line, line, isKnown)?.hasWording !== false)
+    return true;
   return /^M ?: /.test(line) || sentenceStarts(line).some(isMoved);
 }
 

@@ -50,6 +50,8 @@ describe.each([
     '[x] @naziz\n[ ] @oli-b2',
     'a: keep it as it is\nb: move it\nc: close it\nd: sell it',
     '[x] Das Protokoll wird angenommen.',
+    'Action: Mia.',
+    '[x] Talks will be an hour long',
     'Motion: Mia\nSecond: Ravi\nApproved',
     'Motion: no motion needed, it was only a question',
     'Action: Left for the next meeting, for lack of time.',
@@ -124,6 +126,18 @@ describe.each([
       'Sell. Upon voice vote, the motion carried unanimously.',
     ],
     ['m: Sell. Ask for cash, carried', 'motion carried', 'Sell. Ask for cash'],
+    ['a: report by December 2027', 'action 2027-12-01', 'report by December 2027'],
+    ['m: Sell, all agreed.', 'motion carried', 'Sell, all agreed.'],
+    [
+      'm: Sell\nMia suggested that we wait.\n3-1',
+      'motion carried 3-1-0',
+      'Sell\nMia suggested that we wait.',
+    ],
+    [
+      'm: Ravi proposed a loan. Then a motion was made by Mark, seconded by Mia, to give it.',
+      'motion Mia Holt',
+      'Ravi proposed a loan. Then a motion was made by Mark, seconded by Mia, to give it.',
+    ],
     ['[x] @mia\n', '', '[x] Mia Holt'],
     ['Action: @mia\n', '', 'Action: Mia Holt'],
     ['a: @mia\n', '', 'a: Mia Holt'],
@@ -151,6 +165,21 @@ describe.each([
   ])('%j is %j', async (text, fields, words) => {
     expect(written(await write(text))).toEqual([fields, words]);
   });
+
+  test.each([
+    'Cllr Aziz proposed that we write to the police. Carried',
+    'Cllr Aziz proposed that we write to the police.\nCarried',
+    'Why?\nA request for a bench by the pond - unanimously approved.',
+    'Why?\nWe talked of a newsletter. Unanimously agreed',
+    'Noor offered an amendment to rent it out instead.\nMotion carried.',
+  ])('%j gives the motion above no result', async (below) => {
+    expect(written(await write(`m: Sell\n${below}`))).toEqual(['motion', `Sell\n${below}`]);
+  });
+
+  test.each(['Carried unanimously', 'After that, the motion was carried.', 'We voted: 3 for, 1 against'])(
+    '%j gives it one after a discussion',
+    async (below) => expect(written(await write(`m: Sell\nWhy?\n${below}`))[0]).toMatch(/^motion carried/),
+  );
 
   test.each([
     ['M: Buy a van, carried', 'motion carried', 'Buy a van'],
@@ -274,6 +303,8 @@ test.each([
   'write up the talks conducted on the 2027-01-05',
   'roll it over to meeting 2027-APR-20',
   'make posters - 1-3pm - 12 March 2027',
+  'nudge Pete (2027-01-05)',
+  'look into it (Slack, Jan. 12, 2027).',
   'book the hall for 5 March 2027',
   'announce that the course starts 5 March 2027',
   'keine Zahlung vor dem 15. Februar',
