@@ -8,8 +8,9 @@ const ASIDE = words(`${anyOf('poll')}|${anyOf('another')} ${anyOf('motion')}`);
 const PROCEDURAL = words(`${anyOf('shelving')}|move[ds] to amend|(?:offered|moved|proposed) an amendment`);
 const VOTE_ON = words(`^${anyOf('voteOn')} ([^:.]{1,200})(?=:|$)`);
 const MOTION = words(anyOf('motion', 'amendment', 'resolution'));
+/** Another vote, or candidates or options to vote on. */
 const ELSEWHERE = words(
-  `${anyOf('vote')} (?:\\S+ ){0,3}(?:first|${anyOf('earlier')})|their ${anyOf('vote', 'result')}`,
+  `${anyOf('vote')} (?:\\S+ ){0,3}(?:first|${anyOf('earlier')})|their ${anyOf('vote', 'result')}|(?:wanted|asked) to (?:table|postpone|defer|refer)|^(?:nominated|nominations|candidates|b(?=: \\p{L}+(?: \\p{L}+){0,3}$))(?=: )`,
 );
 const TOLD_OUTCOME = words(`^motion .* was (?:not )?${anyOf('carried', 'lost')}(?=\\.?$)`);
 const SAME_SUBJECT = words(anyOf('motion', 'amendment', 'resolution', 'debate'));

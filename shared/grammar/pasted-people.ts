@@ -3,10 +3,10 @@
 
 import type { Person } from '../domain/meeting.ts';
 import { shortNameAmong } from './names.ts';
-import { only } from './words.ts';
+import { anyOf, only } from './words.ts';
 
 export type PastedPerson = Pick<Person, 'name' | 'shortName' | 'email' | 'organisation' | 'role'> &
-  Partial<Attending>;
+  Partial<Attending & Pick<Person, 'remark'>>;
 type Attending = Pick<Person, 'kind' | 'apology'>;
 
 const EMAIL = /<?([^\s<>,;()]+@[^\s<>,;()]+\.[^\s<>,;()]+)>?/;
@@ -19,10 +19,15 @@ const LABELS: readonly (readonly [string, Attending])[] = [
     'present|attendees|participants|anwesend|teilnehmer|présente?s|presentes|asistentes',
     { kind: 'attendee', apology: null },
   ],
-  ['apologies|regrets|excused|entschuldigt|excusée?s|excusad[oa]s', { kind: 'absent', apology: '' }],
-  ['absent|abwesend|absente?s|ausentes', { kind: 'absent', apology: null }],
+  [
+    '(?:absent with )?apologies(?: for absence)?|regrets|excused|entschuldigt|excusée?s|excusad[oa]s',
+    { kind: 'absent', apology: '' },
+  ],
+  ['absent|abwesend|(?:nicht |un)entschuldigt|absente?s|ausentes', { kind: 'absent', apology: null }],
   ['guests?|gäste|invitée?s|invitad[oa]s', { kind: 'guest', apology: null }],
 ];
+const NOBODY = only(`${anyOf('nothing')}(?: received)?\\.?`);
+const BETWEEN_NAMES = new RegExp(`(?:,| ${anyOf('and')} | & )(?![^(]*\\))`);
 const LABEL = new RegExp(`^ *(${LABELS.map(([words]) => words).join('|')}) ?:`, 'imu');
 
 /** A label such as "Apologies:" holds for the names up to the next one. */
@@ -31,10 +36,20 @@ export function parsePastedPeople(text: string): readonly PastedPerson[] {
   const people = parts.flatMap((label, i) => {
     if (i % 2 === 1) return [];
     const attending = LABELS.find(([words]) => only(words).test(label))?.[1];
-    return readList(parts[i + 1] ?? '', label !== '').map((person) => ({ ...person, ...attending }));
+    return readList(parts[i + 1] ?? '', label !== '').flatMap((person) =>
+      attending && NOBODY.test(person.name) ? [] : attendingAs(person, attending),
+    );
   });
   const seen = new Set<string>();
   return people.filter(({ name }) => !seen.has(name.toLowerCase()) && seen.add(name.toLowerCase()));
+}
+
+/** What stands beside somebody who is away is the reason. As an organisation it would be printed in every later meeting. */
+function attendingAs(person: PastedPerson, attending: Attending | undefined): PastedPerson {
+  if (attending?.kind !== 'absent') return { ...person, ...attending };
+  const reason = [person.organisation, person.role].filter(Boolean).join(', ');
+  const said = attending.apology === null ? reason && { remark: reason } : { apology: reason };
+  return { ...person, ...attending, organisation: '', role: '', ...said };
 }
 
 function readList(text: string, isLabelled: boolean): readonly PastedPerson[] {
@@ -51,11 +66,11 @@ function readList(text: string, isLabelled: boolean): readonly PastedPerson[] {
   });
 }
 
-/** A single line with semicolons, or with more than one comma, is a list of people. Behind a label, one comma is enough. */
+/** A single line with semicolons, or with more than one comma, is a list of people. Behind a label, one comma or "and" is enough. */
 function splitList(line: string, isLabelled: boolean): readonly string[] {
   if (line.includes('\t')) return [line];
   if (line.includes(';')) return line.split(';').filter((part) => part.trim() !== '');
-  const parts = line.split(',');
+  const parts = line.split(isLabelled ? BETWEEN_NAMES : ',');
   return parts.length > (isLabelled ? 1 : 2) ? parts.filter((part) => part.trim() !== '') : [line];
 }
 

@@ -33,6 +33,7 @@ const CLAUSE_END =
 const [FORMAL, EXCEPTION] = [words(anyOf('formal')), words(anyOf('exception'))];
 const [CASTING_VOTE, SUPERMAJORITY] = [words(anyOf('castingVote')), words(anyOf('supermajority'))];
 const UNANIMOUS = words(`(?<!${anyOf('not', 'hardly')} )${anyOf('unanimous', 'allOf')}`);
+const OF_THE_PAST = new RegExp(`^(?:${anyOf('earlier')}|in (?:19|20)\\d\\d)\\b`, 'iu');
 const MAJORITY = words(anyOf('majorityFor'));
 const FIGURE = '(?:0|[1-9]\\d{0,2})';
 /** None looks like a part of a date. */
@@ -67,6 +68,7 @@ const trimmed = (text: string): string =>
 /** `present` is the number of voters, where it is known. */
 export function readVote(sentence: string, place: Place, present: number | null = null): Vote | null {
   if (/\?\s*$/.test(sentence)) return null;
+  if (place !== 'own' && OF_THE_PAST.test(sentence)) return null;
   if (place === 'own')
     return readEnding(sentence, present) ?? readClauses(sentence.replace(MOTION_LABEL, ''), true);
   const vote = readAlone(sentence) ?? readClauses(sentence, false);

@@ -46,14 +46,20 @@ export function withoutStartNow(day: Day, { meta, run }: MeetingRecord): Day {
   return { ...day, blocks };
 }
 
-/** The day as it was planned: without the items that were added, with no time of their own, after it had begun. */
+/** The day as it was planned: without the items that were added after it had begun. */
 export function withoutAddedItems(day: Day, { stays }: RunState): Day {
   const own = new Set(agendaItems([day]).map(({ id }) => id));
   const begun = stays.find(({ item }) => own.has(item))?.start ?? Infinity;
-  const isAdded = ({ id, start }: AgendaItem): boolean => start === null && timeOfId(id) > begun - MINUTE;
+  const isAdded = ({ id }: AgendaItem): boolean => timeOfId(id) > begun - MINUTE;
+  const all = day.blocks.flatMap(({ items }) => items);
+  const first = all.find((item) => !isAdded(item));
+  // An item that is moved to the top takes the day's start with it.
+  const start = first?.start ?? all[0]?.start ?? null;
   const blocks = day.blocks.map((block) => ({
     ...block,
-    items: block.items.filter((item) => !isAdded(item)),
+    items: block.items
+      .filter((item) => !isAdded(item))
+      .map((item) => (item === first ? { ...item, start } : item)),
   }));
   return { ...day, blocks };
 }

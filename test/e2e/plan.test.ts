@@ -666,6 +666,10 @@ describe('an agenda', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('option').first().waitFor({ state: 'detached' });
     await expect.poll(() => kind.evaluate((button) => button === document.activeElement)).toBe(true);
+    expect(await kind.textContent()).toBe('Absent');
+    await page.getByRole('textbox', { name: 'Add people' }).fill('Apologies: Mara Okafor');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => kind.textContent()).toBe('Apologies');
   });
 
   test('a proposal is made, added to the day, linked both ways, and another is declined', async () => {

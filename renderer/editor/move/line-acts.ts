@@ -1,11 +1,13 @@
 // Doubles and deletes the lines of the selection, with all that is nested below them.
 
 import type { Editor } from '@tiptap/core';
+import type { Fragment } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { withDisputeLabels } from '../copy/disputes.ts';
+import { reviewNoteSigns, withoutNotes } from '../copy/review-notes.ts';
 import { fresh } from '../paste/fresh.ts';
 import { asOneStep } from '../undo.ts';
 import { linesAt } from './chosen-lines.ts';
@@ -18,10 +20,12 @@ export function duplicateLines({ state, view }: Editor, newId: NewId): void {
   const { from, to } = lines;
   const { tr } = state;
   const { content } = state.doc.slice(from, to);
-  tr.insert(to, fresh(withDisputeLabels(content, state.schema), newId));
+  const copyOf = (part: Fragment): Fragment =>
+    withDisputeLabels(withoutNotes(part, reviewNoteSigns(state)), state.schema);
+  tr.insert(to, fresh(copyOf(content), newId));
   const inCopy = (pos: number): number => {
     const before = content.cut(0, pos - from);
-    return pos + to - from + withDisputeLabels(before, state.schema).size - before.size;
+    return pos + to - from + copyOf(before).size - before.size;
   };
   asOneStep(state, () =>
     view.dispatch(

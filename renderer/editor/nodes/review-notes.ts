@@ -1,5 +1,5 @@
 // Progress notes that were written in a later meeting's review belong to that meeting's minutes, and may be confidential.
-// An edit that would make their words text of this meeting is refused.
+// An edit that would make their words text of this meeting, or join its text to them, is refused.
 
 import { Extension } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
@@ -64,21 +64,27 @@ function outsideNotes(doc: Node): { readonly words: string; readonly notes: numb
   return { words, notes };
 }
 
+const lengthOf = (notes: readonly KeyedText[]): number =>
+  notes.reduce((sum, { text }) => sum + text.length, 0);
+
 export function guardReviewNotes(meeting: Y.Doc, tell: (event: ReviewNoteEvent) => void): Plugin {
   return new Plugin({
     filterTransaction: (tr) => {
       if (!tr.docChanged || isFromDocument(tr) || reviewEntriesOf(meeting).size === 0) return true;
       const [before, after] = [outsideNotes(tr.before), outsideNotes(tr.doc)];
-      if (after.notes >= before.notes) return true;
+      const linesLost = before.words.split('\n').length - after.words.split('\n').length;
+      if (after.notes >= before.notes && linesLost <= 0) return true;
       const marks = readNoteMarks(meeting);
       const [had, has] = [reviewNotesIn(tr.before, marks), reviewNotesIn(tr.doc, marks)];
       const isTurnedToText = had.some(({ node }) => {
         const end = node.textContent.slice(-END_LENGTH);
         return end !== '' && after.words.split(end).length > before.words.split(end).length;
       });
-      if (isTurnedToText) tell('refused');
+      // The line below is joined to the note.
+      const isJoined = linesLost > 0 && lengthOf(has) > lengthOf(had);
+      if (isTurnedToText || isJoined) tell('refused');
       else if (has.length < had.filter(({ text }) => text !== '').length) tell('deleted');
-      return !isTurnedToText;
+      return !isTurnedToText && !isJoined;
     },
   });
 }

@@ -12,6 +12,7 @@ import { copiedText } from '../copy/copied-text.ts';
 import { withDisputeLabels } from '../copy/disputes.ts';
 import { withShownNumbers } from '../copy/numbers.ts';
 import { withNames, withPeople } from '../copy/people.ts';
+import { reviewNoteSigns, withoutNotes } from '../copy/review-notes.ts';
 import { buildLine, kindOf, lineAt, onlyWords } from '../line-nodes.ts';
 import { imagesIn, pastedImages } from '../nodes/image.ts';
 import { pasteCells } from '../table/paste-cells.ts';
@@ -30,6 +31,9 @@ interface PasteHost extends Omit<PeopleHost, 'here'> {
   readonly newId: NewId;
   readonly images: TextImages | null;
 }
+
+/** The review notes of the text that was last copied from or cut. They go only with an action item that is moved. */
+let reviewNotes: readonly string[] = [];
 
 export const PasteAsText = Extension.create<PasteHost>({
   name: 'pasteAsText',
@@ -93,17 +97,22 @@ export const PasteAsText = Extension.create<PasteHost>({
               wholeLines(selected, view),
               view.state.selection.$from,
             );
-            const copied = isCut ? content : withDisputeLabels(content, view.state.schema);
+            reviewNotes = reviewNoteSigns(view.state);
+            const copied = isCut
+              ? content
+              : withDisputeLabels(withoutNotes(content, reviewNotes), view.state.schema);
             [isCut, unlabelled] = [false, content];
             html.slice = new Slice(withNames(copied, people()), openStart, openEnd);
             return html.slice;
           },
           clipboardSerializer: html,
-          clipboardTextSerializer: copiedText,
+          clipboardTextSerializer: ({ content, openStart, openEnd }) =>
+            copiedText(new Slice(withoutNotes(content, reviewNotes), openStart, openEnd)),
           transformPasted: (slice, view) => {
             if (view.dragging?.move) return new Slice(unlabelled, slice.openStart, slice.openEnd);
             const lines = withPeople(slice.content, people(), isPoured(slice, view) ? null : addPerson);
-            const content = fresh(lines, newId, (node) => isMoved(view, node));
+            const keep = (node: Node): boolean => isMoved(view, node);
+            const content = fresh(withoutNotes(lines, reviewNotes, keep), newId, keep);
             const pasted = new Slice(content, slice.openStart, slice.openEnd);
             return isForeign ? withWholeLines(pasted) : pasted;
           },

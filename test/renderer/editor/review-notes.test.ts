@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 // A note from a later meeting's review stands below its action item, and never becomes text of this meeting.
 
-import { expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import { duplicateLines } from '../../../renderer/editor/move/line-acts.ts';
 import { guardReviewNotes } from '../../../renderer/editor/nodes/review-notes.ts';
 import { noteProgress } from '../../../shared/doc/commands/actions.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -64,4 +65,41 @@ test('a line with only a note of its own meeting can become text', () => {
   const { peer, tell } = noted({});
   peer.before('call').press('Backspace');
   expect([peer.outline.slice(1, 3), tell.mock.calls]).toEqual([['call them', 'They are suing us'], []]);
+});
+
+test('the line below is not joined to the note', () => {
+  const { peer, tell } = noted();
+  peer.editor.commands.insertContentAt(peer.editor.state.doc.content.size, '<p>Chairs</p>');
+  const pos = peer.find('Chairs');
+  peer.editor.commands.deleteRange({ from: peer.find('us') + 2, to: pos });
+  expect([peer.outline.at(-1), tell.mock.calls]).toEqual(['Chairs', [['refused']]]);
+});
+
+describe('the note is there once', () => {
+  const times = ({ editor }: Peer) => editor.state.doc.textContent.split('They are').length - 1;
+  const all = (peer: Peer) => {
+    peer.editor.commands.selectAll();
+    return peer;
+  };
+  const atEnd = (peer: Peer) => peer.selectRange(peer.editor.state.doc.content.size - 1).press('Enter');
+
+  test('after a copy', () => {
+    const { peer } = noted();
+    atEnd(all(peer).clip('copy')).clip('paste');
+    expect([times(peer), peer.editor.state.doc.textContent.split('call them').length]).toEqual([1, 3]);
+  });
+
+  test('after a cut, however often it is pasted, and is not in the plain text', () => {
+    const { peer } = noted();
+    all(peer).clip('cut');
+    expect(peer.clipboard.getData('text/plain')).not.toContain('They');
+    expect(times(peer.clip('paste'))).toBe(1);
+    expect(times(atEnd(peer).clip('paste'))).toBe(1);
+  });
+
+  test('after its line is duplicated', () => {
+    const { peer } = noted();
+    duplicateLines(peer.after('call').editor, () => 'copy');
+    expect([times(peer), peer.editor.state.doc.textContent.split('call them').length]).toEqual([1, 3]);
+  });
 });

@@ -277,3 +277,13 @@ test('an item that is added during the meeting was not planned, and moves no pla
   );
   expect(minutesOf('2026-03-17')).toContain('Added\n17:35–17:40 (planned 17:40–18:10)');
 });
+
+test('an added item that is moved to the top leaves the start with the first planned one', () => {
+  const begin = instant('2026-03-10T17:30Z');
+  const added = item(timedId('added', instant('2026-03-10T17:32Z')), { title: 'Added', start: at(17, 30) });
+  const days = [day('d', '2026-03-10', [added, item('News', { duration: '10' })])];
+  const run = [{ id: 'p', at: begin, by: '', type: 'start', item: 'News' }];
+  const record = withMeta(emptyRecord({ days, run: run as never }), { timeZone: 'UTC' as never });
+  const words = wordsOf(buildPrintable(record, { ...MINUTES, timesTable: false }).blocks);
+  expect(words).toContain('1 Added\n2 News\nfrom 17:30 (planned 17:30–17:40)');
+});

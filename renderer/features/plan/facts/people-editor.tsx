@@ -65,20 +65,25 @@ function AddPeople() {
   const [text, setText] = useState('');
   useUnsubmitted(text.trim() !== '');
   const pasted = parsePastedPeople(text);
-  const fresh = pasted.filter(
-    ({ name }) =>
-      !findByName(
-        list.filter(({ kind }) => kind !== 'named'),
-        name,
-      ),
-  );
+  const members = list.filter(({ kind }) => kind !== 'named');
+  // A label such as "Apologies:" also changes somebody who is listed already.
+  const fresh = pasted.filter(({ name, kind, apology = null }) => {
+    const listed = findByName(members, name);
+    return (
+      !listed ||
+      (kind && (kind !== listed.kind || Boolean(apology) || (apology === '' && listed.apology === null)))
+    );
+  });
   const known = pasted.length - fresh.length;
   const add = () => {
     doc.transact(() => {
       for (const person of fresh) {
-        const mentioned = findByName(list, person.name);
+        const mentioned = findByName(members, person.name) ?? findByName(list, person.name);
         const typed = Object.fromEntries(Object.entries(person).filter(([, value]) => value));
-        const apology = person.apology === '' && { apology: mentioned?.apology ?? '' };
+        // A reason that was entered stays, unless there is a new one.
+        const apology = person.kind && {
+          apology: person.apology || mentioned?.apology || (person.apology ?? null),
+        };
         if (mentioned) editPerson(doc, mentioned.id, { kind: 'attendee', ...typed, ...apology });
         else addPerson(doc, newId, { kind: 'attendee', ...person });
       }

@@ -72,7 +72,7 @@ export const PersonRow = memo(function PersonRow(props: {
           {about !== '' && <span className={styles.about}>{about}</span>}
           {person.apology !== null && (
             <span className={styles.about}>
-              <Chip>{t('plan.person.apologies')}</Chip> {person.apology}
+              {person.kind !== 'absent' && <Chip>{t('plan.person.apologies')}</Chip>} {person.apology}
             </span>
           )}
         </span>

@@ -170,6 +170,7 @@ describe.each([
     'Cllr Aziz proposed that we write to the police. Carried',
     'Cllr Aziz proposed that we write to the police.\nCarried',
     'Why?\nA request for a bench by the pond - unanimously approved.',
+    'a: red\nb: green\n3-2',
     'Why?\nWe talked of a newsletter. Unanimously agreed',
     'Noor offered an amendment to rent it out instead.\nMotion carried.',
   ])('%j gives the motion above no result', async (below) => {
@@ -230,6 +231,11 @@ test.each([
   'Ravi moved to amend the motion\nCarried',
   'Another motion was raised about the shed.\nVote: 3 for, 1 against',
   'The first motion carried 3-1',
+  'Last year the vote was 4-1',
+  'In 2019 the vote was 4-1',
+  'Letztes Jahr war die Abstimmung 4-1',
+  'Ravi wanted to refer it to the committee.\nCarried 4-1',
+  'Candidates: Mia, Ravi\n2-3',
   'No (unanimous)',
   'Vote: no, unanimous',
   'Vote: no. Unanimous.',
@@ -270,6 +276,7 @@ test.each([
   'No discussion, unanimous',
   'We discussed it at length, all in favour',
   'Carried. Ravi voted no.',
+  'The motion carried, as it did last year',
 ])('%j carries the motion above', async (line) => {
   for (const { fields } of await threeWays(SCENE, `Motion: Buy a van\n${line}`))
     expect(fields).toMatch(/^motion carried/);

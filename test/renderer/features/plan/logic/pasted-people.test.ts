@@ -66,6 +66,10 @@ describe('pasted people', () => {
 });
 
 test.each([
+  ['Apologies: none', ''],
+  ['Apologies: None received.', ''],
+  ['Absent: Ed Orr and Flo Ng', 'Ed Orr absent; Flo Ng absent'],
+  ['Nicht entschuldigt: Tim Ce', 'Tim Ce absent'],
   ['Apologies: Ben Osei', 'Ben Osei absent apology'],
   ['Present: Ann Lee, Ben Osei\nAbsent: Cy Dow', 'Ann Lee attendee; Ben Osei attendee; Cy Dow absent'],
   ['Ann Lee\nEntschuldigt:\n- Ben Osei\nGäste: Cy Dow', 'Ann Lee; Ben Osei absent apology; Cy Dow guest'],
@@ -74,4 +78,14 @@ test.each([
     [name, kind, apology === '' && 'apology'].filter(Boolean).join(' '),
   );
   expect(people.join('; ')).toBe(expected);
+});
+
+test('what stands beside somebody who is away is the reason, and no organisation', () => {
+  expect(
+    parsePastedPeople('Apologies: Ned Xi (ill, at home), Oz Ye\nAbsent: Cy Dow - on leave'),
+  ).toMatchObject([
+    { name: 'Ned Xi', organisation: '', apology: 'ill, at home' },
+    { name: 'Oz Ye', apology: '' },
+    { name: 'Cy Dow', organisation: '', apology: null, remark: 'on leave' },
+  ]);
 });
