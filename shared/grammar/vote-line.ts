@@ -47,11 +47,12 @@ function leavesFragment(wording: string): boolean {
   return kindsOf(wording.slice(last)).some((kind) => kind === 'vote' || kind === 'motion');
 }
 
-/** "A bench by the pond: approved" may be the result of something else than the motion further up. */
+/** "Agreed" and "A bench by the pond: approved" may be the result of something else than the motion further up. */
 function mayHaveOwnSubject(text: string): boolean {
   const kinds = sentenceStarts(text).flatMap((from, i, all) => kindsOf(text.slice(from, all[i + 1])));
   const others = kinds.filter((kind) => kind === 'other');
   return (
-    others.length > 2 && !kinds.some((kind) => ['motion', 'amendment', 'resolution', 'vote'].includes(kind))
+    (others.length > 2 || /\bagreed\b/i.test(text)) &&
+    !kinds.some((kind) => ['motion', 'amendment', 'resolution', 'vote'].includes(kind))
   );
 }

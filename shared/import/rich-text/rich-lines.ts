@@ -36,6 +36,9 @@ export function splitAtLabels(
   return starts.length === 1 ? [line] : starts.map((start, i) => sliceInline(line, start, starts[i + 1]));
 }
 
+/** Quorum's own reference to an action item of an earlier meeting, such as "(2 Feb A6)". It is no new one. */
+const REVIEWED = /\((?:\d\d?\.? \p{L}{3,5}\.?|\p{L}{3} \d\d?,?)(?: \d{4})? A\d+[a-z]?\)/u;
+
 /** A label in running text says where an outcome begins, but not where it ends. */
 export function doubtEnd(words: readonly RichInline[], line: number, { report }: TextContext): void {
   const text = inlineText(words).trim();
@@ -61,7 +64,12 @@ export function lineBlocks(
     const text = inlineText(line);
     const marker = markerOf(text, people);
     const isOwner = marker && namesOnly(text, marker, people);
-    if (!marker || isOwner || saysNothing(text, marker) || (context.isQuoted && isBox(marker))) {
+    if (
+      !marker ||
+      isOwner ||
+      saysNothing(text, marker) ||
+      ((context.isQuoted || REVIEWED.test(text)) && isBox(marker))
+    ) {
       if (isOwner || (!marker && ACTION_MENTION.test(text)))
         context.report.find('action', at, text, message('import.finding.unreadAction'));
       for (const piece of context.motions.read(line, at)) {

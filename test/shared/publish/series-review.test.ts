@@ -353,6 +353,31 @@ describe('a progress note in the review', () => {
       });
   });
 
+  test.each([
+    ['en', '2026-02-09'],
+    ['de', '2026-02-09'],
+    ['en', '2027-01-04'],
+  ] as const)(
+    'in readable Markdown (%s, %s) is imported with its action item as text',
+    async (language, on) => {
+      const { second, write, record } = noted('2026-02-09');
+      write('ZZquote', second);
+      addBlocks(present(itemText(second, 'money' as ItemId, 'minutes')), action('own', 'Send the lease'));
+      const { meta, days, ...rest } = record();
+      const held = {
+        ...rest,
+        meta: { ...meta, language },
+        days: days.map((each) => ({ ...each, date: date(on) })),
+      };
+      const text = await exportedText('readable', held, { now: instant(`${on}T18:00Z`) });
+      const imported = (await importDocument('a.md', text)).record;
+      expect(collectRegisters(imported).actions.map((each) => each.text)).toEqual([
+        expect.stringContaining('Send the lease'),
+      ]);
+      expect(await exportedText('md', imported)).toMatch(/Pay the rent.*ZZquote/s);
+    },
+  );
+
   describe('that changes the due date or the people', () => {
     const SAM = { id: 'sam', name: 'Lee, Sam', email: '' };
     function changed() {

@@ -171,6 +171,7 @@ describe.each([
     'Cllr Aziz proposed that we write to the police.\nCarried',
     'Why?\nA request for a bench by the pond - unanimously approved.',
     'a: red\nb: green\n3-2',
+    'Mia asked for a break.\nAgreed unanimously',
     'Why?\nWe talked of a newsletter. Unanimously agreed',
     'Noor offered an amendment to rent it out instead.\nMotion carried.',
   ])('%j gives the motion above no result', async (below) => {
