@@ -11,6 +11,8 @@ import { type Page, partsOf } from '../tree/page.ts';
 import { marginFindings } from './margins.ts';
 import { type PdfLine, paragraphsOf, splitMargins } from './pdf-paragraphs.ts';
 import { withinSizeLimit } from './pdf-size.ts';
+import { readTags, type TaggedPage } from './pdf-tags.ts';
+import { isOwnPdf, readOwnPdf } from './quorum/own-pdf.ts';
 
 /** Starts pdf.js, which each host does in its own way, with `parameters` among those of `getDocument`. */
 export type LoadPdf = (
@@ -36,13 +38,14 @@ const MOST_CHARACTERS = 2_000_000;
 export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOptions): Promise<Page[]> {
   if (!loadPdf) throw new Refusal('no-meeting', message('import.error.pdf'));
   const task = await loadPdf({ ...TEXT_ONLY, data: withinSizeLimit(bytes) });
-  const pages = await task.promise
+  const { pages, tagged } = await task.promise
     .then(readLines, (error: Error) => {
       throw error.name === 'PasswordException'
         ? new Refusal('encrypted', message('import.error.password'))
         : error;
     })
     .finally(() => task.destroy());
+  if (tagged.length > 0 && tagged.length === pages.length) return [readOwnPdf(tagged)];
   const blank = pages.filter((lines) => lines.length === 0).length;
   const told = (reason: ReturnType<typeof message>) => createFinding('pdf', null, '', reason);
   if (blank === pages.length && !canKeepSource(bytes))
@@ -60,17 +63,20 @@ export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOption
   return [{ title: '', parts: partsOf(paragraphsOf(body), 1), findings }];
 }
 
-async function readLines(pdf: PDFDocumentProxy): Promise<PdfLine[][]> {
+/** Reads the tags only of Quorum's own PDFs. The attached pages of a pack have none. */
+async function readLines(pdf: PDFDocumentProxy): Promise<{ pages: PdfLine[][]; tagged: TaggedPage[] }> {
   if (pdf.numPages > MOST_PAGES)
     throw new Refusal('too-large', message('import.error.tooManyPages', { limit: MOST_PAGES }));
   const pages: PdfLine[][] = [];
+  const tagged: TaggedPage[] = [];
+  const isOwn = isOwnPdf({ ...(await pdf.getMetadata()).info });
   let characters = 0;
   for (let number = 1; number <= pdf.numPages; number += 1) {
     const page = await pdf.getPage(number);
     const items: TextContent['items'] = [];
-    const reader = page.streamTextContent().getReader();
+    const reader = page.streamTextContent({ includeMarkedContent: isOwn }).getReader();
     for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-      for (const item of chunk.value.items) characters += item.str.length + 1;
+      for (const item of chunk.value.items) characters += (item.str?.length ?? 0) + 1;
       if (characters > MOST_CHARACTERS) {
         // pdf.js does not end while a stream waits for its reader.
         await reader.cancel(new Error('Too much text'));
@@ -79,9 +85,15 @@ async function readLines(pdf: PDFDocumentProxy): Promise<PdfLine[][]> {
       items.push(...chunk.value.items);
     }
     pages.push(await linesOf(page, items));
+    const tags = isOwn && (await readTags(page, items, (font) => isBoldFont(page, font)));
+    if (tags) tagged.push(tags);
     page.cleanup();
   }
-  return pages;
+  return { pages, tagged };
+}
+
+function isBoldFont({ commonObjs }: PDFPageProxy, font: string): boolean {
+  return commonObjs.has(font) && /bold|black|heavy|demi|cmbx|-600-/i.test(commonObjs.get(font)?.name ?? '');
 }
 
 async function linesOf(page: PDFPageProxy, items: TextContent['items']): Promise<PdfLine[]> {
@@ -92,8 +104,7 @@ async function linesOf(page: PDFPageProxy, items: TextContent['items']): Promise
   const lines: PdfLine[] = [];
   for (const { str, transform, width, height: size, fontName } of pieces) {
     const [left = 0, y = 0] = view.convertToViewportPoint(transform[4], transform[5]);
-    const font = page.commonObjs.has(fontName) ? page.commonObjs.get(fontName) : null;
-    const isBold = /bold|black|heavy|demi|cmbx/i.test(font?.name ?? '');
+    const isBold = isBoldFont(page, fontName);
     const [line, run, right] = [lines.at(-1), { text: str, isBold, size }, left + width];
     if (line && Math.abs(line.y - y) < Math.max(size, line.size) * 0.6) {
       const gap = (left - line.right) / size;

@@ -11,7 +11,7 @@ import { readHtmlPage } from './html-page.ts';
 import { marginFindings } from './margins.ts';
 import { packXml, textOfHtml, unpackXml } from './office-package.ts';
 import { collectPictures } from './pictures.ts';
-import { isOwnExport, OWN_STYLES, withoutRepeats } from './quorum/own-word.ts';
+import { isOwnExport, OWN_STYLES, withoutRepeats } from './quorum/own-export.ts';
 import { zipDirectory } from './unzip.ts';
 import { labelsAsAttributes, withLabels } from './word-numbers.ts';
 

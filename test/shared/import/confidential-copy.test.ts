@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { loadPdf } from '../../../electron/cli/load-pdf.ts';
 import { LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { importFile } from '../../../shared/import/import-file.ts';
@@ -35,7 +36,12 @@ const meeting: MeetingRecord = {
 
 async function imported(name: string, bytes: Uint8Array) {
   let count = 0;
-  const opened = await importFile(name, bytes, { newId: () => `id${++count}`, now: NOW, timeZone: null });
+  const opened = await importFile(
+    name,
+    bytes,
+    { newId: () => `id${++count}`, now: NOW, timeZone: null },
+    loadPdf,
+  );
   if (!opened.ok) throw new Error(opened.error.message);
   const { record, report } = opened.value;
   const usual = defaultPublishOptions('minutes', NOW);
@@ -75,6 +81,8 @@ test('so they are where every row is marked', async () => {
 
 describe.each(LANGUAGES)('%s', (language) => {
   test.each([
+    ['pdf', 'minutes'],
+    ['pdf', 'actions'],
     ['docx', 'minutes'],
     ['docx', 'agenda'],
     ['docx', 'actions'],

@@ -1,4 +1,4 @@
-// Quorum's own Word export prints some things twice, and decorates its lines. This turns mammoth's HTML of one back into
+// Quorum's own Word and PDF exports print some things twice, and decorate their lines. This turns the HTML of one back into
 // plain minutes. It goes by bookmarks and styles, which outlast editing in Word.
 
 import { message } from '../../../i18n/message.ts';
@@ -26,6 +26,8 @@ const ACTION =
   /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+[b-z]*<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
 /** A task of an earlier meeting. It comes back as text, or it would be counted twice. */
 const REVIEWED = /<a id="review_\d+"><\/a>[☐☑☒] /g;
+/** The table of a list of action items, which has no minutes to repeat. */
+const LIST = /(?<=<\/h2>)<table><thead>.*?<\/thead>(.*?)<\/table>/gs;
 const LABELLED = new RegExp(
   `<a id="(decision|${SIMPLE_KINDS.join('|')})_\\d+[b-z]*"></a><strong>[^<]*</strong> <strong>\\w\\d+[b-z]*</strong> `,
   'g',
@@ -58,6 +60,7 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
       findings.push(createFinding('furniture', null, title, message('import.finding.ownSummary')));
       return added.length === 0 ? '' : `<h2>${title}</h2><table>${head}${added.join('')}</table>`;
     })
+    .replace(LIST, (whole, body: string) => listedActions(body) ?? whole)
     .replace(REVIEWED, '')
     .replace(ACTION, (_, isParagraph, tick: string, who = '', rest: string) =>
       isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
@@ -66,27 +69,60 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
   return { html: plain, findings };
 }
 
-/** In the form that any page's action items are read in. */
+interface Action {
+  readonly tick: string;
+  readonly who: string;
+  readonly text: string;
+  readonly facts: readonly [carried: string, state: string, due: string, helpers: string];
+  /** The agenda item, where the line does not stand under it. */
+  readonly item?: string;
+}
+
 function actionLine(tick: string, who: string, rest: string): string {
   const parts = rest.split(' · ');
-  const [carried, state, due, helpers] = Object.values(FACTS).map((fact) => {
+  const [carried = '', state = '', due = '', helpers = ''] = Object.values(FACTS).map((fact) => {
     const value = parts.length > 1 ? fact.exec(parts.at(-1) ?? '')?.[1] : undefined;
     if (value !== undefined) parts.pop();
     return value;
   });
-  const target = /^(?:Deferred to|Vertagt auf|Reporté à|Aplazado a) (.+)/.exec(state ?? '')?.[1];
-  const isStarted = /^(?:In|En c)/.test(state ?? '');
+  return writeAction({ tick, who, text: parts.join(' · '), facts: [carried, state, due, helpers] });
+}
+
+/** `null` unless every row is an action item: number, words, assignees, date and state, and agenda item. */
+function listedActions(body: string): string | null {
+  const lines = (body.match(/<tr>.*?<\/tr>/gs) ?? []).map((row) => {
+    const cells = [...row.matchAll(/<td>(?:<p>)?(.*?)(?:<\/p>)?<\/td>/gs)].map(([, cell = '']) => cell);
+    const [number = '', words = '', people = '', when = '', place = ''] = cells;
+    if (cells.length !== 5 || !/\bA\d+[b-z]*$/.test(number)) return null;
+    const [text = '', title = ''] = words.split('</p><p>');
+    const [who = '', helpers = ''] = people.split(/(?:^|\s|<br \/>)(?:with|mit|avec|con) /);
+    const [, due = '', state = ''] =
+      /^((?:\d|\p{L}+\.?\s\d).*?\d{4})?\s?(.*)/su.exec(when.replace('<br />', ' ')) ?? [];
+    const [tick = ''] = /[☑☒]/.exec(number) ?? [];
+    return `<li>${writeAction({ tick, who, text, facts: ['', state, due, helpers], item: `${place} ${title}`.trim() })}</li>`;
+  });
+  return lines.length > 0 && !lines.includes(null) ? `<ul>${lines.join('')}</ul>` : null;
+}
+
+/** In the form that any page's action items are read in. */
+function writeAction({ tick, who, text, facts: [carried, state, due, helpers], item }: Action): string {
+  const target = /^(?:Deferred to|Vertagt auf|Reporté à|Aplazado a) (.+)/.exec(state)?.[1];
+  const isStarted = /^(?:In|En c)/.test(state);
   const note = target ? `Deferred to ${target}` : isStarted ? 'In progress' : '';
   const line = [
     who && `${asNames(who)}${helpers ? ` (with ${asNames(helpers)})` : ''}`,
     '—',
-    parts.join(' · '),
+    text,
     carried && `(carried from ${carried})`,
     due && `(due ${due})`,
   ]
     .filter(Boolean)
     .join(' ');
-  return `${tick === '☑' ? tick : '☐'} ${tick === '☒' ? `<s>${line}</s>` : line}${note && `<ul><li>${note}</li></ul>`}`;
+  // A PDF's checkboxes are drawings, so only the words tell the state.
+  const isDone = tick === '☑' || /^(?:Done|Erledigt|Terminé|Hecho)$/.test(state);
+  const isCancelled = tick === '☒' || /^(?:Cancelled|Gestrichen|Annulé|Cancelado)$/.test(state);
+  const notes = [note, item].flatMap((each) => (each ? `<li>${each}</li>` : [])).join('');
+  return `${isDone ? '☑' : '☐'} ${isCancelled ? `<s>${line}</s>` : line}${notes && `<ul>${notes}</ul>`}`;
 }
 
 /** A single word counts as a name only as a mention. */

@@ -1,0 +1,156 @@
+// Quorum's Word and PDF exports, imported again.
+
+import { readFileSync } from 'node:fs';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
+import { exported, minuted, reopen, withMeta } from '../publish/export-samples.ts';
+import { action, para, remark } from '../publish/sample-record.ts';
+import { importDocument } from './documents.ts';
+
+const PAGE = new URL('../../fixtures/pages/spring-review.md', import.meta.url);
+const spring = reopen('spring-review.md', readFileSync(PAGE)).record;
+
+function outcomes(record: MeetingRecord) {
+  const names = (ids: readonly string[]) => ids.map((id) => record.people.find((one) => one.id === id)?.name);
+  const { actions, decisions } = collectRegisters(record);
+  return {
+    topics: agendaItems(record.days).flatMap(({ kind, title }) => (kind === 'topic' ? title : [])),
+    decisions: decisions.map(({ decision }) => plainText([decision])),
+    actions: actions.map(({ action: { attrs, content } }) => [
+      plainText(content.slice(0, 1)),
+      names(attrs.assignees),
+      names(attrs.helpers),
+      attrs.due,
+      attrs.status,
+      attrs.deferredTo,
+      attrs.carriedFrom,
+    ]),
+  };
+}
+
+const fromWord = async (record: MeetingRecord, options = {}, edit = (xml: string) => xml) => {
+  const parts = unzipSync((await exported('docx', record, { approval: true, ...options })).bytes);
+  const xml = strToU8(edit(strFromU8(parts['word/document.xml'] ?? new Uint8Array())));
+  return importDocument('minutes.docx', zipSync({ ...parts, 'word/document.xml': xml }));
+};
+
+const fromPdf = async (record: MeetingRecord, options = {}) =>
+  importDocument('minutes.pdf', (await exported('pdf', record, { approval: true, ...options })).bytes);
+
+describe.each([
+  ['Word', fromWord],
+  ['PDF', fromPdf],
+])('%s', (_, again) => {
+  test.each(['en', 'de', 'fr', 'es'] as const)(
+    'topics, decisions and actions come back once, from %s',
+    async (language) => {
+      const { record, report } = await again(withMeta(spring, { language }));
+      expect(outcomes(record)).toEqual(outcomes(spring));
+      const minutes = agendaItems(record.days).map(({ minutes }) => plainText(minutes.content));
+      expect(minutes.join()).toContain('two night runs in a row');
+      expect(report.findings.filter(({ message }) => message.includes('generates this table'))).toHaveLength(
+        4,
+      );
+    },
+  );
+
+  test.each(['en', 'de', 'fr', 'es'] as const)('motions come back once, from %s', async (language) => {
+    const lines = [
+      'Motion: Buy a van (Lee/Ek)',
+      'Carried 5-2-1',
+      'Bo moved to sell the cart, seconded by Ann. Motion failed.',
+    ];
+    const text = `# Board minutes\n\nDate: 4 March 2026\n\nPresent: Ann Lee, Bo Ek\n\n## Van\n\n${lines.join('\n\n')}`;
+    const motions = (record: MeetingRecord) =>
+      collectRegisters(record).motions.map(({ text, motion: { attrs } }) => [
+        text,
+        record.people.find(({ id }) => id === attrs.mover)?.name,
+        attrs.result?.declared,
+        attrs.result?.count,
+      ]);
+    const { record } = await again(withMeta((await importDocument('board.md', text)).record, { language }));
+    expect(motions(record)).toEqual([
+      ['Buy a van (Lee/Ek)', 'Ann Lee', 'carried', { yes: 5, no: 2, abstain: 1 }],
+      ['Bo moved to sell the cart, seconded by Ann.', 'Bo Ek', 'lost', null],
+    ]);
+  });
+
+  test.each(['en', 'de', 'fr', 'es'] as const)(
+    'a list of action items keeps who, when and state, from %s',
+    async (language) => {
+      const { record } = await again(withMeta(spring, { language }), { what: 'actions' });
+      // The list does not print where an action item was carried from.
+      const listed = (each: MeetingRecord) => outcomes(each).actions.map((facts) => facts.slice(0, -1));
+      expect(listed(record)).toEqual(listed(spring));
+    },
+  );
+
+  test('a sentence that goes on over the page, and a link, come back as they were written', async () => {
+    const long = `We talked ${'about the roof and then '.repeat(400)}about nothing.`;
+    const link = {
+      type: 'text',
+      text: 'the plan',
+      marks: [{ type: 'link', attrs: { href: 'https://example.org/plan' } }],
+    };
+    const { record } = await again(
+      minuted(para(long), { type: 'paragraph', content: [link] } as never, action('a', 'paint')),
+    );
+    const lines = agendaItems(record.days).flatMap(({ minutes }) => minutes.content.slice(1));
+    expect(lines.map((line) => plainText([line]))).toEqual([long, 'the plan', 'paint']);
+    expect(lines[1]).toMatchObject({ content: [link] });
+  });
+
+  test('a cancelled action stays so, and an action keeps a dot of its own', async () => {
+    const record = minuted(
+      para('Talk.'),
+      action('a', 'paint the door', { status: 'cancelled' }),
+      action('b', 'buy salt · pepper', { due: '2026-03-01' as never }),
+    );
+    expect(outcomes((await again(record)).record).actions).toEqual(outcomes(record).actions);
+  });
+
+  test('a one-day meeting keeps its titles, first names, questions and parked topics, and gains no details', async () => {
+    const people = ['Jonas', 'Ana'].map((name) => ({
+      ...spring.people[0],
+      id: name,
+      name,
+      kind: 'named',
+      apology: null,
+    }));
+    const meeting = {
+      ...minuted(
+        action('a', 'book the test', { assignees: ['Jonas', 'Ana'] as never }),
+        remark('q', 'question', 'Who pays?'),
+        remark('t', 'topic', 'The roof'),
+      ),
+      people,
+    } as unknown as MeetingRecord;
+    const { record } = await again(meeting);
+    expect(outcomes(record)).toEqual(outcomes(meeting));
+    const lines = agendaItems(record.days).flatMap(({ minutes }) => minutes.content);
+    expect(
+      lines.flatMap((line) => (line.type === 'remark' ? [[line.attrs.kind, plainText([line])]] : [])),
+    ).toEqual([
+      ['question', 'Who pays?'],
+      ['topic', 'The roof'],
+    ]);
+    expect(JSON.stringify(record.logistics)).not.toMatch(/Draft|Page/);
+  });
+});
+
+test('a row that was added to the summary in Word is kept', async () => {
+  const { record } = await fromWord(minuted(action('a', 'paint the door')), {}, (xml) =>
+    xml.replace(/<w:tr>(?:(?!<w:tr>).)*?paint the door.*?<\/w:tr>/s, (row) =>
+      row.concat(
+        row.replace('paint the door', 'oil the gate').replace(/<\/?w:(hyperlink|bookmark\w+)[^>]*>/g, ''),
+      ),
+    ),
+  );
+  expect(outcomes(record).actions.map(([text]) => text)).toEqual([
+    'paint the door',
+    expect.stringContaining('oil the gate'),
+  ]);
+});
