@@ -10,6 +10,7 @@ import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { BLANK_PERSON } from '../domain/people/blank-person.ts';
 import { withOwnMarks } from '../domain/plan/confidential.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
 import { withoutLaterNotes } from '../domain/registers/later-notes.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
@@ -81,10 +82,15 @@ export interface Copy {
   readonly handOvers: readonly Extract<Act, { type: 'hand-over' }>[];
   /** When the days took place, whichever items this copy shows. Empty where actual times are not printed. */
   readonly held: ReadonlyMap<DayId, HeldTimes>;
-  /** Number, date and planned hours of each day of the whole meeting. */
+  /** Number, date, planned hours and items of each day of the whole meeting. */
   readonly days: ReadonlyMap<
     DayId,
-    { readonly number: number; readonly date: CalendarDate; readonly plan: DayPlan }
+    {
+      readonly number: number;
+      readonly date: CalendarDate;
+      readonly plan: DayPlan;
+      readonly items: ReadonlySet<ItemId>;
+    }
   >;
   /** Numbers are those on screen, so a copy may have gaps. */
   readonly itemNumbers: ReadonlyMap<ItemId, string>;
@@ -176,6 +182,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
         day.id,
         {
           number: index + 1,
+          items: new Set(agendaItems([day]).map(({ id }) => id)),
           date: stated[index]?.date ?? day.date,
           plan: plan(isReport ? withoutAddedItems(withoutStartNow(day, meeting), run) : day, zone),
         },

@@ -59,7 +59,11 @@ export function withoutAddedItems(day: Day, { stays }: RunState): Day {
     ...block,
     items: block.items
       .filter((item) => !isAdded(item))
-      .map((item) => (item === first ? { ...item, start } : item)),
+      .map((item) => ({
+        ...item,
+        ...(item === first && { start }),
+        slots: item.slots.filter((slot) => !isAdded(slot)),
+      })),
   }));
   return { ...day, blocks };
 }

@@ -39,8 +39,8 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
 }
 
 export function isDayOver(day: Day, { days, run }: Context): boolean {
-  const slots = days.get(day.id)?.plan.slots;
-  return run.stays.some(({ item }) => slots?.has(item)) && (run.item === null || !slots?.has(run.item));
+  const own = days.get(day.id)?.items;
+  return run.stays.some(({ item }) => own?.has(item)) && (run.item === null || !own?.has(run.item));
 }
 
 /** The timer went past it, or somebody only clicked through it. Without a timer, nobody knows. */

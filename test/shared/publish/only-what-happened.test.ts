@@ -287,3 +287,25 @@ test('an added item that is moved to the top leaves the start with the first pla
   const words = wordsOf(buildPrintable(record, { ...MINUTES, timesTable: false }).blocks);
   expect(words).toContain('1 Added\n2 News\nfrom 17:30 (planned 17:30–17:40)');
 });
+
+test('a day goes on while an added item is live, and an added slot moves no planned time', () => {
+  const begin = instant('2026-03-10T17:30Z');
+  const [added = '', slot = ''] = ['added', 'slot'].map((id) => timedId(id, instant('2026-03-10T17:32Z')));
+  const slots = [item('Ann', { duration: '5' }), item(slot, { title: 'Bo', duration: '5' })];
+  const items = [
+    item('News', { start: at(17, 30), duration: '10' }),
+    item(added, { title: 'Added' }),
+    item('Round', { kind: 'round', duration: '', slots }),
+    item('Budget', { duration: '10' }),
+  ];
+  const run = [
+    { id: 'p', at: begin, by: '', type: 'start', item: 'News' },
+    { id: 'q', at: begin + 300_000, by: '', type: 'next', from: 'News', to: added },
+  ];
+  const record = withMeta(emptyRecord({ days: [day('d', '2026-03-10', items)], run: run as never }), {
+    timeZone: 'UTC' as never,
+  });
+  const words = wordsOf(buildPrintable(record, { ...MINUTES, timesTable: false }).blocks);
+  expect(words).not.toContain('Not reached');
+  expect(words).toContain('Budget\nplanned 17:45–17:55');
+});

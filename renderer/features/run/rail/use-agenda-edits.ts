@@ -5,7 +5,7 @@ import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
 import { lastBlockOf } from '../../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
-import { timedId } from '../../../../shared/domain/run/line-time.ts';
+import { newItemId } from '../../../../shared/domain/run/line-time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
@@ -47,9 +47,7 @@ export function useAgendaEdits(): AgendaEdits {
         const block = lastBlockOf(doc, newId, day);
         const added = named.newPeople.map((name) => addTyped(doc, newId, { name, kind: 'named' }, me));
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
-        // The minutes give no planned time to an item that is younger than the meeting.
-        const id = run.length > 0 ? timedId(newId(), sync.clock.now()) : newId();
-        if (block) addItem(doc, () => id, block, fields, place.index);
+        if (block) addItem(doc, () => newItemId(newId(), run, sync.clock.now()), block, fields, place.index);
       });
       announce(t('run.agenda.added', { title }));
       return null;
