@@ -7,6 +7,8 @@ declare const window: { readonly play: (seed: number, acts: number) => Promise<s
 const MEETINGS = Number(process.env.QUORUM_MEETINGS ?? 20);
 const ACTS = 200;
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
+/** A line that is kept after its creation was undone, and one that is deleted while it is joined. */
+const RARE = [33, 83];
 
 let bundled: BundledPage;
 beforeAll(async () => {
@@ -22,7 +24,7 @@ test('D52: whatever three people do at once, texts are valid and the same, and e
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.goto(bundled.url);
   await page.waitForFunction(() => 'play' in window);
-  for (let seed = FIRST; seed < FIRST + MEETINGS; seed += 1) {
+  for (const seed of [...Array.from({ length: MEETINGS }, (_, i) => FIRST + i), ...RARE]) {
     const found = await page.evaluate(([seed, acts]) => window.play(seed, acts), [seed, ACTS] as const);
     expect(found).toBe('');
     expect(errors, `Seed ${seed}`).toEqual([]);

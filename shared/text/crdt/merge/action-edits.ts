@@ -61,7 +61,9 @@ export function mergeLineFields(
         : rival && !knows(history, rival, one),
     );
     if (!rival || !write) continue;
-    const kept = withFields({ type: kind, id: line.fields.actionId ?? line.fields.id });
+    // Undoing the line's creation deletes its id too.
+    const id = line.fields.actionId ?? line.fields.id ?? `kept-${write.client}-${write.clock}`;
+    const kept = withFields({ type: kind, id });
     const versions = [
       { client: write.client, value: kind },
       { client: rival.client, value: isKind ? conversion?.value : stored },

@@ -6,6 +6,7 @@
 // - Cut here and pasted here it is the same one. A copy, or a second paste, is a new one.
 // - Taken away by one while another sets its fields, it is gone for both. What one of them brings back (undo, paste) before
 //   they meet is there.
+// - Joined to a line that another deletes, it is gone, even if the join is undone meanwhile.
 // - Moved to the other text by two at once, it stands twice. One keeps the id, the other gets a new one (D52).
 // - Made of a line that another deletes or converts at that moment, it may give way.
 // - Made of an action whose fields another sets at that moment, it is offered in a conflict, and the action is shown.
@@ -42,6 +43,8 @@ export function createWorld() {
   /** For each id made since they met, its line's first segment; and who changed what such a segment is. */
   const made = new Map<string, string>();
   const reshapedBy = new Map<string, Set<Person>>();
+  /** The id that each first segment has had. */
+  const homes = new Map([...shapesOf(people[0] as Person)].filter(([, id]) => known.has(id)));
   const network = connect(people, (to, update, origin) => Y.applyUpdate(to.doc, update, origin));
   const meet = () => {
     network.settle();
@@ -81,7 +84,11 @@ export function createWorld() {
     const { doc, selection } = editor.state;
     const allowed = mayGo(what.takes, editor);
     const shapes = shapesOf(person);
+    const segments = segmentsOf(person);
     what.run(editor, pick, person);
+    const left = segmentsOf(person);
+    const isDeletedInJoin = (head: string) => segments.has(head) && !left.has(head) && !shapes.has(head);
+    for (const [head, id] of homes) if (isDeletedInJoin(head)) taken.get(person)?.add(id);
     const reshaped = shapesOf(person);
     for (const head of [...shapes.keys(), ...reshaped.keys()]) {
       if (shapes.get(head) === reshaped.get(head)) continue;
@@ -89,6 +96,7 @@ export function createWorld() {
       made.set(reshaped.get(head) ?? '', head);
     }
     const after = linesOf(person).map(({ id }) => id);
+    for (const [head, id] of reshaped) if (after.includes(id)) homes.set(head, id);
     const gone = before.filter((id) => !after.includes(id));
     const fault =
       (gone.some((id) => !allowed.has(id)) && `took away ${gone}`) ||
@@ -132,6 +140,11 @@ function shapesOf({ texts }: Person): Map<string, string> {
   return new Map(
     lines.map(({ segments, fields }) => [segments[0]?.id ?? '', lineId(fields) ?? typeOf(fields)]),
   );
+}
+
+function segmentsOf({ texts }: Person): Set<string> {
+  const segments = texts.flatMap((text) => layoutOf(text).lines).flatMap((line) => line.segments);
+  return new Set(segments.flatMap(({ id, isEmpty }) => (isEmpty ? [] : id)));
 }
 
 /** The first segments of the lines whose kind is in conflict. */
