@@ -39,7 +39,7 @@ const SURELY_MOVES = words(anyOf('surelyMoving'));
 const NOMINATION =
   /^(?:\p{Lu}\S* ){1,3}\p{Lu}\p{L}+(?:, | \()[Pp]roposed\b|\b(?:nominat(?:ed|ions?)|stands)\b.*\bproposed\b/u;
 const MOVED_EARLIER = words(`${anyOf('earlier')}.* ${anyOf('moved', 'motion')}`);
-const BARE_MOVER = /^(?:move[dr]:?|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
+const BARE_MOVER = /^(?:move[dr]:?|motioned:|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
 const PROPOSER = /^Proposed (?:by )?\p{Lu}\S*(?: \p{Lu}\S*){0,2}$/u;
 const PROPOSES = words(anyOf('moves'));
 const SECONDS =

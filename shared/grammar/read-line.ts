@@ -26,6 +26,8 @@ const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.
 const TELLS_OUTCOME = new RegExp(`\\b${anyOf('was')} (?:\\S+ )?${anyOf('carried', 'lost')}\\.?$`, 'iu');
 /** A ticked option or requirement: "Talks will be an hour long". */
 const STATES_RULE = /^(?:\S+ ){1,3}(?:will be|must|should) /;
+/** Without the small words of a title. */
+const LOWER_CASE_WORD = /(?<=^| )(?!(?:of|for|and|the|at|in|to|de|du|la|für|und|y|et) )\p{Ll}/gu;
 const HANDLE = /^@[\w.-]+$/;
 const PLACEHOLDER = only(
   `[([]?${anyOf('unsettled')}[)\\]]?(?:(?:[.,;]| [–—(-]| (?:at|until|next|to (?:the )?next|bis|auf|jusqu|hasta)\\b).*)?|\\d{1,3}(?: \\(.*\\))?|[?….]+`,
@@ -64,14 +66,8 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
       };
     // Without an owner or a task, "AI:" may be the subject or a speaker.
     const isSubject = /^AI ?:/.test(line) && action.assignees.length === 0 && !HAS_TASK.test(words);
-    const isSure =
-      !isSubject &&
-      !(
-        isBox(marker) &&
-        (mayBeName(words) ||
-          TELLS_OUTCOME.test(words) ||
-          (marker.done && action.assignees.length === 0 && STATES_RULE.test(words)))
-      );
+    const isRule = marker.done && action.assignees.length === 0 && STATES_RULE.test(words);
+    const isSure = !isSubject && !(isBox(marker) && (isRule || mayBeNoTask(words)));
     return { kind: 'actionItem', isSure, from, isTicked: marker.done, action };
   }
   // "D:" may be the fourth of some options.
@@ -108,7 +104,12 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
 
 /** Whether the words behind "Motion:" say what is moved. A name alone says who moves. */
 export function isWording(words: string, { isKnown }: Pick<ActionContext, 'isKnown'>): boolean {
-  return !isPlaceholder(words) && !NO_WORDING.test(words) && !isKnown(words.trim().replace(/\.$/, ''));
+  return !isPlaceholder(words) && !NO_WORDING.test(words) && !namesMover(words, { isKnown });
+}
+
+/** "Ann", or "Ann; Second: Bo". */
+export function namesMover(words: string, { isKnown }: Pick<ActionContext, 'isKnown'>): boolean {
+  return isKnown(words.trim().replace(/\.$|[,;] second(?:ed)?(?::| by) .*/i, ''));
 }
 
 /** "Resolution: Vote passed" gives the result of a motion, and is no second decision. */
@@ -129,15 +130,18 @@ export function isPlaceholder(words: string): boolean {
   return NO_OUTCOME.test(words.trim()) || PLACEHOLDER.test(words.trim());
 }
 
-/** A check box before "Ann Lee (Acme)" may belong to a list of attendees. */
+/** Behind a check box: a person, a ticked agenda point, or what a template left, such as "TODO". */
+function mayBeNoTask(words: string): boolean {
+  const isLabel = markerOf(`${words}:`)?.length === words.length + 1;
+  return mayBeName(words) || TELLS_OUTCOME.test(words) || isPlaceholder(words) || isLabel;
+}
+
+/** A check box before "Ann Lee (Acme)" or "Ann Lee - Guild of Bakers" may belong to a list of attendees. */
 function mayBeName(words: string): boolean {
-  const name = words.replace(/(?: \(|,| [–—-] ).*/, '');
-  return (
-    (looksLikeName(name) || isPersonal(name)) &&
-    !BODY.test(name) &&
-    !TASK.test(name) &&
-    !/[,–—-] .*\b\p{Ll}/u.test(words)
-  );
+  const [name = ''] = words.replaceAll('~', '').split(/ \(|,| [–—-]| for /, 1);
+  const rest = /(?:,| [–—-]) ?(?:to )?(.*)/.exec(words)?.[1] ?? '';
+  const isTask = TASK.test(`${rest} `) || (rest.match(LOWER_CASE_WORD)?.length ?? 0) > 1;
+  return (looksLikeName(name) || isPersonal(name)) && !BODY.test(name) && !TASK.test(name) && !isTask;
 }
 
 /** "Action: MO" beside or below a paragraph says who acts, but not on what. */

@@ -42,6 +42,10 @@ const TIME = /^\d+:\d+$|^\d+:\d\d:\d\d$/;
 const SET_OFF = /(?:[,;:.(–—]|\s-)\s*$/;
 /** "Must be approved unanimously" is a part of the motion. */
 const IN_SENTENCE = words(`${anyOf('unreal', 'was', 'not', 'onlyIf')}$`);
+/** "Resolved, that we sell" is the wording of a motion, whatever becomes of it. */
+const ENACTING = /^(?:motion )?\P{L}*(?:be it |further )*resolved$/iu;
+/** "The board may, by a resolution adopted by all, …" is a rule. */
+const MAY = /\b(?:may|shall|must|can|should|will)$/i;
 /** Words that a result cannot hold. */
 const MORE: readonly Kind[] = [
   'other',
@@ -84,6 +88,8 @@ function readClauses(sentence: string, isOwn: boolean): Vote | null {
   const clauses = clausesOf(sentence).map((text) => ({ text, kinds: kindsOf(text) }));
   const outcomes = clauses.map(({ text, kinds }, index): Stated | null | undefined => {
     const isCounted = hasCount(text, kinds);
+    if (index === 0 && ENACTING.test(text) && clauses[1]?.kinds.includes('other')) return undefined;
+    if (MAY.test(clauses[index - 1]?.text ?? '')) return undefined;
     // "Lost and found"
     if (kinds.length === 2 && kinds[1] === 'and' && !FORMAL.test(text)) return undefined;
     if (isOwn && !isBesideWording(text, kinds, index)) return isCounted && index > 0 ? null : undefined;

@@ -148,7 +148,7 @@ export const VOTE_WORDS = {
 
   /** States a motion. */
   moving: [
-    '^motion (?:to|that|(?:proposed )?by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion|on (?:a )?motion (?:by|of|from|duly)|motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
+    '^motion (?:to|that|(?:proposed )?by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion(?! above)|on (?:a )?motion (?:by|of|from|duly)|(?<!(?:is|are|be) )motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
     'stellt den antrag',
   ],
   /** These words state a motion beyond doubt. "Ravi moved to support" may be a change of jobs. */
@@ -170,7 +170,7 @@ export const VOTE_WORDS = {
   moves: ['move[ds]|mover|motions?|propose[dsr]|nominated', '', 'proposée?', 'propuest[oa]'],
   /** Before the mover's name, and behind it. */
   movedBy: [
-    '(?:moved|made|proposed|motion(?:ed)?(?: to [^,.;]{1,60}?)?) by:?|(?:mover|moved|proposer|proposed):|on motion of',
+    '(?:moved|made|proposed|motion(?:ed)?(?: to [^,.;]{1,60}?)?) by:?|(?:mover|moved|motioned|proposer|proposed):|on motion of',
     'gestellt von',
     'proposée? par',
     'propuest[oa] por|a propuesta de',

@@ -29,7 +29,7 @@ import {
   opensOtherVote,
   tellsOutcome,
 } from '../../../shared/grammar/other-vote.ts';
-import { readLine } from '../../../shared/grammar/read-line.ts';
+import { namesMover, readLine } from '../../../shared/grammar/read-line.ts';
 import { mayEndInCount, type Result, readVote } from '../../../shared/grammar/result.ts';
 import { readVoteLine } from '../../../shared/grammar/vote-line.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
@@ -105,7 +105,7 @@ function mayHoldMotion(line: string, { isKnown }: Writing): boolean {
     isNewMotion(line.slice(from), () => true) &&
     readMotionText(line.slice(from), line, () => true)?.mover !== undefined;
   const label = MOTION_LABEL.exec(line)?.[0];
-  if (label && isKnown(line.slice(label.length))) return true;
+  if (label && namesMover(line.slice(label.length), { isKnown })) return true;
   if (/\bproposed (?:that|to|by)\b/.test(line) && readMotionText(line, line, isKnown)?.hasWording !== false)
     return true;
   return /^M ?: /.test(line) || sentenceStarts(line).some(isMoved);
