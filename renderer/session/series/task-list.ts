@@ -12,6 +12,7 @@ import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import { isClosed, type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
+import { timedId } from '../../../shared/domain/run/line-time.ts';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
 import { SECRET_TASKS, TASKS, taskListRecord } from '../../../shared/domain/series/task-list.ts';
@@ -55,7 +56,7 @@ export async function addTask(
   series: MeetingId | null,
   { text, assignees, due }: NewTask,
 ): Promise<ActionId> {
-  const id = services.newId() as ActionId;
+  const id = timedId(services.newId(), services.now()) as ActionId;
   const action: ActionItemNode = {
     type: 'actionItem',
     attrs: {

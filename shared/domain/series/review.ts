@@ -1,8 +1,11 @@
 // The review of a meeting: the open tasks of its series, as a query. Nothing of them is copied into the meeting.
 
 import type { ActionStatus } from '../../text/rich-text.ts';
+import { computerZone, wallTime } from '../calendar/zones.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { isClosed, type Task, tasksOf } from '../registers/tasks.ts';
+import { timeOfId } from '../run/line-time.ts';
+import type { Instant } from '../time.ts';
 import { inOrder, type Series } from './series-registers.ts';
 
 export interface ReviewedTask extends Task {
@@ -23,10 +26,8 @@ export function reviewOf(own: MeetingRegister, series: Series): Review {
   const all = tasksOf([...others, own]);
   const seen = new Set<string>(own.actions.map(({ id }) => id));
   const tasks = all.flatMap((task): ReviewedTask[] => {
-    const { of } = task.origin;
     const entry = Object.hasOwn(review, task.id) ? review[task.id] : undefined;
-    const isDue =
-      !isFinal && !isReviewWritten && !isClosed(task) && (of.kind === 'tasks' || inOrder(of, own) < 0);
+    const isDue = !isFinal && !isReviewWritten && !isClosed(task) && aroseBefore(task, own);
     if (!(entry || isDue) || seen.has(task.id)) return [];
     seen.add(task.id);
     return [{ ...task, statusThen: isFinal && entry ? entry.status : task.status }];
@@ -36,4 +37,12 @@ export function reviewOf(own: MeetingRegister, series: Series): Review {
     ([id, { meeting }]) => !seen.has(id) && (isFinal || !here.has(meeting)),
   );
   return { tasks: tasks.sort((a, b) => inOrder(a.origin.of, b.origin.of)), missing: missing.length };
+}
+
+/** An action item of the series itself has the time in its id, unless a release up to 0.4 added it. */
+function aroseBefore({ id, origin: { of } }: Task, own: MeetingRegister): boolean {
+  if (of.kind !== 'tasks') return inOrder(of, own) < 0;
+  const added = timeOfId(id) as Instant;
+  if (!added || !own.lastDay) return true;
+  return wallTime(added, own.hours?.at(-1)?.timeZone ?? computerZone()).date <= own.lastDay;
 }

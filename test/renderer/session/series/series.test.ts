@@ -403,6 +403,17 @@ test('tasks that are added between meetings, or moved from a deleted one, are re
   expect(await shown()).toEqual(all);
 });
 
+test('a meeting without the timer does not review an action item that was added to the series days later', async () => {
+  const { id, on, clock, services, review } = await team(weekly('2026-10-27'));
+  const second = await on('2026-11-03');
+  for (const text of ['2026-11-03', '2026-11-04']) {
+    clock.today = text;
+    await addTask(services, id, { text, assignees: [], due: null });
+  }
+  expect((await review(second)).tasks.map(({ text }) => text)).toEqual(['2026-11-03']);
+  expect((await review(await on('2026-11-10'))).tasks).toHaveLength(2);
+});
+
 test('series with one name stay apart until they are merged; renaming, leaving and deleting can be taken back', async () => {
   const { id, on, open, services, review, library } = await team();
   const otherFirst = await library.create((doc) =>
