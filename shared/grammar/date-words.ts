@@ -49,8 +49,8 @@ const SPELLINGS: readonly (readonly [RegExp, string])[] = [
 ];
 /** A time from now, but after "by" an amount: "postpone by 2 weeks". */
 const LENGTH = /^\d+ ?(?:[dw]|days?|weeks?|months?)$/;
-/** "Pour" and "para" also mean "for": "pour Sam" is not Saturday. "By 1.5" is an amount. */
-const NO_DEADLINE = /^(?:pour|para) (?:[\p{Lu}\d]|une? |(?!hoy)\p{L}{3}$)|^by \d+\.\d+$/u;
+/** "Pour" and "para" also mean "for": "pour Sam" is not Saturday. "By 1.5" is an amount, and "SUN" a name. */
+const NO_DEADLINE = /^(?:pour|para) (?:[\p{Lu}\d]|une? |(?!hoy)\p{L}{3}$)|^by (?:\d+\.\d+|SUN|SAT)$/u;
 
 export interface Deadline {
   readonly date: CalendarDate;

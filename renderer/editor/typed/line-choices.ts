@@ -45,6 +45,12 @@ export function writingIn(now: LineHost['now'], people: readonly Named[]): Writi
 export function lineChoices(host: LineHost, editor: Editor, typed: string): readonly Choice[] {
   if (/^\s/.test(typed)) return [];
   const { $from } = editor.state.selection;
+  // A bare slash after words may be punctuation, so Enter only ends the line.
+  const aside = typed === '' && $from.parentOffset > 1;
+  return choicesAt($from, host, typed).map((choice) => ({ ...choice, aside }));
+}
+
+function choicesAt($from: ResolvedPos, host: LineHost, typed: string): readonly Choice[] {
   const { date, time } = host.now();
   if (!actionAt($from)) {
     const line = lineAt($from);
