@@ -49,7 +49,7 @@ const UNREAD = {
 /** Divides the words of an action from what is said about it. */
 export const REMARKS = ' — Update: ';
 const SENTENCE_END = /(?<![.\s])(?:[.!?]\s+|\)\s+(?!done and ))/g;
-const DONE = new RegExp(`(?: [–—-] | [([])${anyOf('done')}[)\\]]?\\.?$`, 'i');
+const DONE = new RegExp(`(?: [–—-] | [([]|(?<=\\.) )${anyOf('done')}[)\\]]?\\.?$`, 'i');
 
 export function readActionText(line: string, context: ActionContext, given?: Head): ActionText {
   const parts = line.length > LONGEST_LINE ? { ...UNREAD, to: line.length } : partsOf(line, context, given);

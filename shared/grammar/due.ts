@@ -135,7 +135,8 @@ function dueInWords(
       date: readDateWords(/^ \(([^()]*\d[^()]*)\)/.exec(line.slice(end))?.[1] ?? '', context) ?? found.date,
       saysMore: found.saysMore,
       named: false,
-      isInSentence: !isToday || end < line.length || found.to === 0,
+      isInSentence:
+        !isToday || end < line.length || found.to === 0 || / (?:is|are)$/.test(line.slice(0, start)),
     };
   }
   return null;

@@ -2,9 +2,10 @@
 
 import { type ActionContext, type ActionText, readActionText } from './action-text.ts';
 import { readDuty } from './assignees.ts';
+import { statesTask } from './check-box.ts';
 import { type Marker, markerOf, NO_OUTCOME } from './markers.ts';
 import { isNewMotion, isSurelyMoved, MOTION_LABEL, NO_WORDING, sentenceStarts } from './motion-text.ts';
-import { BODY, CODE, isPersonal, looksLikeName } from './names.ts';
+import { CODE } from './names.ts';
 import { readVote } from './result.ts';
 import { readVoteLine } from './vote-line.ts';
 import { anyOf, only } from './words.ts';
@@ -22,12 +23,6 @@ export type LineReading = {
 
 /** After a check box of a form: "Yes ☐ No", "Regular ☒ Special". */
 const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
-/** A ticked agenda point: "The minutes were approved". */
-const TELLS_OUTCOME = new RegExp(`\\b${anyOf('was')} (?:\\S+ )?${anyOf('carried', 'lost')}\\.?$`, 'iu');
-/** A ticked option or requirement: "Talks will be an hour long". */
-const STATES_RULE = /^(?:\S+ ){1,3}(?:will be|must|should) /;
-/** Without the small words of a title. */
-const LOWER_CASE_WORD = /(?<=^| )(?!(?:of|for|and|the|at|in|to|de|du|la|für|und|y|et) )\p{Ll}/gu;
 const HANDLE = /^@[\w.-]+$/;
 const PLACEHOLDER = only(
   `[([]?${anyOf('unsettled')}[)\\]]?(?:(?:[.,;]| [–—(-]| (?:at|until|next|to (?:the )?next|bis|auf|jusqu|hasta)\\b).*)?|\\d{1,3}(?: \\(.*\\))?|[?….]+`,
@@ -66,8 +61,7 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
       };
     // Without an owner or a task, "AI:" may be the subject or a speaker.
     const isSubject = /^AI ?:/.test(line) && action.assignees.length === 0 && !HAS_TASK.test(words);
-    const isRule = marker.done && action.assignees.length === 0 && STATES_RULE.test(words);
-    const isSure = !isSubject && !(isBox(marker) && (isRule || mayBeNoTask(words)));
+    const isSure = !isSubject && (!isBox(marker) || statesTask(words, action));
     return { kind: 'actionItem', isSure, from, isTicked: marker.done, action };
   }
   // "D:" may be the fourth of some options.
@@ -79,14 +73,15 @@ export function readLine(text: string, context: ActionContext): LineReading | nu
             !/^D ?:/.test(line) &&
             !LEFT_OPEN.test(words) &&
             !isVoteResult(words) &&
+            !(/^resolution/i.test(line) && NO_WORDING.test(words)) &&
             !(FIXED.test(line) && !TASK.test(words)),
           from,
         }
       : null;
   if (from > bullet) return isWording(words, context) ? { kind: 'motion', isSure: true, from } : null;
   if (isNewMotion(line, context.isKnown)) {
-    const isSure =
-      isSurelyMoved(line) || Boolean(readVoteLine(line, 'own', context.isKnown, null)?.result?.stated);
+    const said = readVoteLine(line, 'own', context.isKnown, null);
+    const isSure = said !== null && (isSurelyMoved(line) || Boolean(said.result?.stated));
     return { kind: 'motion', isSure, from };
   }
   if (line.length > LONGEST_SENTENCE) return null;
@@ -128,20 +123,6 @@ export function saysNothing(line: string, marker: Marker): boolean {
 /** Whether the words behind a label state nothing: "none", "TBD", or the count of a straw poll. */
 export function isPlaceholder(words: string): boolean {
   return NO_OUTCOME.test(words.trim()) || PLACEHOLDER.test(words.trim());
-}
-
-/** Behind a check box: a person, a ticked agenda point, or what a template left, such as "TODO". */
-function mayBeNoTask(words: string): boolean {
-  const isLabel = markerOf(`${words}:`)?.length === words.length + 1;
-  return mayBeName(words) || TELLS_OUTCOME.test(words) || isPlaceholder(words) || isLabel;
-}
-
-/** A check box before "Ann Lee (Acme)" or "Ann Lee - Guild of Bakers" may belong to a list of attendees. */
-function mayBeName(words: string): boolean {
-  const [name = ''] = words.replaceAll('~', '').split(/ \(|,| [–—-]| for /, 1);
-  const rest = /(?:,| [–—-]) ?(?:to )?(.*)/.exec(words)?.[1] ?? '';
-  const isTask = TASK.test(`${rest} `) || (rest.match(LOWER_CASE_WORD)?.length ?? 0) > 1;
-  return (looksLikeName(name) || isPersonal(name)) && !BODY.test(name) && !TASK.test(name) && !isTask;
 }
 
 /** "Action: MO" beside or below a paragraph says who acts, but not on what. */

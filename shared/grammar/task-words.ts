@@ -13,6 +13,17 @@ export const TASK_WORDS = {
   taskVerb: [
     'add|arrange|ask|book|bring|buy|call|check|circulate|confirm|contact|create|do|draft|e-?mail|find|finish|fix|follow|get|investigate|invite|look|make|order|organi[sz]e|pay|prepare|provide|put|reach|report|review|schedule|send|set|share|speak|submit|take|talk|update|write',
   ],
+  /** Further verbs that begin a task behind a check box. */
+  choreVerb: [
+    'announce|apply|cancel|clarify|clean|collect|decide|define|delete|determine|distribute|ensure|examine|explore|figure|give|implement|improve|inform|install|notify|ping|print|publish|read|remind|remove|renew|repair|replace|reply|sell|sign|tell|try|upload|verify',
+  ],
+  /** Any other verb is known by the article behind it: "varnish the doors". */
+  command: [
+    '(?!(?:about|after|also|and|as|at|before|by|for|from|how|if|in|not|of|on|re|to|what|when|why|with) )[a-z-]+(?<!ed|ing|ly|[^s]s) (?:the|an?|our|all|it|them|up)(?= |$)',
+    '',
+    "\\p{L}+(?:er|ir|re) (?:l['’]|(?:les?|la|une?|des|à|aux?) )",
+    '\\p{L}+[aei]r (?:el|l[ao]s?|una?|al?) ',
+  ],
   /** Behind a name that is the object, as in "Petra anrufen" and "Petra eine Mail schicken". */
   afterObject: [
     '',

@@ -12,7 +12,7 @@ export interface VoteLine {
   readonly seconder: string | undefined;
 }
 
-/** What a line says of a motion: "Seconded by Bo. Nobody objected. The motion carries." `null` for a new motion below it. */
+/** What a line says of a motion: "Seconded by Bo. Nobody objected. The motion carries." `null` for a new motion below it, or behind its result. */
 export function readVoteLine(
   text: string,
   place: Place,
@@ -29,6 +29,9 @@ export function readVoteLine(
     return { said, vote };
   });
   if (place !== 'own' && parts.some(({ said }) => said?.hasWording)) return null;
+  const decided = parts.findIndex(({ vote }) => vote?.outcome);
+  if (decided >= 0 && parts.slice(decided + 1).some(({ said }) => said?.hasWording && said.mover))
+    return null;
   if (place === 'far' && parts.every(({ said }) => !said) && mayHaveOwnSubject(text)) return null;
   const [mover, rival] = new Set(parts.flatMap(({ said }) => said?.mover ?? []));
   const votes = parts.flatMap(({ vote }) => vote ?? []);
@@ -42,6 +45,7 @@ export function readVoteLine(
 
 /** Whether the wording ends in the beginning of a sentence about the vote: "Sell. Upon voice vote". */
 function leavesFragment(wording: string): boolean {
+  if (wording.endsWith(' Status')) return true;
   const last = sentenceStarts(wording).at(-1);
   if (!last || /[.!?]$/.test(wording)) return false;
   return kindsOf(wording.slice(last)).some((kind) => kind === 'vote' || kind === 'motion');

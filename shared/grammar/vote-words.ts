@@ -148,7 +148,7 @@ export const VOTE_WORDS = {
 
   /** States a motion. */
   moving: [
-    '^motion (?:to|that|(?:proposed )?by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion(?! above)|on (?:a )?motion (?:by|of|from|duly)|(?<!(?:is|are|be) )motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
+    '^motion (?:to|that|(?:proposed )?by)|motion (?:was |is )?(?:duly )?(?:made|moved)|(?:made|makes|offered|introduced) (?:a|the) motion(?! above)|on (?:a )?motion (?:by|of|from|duly)|(?<!(?:is|are|be|otherwise|unless) )motioned|^(?:it was )?moved(?: by|(?=:)| that)|^that .{3,200} be \\w+ed',
     'stellt den antrag',
   ],
   /** These words state a motion beyond doubt. "Ravi moved to support" may be a change of jobs. */
@@ -187,7 +187,7 @@ export const VOTE_WORDS = {
   ],
   /** All that a sentence has besides names, where it only tells who moved and seconded. */
   formula: [
-    'a|the|it|this|that|was|and|by|on|duly|made|motion\\w*|move[drs]|propose[dsr]|second\\w*|2nd|supported|carried|passed|accepted|status|unanimously|all in favou?r',
+    'a|the|it|this|that|was|and|by|on|duly|made|motion\\w*|move[drs]|propose[dsr]|second\\w*|2nd|supported|carried|passed|accepted|approved|status|unanimously|upon|without dissent|all (?:were )?in favou?r',
     'gestellt|unterstützt|von',
     'proposée|appuyée|par',
     'propuesta(?: de)?|secundada|por',

@@ -26,14 +26,14 @@ export const WORDS = {
   agreed: ['agreed|consensus', 'konsens', 'consensus', 'consenso'],
   /** What a form holds where there is no action or decision. */
   nothing: [
-    '(?:none|nothing|no (?:further )?(?:action|decision|motion)s?)(?: was| were)?(?: required| taken| needed| made| proposed| yet| today| at this time)?|nil|n/?a',
+    '(?:none|nothing|no (?:further )?(?:action|decision|motion)s?)(?: was| were)?(?: required| taken| needed| made| proposed| yet| today| at this time)?|nil|n/?a|not applicable',
     '(?:noch )?keiner?',
     'aucune?|néant',
     'ningun[oa]',
   ],
   /** A placeholder for what is not decided yet. */
   unsettled: [
-    't\\.?b\\.?[acd]|(?:still )?(?:pending|open$|outstanding)|undecided|unclear|not yet|(?:(?:yet )?to be|not(?: yet)?) (?:decided|determined|confirmed|discussed|agreed|reached|made|taken)(?: yet)?|(?:none|no (?:consensus|agreement|decision))(?: reached)?(?: yet)?|deferred|postponed|left (?:for|to|until) (?:the )?next (?:meeting|time)(?: (?:owing|due|because|as) .*)?|see (?:\\S+ ){0,2}(?:above|below)',
+    't\\.?b\\.?[acd]|(?:still )?(?:pending|open$|outstanding)|undecided|unclear|who\\?|not yet|(?:(?:yet )?to be|not(?: yet)?) (?:decided|determined|confirmed|discussed|agreed|reached|made|taken)(?: yet)?|(?:none|no (?:consensus|agreement|decision))(?: reached)?(?: yet)?|deferred|postponed|left (?:for|to|until) (?:the )?next (?:meeting|time)(?: (?:owing|due|because|as) .*)?|see (?:\\S+ ){0,2}(?:above|below)',
     '(?:noch )?(?:offen$|unklar|ausstehend)|steht (?:noch )?aus|folgt|entfällt|vertagt|kein (?:beschluss|konsens)',
     '[aà] (?:définir|décider|déterminer|confirmer|venir)|en (?:attente|suspens)|reportée?|pas (?:encore|de (?:décision|consensus))',
     'pendiente|por (?:definir|decidir|determinar|confirmar)|aplazad[oa]|sin (?:acuerdo|decidir)',

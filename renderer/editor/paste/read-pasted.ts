@@ -4,11 +4,13 @@ import { type Editor, Extension } from '@tiptap/core';
 import { Plugin, Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
+import { lineAt } from '../line-nodes.ts';
 import type { VotingHost } from '../motions/motions.ts';
 import { applyVote } from '../motions/typed-votes.ts';
 import { undoableByBackspace } from '../typed/auto-convert.ts';
 import { findPrefix } from '../typed/line-prefix.ts';
 import { applyReading } from '../typed/read-lines.ts';
+import { boxAsText, findNonTasks } from './checklists.ts';
 
 interface Host extends VotingHost {
   readonly writing: () => Writing;
@@ -51,6 +53,8 @@ function readPasted(editor: Editor, host: Host, pasted: readonly Transaction[]):
       lines.push({ start: pos + 1, isWhole: pos + 1 >= from && pos + node.nodeSize - 1 <= selection.to });
   });
   const reader = { writing: host.writing(), newId: host.newId };
+  const nodes = lines.map(({ start, isWhole }) => (isWhole ? lineAt(doc.resolve(start))?.node : undefined));
+  const nonTasks = findNonTasks(nodes, reader.writing);
   for (const [index, { start, isWhole }] of lines.entries()) {
     const $next =
       index === 0
@@ -64,6 +68,7 @@ function readPasted(editor: Editor, host: Host, pasted: readonly Transaction[]):
       ),
     );
     if (!isWhole) continue;
+    if (nodes[index] && nonTasks.has(nodes[index])) boxAsText(tr);
     applyAmendment(tr, host.newId);
     applyReading(tr, reader);
     applyVote(tr, host, reader.writing, true);

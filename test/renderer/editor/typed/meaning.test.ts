@@ -51,6 +51,17 @@ describe.each([
     '[ ] Noor Aziz -Acme\n[ ] ~Quinn Bell~\n[ ] Noor Aziz for Mia Holt, Acme\n[ ] TBD, Acme Inc.',
     '[ ] TODO',
     'TODO items:',
+    '[x] (MHO) Summer fair\n[ ] Ravi: Roof status?\n[x] Mark: The new van has arrived',
+    '[ ] https://example.org/plan\n[ ] Tried the key, but it sticks\n[ ] Sell the van?',
+    '[x] Update on the roof\n[x] (MHO) Fair announced: August 4, 2027\n[ ] About the shed',
+    'ACTION Items Arising\nACTION points',
+    'Action: (Who?)',
+    'Resolution: Not applicable.',
+    'Resolution: Passed.',
+    'Members keep their keys unless otherwise motioned by the board.',
+    'Proposed: Ravi, Second: Mia, Approved',
+    'Upon motion duly made and seconded all were in favor.',
+    'Ravi made a motion to sell. Motion carried. Motion by Ravi, second by Mia to paint the hall.',
     'The hall /\nthe shed',
     'Motioned: Ravi\nSeconded: Mia',
     'Motion: Ravi; Second: Mia; Vote: unanimous',
@@ -83,7 +94,24 @@ describe.each([
     ['m: Buy a van /', 'motion', 'Buy a van /'],
     ['a: call /', 'action', 'call /'],
     ['[ ] Mia Holt - call Noor', 'action Mia Holt', 'call Noor'],
-    ['[ ] Mia Holt - new keys for the shed', 'action Mia Holt', 'new keys for the shed'],
+    ['[] Mia Holt - new keys', 'action Mia Holt', 'new keys'],
+    ['[ ] @mia new keys', 'action Mia Holt', 'new keys'],
+    ['[ ] new keys by Friday', 'action 2027-01-08', 'new keys'],
+    ['[x] Mia will varnish doors', 'action Mia Holt done', 'varnish doors'],
+    ['[ ] Noor: bring keys', 'action', 'Noor: bring keys'],
+    ['[ ] varnish the doors', 'action', 'varnish the doors'],
+    ['[ ] Türen streichen', 'action', 'Türen streichen'],
+    ['[ ] repeindre les portes', 'action', 'repeindre les portes'],
+    ['[ ] pintar las puertas', 'action', 'pintar las puertas'],
+    ['a: the form is due in 9 days', 'action 2027-01-14', 'the form is due in 9 days'],
+    ['a: Mia to call. Done', 'action Mia Holt done', 'call.'],
+    ['TODO for a later meeting: pick a host', 'action', 'for a later meeting: pick a host'],
+    ['m: Sell Status: Approved', 'motion carried', 'Sell Status: Approved'],
+    [
+      'm: Sell. Motion carried. Motion by Ravi, second by Mia to paint the hall.',
+      'motion',
+      'Sell. Motion carried. Motion by Ravi, second by Mia to paint the hall.',
+    ],
     ['Motion: "Resolved, that we buy a van."', 'motion', '"Resolved, that we buy a van."'],
     [
       'm: Resolved, the board buys a van\nPassed: 3-1',
@@ -210,6 +238,7 @@ describe.each([
   );
 
   test.each([
+    ['[ ] Mia Holt - new keys for the shed', 'action Mia Holt', 'new keys for the shed'],
     ['M: Buy a van, carried', 'motion carried', 'Buy a van'],
     ['A: Mia to call by Friday', 'action Mia Holt 2027-01-08', 'call'],
     ['Ravi moved to paint it', 'motion by Ravi Shah', 'to paint it'],
@@ -363,4 +392,18 @@ test.each([
   'no olvidar pagar antes del viernes',
 ])('%j has a deadline', async (words) => {
   expect((await threeWays(SCENE, `Action: ${words}`))[0]?.fields).toMatch(/^action \d{4}-/);
+});
+
+test.each([
+  ['- [x] Mia Holt\n- [ ] Noor Aziz (Acme)', '', '☑ Mia Holt\n☐ Noor Aziz (Acme)'],
+  ['[x] (MHO) Summer fair\n[ ] The roof', '', '☑ (MHO) Summer fair\n☐ The roof'],
+  ['[ ] Mia: new keys\n[x] Ravi to call', 'action Mia Holt; action Ravi Shah done', 'new keys\ncall'],
+  ['[ ] milk\n[x] eggs', 'action; action done', 'milk\neggs'],
+])('the pasted checklist %j is %j', (text, fields, words) => {
+  expect(written(pasteLines(writer(SCENE), text))).toEqual([fields, words]);
+});
+
+test('Backspace makes action items of a pasted checklist that stayed text', () => {
+  const peer = pasteLines(writer(SCENE), '[x] Mia: keys\n[ ] Ravi: roof').press('Backspace');
+  expect(written(peer)).toEqual(['action done; action', 'Mia: keys\nRavi: roof']);
 });

@@ -1,0 +1,28 @@
+// Teams also tick off attendees, agenda points, news and options. So a check box alone makes no action item.
+
+import type { ActionText } from './action-text.ts';
+import { anyOf } from './words.ts';
+
+/** A verb before "on" or "of" is a noun: "Update on the roof". */
+const COMMAND = new RegExp(
+  `^(?:\\p{L}+: )?(?:please |will )?(?:${anyOf('taskVerb', 'choreVerb')} (?!on |of |from |for |is |was )|${anyOf('command')})`,
+  'iu',
+);
+/** German ends a task in its verb, behind a noun: "Türen streichen". */
+const INFINITIVE = new RegExp(
+  `^(?!.* ${anyOf('was')} ).*\\p{Lu}\\S+ (?:\\S+ )?(?!ge|\\p{Ll}+ge\\p{Ll}{4})\\p{Ll}{3,}e[lr]?n\\.?$`,
+  'u',
+);
+const BY = new RegExp(`\\b${anyOf('by')}`, 'i');
+const DUTY = new RegExp(` ${anyOf('firmDuty', 'duty')} $`);
+
+/** Whether the `words` behind a check box, which read as `action`, say that something is to be done. */
+export function statesTask(words: string, action: ActionText): boolean {
+  const task = words.slice(action.from, action.to).trim();
+  if (task.endsWith('?')) return false;
+  const hasDeadline = action.due !== null && BY.test(words);
+  const isAssigned = action.assignees.length > 0 && DUTY.test(words.slice(0, action.from));
+  return (
+    hasDeadline || isAssigned || /^@[^\s,]+ \p{L}/u.test(words) || COMMAND.test(task) || INFINITIVE.test(task)
+  );
+}
