@@ -46,7 +46,7 @@ const ENCLOSED = /^\s*\[([^[\]]+:[^[\]]+)\]\.?$/;
 const REMARK = new RegExp(`^\\[(${SIMPLE_KINDS.join('|')})\\] `);
 /** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
 const LOUD_ACTION =
-  /^\s*(?:(?:ACTION(?: ITEM)?|TODO)(?: on| for(?! (?:next|the|an?|this|later|now)\b)| ?[–—-])? (?!\S+:\s*$|(?:[Ii]tems|[Pp]oints|ITEMS|POINTS)\b)(?=.*\p{Ll})|(?:Action|TODO\d+|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}(?: (?:and|[&+])(?: \S+){1,3})?: ))/u;
+  /^\s*(?:(?:ACTION(?: (?:ITEM|POINT),?)?|TODO)(?: on| for(?! (?:next|the|an?|this|later|now)\b)| ?[–—-])? (?!\S+:\s*$|(?:[Ii]tems|[Pp]oints|ITEMS|POINTS)\b)(?=.*\p{Ll})|(?:Action|TODO\d+|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}(?: (?:and|[&+])(?: \S+){1,3})?: ))/u;
 const LOUD_DECISION = /^\s*(?:DECISION|DECIDED|(?:FURTHER )?RESOLVED|AGREED)(?:,| -)? (?=.*\p{Ll})/u;
 /** Scribes' shorthand: capitals only, "d: " and "ai: " are words of running text. */
 const SHORT = /^\s*D\d{0,3}\s*:\s+/;

@@ -29,8 +29,11 @@ const PLACEHOLDER = only(
 );
 const TASK = new RegExp(`^${anyOf('taskVerb', 'beforeObject')} `, 'i');
 const HAS_TASK = new RegExp(`^${anyOf('taskVerb')} |^(?:\\S+ ){1,3}to \\p{L}`, 'iu');
-/** The first sentence asks, says that nothing was agreed, or is only a remark in brackets. */
-const LEFT_OPEN = new RegExp(`^\\([^()]*\\):?\\s*$|^[^.]*(?:\\?\\s*$|\\b${anyOf('noAgreement')})`, 'iu');
+/** The first sentence asks or wonders, says that nothing was agreed, or is only a remark in brackets. */
+export const LEFT_OPEN: RegExp = new RegExp(
+  `^(?:maybe|perhaps) |^\\([^()]*\\):?\\s*$|^[^.]*(?:\\?\\s*$|\\b${anyOf('noAgreement')})`,
+  'iu',
+);
 /** "Resolved: the printer bug" reports a repair. */
 const FIXED =
   /^resolved ?: *(?!.*\b(?:to|that|will|shall|should|be|we|close)\b)(?:\S+ ){0,4}(?:bug|issue|problem|ticket|error|outage|incident|fault|crash|leak|complaint)s?\b/i;

@@ -38,7 +38,7 @@ export const TASK_WORDS = {
   ],
   /** The date, which begins at the line break, is what the task is about, or it is denied, or it may be a name. */
   noDeadline: [
-    '\\bnot\\n|\\bw(?:as|ere)(?: not|n.t) \\w+\\n|(?:ed|en|de|nt)\\nby (?:April|May|June|August)\\W*$|\\b(?:invoices?|bills?|payments?|fees?|subscriptions?|renewals?|rents?|amounts?|instal+ments?|falling|(?:that|which) (?:is|are|falls?))\\ndue (?!date)|\\b(?:check|count|list|review|read|pay) (?:the |all |any )*\\w+ (?:sent|submitted|paid|made|filed|issued)\\n',
+    '\\bnot\\n|\\b(?:if|unless) (?:we|they|s?he|nobody|no one|nothing) [^,;.]*\\b(?:back|hear[ds]?|repl\\w+|objects?|answers?)\\n|\\bw(?:as|ere)(?: not|n.t) \\w+\\n|(?:ed|en|de|nt)\\nby (?:April|May|June|August)\\W*$|\\b(?:invoices?|bills?|payments?|fees?|subscriptions?|renewals?|rents?|amounts?|instal+ments?|falling|(?:that|which) (?:is|are|falls?))\\ndue (?!date)|\\b(?:check|count|list|review|read|pay) (?:the |all |any )*\\w+ (?:sent|submitted|paid|made|filed|issued)\\n',
     '\\bnicht\\n|(?:verlänger|verschieb|vertr[ei]t|gültig).*\\nbis|\\nbis.*(?:verlänger|verschieb)',
     '\\bpas\\n|(?:réserv|\\blou[eé]|ach[eè]t|prolong).*\\n(?:pour|jusqu)',
     '\\bno\\n|(?:reserv|\\bcompr[aeó]|alquil|prorrog).*\\n(?:para|hasta)',

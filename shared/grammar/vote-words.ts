@@ -164,7 +164,7 @@ export const VOTE_WORDS = {
     'pasad[oa]|ayer',
   ],
   noMotion: [
-    '(?:no|(?:nobody|no one) \\p{L}+ a) motion|^motion (?:to be|.{0,200} will be) (?:sent|made|put|brought|drafted|circulated)|^motion .{0,200} was (?:not|never) made(?=\\.?$)',
+    '(?:no|(?:nobody|no one) \\p{L}+ a) motion|^motion (?:to be|.{0,200} will be) (?:sent|made|put|brought|drafted|circulated)|^motion .{0,200} was (?:not|never) made(?=\\.?$)|^motion to \\S+ (?:can ?not|could not) be',
     'kein(?:en)? antrag',
   ],
   moves: ['move[ds]|mover|motions?|propose[dsr]|nominated', '', 'proposée?', 'propuest[oa]'],

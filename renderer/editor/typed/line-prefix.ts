@@ -7,7 +7,7 @@ import { halfWidth } from '../../../shared/base/half-width.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { Named } from '../../../shared/grammar/known-name.ts';
 import { markerOf, tickOf } from '../../../shared/grammar/markers.ts';
-import { isPlaceholder, isWording, readLine } from '../../../shared/grammar/read-line.ts';
+import { isPlaceholder, isWording, LEFT_OPEN, readLine } from '../../../shared/grammar/read-line.ts';
 import { anyOf, only } from '../../../shared/grammar/words.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import { ALL_LINE_KINDS, specOf } from '../../../shared/text/line-kinds.ts';
@@ -44,11 +44,8 @@ export function findPrefix(
   const label = /^(.{1,30}?)\s?:\s$/.exec(text)?.[1]?.toLowerCase();
   if (label === undefined || (label === 'a' && isAnswer($at)) || (label === 'd' && isFourthOption($at)))
     return null;
-  if (
-    CAPITAL.test(text) &&
-    (label !== 'q' || people.some(({ name, shortName }) => name.startsWith('Q') || shortName === 'Q'))
-  )
-    return null;
+  if (label.length === 1 && people.some(({ shortName }) => shortName === text[0])) return null;
+  if (CAPITAL.test(text) && (label !== 'q' || people.some(({ name }) => name.startsWith('Q')))) return null;
   // "À :" heads a French email, so a single letter keeps its accent.
   const word = label.length > 2 && label === label.trim() ? foldName(label) : label;
   const isAmendment = AMENDMENT.test(word);
@@ -78,6 +75,7 @@ export function fitsLabel({ kind, node }: Line, label: string, writing: Writing)
   if (isAssigned || node.attrs.result) return true;
   // "[]" is Quorum's own shortcut, and never a box of a form.
   if (markerOf(label) && !label.startsWith('[]')) return readLine(label + words, writing)?.isSure === true;
+  if (kind === 'decision' && LEFT_OPEN.test(words)) return false;
   return kind === 'motion' ? isWording(words, writing) : !isPlaceholder(words);
 }
 

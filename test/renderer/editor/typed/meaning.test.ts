@@ -51,6 +51,8 @@ describe.each([
     '[ ] Noor Aziz -Acme\n[ ] ~Quinn Bell~\n[ ] Noor Aziz for Mia Holt, Acme\n[ ] TBD, Acme Inc.',
     '[ ] TODO',
     'TODO items:',
+    'd: shall we ask?\nd: maybe we wait. It is late.',
+    'Motion to accept cannot be put, as too few are here.',
     '[x] (MHO) Summer fair\n[ ] Ravi: Roof status?\n[x] Mark: The new van has arrived',
     '[ ] https://example.org/plan\n[ ] Tried the key, but it sticks\n[ ] Sell the van?',
     '[x] Update on the roof\n[x] (MHO) Fair announced: August 4, 2027\n[ ] About the shed',
@@ -99,6 +101,8 @@ describe.each([
     ['[ ] new keys by Friday', 'action 2027-01-08', 'new keys'],
     ['[x] Mia will varnish doors', 'action Mia Holt done', 'varnish doors'],
     ['[ ] Noor: bring keys', 'action', 'Noor: bring keys'],
+    ['ACTION POINT Mia to call', 'action Mia Holt', 'call'],
+    ['ACTION POINT, Mia to call', 'action Mia Holt', 'call'],
     ['[ ] varnish the doors', 'action', 'varnish the doors'],
     ['[ ] Türen streichen', 'action', 'Türen streichen'],
     ['[ ] repeindre les portes', 'action', 'repeindre les portes'],
@@ -360,6 +364,7 @@ test.each([
   'don’t announce it until 15 February',
   'never order before 15 February 2027',
   'wait until Friday',
+  'ring them if we do not hear back by Monday',
   'check the invoice sent by Friday',
   'count all forms submitted before 15 February',
   'arrange a lecture by SUN',
@@ -406,4 +411,9 @@ test.each([
 test('Backspace makes action items of a pasted checklist that stayed text', () => {
   const peer = pasteLines(writer(SCENE), '[x] Mia: keys\n[ ] Ravi: roof').press('Backspace');
   expect(written(peer)).toEqual(['action done; action', 'Mia: keys\nRavi: roof']);
+});
+
+test('a letter that is somebody’s short name names the speaker', () => {
+  const peer = typeLines(writer({ ...SCENE, names: ['Dawn Roe @d'] }), 'd: fine by me\nDecision: wait');
+  expect(written(peer)).toEqual(['decision', 'd: fine by me\nwait']);
 });
