@@ -5,7 +5,9 @@ import { oneLine } from '../base/one-line.ts';
 import { foldName } from '../domain/people/person-search.ts';
 import { WEEKDAY } from './dates.ts';
 
-const PARTICLES = new Set('al bin da de del della der di dos du el la le ten ter van von y zu'.split(' '));
+export const PARTICLES: ReadonlySet<string> = new Set(
+  'al bin da de del della der di dos du el la le ten ter van von y zu'.split(' '),
+);
 const NOBODY =
   /^(?:all|any(?:one|body)?|every(?:one|body)|tb[acd]|n\/?a|none|nobody|open|various|the team|team|group|-+|–|—|\?+)$/i;
 const COMMON_WORD = new RegExp(

@@ -2,6 +2,7 @@
 // "- Mia Holt - Acme (MHO)", cells between tabs. Reads only; the caller shows what was understood before adding it.
 
 import type { Person } from '../domain/meeting.ts';
+import { splitAbsent } from './absent-people.ts';
 import { shortNameAmong } from './names.ts';
 import { anyOf, only } from './words.ts';
 
@@ -28,17 +29,28 @@ const LABELS: readonly (readonly [string, Attending])[] = [
 ];
 const NOBODY = only(`${anyOf('nothing')}(?: received)?\\.?`);
 const BETWEEN_NAMES = new RegExp(`(?:,| ${anyOf('and')} | & )(?![^(]*\\))`);
-const LABEL = new RegExp(`^ *(${LABELS.map(([words]) => words).join('|')}) ?:`, 'imu');
+const LABEL = new RegExp(
+  `^ *(${LABELS.map(([words]) => words).join('|')})(?: ?:| (?:received )?from\\b:?)`,
+  'imu',
+);
+/** The names that a label holds for: those in its line, which a comma continues, or else the paragraph below it. */
+const LABELLED = /^[^\S\n]*(?:\S(?:[,;] *\n|[^\n])*|(?:\n[^\S\n]*\S[^\n]*)+)/;
 
-/** A label such as "Apologies:" holds for the names up to the next one. */
+const attendingBy = (label: string): Attending | undefined =>
+  LABELS.find(([words]) => only(words).test(label))?.[1];
+
 export function parsePastedPeople(text: string): readonly PastedPerson[] {
-  const parts = ['', ...text.split(LABEL)];
+  const parts = ['', ...text.replaceAll('\r\n', '\n').split(LABEL)];
   const people = parts.flatMap((label, i) => {
     if (i % 2 === 1) return [];
-    const attending = LABELS.find(([words]) => only(words).test(label))?.[1];
-    return readList(parts[i + 1] ?? '', label !== '').flatMap((person) =>
-      attending && NOBODY.test(person.name) ? [] : attendingAs(person, attending),
-    );
+    const [attending, names = ''] = [attendingBy(label), parts[i + 1]];
+    const own = attending ? (LABELLED.exec(names)?.[0] ?? names) : '';
+    return [
+      ...readList(own, attending).flatMap((person) =>
+        NOBODY.test(person.name) ? [] : attendingAs(person, attending),
+      ),
+      ...readList(names.slice(own.length)).map(withOwnLabel),
+    ];
   });
   const seen = new Set<string>();
   return people.filter(({ name }) => !seen.has(name.toLowerCase()) && seen.add(name.toLowerCase()));
@@ -52,13 +64,22 @@ function attendingAs(person: PastedPerson, attending: Attending | undefined): Pa
   return { ...person, ...attending, organisation: '', role: '', ...said };
 }
 
-function readList(text: string, isLabelled: boolean): readonly PastedPerson[] {
+/** Reads "Tom Fox (apologies)". */
+function withOwnLabel(person: PastedPerson): PastedPerson {
+  const attending = attendingBy(person.organisation);
+  return attending?.kind === 'absent' ? attendingAs({ ...person, organisation: '' }, attending) : person;
+}
+
+function readList(text: string, attending?: Attending): readonly PastedPerson[] {
   const lines = text
     .split(/\r?\n/)
     .map((line) => line.replace(/^\s*(?:[-*•–]|\d+[.)])\s+/, '').replace(/^\[[ xX]?\]\s*/, ''))
     .filter((line) => line.trim() !== '');
-  const [first] = lines;
-  const rows = lines.length === 1 && first !== undefined ? splitList(first, isLabelled) : lines;
+  const isList = lines.length === 1 || (attending !== undefined && /^ *\S/.test(text));
+  const rows = lines.flatMap((line) => {
+    if (attending?.kind === 'absent') return splitAbsent(line, isList);
+    return isList ? splitList(line, attending !== undefined) : line;
+  });
   return rows.flatMap((line, i) => {
     const cells = line.split(/\t|\s*\|\s*/).map((cell) => cell.trim());
     const isHeader = i === 0 && HEADER.test(cells[0] ?? '');
@@ -94,8 +115,17 @@ function readPerson(cells: readonly string[]): PastedPerson[] {
   if (clean === '') return [];
   const details = [after, ...brackets, ...others].map((part) => part.trim()).filter(Boolean);
   const shortName = HANDLE.exec(first)?.[1] ?? shortNameAmong(details, clean);
-  const [organisation = '', role = ''] = details.filter((part) => part.replace(/^@/, '') !== shortName);
-  return [{ name: clean, email, organisation, role, ...(shortName && { shortName }) }];
+  const [organisation = '', ...roles] = details.filter((part) => part.replace(/^@/, '') !== shortName);
+  // A table's further columns, such as phone numbers, are not read.
+  return [
+    {
+      name: clean,
+      email,
+      organisation,
+      role: roles.slice(0, others.length > 0 ? 1 : undefined).join(', '),
+      ...(shortName && { shortName }),
+    },
+  ];
 }
 
 function nameFromEmail(email: string): string {

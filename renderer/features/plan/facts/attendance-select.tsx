@@ -11,6 +11,10 @@ import styles from './people.module.css';
 /** `apologies` is absent with an apology. */
 const KINDS: readonly (PersonKind | 'apologies')[] = ['attendee', 'guest', 'apologies', 'absent', 'named'];
 
+export function attendanceName(kind: (typeof KINDS)[number]): string {
+  return t(kind === 'apologies' ? 'plan.person.apologies' : `plan.person.kind.${kind}`);
+}
+
 function attendingAs(
   kind: (typeof KINDS)[number],
   { apology, remark }: Person,
@@ -28,10 +32,7 @@ export function AttendanceSelect({ person }: { readonly person: Person }): React
       label={t('plan.person.attendance', { name: person.name })}
       hideLabel
       size="sm"
-      items={KINDS.map((id) => ({
-        id,
-        label: t(id === 'apologies' ? 'plan.person.apologies' : `plan.person.kind.${id}`),
-      }))}
+      items={KINDS.map((id) => ({ id, label: attendanceName(id) }))}
       value={person.kind === 'absent' && person.apology !== null ? 'apologies' : person.kind}
       isDisabled={readOnly}
       onChange={(kind) => editPerson(doc, person.id, attendingAs(kind, person))}

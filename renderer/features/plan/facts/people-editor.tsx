@@ -7,6 +7,7 @@ import { findPerson } from '../../../../shared/domain/people/aliases.ts';
 import { claimIn, ownPersonId } from '../../../../shared/domain/people/claims.ts';
 import { namesakeHint } from '../../../../shared/domain/people/namesakes.ts';
 import { findByName, withShortName } from '../../../../shared/domain/people/person-search.ts';
+import { personNamed } from '../../../../shared/grammar/known-name.ts';
 import { parsePastedPeople } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -24,6 +25,7 @@ import { useUnsubmitted } from '../../../ui/editing/use-draft.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
+import { attendanceName } from './attendance-select.tsx';
 import styles from './people.module.css';
 import { PersonRow } from './person-row.tsx';
 
@@ -64,8 +66,13 @@ function AddPeople() {
   const { list } = usePlanPeople();
   const [text, setText] = useState('');
   useUnsubmitted(text.trim() !== '');
-  const pasted = parsePastedPeople(text);
   const members = list.filter(({ kind }) => kind !== 'named');
+  // "Apologies: Tom" means the only Tom who is listed.
+  const pasted = parsePastedPeople(text).map((person) => {
+    const listed =
+      person.kind === 'absent' && !person.name.includes(' ') && personNamed(person.name, members);
+    return listed ? { ...person, name: listed.name } : person;
+  });
   // A label such as "Apologies:" also changes somebody who is listed already.
   const fresh = pasted.filter(({ name, kind, apology = null }) => {
     const listed = findByName(members, name);
@@ -112,6 +119,8 @@ function AddPeople() {
           {fresh.map((person) => (
             <Chip key={person.name} tone="accent">
               {[withShortName(person), person.organisation, person.email].filter(Boolean).join(', ')}
+              {person.kind &&
+                ` · ${attendanceName(typeof person.apology === 'string' ? 'apologies' : person.kind)}`}
             </Chip>
           ))}
           {known > 0 && <Chip>{t('plan.people.known', { count: known })}</Chip>}

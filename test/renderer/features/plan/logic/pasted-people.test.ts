@@ -89,3 +89,22 @@ test('what stands beside somebody who is away is the reason, and no organisation
     { name: 'Cy Dow', organisation: '', apology: null, remark: 'on leave' },
   ]);
 });
+
+test.each([
+  ['Apologies: Tom Fox (ill)\nMia Holt', 'Tom Fox=ill; Mia Holt'],
+  ['Apologies: Tom Fox,\nAnn Lee\nMia Holt', 'Tom Fox=; Ann Lee=; Mia Holt'],
+  ['Apologies:\nTom Fox\n\nMia Holt', 'Tom Fox=; Mia Holt'],
+  ['Apologies:\n\nTom Fox\n\nAnn Lee', 'Tom Fox=; Ann Lee='],
+  ['Apologies:\nTom Fox, Ann Lee and Cy\nBo Chan, Covid', 'Tom Fox=; Ann Lee=; Cy=; Bo Chan=Covid'],
+  ['Apologies: Fay Hill: Covid', 'Fay Hill=Covid'],
+  ['Apologies: Di van Est is having surgery', 'Di van Est=is having surgery'],
+  ['Apologies: Tom Fox, on leave, Ann - in Paris and Rome', 'Tom Fox=on leave; Ann=in Paris and Rome'],
+  ['Apologies: tom fox, ann lee', 'tom fox=; ann lee='],
+  ['Apologies: Tom Fox (ill) (at home) (all week)', 'Tom Fox=ill, at home, all week'],
+  ['Apologies: Maria do Carmo; 王芳', 'Maria do Carmo=; 王芳='],
+  ['Apologies from Di East', 'Di East='],
+  ['Tom Fox (apologies)\nMia Holt', 'Tom Fox=; Mia Holt'],
+])('%j gives the apologies %s', (text, expected) => {
+  const people = parsePastedPeople(text).map(({ name, apology }) => [name, apology ?? []].flat().join('='));
+  expect(people.join('; ')).toBe(expected);
+});
