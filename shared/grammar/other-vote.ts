@@ -13,6 +13,9 @@ const ELSEWHERE = words(
   `${anyOf('vote')} (?:\\S+ ){0,3}(?:first|${anyOf('earlier')})|their ${anyOf('vote', 'result')}|(?:wanted|asked) to (?:table|postpone|defer|refer)|^(?:nominated|nominations|candidates|b(?=: \\p{L}+(?: \\p{L}+){0,3}$))(?=: )`,
 );
 const TOLD_OUTCOME = words(`^motion .* was (?:not )?${anyOf('carried', 'lost')}(?=\\.?$)`);
+const VOTED_ON = words(`(?:${anyOf('voteOn')}|voted on|vote (?:to|about)) ([^:.,]{1,200})(?=[:.]?$)`);
+const SET_ASIDE = /^(?:whether to )?(?:postpon|defer|tabl|refer|amend|adjourn)/i;
+const OF_VOTING = words(`${anyOf('vote', 'result', 'motion')}|favou?r|opposed|hands|ballot|count|roll call`);
 const SAME_SUBJECT = words(anyOf('motion', 'amendment', 'resolution', 'debate'));
 
 /** Whether `title` names a subject that the motion's `wording` does not. */
@@ -37,3 +40,16 @@ export function opensOtherVote(text: string, wording: string): boolean {
 
 /** Whether a motion's own words end in its outcome, so that a result below is that of another. */
 export const tellsOutcome = (wording: string): boolean => TOLD_OUTCOME.test(wording);
+
+/** Whether `text` answers the line `lead` directly above it, and not the motion: "How many weeks?", "On the boat:". */
+export function answersLead(text: string, lead: string, wording: string): boolean {
+  if (MOTION.test(text)) return false;
+  const subject = VOTED_ON.exec(lead)?.[1];
+  if (subject)
+    return (
+      (SET_ASIDE.test(subject) && isOtherSubject(subject.split(' ')[0] ?? '', wording)) ||
+      isOtherSubject(subject, wording, MOTION)
+    );
+  if (OF_VOTING.test(lead)) return false;
+  return lead.endsWith('?') ? !/\p{L}/u.test(text) : lead.endsWith(':') && isOtherSubject(lead, wording);
+}

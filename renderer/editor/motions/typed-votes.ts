@@ -24,6 +24,7 @@ import {
   sentenceStarts,
 } from '../../../shared/grammar/motion-text.ts';
 import {
+  answersLead,
   isOtherSubject,
   isOtherVote,
   opensOtherVote,
@@ -61,6 +62,7 @@ export function applyVote(tr: Transaction, host: Host, writing: Writing, keepsLi
   if (!isOwn && [...between, text].some((line) => mayHoldMotion(line, writing))) return;
   if (!isOwn && (hasMovedOn(motion, $from) || tellsOutcome(motion.node.textContent))) return;
   const isNear = between.every((line) => readMotionText(line, line, writing.isKnown)?.hasWording === false);
+  if (!isNear && answersLead(text, between.at(-1)?.trim() ?? '', motion.node.textContent)) return;
   const place = isOwn ? 'own' : isNear ? 'near' : 'far';
   const said = readVoteLine(text, place, writing.isKnown, host.floor().conditions.present);
   if (!said || (!isOwn && said.result?.of === (motion.attrs.amendment ? 'motion' : 'amendment'))) return;
