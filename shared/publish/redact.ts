@@ -121,7 +121,14 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status = options.status ?? statusWords(meeting, options.what, t);
   const whole = options.dialIn ? labelled : withoutAccess(labelled);
-  const plan = predates(3, options) ? planDay : statedPlan;
+  const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
+  const plan: typeof statedPlan = predates(3, options)
+    ? planDay
+    : (day, zone) =>
+        statedPlan(
+          hasMinutes(options.what) ? withoutAddedItems(withoutStartNow(day, meeting), run, meeting) : day,
+          zone,
+        );
   const open = options.confidential ? whole : withoutConfidential(whole, plan);
   // A proposal or a guest outlasts the day of the item that made it confidential.
   const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
@@ -142,9 +149,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     ]),
   );
   const zone = meeting.meta.timeZone ?? options.ownZone ?? null;
-  const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
   const stated = statedDays(meeting, options);
-  const isReport = hasMinutes(options.what) && !predates(3, options);
   const isAddressed = ({ id, kind }: MeetingRecord['people'][number]): boolean =>
     options.what === 'actions' && options.person
       ? id === options.person
@@ -184,7 +189,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
           number: index + 1,
           items: new Set(agendaItems([day]).map(({ id }) => id)),
           date: stated[index]?.date ?? day.date,
-          plan: plan(isReport ? withoutAddedItems(withoutStartNow(day, meeting), run) : day, zone),
+          plan: plan(day, zone),
         },
       ]),
     ),

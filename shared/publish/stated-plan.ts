@@ -1,7 +1,7 @@
 // The planned times that an export may state. `planDay` gives an item without a duration no time, which suits a timer. Here its
 // end is unknown, and so is every time up to the next fixed start.
 
-import { wallTime } from '../domain/calendar/zones.ts';
+import { instantOf, wallTime } from '../domain/calendar/zones.ts';
 import type { AgendaItem, Day, MeetingRecord } from '../domain/meeting.ts';
 import { parseEstimate } from '../domain/plan/estimate.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
@@ -47,9 +47,11 @@ export function withoutStartNow(day: Day, { meta, run }: MeetingRecord): Day {
 }
 
 /** The day as it was planned: without the items that were added after it had begun. */
-export function withoutAddedItems(day: Day, { stays }: RunState): Day {
+export function withoutAddedItems(day: Day, { stays }: RunState, { meta, run }: MeetingRecord): Day {
   const own = new Set(agendaItems([day]).map(({ id }) => id));
-  const begun = stays.find(({ item }) => own.has(item))?.start ?? Infinity;
+  // A reopened export may lack the timer's log. An item has a time in its id only if the meeting had begun.
+  const unlogged = run.length === 0 ? instantOf(day.date, 0, meta.timeZone ?? ('UTC' as TimeZone)) : Infinity;
+  const begun = stays.find(({ item }) => own.has(item))?.start ?? unlogged;
   const isAdded = ({ id }: AgendaItem): boolean => timeOfId(id) > begun - MINUTE;
   const all = day.blocks.flatMap(({ items }) => items);
   const first = all.find((item) => !isAdded(item));
@@ -66,6 +68,16 @@ export function withoutAddedItems(day: Day, { stays }: RunState): Day {
       })),
   }));
   return { ...day, blocks };
+}
+
+/** The day with all its items, where those that `plan` lacks have no length or start. */
+export function withPlannedLengths(day: Day, plan: DayPlan): Day {
+  const planned = (item: AgendaItem): AgendaItem => ({
+    ...item,
+    ...(!plan.slots.has(item.id) && { duration: '', start: null }),
+    slots: item.slots.map(planned),
+  });
+  return { ...day, blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(planned) })) };
 }
 
 /** The review that a series adds to an agenda leaves the times of the other items as their author planned them. */

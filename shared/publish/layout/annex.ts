@@ -11,7 +11,7 @@ import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../do
 import { reportedSittings } from '../../domain/run/sittings.ts';
 import type { Duration } from '../../domain/time.ts';
 import { predates } from '../publish-options.ts';
-import { hasLength } from '../stated-plan.ts';
+import { hasLength, withPlannedLengths } from '../stated-plan.ts';
 import {
   bold,
   type Column,
@@ -160,22 +160,33 @@ export function timesTable(context: Context): readonly Block[] {
   const isTimed = record.days.some(hasPlannedLength);
   const delta = (over: Duration | null): string => (over === null || !isTimed ? '' : deltaWord(over));
   const isOld = predates(3, options);
-  const isPlanned = ({ blocks }: Day): boolean =>
-    isOld || blocks.every(({ items }) => items.every((item) => item.cancelled !== null || hasLength(item)));
+  const days = record.days.map((day) => {
+    const plan = context.days.get(day.id)?.plan;
+    return plan && !isOld ? withPlannedLengths(day, plan) : day;
+  });
+  const isAdded = (id: ItemId, day: Day): boolean => !isOld && !context.days.get(day.id)?.plan.slots.has(id);
+  const isPlanned = (day: Day): boolean =>
+    isOld ||
+    day.blocks.every(({ items }) =>
+      items.every((item) => item.cancelled !== null || isAdded(item.id, day) || hasLength(item)),
+    );
   const sumRow = (title: string, sums: readonly Totals[], day: Day): readonly Row[] => {
+    // The time of a confidential item would count as a pause.
+    if (!isOld && agendaItems([day]).length !== context.days.get(day.id)?.items.size) return [];
     const sum = (key: keyof Totals) => sums.reduce((total, each) => total + each[key], 0) as Duration;
     const [planned, over] = isPlanned(day) ? [sum('planned'), sum('over')] : [null, null];
     const texts = ['', title, minutes(planned), minutes(sum('spent')), delta(over)];
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
-  const rows = heldDays(reportRun(record.days, run, zone, context.held)).flatMap(({ day, blocks, sums }) => [
+  const rows = heldDays(reportRun(days, run, zone, context.held)).flatMap(({ day, blocks, sums }) => [
     {
       shaded: true,
       cells: cells(joined(' · ', [bold(dayName(day, context, 'weekday')), dayTimes(day, context)])),
     },
     ...blocks
       .flatMap(({ lines }) => lines)
+      .filter(({ item, start }) => start !== null || !isAdded(item, day))
       .map(({ item, start, planned, spent, over }) => ({
         cells: cells(
           clockIn(day, start, context),

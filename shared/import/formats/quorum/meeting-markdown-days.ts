@@ -4,11 +4,13 @@ import { BLANK_RECORD_ITEM } from '../../../domain/fields/tables.ts';
 import type { BlockId, DayId, ItemId } from '../../../domain/ids.ts';
 import type { Block, Day, ItemKind, RecordItem } from '../../../domain/meeting.ts';
 import { parseClock } from '../../../domain/plan/plan-times.ts';
-import type { CalendarDate } from '../../../domain/time.ts';
+import { timedId } from '../../../domain/run/line-time.ts';
+import type { CalendarDate, Instant } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
 import {
   blockText,
   confidentialMark,
+  type Fields,
   field,
   fieldsOf,
   type MarkdownSection,
@@ -22,6 +24,11 @@ export interface MarkdownDayContext extends MarkdownTextContext {
   /** Item by its number in the file ("1.4"); filled while days are read. */
   readonly items: Map<string, ItemId>;
   readonly isReviewWritten: boolean;
+  readonly isMinutes: boolean;
+}
+
+interface ItemContext extends MarkdownDayContext {
+  readonly itemId: (facts: Fields) => ItemId;
 }
 
 /** "Day 1: 2026-03-10, Title"; `null` for any other heading. */
@@ -39,7 +46,15 @@ export function readMarkdownDay(
   const { intro, sections } = sectionsOf(section.blocks.map(headingForMark), 3);
   const mark = confidentialMark(fieldsOf(intro[0]));
   for (const block of intro.slice(mark.confidential ? 1 : 0)) context.lost(block.line, blockText(block));
-  return { id, ...head, ...mark, blocks: sections.map((block) => readBlock(block, context)) };
+  let isTimed = false;
+  // An item to which timed minutes give no planned time gets the id of one that was added in the meeting, so it gains none.
+  const itemId = (facts: Fields): ItemId => {
+    isTimed ||= facts.has('start');
+    const isUnplanned = context.isMinutes && isTimed && !facts.has('planned') && !facts.has('cancelled');
+    const noon = Date.parse(`${head.date}T12:00Z`) as Instant;
+    return (isUnplanned ? timedId(context.newId(), noon) : context.newId()) as ItemId;
+  };
+  return { id, ...head, ...mark, blocks: sections.map((block) => readBlock(block, { ...context, itemId })) };
 }
 
 /** In a one-day meeting, a comment starts a block that has no title. */
@@ -48,7 +63,7 @@ function headingForMark(block: MarkdownBlock): MarkdownBlock {
   return { kind: 'heading', line: block.line, level: 3, inline: { nodes: [], comments: [], image: null } };
 }
 
-function readBlock(section: MarkdownSection, context: MarkdownDayContext): Block<RecordItem> {
+function readBlock(section: MarkdownSection, context: ItemContext): Block<RecordItem> {
   const id = context.newId() as BlockId;
   const { intro, sections } = sectionsOf(section.blocks, 4);
   const [facts, ...others] = intro;
@@ -94,14 +109,14 @@ const FACTS = [
   'confidential',
 ];
 
-function readItem(section: MarkdownSection, context: MarkdownDayContext): Numbered {
-  const id = context.newId() as ItemId;
+function readItem(section: MarkdownSection, context: ItemContext): Numbered {
   const { number, kind, title } = itemHeading(section.heading);
-  if (number !== '') context.items.set(number, id);
   const { intro, sections } = sectionsOf(section.blocks, 5);
   const known = fieldsOf(intro[0]);
   const hasFacts = [...known.keys()].some((key) => FACTS.includes(key));
   const fields = hasFacts ? known : new Map<string, string>();
+  const id = context.itemId(fields);
+  if (number !== '') context.items.set(number, id);
   // Text that somebody wrote right below the heading belongs to the preparation.
   const texts = { prep: intro.slice(hasFacts ? 1 : 0), minutes: [] as MarkdownBlock[] };
   const review = sections.find(({ heading }) => heading === 'Review' && context.isReviewWritten);

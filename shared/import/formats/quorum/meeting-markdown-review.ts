@@ -13,8 +13,12 @@ export function hasWrittenReview(tree: readonly MarkdownBlock[], head: Fields): 
   if (at < 0) return false;
   const list = tree[at + 1];
   const hasNotes = list?.kind === 'list' && list.items.some((item) => item.length > 1);
+  return hasNotes || isMinutes(tree, head);
+}
+
+export function isMinutes(tree: readonly MarkdownBlock[], head: Fields): boolean {
   const isHeld = [...head.keys()].some((name) => /held$|^minutes by$/.test(name));
-  return hasNotes || isHeld || tree.some((block) => isHeading(block, 'Minutes'));
+  return isHeld || tree.some((block) => isHeading(block, 'Minutes'));
 }
 
 export function hasSecretTask(block: MarkdownBlock): boolean {

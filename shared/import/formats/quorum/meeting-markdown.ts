@@ -43,7 +43,7 @@ import {
 import { readVotingFields } from './meeting-markdown-motion.ts';
 import { readMarkdownPeople } from './meeting-markdown-people.ts';
 import { readMarkdownProposals } from './meeting-markdown-proposals.ts';
-import { hasWrittenReview } from './meeting-markdown-review.ts';
+import { hasWrittenReview, isMinutes } from './meeting-markdown-review.ts';
 import { decisionNumber } from './meeting-markdown-text.ts';
 import { type MarkdownBlock, parseMarkdownTree, unmask } from './meeting-markdown-tree.ts';
 
@@ -69,6 +69,7 @@ export function readMeetingMarkdown(
   const { title, fields } = readHead(intro, lost);
   const context: MarkdownDayContext = {
     isReviewWritten: hasWrittenReview(tree, fields),
+    isMinutes: isMinutes(tree, fields),
     newId,
     person: people.named,
     decision: decisionIds(tree, newId),
