@@ -11,6 +11,7 @@ import {
   MEETING_MARKDOWN_VERSION,
   readMeetingMarkdown,
 } from './formats/quorum/meeting-markdown.ts';
+import { isOwnMarkdown, withPlainActions } from './formats/quorum/own-markdown.ts';
 import { readCsvPage } from './formats/sheet-page.ts';
 import { importFormatOf } from './import-formats.ts';
 import { type ImportProblem, NO_MEETING, refuse, TOO_COMPLEX } from './import-problem.ts';
@@ -53,8 +54,9 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
     const format = importFormatOf(name);
     if (isHtml(source)) return importPages([readHtmlPage(text, budget)], name, options);
     if (format === 'csv') return importPages([readCsvPage(text)], name, options);
-    const page = readMarkdownPage(text, budget, format === 'text');
-    return importPages([{ ...page, source: text }], name, options);
+    const isOwn = format !== 'text' && isOwnMarkdown(text);
+    const page = readMarkdownPage(isOwn ? withPlainActions(text) : text, budget, format === 'text');
+    return importPages([{ ...page, isOwn, source: text }], name, options);
   });
 }
 

@@ -142,7 +142,11 @@ function place(
   );
   const text = isFlat ? findAgendaText(page) : null;
   const head = text ? findTitle({ ...page, parts: text.head }, name) : titled;
-  return { ...head, parts: [...placeParts(head.parts, report), ...ways], lines: text?.lines ?? [] };
+  return {
+    ...head,
+    parts: [...placeParts(head.parts, report, page.isOwn), ...ways],
+    lines: text?.lines ?? [],
+  };
 }
 
 export function finish(record: MeetingRecord, source: string, report: ReportDraft): ImportedMeeting {

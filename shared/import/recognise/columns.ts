@@ -3,7 +3,7 @@
 import { parseEstimate } from '../../domain/plan/estimate.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { leadOf } from '../tree/lead.ts';
-import { filledCells, type PageCell, type PageRow, type PageTable } from '../tree/page.ts';
+import { filledCells, type PageCell, type PageRow, type PageTable, rowWords } from '../tree/page.ts';
 import { readTime } from './dates/times.ts';
 import { areNames } from './people/linked-names.ts';
 import { type Column, columnOf, type Zone, zoneOf } from './vocabulary.ts';
@@ -67,10 +67,13 @@ export function findHeader(table: PageTable): Columns | null {
   return null;
 }
 
+/** The headings of Quorum's list of decisions that `headerOf` does not know. */
+const OWN_HEADINGS: readonly string[] = ['Nr. Beschluss TOP', 'N° Décision Point', 'N.º Acuerdo Punto'];
+
 /** The rows that are neither empty nor column headings. */
 export function dataRows({ rows }: PageTable, report: ReportDraft): PageRow[] {
   return rows.filter((row) => {
-    if (!headerOf(row)) return filledCells(row).length > 0;
+    if (!headerOf(row) && !OWN_HEADINGS.includes(rowWords(row, ' '))) return filledCells(row).length > 0;
     for (const { text } of row.cells) report.read(row.line, text, 'column heading');
     return false;
   });

@@ -73,14 +73,14 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const takesNames = people.isEmpty() && !isMinutes(placed, true);
   const accepts = (name: string): boolean =>
     people.isKnown(people.fullName(name)) || (takesNames && name.includes(' '));
-  const agenda = readAgenda(parts, { report, accepts, roles }, titles.notes);
+  const agenda = readAgenda(parts, { report, accepts, roles, isOwn: page.isOwn }, titles.notes);
   const typed = readAgendaLines(lines, { report, accepts, readLine: () => null });
   typed[0]?.blocks.unshift(...agenda.splice(0).flatMap(({ blocks }) => blocks));
   agenda.push(...typed);
   if (agenda.length === 0 && !parts.some(({ zone }) => zone === 'proposals'))
     agenda.push({ line: 1, label: null, blocks: [] });
   const corrected = datesOf(placed.corrected?.date ?? '', resolve);
-  const read = readPageDates(parts, placed.title, placed.titleLine || 1, report, resolve);
+  const read = readPageDates(parts, placed.title, placed.titleLine || 1, report, resolve, page.isOwn);
   const dates = corrected.first ? { ...read, ...corrected } : read;
   if (corrected.first && agenda[0]?.label) agenda[0].label = { ...agenda[0].label, date: null, number: 1 };
   const given = dates.first ?? firstLabelled(agenda, placed) ?? options.date;
@@ -95,7 +95,8 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const isRecord = isMinutes(placed, from <= today);
   const isByName = !isMinutes({ ...placed, fileName: '' }, from <= today);
   const doubt = !isRecord || page.isOwn ? undefined : isByName ? report.hint : report.find;
-  const text = { newId, report, people, from, resolve, isMinutes: isRecord, doubt };
+  const printed = page.isOwn ? new Map<string, string>() : undefined;
+  const text = { newId, report, people, from, resolve, isMinutes: isRecord, doubt, printed };
   const moderators = pageModerators(parts, report).map(people.fullName);
   if (page.isInvitation && dates.opening !== null) spanAgenda(agenda, placed.title, page.minutes);
   const planned = buildDays(agenda, { ...text, firstDay, today, opening: dates.opening, moderators });
@@ -121,6 +122,8 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
       dates.hours && items.every(({ duration }) => !duration) ? [dates.hours] : [],
     ),
   );
+  // Lines keep their numbers, because the text may refer to them.
+  const numbers = [...(printed ?? [])].map(([line, number]) => ({ line, number, at: now, day: firstDay }));
   const record: MeetingRecord = {
     ...BLANK_RECORD,
     meta: {
@@ -136,6 +139,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     days,
     proposals,
     attachments,
+    ...(numbers.length > 0 && { numbers }),
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
   };
   reportDoubts(record, placed, { titles, doubt, isPast: from < today }, report);

@@ -23,6 +23,8 @@ export interface TextContext {
   readonly isMinutes?: boolean;
   /** Reports prose that may be a task or a decision. Given for minutes that Quorum did not write. */
   readonly doubt?: ReportDraft['hint'] | undefined;
+  /** Given for Quorum's own exports. Collects the numbers that lines were printed with, by `lineName`. */
+  readonly printed?: Map<string, string> | undefined;
   /** Inside a quotation, whose check boxes belong to another document. */
   readonly isQuoted?: boolean;
   /** The title of the text's item, and the item's lines after this text: either may say that a motion failed. */
@@ -46,7 +48,9 @@ export function actionNode(
   const { report, people } = context;
   const text = inlineText(line);
   const isKnown = (name: string): boolean => people.isKnown(people.meant(name));
-  const parts = readActionText(text, { isKnown, from: context.from, resolve: context.resolve }, head);
+  // Quorum prints a due date with its year, so "by Friday" is part of the wording.
+  const from = context.printed ? null : context.from;
+  const parts = readActionText(text, { isKnown, from, resolve: context.resolve }, head);
   for (const name of parts.assignees.filter((one) => BY_SURNAME.test(one) && people.meant(one) !== one))
     report.find('person', at, name, message('import.finding.shortName', { other: people.meant(name) }));
   for (const words of parts.read) report.read(at, words, 'action item');

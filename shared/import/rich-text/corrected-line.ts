@@ -9,6 +9,7 @@ import type { Corrected } from '../tree/corrected.ts';
 import { textOf } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
 import { actionNode } from './action-node.ts';
+import { printedKind, printedLine } from './printed-lines.ts';
 import { inlineLines, inlineText, sliceInline } from './rich-inline.ts';
 import { doubtEnd, type LineContext, lineBlocks, splitAtLabels } from './rich-lines.ts';
 
@@ -25,6 +26,8 @@ export function correctedLine(
   const nodes = isImplied && markerOf(label)?.kind !== role ? children : [...head, ...children];
   return inlineLines(nodes, line, context.report).flatMap((all) => {
     if (role === 'text') return { type: 'paragraph', content: all };
+    if (context.printed && printedKind(inlineText(all)) === role)
+      return printedLine([all], line, context) ?? blocks(all);
     // What has a label of its own in the same line keeps it, and may be all that the user meant.
     const [first = [], ...others] = splitAtLabels(all, (text) => markerOf(text) !== null);
     const isMeant = (piece: readonly RichInline[]): boolean => markerOf(inlineText(piece))?.kind === role;

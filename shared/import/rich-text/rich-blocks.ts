@@ -15,6 +15,7 @@ import type { TextContext } from './action-node.ts';
 import { correctedLine } from './corrected-line.ts';
 import { withoutDoubtfulDecisions } from './doubtful-decisions.ts';
 import { createMotionReader } from './motion-reader.ts';
+import { withPrintedResults } from './printed-motions.ts';
 import { inlineLines, lineIdsOf, pictureBlocks } from './rich-inline.ts';
 import { type LineContext, lineBlocks } from './rich-lines.ts';
 import { type BuildBlocks, listBlocks } from './rich-list.ts';
@@ -38,7 +39,10 @@ export function richDoc(nodes: readonly HtmlNode[], line: number, context: TextC
 export function richBlocks(nodes: readonly HtmlNode[], line: number, context: TextContext): RichBlock[] {
   const motions = createMotionReader(context);
   const content = createBuilder(nodes, { ...context, motions })(nodes, line, 1);
-  const blocks = withoutDoubtfulDecisions(motions.finish(content), context);
+  const finished = motions.finish(content);
+  const blocks = context.printed
+    ? withPrintedResults(finished, line, context)
+    : withoutDoubtfulDecisions(finished, context);
   if (idsOf(nodes).length === 0) return blocks;
   for (const one of linesIn({ type: 'doc', content: blocks })) {
     const words = one.type === 'actionItem' ? one.content[0]?.content : one.content;
@@ -91,7 +95,11 @@ function createBuilder(all: readonly HtmlNode[], context: LineContext): BuildBlo
       flush();
       if (!tick) at = node.line;
       // "RESOLVED:" in a line of its own labels the next paragraph.
-      const isAbove = isDecisionLabel(textOf([node])) && isElement(node, 'p') && isElement(nodes[i + 1], 'p');
+      const isAbove =
+        !context.printed &&
+        isDecisionLabel(textOf([node])) &&
+        isElement(node, 'p') &&
+        isElement(nodes[i + 1], 'p');
       if (tick || isAbove || isMark([node])) {
         const end = tick ? endOfAction(nodes, i) : isAbove ? i + 2 : endOfAction(nodes, i + 1);
         built.push(...actionOf([...(tick ?? []), ...nodes.slice(i, end)], at));

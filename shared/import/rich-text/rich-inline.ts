@@ -163,6 +163,16 @@ export function withLabel(label: string, blocks: readonly RichBlock[]): readonly
   ];
 }
 
+export function joinInline(lines: readonly (readonly RichInline[])[]): RichInline[] {
+  return lines
+    .flatMap((line): RichInline[] => (line.length > 0 ? [{ type: 'hardBreak' }, ...line] : []))
+    .slice(1);
+}
+
+export function isBoldInline(node?: RichInline): boolean {
+  return node?.type === 'text' && node.marks?.some(({ type }) => type === 'bold') === true;
+}
+
 export function isStruckInline(nodes: readonly RichInline[]): boolean {
   return nodes.every((node) => node.type !== 'text' || node.marks?.some(({ type }) => type === 'strike'));
 }

@@ -12,6 +12,7 @@ import { mayContinue } from '../tree/line-ends.ts';
 import { actionNode, type TextContext } from './action-node.ts';
 import { sourceOf } from './doubtful-decisions.ts';
 import type { MotionReader } from './motion-reader.ts';
+import { printedLine } from './printed-lines.ts';
 import { inlineText, sliceInline, tidyInline } from './rich-inline.ts';
 
 export interface LineContext extends TextContext {
@@ -39,6 +40,9 @@ export function splitAtLabels(
 /** Quorum's own reference to an action item of an earlier meeting, such as "(2 Feb A6)". It is no new one. */
 const REVIEWED = /\((?:\d\d?\.? \p{L}{3,5}\.?|\p{L}{3} \d\d?,?)(?: \d{4})? A\d+[a-z]?\)/u;
 
+/** In Quorum's own exports, only a check box or a row of the list of decisions marks a line. */
+const OWN_MARK: RegExp = /^(?:[☐☑]|\[(?:[ xX]|decision)\])/;
+
 /** A label in running text says where an outcome begins, but not where it ends. */
 export function doubtEnd(words: readonly RichInline[], line: number, { report }: TextContext): void {
   const text = inlineText(words).trim();
@@ -51,6 +55,9 @@ export function lineBlocks(
   numbers: readonly number[],
   context: LineContext,
 ): RichBlock[] {
+  const labelled = printedLine(lines, numbers[0] ?? 1, context);
+  if (labelled) return [labelled];
+  const isOwn = context.printed !== undefined;
   const people = { isKnown: (name: string): boolean => context.people.isKnown(context.people.meant(name)) };
   const blocks: RichBlock[] = [];
   let paragraph: RichInline[] = [];
@@ -59,10 +66,15 @@ export function lineBlocks(
     if (content.length > 0) blocks.push({ type: 'paragraph', content });
     paragraph = [];
   };
-  for (const [line, i] of lines.flatMap((one, i) => splitAtLabels(one).map((piece) => [piece, i] as const))) {
+  for (const [line, i] of lines.flatMap((one, i) =>
+    splitAtLabels(one, () => !isOwn).map((piece) => [piece, i] as const),
+  )) {
     const at = numbers[numbers.length === lines.length ? i : 0] ?? 1;
     const text = inlineText(line);
-    const marker = markerOf(text, people);
+    const written = markerOf(text, people);
+    const marker = isOwn && !OWN_MARK.test(text) ? null : written;
+    if (!marker && written?.kind === 'decision')
+      context.report.find('action', at, text, message('import.finding.unreadDecision'));
     const isOwner = marker && namesOnly(text, marker, people);
     if (
       !marker ||
@@ -72,7 +84,7 @@ export function lineBlocks(
     ) {
       if (isOwner || (!marker && ACTION_MENTION.test(text)))
         context.report.find('action', at, text, message('import.finding.unreadAction'));
-      for (const piece of context.motions.read(line, at)) {
+      for (const piece of isOwn ? [line] : context.motions.read(line, at)) {
         if ('type' in piece) {
           flush();
           blocks.push(piece);
@@ -95,7 +107,7 @@ export function lineBlocks(
       const content = marker.label === IMPLIED_DECISION ? words : line;
       sourceOf.set(decision, { line: at, text: { type: 'paragraph', content } });
       blocks.push(decision);
-      context.motions.decision(decision, marker.label, at);
+      if (!isOwn) context.motions.decision(decision, marker.label, at);
     }
   }
   flush();

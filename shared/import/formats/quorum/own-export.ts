@@ -2,7 +2,6 @@
 // plain minutes. It goes by bookmarks and styles, which outlast editing in Word.
 
 import { message } from '../../../i18n/message.ts';
-import { SIMPLE_KINDS } from '../../../text/line-kinds.ts';
 import { createFinding, type Finding } from '../../report/fidelity-report.ts';
 
 /** For mammoth. Link targets are listed for paper; the links themselves are in the text. */
@@ -28,10 +27,6 @@ const ACTION =
 const REVIEWED = /<a id="review_\d+"><\/a>[☐☑☒] /g;
 /** The table of a list of action items, which has no minutes to repeat. */
 const LIST = /(?<=<\/h2>)<table><thead>.*?<\/thead>(.*?)<\/table>/gs;
-const LABELLED = new RegExp(
-  `<a id="(decision|${SIMPLE_KINDS.join('|')})_\\d+[b-z]*"></a><strong>[^<]*</strong> <strong>\\w\\d+[b-z]*</strong> `,
-  'g',
-);
 
 /** What follows an action's words, in the four languages. */
 const FACTS = {
@@ -64,8 +59,7 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
     .replace(REVIEWED, '')
     .replace(ACTION, (_, isParagraph, tick: string, who = '', rest: string) =>
       isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
-    )
-    .replace(LABELLED, (_, kind: string) => (kind === 'decision' ? 'Decision: ' : `[${kind}] `));
+    );
   return { html: plain, findings };
 }
 
@@ -78,7 +72,9 @@ interface Action {
   readonly item?: string;
 }
 
-function actionLine(tick: string, who: string, rest: string): string {
+export const isActionFact = (text: string): boolean => Object.values(FACTS).some((fact) => fact.test(text));
+
+export function actionLine(tick: string, who: string, rest: string): string {
   const parts = rest.split(' · ');
   const [carried = '', state = '', due = '', helpers = ''] = Object.values(FACTS).map((fact) => {
     const value = parts.length > 1 ? fact.exec(parts.at(-1) ?? '')?.[1] : undefined;

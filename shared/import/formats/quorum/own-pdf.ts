@@ -2,7 +2,6 @@
 // so that both are read alike (own-export.ts).
 
 import { message } from '../../../i18n/message.ts';
-import { LINE_KINDS, SIMPLE_KINDS } from '../../../text/line-kinds.ts';
 import { saysConfidential } from '../../confidential-copy.ts';
 import { createFinding } from '../../report/fidelity-report.ts';
 import { MAX_NODES } from '../../tree/html-tree.ts';
@@ -42,10 +41,6 @@ const BOLD_SEAM = new RegExp(
   `(?<!:|<strong>[A-Z]${NUMBER})</strong>(\\s*)<strong>(?![A-Z]${NUMBER}</strong>)`,
   'g',
 );
-const LABELLED = new RegExp(`<p>(?=<strong>[^<]*</strong> <strong>(\\w)${NUMBER}</strong> )`, 'g');
-const KINDS = new Map(
-  (['decision', ...SIMPLE_KINDS] as const).map((kind) => [LINE_KINDS[kind].letter, kind]),
-);
 
 export function readOwnPdf(pages: readonly TaggedPage[]): Page {
   const whole = pages.map(({ html }) => html).reduce(joinPages);
@@ -62,10 +57,7 @@ export function readOwnPdf(pages: readonly TaggedPage[]): Page {
     .replace(/\s*<wbr>\s*(?=<strong>)/g, ' ')
     .replaceAll(DRAWING, '')
     .replace(BOLD_SEAM, '$1')
-    .replace(/(?<=<h[34]>)\d+ /g, '<a id="item_0"></a>$&')
-    .replace(LABELLED, (start, letter) =>
-      KINDS.has(letter) ? `${start}<a id="${KINDS.get(letter)}_0"></a>` : start,
-    );
+    .replace(/(?<=<h[34]>)\d+ /g, '<a id="item_0"></a>$&');
   const { html, findings } = withoutRepeats(`${marked}<a id="${INNER_TARGET}"></a>`);
   const page = readHtmlPage(html.replace(/<\/(?:p|h\d)>/g, '$&\n'), { nodes: MAX_NODES });
   return {

@@ -33,6 +33,8 @@ export interface AgendaReaderContext {
   accepts(name: string): boolean;
   /** Once lines have their roles, those say which are topics. */
   readonly roles?: LineRoles | undefined;
+  /** Quorum prints an item as a heading or a row, never as a line. */
+  readonly isOwn?: boolean | undefined;
 }
 
 /** Longer text above an item is no introduction to it, but an item of its own. */
@@ -40,7 +42,7 @@ const LONGEST_INTRO = 600;
 
 export function readAgenda(
   parts: readonly Placed[],
-  { report, accepts, roles: given }: AgendaReaderContext,
+  { report, accepts, roles: given, isOwn }: AgendaReaderContext,
   notesTitle: string = ENGLISH_TITLES.notes,
 ): DayDraft[] {
   const builder = createAgendaBuilder(report);
@@ -218,6 +220,7 @@ export function readAgenda(
     const { nodes } = firstLine(line.nodes).first;
     if (isText(nodes)) return 'prose';
     if (roles && hasRole(roles, nodes, ['topic'])) return 'item';
+    if (isOwn) return 'prose';
     return agendaLineKind(line, section?.role === 'listing' && !isNumbered && last === null);
   }
 

@@ -1,6 +1,7 @@
 // Tells preparation from minutes in the one cell or section where a page keeps both.
 
 import { markerOf } from '../../../grammar/markers.ts';
+import { printedKind } from '../../rich-text/printed-lines.ts';
 import { hasBlock, headingLevel, isBlank, isElement, isList, oneLine, textOf } from '../../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../../tree/html-tree.ts';
 import { textLabel } from '../vocabulary.ts';
@@ -75,6 +76,7 @@ export function hasOutcome(nodes: readonly HtmlNode[]): boolean {
     if (node.type === 'text') return markerOf(oneLine(node.text)) !== null;
     if (node.corrected && node.corrected.role !== 'rest') return node.corrected.role !== 'text';
     if (isList(node) || node.children.some(hasBlock)) return hasOutcome(node.children);
-    return markerOf(textOf([node])) !== null || hasOutcome(node.children);
+    const text = textOf([node]);
+    return markerOf(text) !== null || printedKind(text) !== undefined || hasOutcome(node.children);
   });
 }

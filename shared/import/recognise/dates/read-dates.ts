@@ -46,6 +46,7 @@ export function readPageDates(
   titleLine: number,
   report: ReportDraft,
   resolve: ResolveDate,
+  isOwn = false,
 ): PageDates {
   let dates: PageDates = { first: null, last: null, opening: null, line: titleLine, zone: null };
   for (const { text: written, line } of linesOfZone(parts, 'date')) {
@@ -54,8 +55,10 @@ export function readPageDates(
     // With two zones in the line, nothing says which one the first time is in.
     const zone =
       ABBREVIATION.test(text.replace('UTC', '')) && !text.includes('/') ? '' : (ZONE.exec(text)?.[0] ?? '');
-    const opening = openingOf(isTimeZone(zone) ? text.replace(zone, ' ') : text);
-    if (found.first === null && opening.time === null) {
+    const hours = openingOf(isTimeZone(zone) ? text.replace(zone, ' ') : text);
+    // The hours in Quorum's own exports may be measured ones, so they stay text.
+    const opening = isOwn && hours.time ? { time: null, rest: text } : hours;
+    if (found.first === null && hours.time === null) {
       report.find('leftover', line, written, message('import.finding.notADate'));
       continue;
     }

@@ -33,13 +33,16 @@ const OFFICE = /president|treasurer|kassenwart|trésori|tesorer/i;
 /** Headings that give a fact above the topics, and are topics among them. */
 const HEAD_FACTS: readonly (Zone | null)[] = ['next', 'date', 'place', 'join', 'moderators', 'note-taker'];
 
+/** In Quorum's own exports, a numbered heading is an item, whatever its title. */
+const isNumbered = ({ heading }: Section): boolean => /^\d+\.[\d.]* /.test(heading.text);
+
 interface Scope {
   /** `other` at the top, `agenda` within the agenda or the minutes, else the section of facts around. */
   readonly zone: Zone;
   readonly inBlock: boolean;
 }
 
-export function placeParts(parts: readonly PagePart[], report: ReportDraft): Placed[] {
+export function placeParts(parts: readonly PagePart[], report: ReportDraft, isOwn = false): Placed[] {
   const placed: Placed[] = [];
   const root = sectionsOf(withoutFurniture(parts, report));
   const headings = new Set(parts.flatMap((part) => (part.kind === 'heading' ? [topicKey(part.text)] : [])));
@@ -82,7 +85,11 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
     const isFact = (zone: Zone): boolean => zone !== 'moderators' && zone !== 'join' && zone !== 'slides';
     const zone = zoneOfSection(section, scope.zone);
     const isListed = listed.has(topicKey(heading.text));
-    if (items > 1 && heading.level === itemLevel && HEAD_FACTS.includes(zone)) item(section);
+    if (isOwn && isNumbered(section)) {
+      if (children.some(isNumbered) && isBlockSection(section, scope.inBlock, headings))
+        open('block', true, isFact);
+      else item(section);
+    } else if (!isOwn && items > 1 && heading.level === itemLevel && HEAD_FACTS.includes(zone)) item(section);
     else if (zone === 'contents') {
       const text = [heading, ...body].map(partText).join(' ');
       report.find('contents', heading.line, text, CONTENTS);
@@ -102,7 +109,8 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
       for (const child of children) visit(child, { ...scope, zone });
     } else if (readDayLabel(heading.text)) open('day', false, isFact);
     else if (moderatorLabel(heading.text) > 0) open('moderators', scope.inBlock, isFact);
-    else if (!isListed && isBlockSection(section, scope.inBlock, headings)) open('block', true, isFact);
+    else if (!isOwn && !isListed && isBlockSection(section, scope.inBlock, headings))
+      open('block', true, isFact);
     else item(section);
   }
 
@@ -119,7 +127,7 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
     itemLevel = section.heading.level;
     placed.push({ zone: 'agenda', role: 'item', part: section.heading });
     // The roll call is often one of the first items.
-    const takesRoll = items <= 3 && !placed.some(({ zone }) => zone === 'attendees');
+    const takesRoll = !isOwn && items <= 3 && !placed.some(({ zone }) => zone === 'attendees');
     const labels = new Set(bodyLines(items <= 3 ? section.body : []).map((line) => labelOf(line)?.zone));
     // Among other offices, "Secretary: Ann Lee" is more often the result of an election.
     const takes = (zone: Zone): boolean =>
@@ -131,7 +139,7 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
     const inside = ({ heading, body, children }: Section): void => {
       const own = zoneOfSection({ heading, body, children }, 'agenda');
       if (takesRoll && own !== null && PEOPLE_ZONES.includes(own)) put(body, own, heading.text, () => true);
-      else put(markOutcomes(body, heading.text), 'agenda', heading.text, takes);
+      else put(isOwn ? body : markOutcomes(body, heading.text), 'agenda', heading.text, takes);
       for (const child of children) {
         placed.push({ zone: 'agenda', role: 'inside', part: child.heading });
         inside(child);
