@@ -5,7 +5,7 @@ import type { DecisionId } from '../../domain/ids.ts';
 import { plainText } from '../../domain/registers/registers.ts';
 import type { MotionResult } from '../../domain/voting/result.ts';
 import { isOtherMotion, PROPOSAL } from '../../grammar/motion-text.ts';
-import { isOtherVote, opensOtherVote } from '../../grammar/other-vote.ts';
+import { answersLead, isOtherVote, opensOtherVote } from '../../grammar/other-vote.ts';
 import { readVote } from '../../grammar/result.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
@@ -43,6 +43,8 @@ export function createMotionReader(context: TextContext): MotionReader {
   const { people, report } = context;
   const drafts: Draft[] = [];
   const isPerson = (name: string): boolean => people.isKnown(people.meant(name));
+  /** The sentence before this one, unless it moves or seconds. */
+  let lead = '';
   let open: Draft | null = null;
   return { read, decision, marked, beforeTask, finish, close };
 
@@ -116,7 +118,12 @@ export function createMotionReader(context: TextContext): MotionReader {
       if (wording && opensOtherVote(sentence, wording)) close();
       const draft = said && !(open && continues(open, said, sentence, people)) ? begin(at) : open;
       const isOther =
-        !said && wording && (isOtherMotion(sentence, wording, isPerson) || isOtherVote(sentence, wording));
+        !said &&
+        wording &&
+        (isOtherMotion(sentence, wording, isPerson) ||
+          isOtherVote(sentence, wording) ||
+          answersLead(sentence, lead, wording));
+      lead = said ? '' : sentence;
       const verdict =
         draft &&
         !isOther &&

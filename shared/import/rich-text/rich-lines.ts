@@ -4,7 +4,7 @@
 import type { DecisionId } from '../../domain/ids.ts';
 import { IMPLIED_DECISION, markerOf } from '../../grammar/markers.ts';
 import { sentenceStarts } from '../../grammar/motion-text.ts';
-import { isBox, laterLabels, namesOnly, saysNothing } from '../../grammar/read-line.ts';
+import { isBox, laterLabels, namesOnly, readLine, saysNothing } from '../../grammar/read-line.ts';
 import { message } from '../../i18n/message.ts';
 import { simpleLine } from '../../text/line-nodes.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
@@ -40,8 +40,8 @@ export function splitAtLabels(
 /** Quorum's own reference to an action item of an earlier meeting, such as "(2 Feb A6)". It is no new one. */
 const REVIEWED = /\((?:\d\d?\.? \p{L}{3,5}\.?|\p{L}{3} \d\d?,?)(?: \d{4})? A\d+[a-z]?\)/u;
 
-/** In Quorum's own exports, only a check box or a row of the list of decisions marks a line. */
-const OWN_MARK: RegExp = /^(?:[☐☑]|\[(?:[ xX]|decision)\])/;
+/** In Quorum's own exports, this marks an action item (own-export.ts) or a row of the list of decisions. */
+const OWN_MARK: RegExp = /^(?:[☐☑] (?:.* )?— |\[decision\])/;
 
 /** A label in running text says where an outcome begins, but not where it ends. */
 export function doubtEnd(words: readonly RichInline[], line: number, { report }: TextContext): void {
@@ -72,7 +72,9 @@ export function lineBlocks(
     const at = numbers[numbers.length === lines.length ? i : 0] ?? 1;
     const text = inlineText(line);
     const written = markerOf(text, people);
-    const marker = isOwn && !OWN_MARK.test(text) ? null : written;
+    const isTask = (): boolean =>
+      Boolean(written && isBox(written) && readLine(text, { ...people, from: null })?.isSure);
+    const marker = !isOwn || OWN_MARK.test(text) || isTask() ? written : null;
     if (!marker && written?.kind === 'decision')
       context.report.find('action', at, text, message('import.finding.unreadDecision'));
     const isOwner = marker && namesOnly(text, marker, people);

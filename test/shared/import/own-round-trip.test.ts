@@ -132,6 +132,7 @@ describe.each(['pdf', 'docx', 'readable', 'html'] as const)('%s', (format) => {
       ...TALK.map((line) => para(line)),
       decision('d', 'Ask again'),
       para('The motion failed.'),
+      para('[x] (AL) Summer fair'),
       para('Decisions:'),
       bullets(point('are hard')),
       remark('q', 'question', 'Who pays?'),

@@ -295,6 +295,8 @@ test.each([
 
 test.each([
   'Straw poll: 3 for, 1 against',
+  'How many weeks?\n3-4',
+  'Ravi asked for a vote on postponing it.\n5-2',
   'We took a straw poll.\n3 for, 1 against',
   'Stimmungsbild: 3 dafür, 1 dagegen',
   'Vote on the shed:\nVote: 1 in favor, 3 opposed',
