@@ -45,8 +45,8 @@ export function writingIn(now: LineHost['now'], people: readonly Named[]): Writi
 export function lineChoices(host: LineHost, editor: Editor, typed: string): readonly Choice[] {
   if (/^\s/.test(typed)) return [];
   const { $from } = editor.state.selection;
-  // A bare slash after words may be punctuation, so Enter only ends the line.
-  const aside = typed === '' && $from.parentOffset > 1;
+  // A bare slash may be punctuation or mean "nothing", so Enter only ends the line.
+  const aside = typed === '';
   return choicesAt($from, host, typed).map((choice) => ({ ...choice, aside }));
 }
 

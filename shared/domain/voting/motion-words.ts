@@ -78,7 +78,7 @@ function resultWords(result: MotionResult, outcome: string, language: Language, 
   // Imported minutes that say "Carried 3-1" do not say that nobody abstained.
   const isReported = result.members === null && result.declared !== null && !isRuling(result);
   const isComplete =
-    result.count === 'roll-call' ||
+    (result.count === 'roll-call' && result.present === null) ||
     count.yes + count.no + ballotsFor(result, 'recused').length >=
       (result.present ?? result.members ?? Infinity);
   const abstentions =

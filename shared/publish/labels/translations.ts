@@ -108,6 +108,12 @@ export const TRANSLATIONS = {
   noteTaker: ['Minutes by', 'Protokollführung', 'Secrétaire', 'Secretaría'],
   present: ['Present', 'Anwesend', 'Présents', 'Asistentes'],
   attendees: ['Attendees', 'Teilnehmende', 'Participants', 'Participantes'],
+  notRecorded: [
+    'attendance not recorded',
+    'Anwesenheit nicht erfasst',
+    'présence non relevée',
+    'asistencia no registrada',
+  ],
   guests: ['Guests', 'Gäste', 'Invités', 'Invitados'],
   quorum: ['Quorum', 'Quorum', 'Quorum', 'Quórum'],
   apologies: ['Apologies', 'Entschuldigt', 'Excusés', 'Ausencias justificadas'],

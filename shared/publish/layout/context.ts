@@ -95,6 +95,9 @@ export function createContext(copy: Copy): Context {
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
+  const areGuestsTicked =
+    !predates(3, copy.options) &&
+    record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
   return {
     ...copy,
     title: record.meta.title.trim() || t('untitledMeeting'),
@@ -120,7 +123,8 @@ export function createContext(copy: Copy): Context {
     attendanceOf: (person) => {
       // A guest whose item was not run has not stayed away.
       const isAwaited = person.kind === 'guest' && !person.guestOf.some((id) => attendance.items.has(id));
-      if (isAwaited && !attendance.presences.has(person.id)) return null;
+      if (isAwaited && !attendance.presences.has(person.id))
+        return areGuestsTicked ? { came: true, missed: true, words: copy.t('notRecorded') } : null;
       if (sittings.every(({ attended }) => !attended?.has(person.id))) return null;
       const own = daysOf(person, sittings, zone && timed.length > 0 ? clock : null, phrases);
       // Apologies may be for a day that is yet to come.

@@ -309,3 +309,21 @@ test('a day goes on while an added item is live, and an added slot moves no plan
   expect(words).not.toContain('Not reached');
   expect(words).toContain('Budget\nplanned 17:45–17:55');
 });
+
+test('a guest who was not ticked does not read like one who was', () => {
+  const people = ['Sue', 'Bill'].map((name) => person(name, name, { kind: 'guest' }));
+  const attendance = [{ id: 't', person: 'Sue', from: instant('2026-03-10T17:30Z'), to: null, note: '' }];
+  const record = emptyRecord({ people, days: [day('d', '2026-03-10', [item('News')])] });
+  const words = (of: object) => wordsOf(buildPrintable({ ...record, ...of }, MINUTES).blocks);
+  expect(words({ attendance })).toContain('Sue, Bill (attendance not recorded)');
+  expect(words({})).toContain('Sue, Bill\n');
+});
+
+test.each([
+  [1, '0 abstentions'],
+  [2, 'no abstentions recorded'],
+])('a roll call that has the answer of one of %i present says "%s"', (present, words) => {
+  const ballots = [{ id: 'a' as never, name: 'Ann', answer: 'yes' as const }];
+  const line = motion('m', 'Sell', { result: { ...NO_RESULT, count: 'roll-call', ballots, present } });
+  expect(printed([item('Van', { minutes: doc(line) })])).toContain(`1 for, 0 against, ${words}`);
+});

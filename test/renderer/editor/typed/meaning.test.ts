@@ -51,6 +51,7 @@ describe.each([
     '[ ] Noor Aziz -Acme\n[ ] ~Quinn Bell~\n[ ] Noor Aziz for Mia Holt, Acme\n[ ] TBD, Acme Inc.',
     '[ ] TODO',
     'TODO items:',
+    'Kitchen\n/\nThe key is back',
     'd: shall we ask?\nd: maybe we wait. It is late.',
     'Motion to accept cannot be put, as too few are here.',
     '[x] (MHO) Summer fair\n[ ] Ravi: Roof status?\n[x] Mark: The new van has arrived',
