@@ -56,8 +56,8 @@ export function createChoiceList(
   };
   const point = (next: number) => {
     at = next;
-    // A list that scrolls must be focusable. Tab never lands on it, because it takes the current choice.
-    dom.tabIndex = at >= 0 ? 0 : -1;
+    // A list that scrolls must be focusable. Tab never lands on it, because it takes the current choice or skips the list.
+    dom.tabIndex = 0;
     for (const [index, option] of [...dom.children].entries()) {
       option.setAttribute('aria-selected', String(index === at));
       option.toggleAttribute('data-focused', index === at);
@@ -90,6 +90,7 @@ export function createChoiceList(
       }
       const chosen = choices[at];
       const isTaken = event.key === 'Enter' || event.key === 'Tab';
+      if (!chosen && event.key === 'Tab') dom.tabIndex = -1;
       if (!chosen || !isTaken) return false;
       const ends = event.key === 'Enter' && !isPicked && chosen.isWhole === true && endsLine();
       let isHandled = !ends;
