@@ -232,3 +232,8 @@ test('other people’s Markdown with a similar head is read by its labels', asyn
     '# Minutes\n\n- **Date:** 4 March 2026\n- **Time:** 10:00 CET (UTC+1)\n\n## 1. Van\n\nDecision: Buy it';
   expect(outcomes((await importDocument('minutes.md', text)).record).decisions).toEqual(['Buy it']);
 });
+
+test('Markdown is still recognised with spaces at the ends of its lines', async () => {
+  const text = (await exportedText('readable', FEES)).replace(/(?<![\\ ])$/gm, ' ');
+  expect(outcomes((await importDocument('minutes.md', text)).record).decisions).toEqual(['Raise fees by 2%']);
+});

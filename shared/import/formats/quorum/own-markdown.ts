@@ -4,7 +4,7 @@ import { PRINTED_LABEL } from '../../rich-text/printed-lines.ts';
 import { actionLine, isActionFact } from './own-export.ts';
 
 const HEAD: RegExp = /^# .+[\r\n]+(?:.+[\r\n]+)?- \*\*(?:Date|Datum|Fecha):\*\* .*\d{4}$/m;
-const ACTION: RegExp = /^( *(?:-|\d+\.) )\[([ x])\] (?:\*\*([^*\n]+):\*\* )?(.*) \(A\d+[b-z]*\)(,.*)?$/gm;
+const ACTION: RegExp = /^( *(?:-|\d+\.) )\[([ x])\] (?:\*\*([^*\n]+):\*\* )?(.*) \(A\d+[b-z]*\)(,.*| *)$/gm;
 const PHRASES: readonly RegExp[] = [
   ACTION,
   new RegExp(`^\\*\\*${PRINTED_LABEL}\\*\\* `, 'm'),
@@ -14,7 +14,8 @@ const PHRASES: readonly RegExp[] = [
 ];
 
 export function isOwnMarkdown(text: string): boolean {
-  return HEAD.test(text.slice(0, 2000)) && PHRASES.some((phrase) => text.search(phrase) >= 0);
+  const bare = text.replace(/(?<![ \t])[ \t]+$/gm, '');
+  return HEAD.test(bare.slice(0, 2000)) && PHRASES.some((phrase) => bare.search(phrase) >= 0);
 }
 
 /** Rewrites action items without their numbers, as those of a Word export are. */
@@ -22,9 +23,9 @@ export function withPlainActions(text: string): string {
   return text.replace(
     ACTION,
     (_, bullet: string, box: string, who = '', words: string, facts: string = '') => {
-      const dotted = facts.replace(/, ([^,]*)/g, (whole, fact: string) =>
-        isActionFact(fact) ? ` · ${fact}` : whole,
-      );
+      const dotted = facts
+        .trimEnd()
+        .replace(/, ([^,]*)/g, (whole, fact: string) => (isActionFact(fact) ? ` · ${fact}` : whole));
       // A cancelled action item is checked too.
       const isDone = box === 'x' && !/^~~.*~~$/.test(words);
       return bullet + actionLine(isDone ? '☑' : '☐', who, words + dotted);
