@@ -2,13 +2,10 @@
 
 import type { Region } from '../domain/calendar/region.ts';
 import { labelDisputes } from '../domain/disputes.ts';
-import { reset } from '../domain/fields/field.ts';
-import { ATTACHMENT } from '../domain/fields/tables.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
 import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
-import { BLANK_PERSON } from '../domain/people/blank-person.ts';
 import { withOwnMarks } from '../domain/plan/confidential.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
@@ -211,31 +208,4 @@ export function lossesOf(
     ...(asVersion?.isWithheld ? ['versionWithheld' as const] : []),
     ...(asVersion?.isErased ? ['versionErased' as const] : []),
   ];
-}
-
-/** The meeting as a web page or a PDF carries it: without the fields and people that those do not print. */
-export function embeddedRecord({ record, pictures, hasAllItems, options }: Copy): MeetingRecord {
-  // The logs cover all days and items.
-  const run = hasAllItems ? record.run.map((event) => ({ ...event, by: '' })) : [];
-  const attendance = run.length > 0 ? record.attendance : [];
-  const mentioned = JSON.stringify([record.days, record.proposals, run, attendance]);
-  const people = record.people.flatMap((person) => {
-    if (person.kind !== 'named' || person.apology !== null) return [{ ...person, timeZone: null }];
-    const nameOnly = { ...person, ...BLANK_PERSON, guestOf: person.guestOf };
-    return mentioned.includes(`"${person.id}"`) ? [nameOnly] : [];
-  });
-  const unlisted = pictures
-    .filter((file) => !record.attachments.includes(file))
-    .map((file) => ({ ...reset(ATTACHMENT, file, ({ typed }) => typed), name: file.name, date: null }));
-  const publications = hasMinutes(options.what)
-    ? record.publications.map((each) => ({ ...each, by: '', hidden: [] }))
-    : [];
-  return {
-    ...record,
-    people,
-    run,
-    attendance,
-    attachments: [...record.attachments, ...unlisted],
-    publications,
-  };
 }

@@ -45,6 +45,7 @@ export const MARKDOWN_MARK: string = markOf(1);
 
 interface Scene extends MarkdownScene {
   readonly numberOfItem: (id: ItemId | null) => string;
+  readonly isOldVersion: boolean;
   readonly attendanceOf: Context['attendanceOf'];
 }
 
@@ -62,6 +63,7 @@ export function writeMarkdown(copy: Copy): string {
       (!predates(3, options) && copy.days.get(day.id)?.plan) || planDay(day, record.meta.timeZone),
     tracker: context.tracker,
     legacyWords: options.legacyWords === true,
+    isOldVersion: predates(3, options),
     attendanceOf: context.attendanceOf,
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
@@ -167,6 +169,7 @@ function renderPerson(person: Person, { meta }: MeetingRecord, scene: Scene): st
   // An apology without a reason is a field without a value; every other empty field is none.
   const apologised = person.apology === '' ? ' · apology:' : '';
   const attended = person.kind === 'named' ? null : scene.attendanceOf(person);
+  const afterAll = person.kind === 'absent' && !scene.isOldVersion ? 'yes' : '';
   const guestOf = person.guestOf.map(scene.numberOfItem).filter((number) => number !== '');
   return dotted(scene.nameOf(person.id), [
     ['short name', person.shortName ?? ''],
@@ -178,7 +181,7 @@ function renderPerson(person: Person, { meta }: MeetingRecord, scene: Scene): st
     ['guest of', guestOf.join(', ')],
     ['votes', meta.voting?.nonVoting.includes(person.id) ? 'no' : ''],
     ['confidential', confidentialWord(person)],
-    ['present', attended === null || attended.came ? (attended?.words ?? '') : 'no'],
+    ['present', attended?.came ? attended.words || afterAll : attended ? 'no' : ''],
   ]).concat(apologised);
 }
 

@@ -2,8 +2,9 @@
 
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { layOut } from './build-printable.ts';
+import { embeddedRecord } from './embedded-record.ts';
 import { isExtract, type PublishOptions } from './publish-options.ts';
-import { type Copy, embeddedRecord } from './redact.ts';
+import type { Copy } from './redact.ts';
 import { type HtmlOptions, renderHtml } from './render-html.ts';
 import { redactWithAmendments } from './versions/amendments.ts';
 import { writeMeetingJson } from './write-meeting-json.ts';

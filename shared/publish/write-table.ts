@@ -12,6 +12,7 @@ import { words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { missingWords, namesIn, peopleOf, referenceIn } from './layout/review.ts';
 import { statedMotion } from './layout/stated-motion.ts';
+import { predates } from './publish-options.ts';
 import type { Copy } from './redact.ts';
 import { withoutConfidential } from './without-confidential.ts';
 
@@ -30,7 +31,12 @@ const MARK = '[confidential]';
 const ATTENDED = { whole: 'present', part: 'partly present', none: 'absent' } as const;
 
 /** One row for each person and date. */
-function attendanceRows({ record, sittings, clock }: Context): Rows {
+function attendanceRows({ record, sittings, clock, options, isAwaited }: Context): Rows {
+  const awaited = new Set(
+    predates(3, options)
+      ? []
+      : record.people.filter((person) => person.apology === null && isAwaited(person)).map(({ id }) => id),
+  );
   const open = new Set(withoutConfidential(record).people.map(({ id }) => id));
   const planned = record.days.length > 0 ? record.days : [{ date: null }];
   const days = sittings.length > 0 ? sittings : planned.map(({ date }) => ({ date, attended: null }));
@@ -39,7 +45,11 @@ function attendanceRows({ record, sittings, clock }: Context): Rows {
       const { part = kind === 'absent' ? 'none' : null, times = [], note = '' } = attended?.get(id) ?? {};
       if (kind === 'named' && (part ?? 'none') === 'none') return [];
       const state =
-        part === null ? 'not recorded' : part === 'none' && apology !== null ? 'apologies' : ATTENDED[part];
+        part === null || awaited.has(id)
+          ? 'not recorded'
+          : part === 'none' && apology !== null
+            ? 'apologies'
+            : ATTENDED[part];
       const left = times.at(-1)?.to ?? null;
       const minutes =
         left && Math.round(times.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0) / MINUTE);

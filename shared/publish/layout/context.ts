@@ -50,6 +50,8 @@ export interface Context extends Copy {
   referTo(id: ItemId | null): ItemReference | null;
   /** `null` where attendance was not taken. */
   attendanceOf(person: Person): DaysOfPerson | null;
+  /** A guest who was not ticked has not stayed away, unless the item that they were invited for was run. */
+  isAwaited(person: Person): boolean;
   /** Who was in the room, where that is asked for and known, and the date, where that is not the item's. */
   roomOf(item: RecordItem, decision: DecisionNode): string;
 }
@@ -95,6 +97,8 @@ export function createContext(copy: Copy): Context {
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
+  const isAwaited: Context['isAwaited'] = ({ id, kind, guestOf }) =>
+    kind === 'guest' && !attendance.presences.has(id) && !guestOf.some((item) => attendance.items.has(item));
   const areGuestsTicked =
     !predates(3, copy.options) &&
     record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
@@ -107,6 +111,7 @@ export function createContext(copy: Copy): Context {
     hasRoll,
     clock,
     distinct,
+    isAwaited,
     sourceOf: ({ id }) => {
       const address = copy.options.images?.get(id);
       return address?.startsWith('data:image/') ? address : undefined;
@@ -121,9 +126,7 @@ export function createContext(copy: Copy): Context {
         : null;
     },
     attendanceOf: (person) => {
-      // A guest whose item was not run has not stayed away.
-      const isAwaited = person.kind === 'guest' && !person.guestOf.some((id) => attendance.items.has(id));
-      if (isAwaited && !attendance.presences.has(person.id))
+      if (isAwaited(person))
         return areGuestsTicked ? { came: true, missed: true, words: copy.t('notRecorded') } : null;
       if (sittings.every(({ attended }) => !attended?.has(person.id))) return null;
       const own = daysOf(person, sittings, zone && timed.length > 0 ? clock : null, phrases);

@@ -101,7 +101,11 @@ describe.each([
       timesTable: true,
     };
     const { meta, ...rest } = { ...make(), run: [], attendance: [] };
-    const kept: MeetingRecord = { ...rest, meta: { ...meta, createdAt: NOW } };
+    // Mara was not ticked, so she stays absent.
+    const people = rest.people.map((one) =>
+      make === attendedRecord && one.name === 'Mara Okafor' ? { ...one, kind: 'absent' as const } : one,
+    );
+    const kept: MeetingRecord = { ...rest, people, meta: { ...meta, createdAt: NOW } };
     expect(numbered(readBack('m.md', renderMarkdown(make(), options)))).toEqual(numbered(kept));
   });
 });

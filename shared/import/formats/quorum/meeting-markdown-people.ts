@@ -63,8 +63,11 @@ export function readMarkdownPeople(
     else for (const text of listLines(blocks, lost)) read(text, kind);
   }
 
-  function read(text: string, kind: PersonKind): void {
+  function read(text: string, listed: PersonKind): void {
     const { name, fields } = dottedFields(text);
+    // The ticks are not restored, so the list must say who came.
+    const present = field(fields, 'present');
+    const kind = present === 'no' ? 'absent' : present && listed === 'absent' ? 'attendee' : listed;
     const zone = field(fields, 'time zone');
     const id = add(name, kind, {
       ...(fields.has('short name') && { shortName: field(fields, 'short name') }),
