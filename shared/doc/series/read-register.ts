@@ -108,6 +108,7 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
     days.every(({ date }) => Date.parse(date) + 2 * DAY_MINUTES * MINUTE < meta.createdAt);
   return {
     notes: readReviewNotes(doc),
+    ...(run.length > 0 && { isTimed: true }),
     ...(hasSecretReview(days) && { hasSecretReview: true }),
     ...(wasUnmarked(entity) && { isReviewUnmarked: true }),
     ...((record.isReviewWritten || isOldImport()) && { isReviewWritten: true }),

@@ -17,6 +17,8 @@ export interface ReviewFacts {
   readonly review?: Readonly<Record<string, ReviewEntry>>;
   /** The keys of the progress notes that were written in its review. Absent without a review item to print them. */
   readonly notes?: readonly string[];
+  /** The timer was used, so the planned hours do not say when the review took place. */
+  readonly isTimed?: true;
   readonly hasSecretReview?: true;
   /** Somebody took the confidential mark off its review item. */
   readonly isReviewUnmarked?: true;

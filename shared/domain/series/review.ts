@@ -44,5 +44,8 @@ function aroseBefore({ id, origin: { of } }: Task, own: MeetingRegister): boolea
   if (of.kind !== 'tasks') return inOrder(of, own) < 0;
   const added = timeOfId(id) as Instant;
   if (!added || !own.lastDay) return true;
-  return wallTime(added, own.hours?.at(-1)?.timeZone ?? computerZone()).date <= own.lastDay;
+  const { start, end, timeZone } = own.hours?.at(-1) ?? {};
+  const { date, minutes } = wallTime(added, timeZone ?? computerZone());
+  if (date !== own.lastDay) return date < own.lastDay;
+  return own.isTimed || !end || end === start || minutes <= end;
 }

@@ -414,6 +414,17 @@ test('a meeting without the timer does not review an action item that was added 
   expect((await review(await on('2026-11-10'))).tasks).toHaveLength(2);
 });
 
+test('an action item that is added after the planned end is reviewed only if the timer shows a late meeting', async () => {
+  const { id, on, clock, services, review, start } = await team(weekly('2026-10-27'));
+  const second = await on('2026-11-03');
+  editItem(second.doc, NEWS, { start: (7 * 60) as never, duration: '10' });
+  clock.today = '2026-11-03';
+  await addTask(services, id, { text: 'At nine', assignees: [], due: null });
+  expect((await review(second)).tasks).toEqual([]);
+  start(second);
+  expect((await review(second)).tasks).toHaveLength(1);
+});
+
 test('series with one name stay apart until they are merged; renaming, leaving and deleting can be taken back', async () => {
   const { id, on, open, services, review, library } = await team();
   const otherFirst = await library.create((doc) =>
