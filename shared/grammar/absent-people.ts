@@ -6,6 +6,9 @@ import { anyOf } from './words.ts';
 const BETWEEN_NAMES = new RegExp(`([,;]| ${anyOf('and')} | & )(?![^(]*\\))`);
 /** In running text these are ordinary words, but here they belong to a name. */
 const RARE_PARTICLE = /^(?:af|av|ben|binti|das|dem|den|do|e|ibn|las|los|vom|zur)$/;
+/** Reasons that look like a name when they are capitalised. */
+const USUAL_REASON =
+  /\b(?:leave|sick(?:ness)?|ill(?:ness)?|unwell|covid|hospital|surgery|funeral|vacation|jury (?:service|duty)|krank|urlaub|malade|enferm[oa])$/i;
 const REASON_SIGN = /:| [-–—] /;
 
 /**
@@ -27,7 +30,8 @@ export function splitAbsent(line: string, isList: boolean): readonly string[] {
       !next.includes('@') &&
       (!isOneWordEnough || /^[\p{Ll}\d]/u.test(next)) &&
       !looksLikeName(nameIn(next));
-    if (isReason) entries[entries.length - 1] += REASON_SIGN.test(last) ? glue + part : ` - ${part}`;
+    if (isReason || USUAL_REASON.test(nameIn(next)))
+      entries[entries.length - 1] += REASON_SIGN.test(last) ? glue + part : ` - ${part}`;
     else entries.push(next);
   }
   return entries;

@@ -21,20 +21,34 @@ const LABELS: readonly (readonly [string, Attending])[] = [
     { kind: 'attendee', apology: null },
   ],
   [
-    '(?:absent with )?apologies(?: for absence)?|regrets|excused|entschuldigt|excusée?s|excusad[oa]s',
+    '(?:absent with )?apologies(?: for absence| received)?|regrets|excused|entschuldigt|excusée?s|excusad[oa]s',
     { kind: 'absent', apology: '' },
   ],
-  ['absent|abwesend|(?:nicht |un)entschuldigt|absente?s|ausentes', { kind: 'absent', apology: null }],
+  [
+    'absent|not present|abwesend|(?:nicht |un)entschuldigt|absente?s|ausentes',
+    { kind: 'absent', apology: null },
+  ],
   ['guests?|gäste|invitée?s|invitad[oa]s', { kind: 'guest', apology: null }],
 ];
 const NOBODY = only(`${anyOf('nothing')}(?: received)?\\.?`);
 const BETWEEN_NAMES = new RegExp(`(?:,| ${anyOf('and')} | & )(?![^(]*\\))`);
 const LABEL = new RegExp(
-  `^ *(${LABELS.map(([words]) => words).join('|')})(?: ?:| (?:received )?from\\b:?)`,
+  `^ *(?:(?:\\w+ )?(?:members|staff|trustees|directors|councillors|others|also) )?(${LABELS.map(([words]) => words).join('|')})(?: ?:| (?:received )?from\\b:?)`,
   'imu',
 );
-/** The names that a label holds for: those in its line, which a comma continues, or else the paragraph below it. */
-const LABELLED = /^[^\S\n]*(?:\S(?:[,;] *\n|[^\n])*|(?:\n[^\S\n]*\S[^\n]*)+)/;
+const HEADING = /^ *\p{L}[\p{L} ]{1,30}: *$/u;
+const OFFICER = new RegExp(`^ *(${anyOf('office')}): *(\\S.*)`, 'iu');
+
+/** How many of the `lines` behind a label it holds for: its own line, which a comma continues, or else the list below it. */
+function labelledLines(lines: readonly string[]): number {
+  const first = lines.findIndex((line) => line.trim() !== '');
+  const endsBefore = (line: string, at: number): boolean =>
+    first === 0
+      ? !/[,;] *$/.test(lines[at - 1] ?? '')
+      : HEADING.test(line) || OFFICER.test(line) || (first === 1 && line.trim() === '');
+  const end = lines.findIndex((line, at) => at > first && endsBefore(line, at));
+  return end < 0 ? lines.length : end;
+}
 
 const attendingBy = (label: string): Attending | undefined =>
   LABELS.find(([words]) => only(words).test(label))?.[1];
@@ -44,7 +58,8 @@ export function parsePastedPeople(text: string): readonly PastedPerson[] {
   const people = parts.flatMap((label, i) => {
     if (i % 2 === 1) return [];
     const [attending, names = ''] = [attendingBy(label), parts[i + 1]];
-    const own = attending ? (LABELLED.exec(names)?.[0] ?? names) : '';
+    const lines = names.split('\n');
+    const own = attending ? lines.slice(0, labelledLines(lines)).join('\n') : '';
     return [
       ...readList(own, attending).flatMap((person) =>
         NOBODY.test(person.name) ? [] : attendingAs(person, attending),
@@ -66,15 +81,21 @@ function attendingAs(person: PastedPerson, attending: Attending | undefined): Pa
 
 /** Reads "Tom Fox (apologies)". */
 function withOwnLabel(person: PastedPerson): PastedPerson {
-  const attending = attendingBy(person.organisation);
-  return attending?.kind === 'absent' ? attendingAs({ ...person, organisation: '' }, attending) : person;
+  const [label = '', organisation = ''] = person.organisation.split(/(?: ?[,:;]| [-–—]) (.*)/);
+  const attending = attendingBy(label);
+  return attending?.kind === 'absent' ? attendingAs({ ...person, organisation }, attending) : person;
 }
 
 function readList(text: string, attending?: Attending): readonly PastedPerson[] {
   const lines = text
     .split(/\r?\n/)
     .map((line) => line.replace(/^\s*(?:[-*•–]|\d+[.)])\s+/, '').replace(/^\[[ xX]?\]\s*/, ''))
-    .filter((line) => line.trim() !== '');
+    .filter(
+      (line, at, all) =>
+        line.trim() !== '' &&
+        !(HEADING.test(line) && all.slice(at + 1).some((next) => /[^:\s]\s*$/.test(next))),
+    )
+    .map((line) => line.replace(OFFICER, '$2 ($1)'));
   const isList = lines.length === 1 || (attending !== undefined && /^ *\S/.test(text));
   const rows = lines.flatMap((line) => {
     if (attending?.kind === 'absent') return splitAbsent(line, isList);
@@ -110,7 +131,7 @@ function readPerson(cells: readonly string[]): PastedPerson[] {
   const clean =
     name
       .replace(/\s+/g, ' ')
-      .replace(/[\s:;–-]+$/, '')
+      .replace(/ \.$|[\s:;–-]+$/, '')
       .trim() || nameFromEmail(email);
   if (clean === '') return [];
   const details = [after, ...brackets, ...others].map((part) => part.trim()).filter(Boolean);
