@@ -15,6 +15,10 @@ const ELSEWHERE = words(
 const TOLD_OUTCOME = words(`^motion .* was (?:not )?${anyOf('carried', 'lost')}(?=\\.?$)`);
 const VOTED_ON = words(`(?:${anyOf('voteOn')}|voted on|vote (?:to|about)) ([^:.,]{1,200})(?=[:.]?$)`);
 const SET_ASIDE = /^(?:whether to )?(?:postpon|defer|tabl|refer|amend|adjourn)/i;
+const AWAITS_FIGURES = /(?:\?| (?:be|is|are|from|of|at|about))$/;
+const LEAVES_AMENDMENT = words(
+  '(?:main|original|substantive) motion|withdr(?:ew|awn|aws)|not seconded|no second(?:er)?|hauptantrag|zurückgezogen|motion principale|retirée?|moción principal|retirad[oa]',
+);
 const OF_VOTING = words(`${anyOf('vote', 'result', 'motion')}|favou?r|opposed|hands|ballot|count|roll call`);
 const SAME_SUBJECT = words(anyOf('motion', 'amendment', 'resolution', 'debate'));
 
@@ -51,5 +55,10 @@ export function answersLead(text: string, lead: string, wording: string): boolea
       isOtherSubject(subject, wording, MOTION)
     );
   if (OF_VOTING.test(lead)) return false;
-  return lead.endsWith('?') ? !/\p{L}/u.test(text) : lead.endsWith(':') && isOtherSubject(lead, wording);
+  return AWAITS_FIGURES.test(lead)
+    ? !/\p{L}/u.test(text)
+    : lead.endsWith(':') && isOtherSubject(lead, wording);
 }
+
+/** Whether the meeting has gone back from an amendment to its motion. */
+export const leavesAmendment = (line: string): boolean => LEAVES_AMENDMENT.test(line);

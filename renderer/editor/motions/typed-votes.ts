@@ -27,6 +27,7 @@ import {
   answersLead,
   isOtherSubject,
   isOtherVote,
+  leavesAmendment,
   opensOtherVote,
   tellsOutcome,
 } from '../../../shared/grammar/other-vote.ts';
@@ -61,6 +62,7 @@ export function applyVote(tr: Transaction, host: Host, writing: Writing, keepsLi
   // The result may be that of a later motion, which stayed text.
   if (!isOwn && [...between, text].some((line) => mayHoldMotion(line, writing))) return;
   if (!isOwn && (hasMovedOn(motion, $from) || tellsOutcome(motion.node.textContent))) return;
+  if (motion.attrs.amendment && between.some(leavesAmendment)) return;
   const isNear = between.every((line) => readMotionText(line, line, writing.isKnown)?.hasWording === false);
   if (!isNear && answersLead(text, between.at(-1)?.trim() ?? '', motion.node.textContent)) return;
   const place = isOwn ? 'own' : isNear ? 'near' : 'far';

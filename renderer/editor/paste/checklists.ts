@@ -7,31 +7,32 @@ import type { Writing } from '../../../shared/grammar/writing.ts';
 import { lineAt } from '../line-nodes.ts';
 import { readOwnWords, wordsOf } from '../typed/read-lines.ts';
 
-/** The action items among `lines` that state no task, in each run of them that names people and has few tasks. */
+const NO_TASKS =
+  /^(?:agenda|present|attendees|attendance|tagesordnung|anwesend|ordre du jour|présents|orden del día|asistentes) ?:?$/i;
+
+/** The action items among `lines` that are none: those under a title such as "Agenda", or in a run that names people and has few tasks. */
 export function findNonTasks(lines: readonly (Node | undefined)[], writing: Writing): ReadonlySet<Node> {
-  const runs: Node[][] = [[]];
+  const runs: { readonly title: string; readonly boxes: Node[] }[] = [{ title: '', boxes: [] }];
   for (const line of lines) {
-    if (line?.type.name === 'actionItem') runs.at(-1)?.push(line);
-    else runs.push([]);
+    if (line?.type.name === 'actionItem') runs.at(-1)?.boxes.push(line);
+    else runs.push({ title: line?.textContent.trim() ?? '', boxes: [] });
   }
   return new Set(
-    runs.flatMap((run) => {
-      const others = run.filter((line) => !isTask(line, writing));
-      return others.length * 3 > run.length * 2 && others.some((line) => namesPerson(line, writing))
-        ? others
-        : [];
+    runs.flatMap(({ title, boxes }) => {
+      const bare = boxes.filter(
+        ({ attrs, childCount }) => attrs.assignees.length === 0 && !attrs.due && childCount === 1,
+      );
+      const others = bare.filter((line) => !statesTask(wordsOf(line.child(0)), readOwnWords(line, writing)));
+      const isAboutPeople =
+        others.length * 3 > boxes.length * 2 && others.some((line) => namesPerson(line, writing));
+      return NO_TASKS.test(title) || isAboutPeople ? bare : [];
     }),
   );
 }
 
-function isTask(line: Node, writing: Writing): boolean {
-  const hasDetails = line.attrs.assignees.length > 0 || line.attrs.due || line.childCount > 1;
-  return Boolean(hasDetails) || statesTask(wordsOf(line.child(0)), readOwnWords(line, writing));
-}
-
 function namesPerson(line: Node, writing: Writing): boolean {
   const [name = ''] = wordsOf(line.child(0)).split(/ \(|,| [–—-]/, 1);
-  return writing.isKnown(name) || readOwnWords(line, writing).assignees.length > 0;
+  return name.startsWith('@') || writing.isKnown(name) || readOwnWords(line, writing).assignees.length > 0;
 }
 
 /** Makes the action item at the caret a paragraph that begins with its check box. */

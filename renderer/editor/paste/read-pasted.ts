@@ -53,7 +53,9 @@ function readPasted(editor: Editor, host: Host, pasted: readonly Transaction[]):
       lines.push({ start: pos + 1, isWhole: pos + 1 >= from && pos + node.nodeSize - 1 <= selection.to });
   });
   const reader = { writing: host.writing(), newId: host.newId };
-  const nodes = lines.map(({ start, isWhole }) => (isWhole ? lineAt(doc.resolve(start))?.node : undefined));
+  const nodes = lines.map(({ start, isWhole }) =>
+    isWhole ? (lineAt(doc.resolve(start))?.node ?? doc.resolve(start).parent) : undefined,
+  );
   const nonTasks = findNonTasks(nodes, reader.writing);
   for (const [index, { start, isWhole }] of lines.entries()) {
     const $next =
@@ -68,7 +70,10 @@ function readPasted(editor: Editor, host: Host, pasted: readonly Transaction[]):
       ),
     );
     if (!isWhole) continue;
-    if (nodes[index] && nonTasks.has(nodes[index])) boxAsText(tr);
+    if (nodes[index] && nonTasks.has(nodes[index])) {
+      boxAsText(tr);
+      continue;
+    }
     applyAmendment(tr, host.newId);
     applyReading(tr, reader);
     applyVote(tr, host, reader.writing, true);

@@ -62,9 +62,10 @@ function autoConvert(editor: Editor, host: Host): Plugin {
     const names = host
       .people()
       .flatMap(({ id, name }) => (line.node.attrs.assignees?.includes(id) ? name : []));
+    const gap = names.length > 0 && /^\S/.test(line.node.textContent) ? ' ' : '';
     editor.commands.convertLine(line.kind);
     editor.view.dispatch(
-      editor.state.tr.insertText(text + names.join(', '), editor.state.selection.$from.start()),
+      editor.state.tr.insertText(text + names.join(', ') + gap, editor.state.selection.$from.start()),
     );
   };
   const endLine = (event: KeyboardEvent): boolean => {

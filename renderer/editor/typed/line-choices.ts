@@ -13,6 +13,7 @@ import type { Named } from '../../../shared/grammar/known-name.ts';
 import { byRegion, type Writing, writingOn } from '../../../shared/grammar/writing.ts';
 import { ENGLISH } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { LINE_KINDS } from '../../../shared/text/line-kinds.ts';
 import { choicesOf } from '../../../shared/text/line-nodes.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
@@ -45,9 +46,16 @@ export function writingIn(now: LineHost['now'], people: readonly Named[]): Writi
 export function lineChoices(host: LineHost, editor: Editor, typed: string): readonly Choice[] {
   if (/^\s/.test(typed)) return [];
   const { $from } = editor.state.selection;
-  // A bare slash may be punctuation or mean "nothing", so Enter only ends the line.
-  const aside = typed === '';
-  return choicesAt($from, host, typed).map((choice) => ({ ...choice, aside }));
+  const followsWords = $from.parentOffset > typed.length + 1;
+  // A slash may be punctuation, or mean "per", as in "40 /head". Then Enter only ends the line.
+  const mayBeText = ({ id, label, isWhole }: Choice): boolean =>
+    LINES.some((line) => line.id === id)
+      ? !(id in LINE_KINDS && foldName(label).split(' ').includes(foldName(typed)))
+      : typed.length < 3 && !isWhole;
+  return choicesAt($from, host, typed).map((choice) => ({
+    ...choice,
+    aside: typed === '' || (followsWords && mayBeText(choice)),
+  }));
 }
 
 function choicesAt($from: ResolvedPos, host: LineHost, typed: string): readonly Choice[] {

@@ -5,6 +5,7 @@ import type { ResolvedPos } from '@tiptap/pm/model';
 import { Selection, type Transaction } from '@tiptap/pm/state';
 import { halfWidth } from '../../../shared/base/half-width.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { tellsAttendance } from '../../../shared/grammar/check-box.ts';
 import type { Named } from '../../../shared/grammar/known-name.ts';
 import { markerOf, tickOf } from '../../../shared/grammar/markers.ts';
 import { isPlaceholder, isWording, LEFT_OPEN, readLine } from '../../../shared/grammar/read-line.ts';
@@ -72,6 +73,7 @@ export function fitsLabel({ kind, node }: Line, label: string, writing: Writing)
   const isAssigned = node.attrs.assignees?.length > 0;
   // Enter would clear an action item without words, and its names with it.
   if (words === '') return !isAssigned;
+  if (isAssigned && tickOf(label)) return !tellsAttendance(words);
   if (isAssigned || node.attrs.result) return true;
   // "[]" is Quorum's own shortcut, and never a box of a form.
   if (markerOf(label) && !label.startsWith('[]')) return readLine(label + words, writing)?.isSure === true;

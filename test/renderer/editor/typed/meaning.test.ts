@@ -51,6 +51,7 @@ describe.each([
     '[ ] Noor Aziz -Acme\n[ ] ~Quinn Bell~\n[ ] Noor Aziz for Mia Holt, Acme\n[ ] TBD, Acme Inc.',
     '[ ] TODO',
     'TODO items:',
+    'Dinner is 40 /head\nHire is 15 /table\nSee /info\nIt costs 5 /h',
     'Kitchen\n/\nThe key is back',
     'd: shall we ask?\nd: maybe we wait. It is late.',
     'Motion to accept cannot be put, as too few are here.',
@@ -112,6 +113,10 @@ describe.each([
       'motion; motion lost 1-6-0',
       'Sell the boat\nSell the shed\nOn the boat:\n5-2\nOn the shed:',
     ],
+    ['a: pay 5 /d', 'action', 'pay 5 /d'],
+    ['We wait /decision\n', 'decision', 'We wait'],
+    ['[x] @mia joined late', '', '[x] Mia Holt joined late'],
+    ['[ ] @ravi (apologies)', '', '[ ] Ravi Shah (apologies)'],
     ['[ ] varnish the doors', 'action', 'varnish the doors'],
     ['[ ] Türen streichen', 'action', 'Türen streichen'],
     ['[ ] repeindre les portes', 'action', 'repeindre les portes'],
@@ -242,12 +247,24 @@ describe.each([
     'So we voted on the roof.\nCarried 5-2',
     'How many weeks will it take to sell?\n3-4',
     'On the boat:\n5-2',
+    'The hours would be\n2-5',
     'Mia asked for a break.\nAgreed unanimously',
     'Why?\nWe talked of a newsletter. Unanimously agreed',
     'Noor offered an amendment to rent it out instead.\nMotion carried.',
   ])('%j gives the motion above no result', async (below) => {
     expect(written(await write(`m: Sell\n${below}`))).toEqual(['motion', `Sell\n${below}`]);
   });
+
+  test.each(['Vote on the main motion:', 'The amendment was not seconded.', 'Back to the original motion.'])(
+    'a count below %j is not the amendment’s',
+    async (line) => {
+      const text = `${line}\n2-1`;
+      expect(written(await write(`m: Sell\nAmendment: Let\n${text}`))).toEqual([
+        'motion; motion',
+        `Sell\nLet\n${text}`,
+      ]);
+    },
+  );
 
   test.each(['Carried unanimously', 'After that, the motion was carried.', 'We voted: 3 for, 1 against'])(
     '%j gives it one after a discussion',
@@ -418,6 +435,8 @@ test.each([
   ['- [x] Mia Holt\n- [ ] Noor Aziz (Acme)', '', '☑ Mia Holt\n☐ Noor Aziz (Acme)'],
   ['[x] (MHO) Summer fair\n[ ] The roof', '', '☑ (MHO) Summer fair\n☐ The roof'],
   ['[ ] Mia: new keys\n[x] Ravi to call', 'action Mia Holt; action Ravi Shah done', 'new keys\ncall'],
+  ['[x] @Mia\n[x] @Ravi joined late', '', '☑ @Mia\n☑ @Ravi joined late'],
+  ['Agenda\n- [x] Budget\n- [x] Approve the minutes', '', 'Agenda\n☑ Budget\n☑ Approve the minutes'],
   ['[ ] milk\n[x] eggs', 'action; action done', 'milk\neggs'],
 ])('the pasted checklist %j is %j', (text, fields, words) => {
   expect(written(pasteLines(writer(SCENE), text))).toEqual([fields, words]);
