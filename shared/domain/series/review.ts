@@ -44,8 +44,8 @@ function aroseBefore({ id, origin: { of } }: Task, own: MeetingRegister): boolea
   if (of.kind !== 'tasks') return inOrder(of, own) < 0;
   const added = timeOfId(id) as Instant;
   if (!added || !own.lastDay) return true;
-  const { start, end, timeZone } = own.hours?.at(-1) ?? {};
+  const { end, timeZone } = own.hours?.at(-1) ?? {};
   const { date, minutes } = wallTime(added, timeZone ?? computerZone());
   if (date !== own.lastDay) return date < own.lastDay;
-  return own.isTimed || !end || end === start || minutes <= end;
+  return own.isTimed || minutes <= (end ?? -1);
 }

@@ -32,7 +32,7 @@ const GENERATED =
 /** For paper, a link has a raised number, and its item ends in the targets. */
 const LINK_NOTES =
   /(?<=<\/a>)<small>\d{1,3}<\/small>|<p><small>\d{1,3}(?:<\/small>\s*<small>| )(?:https?|mailto):.*?<\/p>/g;
-/** As a label it would claim the minutes below it too: where its box ends is not tagged. */
+/** In bold, the title of the preparation would claim the minutes below it too: where its box ends is not tagged. */
 const PREPARATION = /<p><strong>(Preparation|Vorbereitung|Préparation|Preparación)<\/strong><\/p>/g;
 const NUMBER = '\\d+[b-z]*';
 const ACTION = new RegExp(`<p>${DRAWING}(?=<strong>A${NUMBER}</strong>)`, 'g');

@@ -421,6 +421,8 @@ test('an action item that is added after the planned end is reviewed only if the
   clock.today = '2026-11-03';
   await addTask(services, id, { text: 'At nine', assignees: [], due: null });
   expect((await review(second)).tasks).toEqual([]);
+  editItem(second.doc, NEWS, { start: null });
+  expect((await review(second)).tasks).toEqual([]);
   start(second);
   expect((await review(second)).tasks).toHaveLength(1);
 });
