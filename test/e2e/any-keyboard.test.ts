@@ -266,6 +266,7 @@ test('a Hebrew title reads from the right, alone and in a message', async () => 
 test('forced colours show the chosen row of a list', async () => {
   await page.emulateMedia({ forcedColors: 'active' });
   await writeMinutes('/');
+  await page.keyboard.press('ArrowDown');
   const outline = (selected: boolean): Promise<string> =>
     page
       .getByRole('option', { selected })

@@ -68,6 +68,19 @@ function autoConvert(editor: Editor, host: Host): Plugin {
       editor.state.tr.insertText(text + names.join(', ') + gap, editor.state.selection.$from.start()),
     );
   };
+  /** Enter after "[x] @Ann" only picks the name. If another box follows, both lines are text: a roll call. */
+  const continueRollCall = (typed: string): boolean => {
+    const { $from } = editor.state.selection;
+    const box = $from.parent.textContent;
+    if (typed !== ' ' || !/^\[[ xX]\]$/.test(box) || !label?.text.startsWith('[')) return false;
+    const attrs = lineAt($from)?.node.attrs;
+    if (attrs?.id !== label.id || !attrs?.assignees?.length) return false;
+    editor.commands.deleteRange({ from: $from.start(), to: $from.end() });
+    restoreLabel();
+    editor.commands.splitBlock();
+    editor.view.dispatch(editor.state.tr.insertText(box + typed));
+    return true;
+  };
   const endLine = (event: KeyboardEvent): boolean => {
     const { empty, $from } = editor.state.selection;
     if (!empty || $from.pos !== $from.end()) return false;
@@ -130,7 +143,7 @@ function autoConvert(editor: Editor, host: Host): Plugin {
       },
       handleTextInput: (view, from, to, text) => {
         const prefix = findPrefix(view.state.doc.resolve(from), text, host.people());
-        if (!prefix) return false;
+        if (!prefix) return continueRollCall(text);
         view.dispatch(view.state.tr.insertText(text, from, to));
         const { parent, parentOffset } = view.state.selection.$from;
         undoableByBackspace(editor, () => convertPrefix(editor, prefix));

@@ -117,6 +117,7 @@ describe.each([
     ['We wait /decision\n', 'decision', 'We wait'],
     ['[x] @mia joined late', '', '[x] Mia Holt joined late'],
     ['[ ] @ravi (apologies)', '', '[ ] Ravi Shah (apologies)'],
+    ['[x] @Mia \n[ ] @Ravi \n', '', '[x] Mia Holt\n[ ] Ravi Shah'],
     ['[ ] varnish the doors', 'action', 'varnish the doors'],
     ['[ ] Türen streichen', 'action', 'Türen streichen'],
     ['[ ] repeindre les portes', 'action', 'repeindre les portes'],
@@ -437,6 +438,7 @@ test.each([
   ['[ ] Mia: new keys\n[x] Ravi to call', 'action Mia Holt; action Ravi Shah done', 'new keys\ncall'],
   ['[x] @Mia\n[x] @Ravi joined late', '', '☑ @Mia\n☑ @Ravi joined late'],
   ['Agenda\n- [x] Budget\n- [x] Approve the minutes', '', 'Agenda\n☑ Budget\n☑ Approve the minutes'],
+  ['Present:\n- [x] @Mia\n- [ ] @Ravi (apologies)', '', 'Present:\n☑ @Mia\n☐ @Ravi (apologies)'],
   ['[ ] milk\n[x] eggs', 'action; action done', 'milk\neggs'],
 ])('the pasted checklist %j is %j', (text, fields, words) => {
   expect(written(pasteLines(writer(SCENE), text))).toEqual([fields, words]);
