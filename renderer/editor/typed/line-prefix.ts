@@ -73,7 +73,7 @@ export function fitsLabel({ kind, node }: Line, label: string, writing: Writing)
   const isAssigned = node.attrs.assignees?.length > 0;
   // Enter would clear an action item without words, and its names with it.
   if (words === '') return !isAssigned;
-  if (isAssigned && tickOf(label)) return !tellsAttendance(words);
+  if (isAssigned && tickOf(label) && !label.startsWith('[]')) return !tellsAttendance(words);
   if (isAssigned || node.attrs.result) return true;
   // "[]" is Quorum's own shortcut, and never a box of a form.
   if (markerOf(label) && !label.startsWith('[]')) return readLine(label + words, writing)?.isSure === true;

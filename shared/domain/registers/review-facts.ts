@@ -22,6 +22,6 @@ export interface ReviewFacts {
   readonly hasSecretReview?: true;
   /** Somebody took the confidential mark off its review item. */
   readonly isReviewUnmarked?: true;
-  /** Its minutes were written elsewhere, so its review lists only what it has recorded. */
+  /** The meeting's minutes were written elsewhere, so its review lists only what it has recorded. */
   readonly isReviewWritten?: true;
 }

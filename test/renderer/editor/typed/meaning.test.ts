@@ -118,6 +118,7 @@ describe.each([
     ['[x] @mia joined late', '', '[x] Mia Holt joined late'],
     ['[ ] @ravi (apologies)', '', '[ ] Ravi Shah (apologies)'],
     ['[x] @Mia \n[ ] @Ravi \n', '', '[x] Mia Holt\n[ ] Ravi Shah'],
+    ['[] @mia late fees', 'action Mia Holt', 'late fees'],
     ['[ ] varnish the doors', 'action', 'varnish the doors'],
     ['[ ] Türen streichen', 'action', 'Türen streichen'],
     ['[ ] repeindre les portes', 'action', 'repeindre les portes'],
