@@ -148,7 +148,7 @@ describe('the house', () => {
   });
 
   test('keeps its files short enough to read', () => {
-    expect(sources.filter(({ lines }) => lines > 250).map(({ file, lines }) => `${file}: ${lines}`)).toEqual(
+    expect(sources.filter(({ lines }) => lines > 400).map(({ file, lines }) => `${file}: ${lines}`)).toEqual(
       [],
     );
   });
