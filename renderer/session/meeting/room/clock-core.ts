@@ -12,6 +12,7 @@
 // C6  Until there are others room time is this computer's clock; again once that is set, unless the timer runs.
 // C7  While the timer runs, the clock that started it counts before all others; room time is never before its latest press.
 
+import type { Instant } from '../../../../shared/domain/time.ts';
 import {
   type ClockPeer,
   candidates,
@@ -44,7 +45,8 @@ export interface ClockCoreOptions extends SteadyClockOptions {
 }
 
 export interface ClockCore extends Pick<SteadyClock, 'setTimer'> {
-  now(): number;
+  /** Room time in whole milliseconds, because Temporal and the document refuse fractions. */
+  now(): Instant;
   /** What room time is ahead of this computer's clock, milliseconds; exactly 0 while room time is that clock. */
   offset(): number;
   /** `null` while nothing was measured. For the reference: by how much the others may be off. */
@@ -198,7 +200,7 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
   }
 
   return {
-    now,
+    now: () => Math.round(now()) as Instant,
     setTimer: own.setTimer,
     // Two readings of one clock may have a millisecond between them.
     offset: () => (base === null ? own.offset() : now() - clocks.wall()),

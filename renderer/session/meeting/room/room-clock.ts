@@ -40,7 +40,7 @@ export function createRoomClock(
 
   return {
     shared: {
-      now: () => Math.round(core.now()) as Instant,
+      now: core.now,
       uncertaintyMs: core.uncertainty,
       offsetMs: core.offset,
     },

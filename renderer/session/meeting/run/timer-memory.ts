@@ -13,11 +13,13 @@ export interface Slot<T> {
 
 const finite = v.pipe(v.number(), v.finite());
 const CLOCK = v.object({ offset: finite, at: finite, isSource: v.boolean() });
+/** Up to 0.5.0, a shared meeting stored fractions of a millisecond here, which Temporal refuses. */
+const EDITS = v.array(v.pipe(finite, v.transform(Math.round)));
 
 export const clockMemory = (id: MeetingId): Slot<ClockMemory> => slot(`quorum:clock:${id}`, CLOCK);
 
 /** When the meeting was written in: evidence of when a forgotten item ended. */
-export const editTimes = (id: MeetingId): Slot<number[]> => slot(`quorum:edits:${id}`, v.array(finite));
+export const editTimes = (id: MeetingId): Slot<number[]> => slot(`quorum:edits:${id}`, EDITS);
 
 const THINNED_TO = 10 * MINUTE;
 const MOST_EDITS = 200;

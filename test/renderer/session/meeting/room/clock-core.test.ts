@@ -29,6 +29,13 @@ describe('the clock of a room', () => {
     expect(clock.offset()).toBe(0);
   });
 
+  test('gives whole milliseconds after it has measured another clock', () => {
+    const room = clockRoom(1, DSL);
+    const members = [room.add('anna', { skew: 7_000 }), room.add('bela', { drift: 20e-6 })];
+    room.run(3_000);
+    for (const { clock, off } of members) expect(clock.now()).toBe(Math.round(room.trueTime() + off()));
+  });
+
   test.each([
     ['in a local network', LAN, 1, 1],
     ['over 20 ms', DSL, 3, 5],

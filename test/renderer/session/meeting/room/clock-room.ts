@@ -15,7 +15,7 @@ export interface Path {
 export interface Member {
   readonly name: string;
   readonly clock: ClockCore;
-  /** Room time minus true time. */
+  /** Room time minus true time, before rounding. */
   readonly off: () => number;
   readonly sleep: (ms: number) => void;
 }
@@ -58,10 +58,11 @@ export function clockRoom(seed: number, path: Path) {
     let frozen = 0;
     let until = 0;
     const mono = () => (time - started - frozen) * (1 + drift) + 1_000;
+    const wall = () => TRUE + time * (1 + drift) + skew;
     const clock = createClockCore({
       name,
       mono,
-      wall: () => TRUE + time * (1 + drift) + skew,
+      wall,
       send: (to, bytes) => {
         if (!reach(name, to) || random() < path.loss) return;
         after(path.delay + random() * path.jitter, () => {
@@ -79,7 +80,7 @@ export function clockRoom(seed: number, path: Path) {
       name,
       clock,
       asleep,
-      off: () => clock.now() - TRUE - time,
+      off: () => wall() + clock.offset() - TRUE - time,
       sleep: (ms: number) => {
         until = time + ms;
         after(ms, () => {
