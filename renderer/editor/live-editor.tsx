@@ -6,6 +6,7 @@ import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
+import { OverlayBoundary, PanelBoundary } from '../ui/error-boundaries.tsx';
 import { whenComposed } from '../ui/hold-typing.ts';
 import { useMayTakeFocus } from '../ui/late-focus.ts';
 import { LazyDialog } from '../ui/lazy-dialog.tsx';
@@ -149,10 +150,20 @@ export function LiveEditor(props: TextEditorProps) {
       {editor && props.toolbar && <LineHandle editor={editor} frame={frame} newId={props.newId} />}
       <div ref={place} className={styles.place} />
       {editor && <TableButton editor={editor} frame={frame} />}
-      {editor && frame.current && <Review editor={editor} text={text} frame={frame.current} />}
-      {editor && <CommentsSlot text={text} label={label} frame={frame} />}
+      {editor && frame.current && (
+        <PanelBoundary>
+          <Review editor={editor} text={text} frame={frame.current} />
+        </PanelBoundary>
+      )}
       {editor && (
-        <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
+        <PanelBoundary>
+          <CommentsSlot text={text} label={label} frame={frame} />
+        </PanelBoundary>
+      )}
+      {editor && (
+        <PanelBoundary>
+          <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
+        </PanelBoundary>
       )}
       {editor && details && isMotion && (
         <LazyDialog
@@ -169,13 +180,15 @@ export function LiveEditor(props: TextEditorProps) {
         />
       )}
       {editor && details && !isMotion && (
-        <ActionDetails
-          editor={editor}
-          open={details}
-          people={people}
-          addPerson={props.addPerson}
-          onClose={() => setDetails(null)}
-        />
+        <OverlayBoundary onClose={() => setDetails(null)}>
+          <ActionDetails
+            editor={editor}
+            open={details}
+            people={people}
+            addPerson={props.addPerson}
+            onClose={() => setDetails(null)}
+          />
+        </OverlayBoundary>
       )}
     </div>
   );

@@ -17,6 +17,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { cx } from '../ui/cx.ts';
+import { OverlayBoundary } from '../ui/error-boundaries.tsx';
 import { keyNames } from '../ui/keyboard/kbd.tsx';
 import { LinkField } from './links/link-field.tsx';
 import { ToolMenu } from './tool-menu.tsx';
@@ -165,7 +166,9 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
         </button>
       ))}
       {editor && opened?.opens === 'dialog' && (
-        <LinkField editor={editor} onClose={() => setOpened(undefined)} />
+        <OverlayBoundary onClose={() => setOpened(undefined)}>
+          <LinkField editor={editor} onClose={() => setOpened(undefined)} />
+        </OverlayBoundary>
       )}
       {editor && opened?.opens === 'menu' && (
         <ToolMenu

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { OverlayBoundary } from './error-boundaries.tsx';
 import { LazyView, type LazyViewProps } from './lazy-view.tsx';
 
 type LazyDialogProps<P> = Pick<LazyViewProps<P>, 'code' | 'props' | 'expectsTyping'>;
@@ -8,5 +9,9 @@ export function LazyDialog<P extends { readonly onClose: () => void }>(
   dialog: LazyDialogProps<P>,
 ): ReactNode {
   const { onClose } = dialog.props;
-  return <LazyView {...dialog} waiting={null} onMovedOn={onClose} onCancel={onClose} />;
+  return (
+    <OverlayBoundary onClose={onClose}>
+      <LazyView {...dialog} waiting={null} onMovedOn={onClose} onCancel={onClose} />
+    </OverlayBoundary>
+  );
 }

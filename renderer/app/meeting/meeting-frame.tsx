@@ -30,6 +30,7 @@ import { EarlierTalkProvider } from '../../session/meeting/text/earlier-talk.tsx
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
 import { DraftHistoryContext } from '../../ui/editing/use-draft.ts';
+import { OverlayBoundary, PanelBoundary } from '../../ui/error-boundaries.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { useRedirect } from '../../ui/use-redirect.ts';
 import styles from '../app.module.css';
@@ -172,23 +173,27 @@ function OpenFrame(props: MeetingFrameProps) {
       <KeptAwake />
       <MeetingPrint place={place} />
       <TopBar place={place} acts={props.acts} beside={beside} />
-      <MeetingNotices
-        place={place}
-        beside={beside}
-        onRestore={(name) => props.acts.restore(place.id, name)}
-      />
+      <PanelBoundary>
+        <MeetingNotices
+          place={place}
+          beside={beside}
+          onRestore={(name) => props.acts.restore(place.id, name)}
+        />
+      </PanelBoundary>
       <div className={styles.view}>
         <ErrorBoundary resetKey={`${place.id}/${place.view}`}>
           <CommentsProvider>{!isOutOfPlace && <MeetingViewOf {...props} />}</CommentsProvider>
         </ErrorBoundary>
       </div>
-      <BesideView
-        {...beside}
-        relay={relay}
-        onRelay={(chosen) => props.preferences.setState({ relay: chosen })}
-        onName={(name) => props.preferences.setState({ name })}
-        itemHref={(item) => `#${meetingPath(place.id, 'run', item)}`}
-      />
+      <OverlayBoundary resetKey={beside.beside} onClose={() => beside.show(null)}>
+        <BesideView
+          {...beside}
+          relay={relay}
+          onRelay={(chosen) => props.preferences.setState({ relay: chosen })}
+          onName={(name) => props.preferences.setState({ name })}
+          itemHref={(item) => `#${meetingPath(place.id, 'run', item)}`}
+        />
+      </OverlayBoundary>
     </div>
   );
 }

@@ -26,6 +26,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useFilesView } from '../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Ellipsis } from '../../ui/display/dots-icons.tsx';
+import { OverlayBoundary } from '../../ui/error-boundaries.tsx';
 import { MenuButton, type MenuEntry } from '../../ui/overlays/menu.tsx';
 import styles from './attachments.module.css';
 import { DetailsDialog } from './details-dialog.tsx';
@@ -105,7 +106,11 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
           items={possible}
         />
       )}
-      {isEditing && <DetailsDialog file={file} onClose={() => setEditing(false)} />}
+      {isEditing && (
+        <OverlayBoundary onClose={() => setEditing(false)}>
+          <DetailsDialog file={file} onClose={() => setEditing(false)} />
+        </OverlayBoundary>
+      )}
     </li>
   );
 });

@@ -12,6 +12,7 @@ import { askedRound } from '../../session/meeting/agenda/to-round.ts';
 import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { InlineText } from '../../ui/editing/inline-text.tsx';
+import { PanelBoundary } from '../../ui/error-boundaries.tsx';
 import { DayBar } from './days/day-bar.tsx';
 import { DayTable } from './days/day-table.tsx';
 import { FirstDay } from './days/first-day.tsx';
@@ -88,7 +89,11 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
             )}
           </main>
           {/* The proposals of a series are its inbox, which its own page shows. */}
-          {!isSeries && <ProposalsColumn day={day} onDay={setWanted} goal={goal} onClose={drawer.close} />}
+          {!isSeries && (
+            <PanelBoundary as="aside">
+              <ProposalsColumn day={day} onDay={setWanted} goal={goal} onClose={drawer.close} />
+            </PanelBoundary>
+          )}
           <StartDayButton />
         </div>
       </PasteHost>

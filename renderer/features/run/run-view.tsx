@@ -10,6 +10,7 @@ import { preloadEditor } from '../../editor/text-editor.tsx';
 import { useMenuCommands } from '../../session/desktop/menu-commands.ts';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
+import { OverlayBoundary, PanelBoundary } from '../../ui/error-boundaries.tsx';
 import { useOffered } from '../../ui/keyboard/view-commands.tsx';
 import { ClockColumn } from './clock/clock-column.tsx';
 import { RunBar } from './clock/run-bar.tsx';
@@ -46,7 +47,7 @@ export function RunView({ item }: { readonly item?: ItemId }) {
 const LAYOUT = <RunLayout />;
 
 function RunLayout() {
-  const { shown, gone, state } = useRun();
+  const { shown, gone, state, question, ask } = useRun();
   const page = useRef<HTMLElement>(null);
   const columns = useColumns();
   const { closeDrawers, width } = columns;
@@ -70,8 +71,16 @@ function RunLayout() {
         data-rail={columns.rail}
         data-side={columns.side}
       >
-        {width !== 'wide' && <RunBar columns={columns} />}
-        {columns.rail && <Rail />}
+        {width !== 'wide' && (
+          <PanelBoundary as="section">
+            <RunBar columns={columns} />
+          </PanelBoundary>
+        )}
+        {columns.rail && (
+          <PanelBoundary as="nav">
+            <Rail />
+          </PanelBoundary>
+        )}
         <main ref={page} className={styles.page} aria-label={t('common.minutes')}>
           {shown && (
             <FindInRun scroller={page} item={shown.item.id}>
@@ -81,8 +90,14 @@ function RunLayout() {
           {gone && <h1 className="visually-hidden">{t('common.minutes')}</h1>}
           {gone && <GoneItem key={gone.item} fate={gone} />}
         </main>
-        {columns.side && <ClockColumn withClock={width === 'wide'} />}
-        <RunDialogs />
+        {columns.side && (
+          <PanelBoundary as="aside">
+            <ClockColumn withClock={width === 'wide'} />
+          </PanelBoundary>
+        )}
+        <OverlayBoundary resetKey={question} onClose={() => ask(null)}>
+          <RunDialogs />
+        </OverlayBoundary>
       </div>
     </RoomProvider>
   );

@@ -8,6 +8,7 @@ import type { ButtonProps } from '../controls/button.tsx';
 import { Button, IconButton } from '../controls/button.tsx';
 import { Form } from '../controls/form.tsx';
 import { cx } from '../cx.ts';
+import { PanelBoundary } from '../error-boundaries.tsx';
 import styles from './dialog.module.css';
 
 export interface DialogProps {
@@ -44,7 +45,7 @@ export function Dialog(props: DialogProps) {
           {...(bare && { 'aria-label': title })}
         >
           {bare ? (
-            props.children
+            <PanelBoundary>{props.children}</PanelBoundary>
           ) : (
             <>
               <div className={styles.head}>
@@ -58,7 +59,9 @@ export function Dialog(props: DialogProps) {
                   onPress={() => props.onClose()}
                 />
               </div>
-              <div className={styles.body}>{props.children}</div>
+              <div className={styles.body}>
+                <PanelBoundary>{props.children}</PanelBoundary>
+              </div>
               {(footer || action) && (
                 <div className={styles.foot}>
                   {footer}

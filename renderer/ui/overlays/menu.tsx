@@ -9,6 +9,7 @@ import button from '../controls/button.module.css';
 import type { ButtonSize, ButtonVariant } from '../controls/button.tsx';
 import styles from '../controls/list-box.module.css';
 import { cx } from '../cx.ts';
+import { PanelBoundary } from '../error-boundaries.tsx';
 import kbd from '../keyboard/kbd.module.css';
 import { keyNames } from '../keyboard/kbd.tsx';
 
@@ -65,7 +66,9 @@ export function MenuButton(props: MenuButtonProps) {
         offset={4}
         placement={textual ? 'bottom start' : 'bottom end'}
       >
-        <MenuList label={label} items={items} />
+        <PanelBoundary>
+          <MenuList label={label} items={items} />
+        </PanelBoundary>
       </Popover>
     </MenuTrigger>
   );

@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useContext, useId } from 'react';
 import { DialogTrigger, OverlayTriggerStateContext } from 'react-aria-components/Dialog';
 import { Popover as RacPopover, type PopoverProps as RacPopoverProps } from 'react-aria-components/Popover';
+import { PanelBoundary } from '../error-boundaries.tsx';
 import styles from './popover.module.css';
 
 export interface PopoverProps {
@@ -32,7 +33,9 @@ export function Popover(props: PopoverProps) {
         <span id={labelId} hidden>
           {props.label}
         </span>
-        <Content>{props.children}</Content>
+        <PanelBoundary>
+          <Content>{props.children}</Content>
+        </PanelBoundary>
       </RacPopover>
     </DialogTrigger>
   );
