@@ -2,9 +2,11 @@
 // occurrence stays untouched (RULES.md, D141 to D143).
 
 import type * as Y from 'yjs';
+import type { Person, PersonKind } from '../../domain/meeting.ts';
 import { findPerson } from '../../domain/people/aliases.ts';
 import type { Claim } from '../../domain/people/claim.ts';
 import { type Listing, ownPersonId } from '../../domain/people/claims.ts';
+import { isMember } from '../../domain/voting/quorum.ts';
 import { editPerson, separatePerson } from '../commands/people.ts';
 import { writeDerived } from '../derived-writes.ts';
 import { lastKey } from '../entity.ts';
@@ -33,8 +35,16 @@ export function addAttendee(
 ): boolean {
   const [id] = ids;
   if (!id || name === '' || ids.some((each) => entityOf(doc, 'people', each))) return false;
-  seedEntity(doc, 'people', id, { kind, name, order: lastKey(doc, 'people', id) });
+  seedEntity(doc, 'people', id, { kind: listedKind(doc, kind), name, order: lastKey(doc, 'people', id) });
   return true;
+}
+
+/** Whoever joins after the roll call was not asked, so they are not absent. A tick makes them an attendee. */
+function listedKind(doc: Y.Doc, kind: PersonKind): PersonKind {
+  if (kind !== 'attendee') return kind;
+  const { people, attendance } = readMeeting(doc);
+  const isTicked = ({ id }: Person): boolean => attendance.some(({ person }) => person === id);
+  return people.filter(isMember).some(isTicked) ? 'named' : kind;
 }
 
 /** Stores the claim alone: the meeting reads as before. Whether it was news. */
@@ -64,7 +74,7 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
     claimsOf(to).set(user, { ...claim, person: id });
     const person = findPerson(readMeeting(to).people, id);
     if (!person) return;
-    if (isNew && person.kind === 'named') editPerson(to, person.id, { kind });
+    if (isNew && person.kind === 'named') editPerson(to, person.id, { kind: listedKind(to, kind) });
     if (name !== '' && (isNew || before.name !== claim.name)) editPerson(to, person.id, { name });
     const given = isNew && person.id !== own && entityOf(to, 'people', own);
     if (given && !isRemoved(given)) given.set('mergedInto', person.id);

@@ -16,6 +16,7 @@ import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
 import { derive } from '../../../../renderer/storage/lists/derived.ts';
 import { appendAction } from '../../../../shared/doc/commands/append-action.ts';
+import { recordAttendance } from '../../../../shared/doc/commands/attendance.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import {
@@ -29,6 +30,7 @@ import { watchMerges } from '../../../../shared/doc/people/watch-merges.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
+import { arrive } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
 import { dueActions } from '../../../../shared/domain/registers/due-actions.ts';
@@ -37,7 +39,11 @@ import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts'
 import { nextMeeting } from '../../../../shared/domain/series/schedule.ts';
 import { EMPTY_PLAN } from '../../../../shared/domain/series/series-plan.ts';
 import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
+import { buildPrintable } from '../../../../shared/publish/build-printable.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { publicationOf } from '../../../../shared/publish/published.ts';
+import { renderHtml } from '../../../../shared/publish/render-html.ts';
+import { renderMarkdown } from '../../../../shared/publish/render-markdown.ts';
 import { newId, testPage } from '../test-session.ts';
 import { date, NEWS, startDesk, weekly } from './desk.ts';
 
@@ -272,6 +278,28 @@ test('who was removed from the series is in no later meeting; a viewer is listed
   await dana.visit(FIRST, (at) => listViewers(dana.services, at, [{ user: 'u-wes', name: 'Wes' }]));
   const { people } = await dana.services.library.read(FIRST);
   expect(people.find(({ name }) => name === 'Wes')?.kind).toBe('guest');
+});
+
+test('an unlisted viewer or editor who joins after the roll call is absent in no export', async () => {
+  const { dana, series } = await team();
+  const now = dana.services.now();
+  await dana.visit(FIRST, ({ doc }) => {
+    for (const id of [DANA, MARCO]) recordAttendance(doc, newId, id, [], arrive([], now));
+    addPerson(doc, newId, { name: 'Olga', kind: 'attendee' });
+  });
+  await dana.visit(FIRST, (at) => listViewers(dana.services, at, [{ user: 'u-vi', name: 'Viola' }]));
+  const ben = await device('u-ben', 'Ben');
+  await send(dana, ben);
+  await ben.enter(FIRST);
+
+  const record = await ben.visit(FIRST, ({ doc }) => readRecord(doc));
+  const options = defaultPublishOptions('minutes', now);
+  const page = renderHtml(buildPrintable(record, options));
+  expect(/Absent.*?<\/tr>/s.exec(page)?.[0].replace(/<[^>]*>|\s/g, '')).toBe('AbsentOlga');
+  expect(renderMarkdown(record, options).match(/.*present: no/g)).toEqual(['- Olga · present: no']);
+  // They can be ticked, and the editor is expected next time.
+  expect(record.people.map(({ name }) => name)).toEqual(expect.arrayContaining(['Viola', 'Ben']));
+  expect(await ben.attendees(series)).toContain('Ben');
 });
 
 test.each([null, 'host'] as const)(
