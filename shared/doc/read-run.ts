@@ -37,6 +37,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   end: { from: isReferenceOrNothing },
   next: { from: isReference, to: isReference },
   back: { from: isReference, to: isReference },
+  split: { from: isReference, to: isReference, since: isInstant },
   skip: { item: isReference },
   extend: { item: isReference, minutes: isMinutes },
   replan: { after: isReferenceOrNull, changes: areChanges },

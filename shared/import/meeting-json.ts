@@ -12,7 +12,7 @@ import { type ImportProblem, refuse, TOO_COMPLEX } from './import-problem.ts';
 export const MEETING_IN_PAGE = '<script type="application/json" id="quorum-meeting">';
 
 const FORMAT = 'quorum.meeting';
-const VERSION = 4;
+const VERSION = 5;
 /** A parsed value takes up to 100 bytes, however short it is written. */
 const MOST_VALUES = 3_000_000;
 

@@ -17,7 +17,7 @@ import { statedPlan } from './stated-plan.ts';
 
 export const MEETING_JSON_FORMAT = 'quorum.meeting';
 /** The newest version; a file declares the lowest that can hold its meeting. */
-export const MEETING_JSON_VERSION = 4;
+export const MEETING_JSON_VERSION = 5;
 
 export function writeMeetingJson(record: MeetingRecord): string {
   const file = {
@@ -111,6 +111,7 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   type: 1,
   day: 1,
   item: 1,
+  since: 1,
   from: 1,
   to: 1,
   minutes: 1,

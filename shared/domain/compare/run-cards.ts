@@ -6,7 +6,8 @@ import type { Names, PlacedCard } from './record-cards.ts';
 
 export function runCards({ run }: MeetingRecord, names: Names): PlacedCard[] {
   return run.map((event) => {
-    const item = 'item' in event ? event.item : event.type === 'next' ? event.to : null;
+    const item =
+      'item' in event ? event.item : event.type === 'next' || event.type === 'split' ? event.to : null;
     const by = event.by === '' ? '' : ` (${event.by})`;
     return {
       id: event.id,
@@ -25,6 +26,7 @@ function pressWords(event: RunEvent, run: readonly RunEvent[], names: Names): st
     case 'start':
       return t('history.timer.start', { title: names.item(event.item) });
     case 'next':
+    case 'split':
       return t('history.timer.next', { title: names.item(event.to) });
     case 'back':
       return t('history.timer.back', { title: names.item(event.to) });

@@ -94,7 +94,9 @@ export function pressesToReset({ days, run: events }: Timed, zone: TimeZone): re
   const kept = sittings.findLast(({ day }) => day !== sittings.at(-1)?.day)?.stays.at(-1);
   const acts = standingActs(events);
   const boundary = acts.findIndex(({ id }) => id === kept?.endedBy);
-  const since = acts.slice(acts[boundary]?.type === 'end' ? boundary + 1 : Math.max(0, boundary));
+  const since = acts
+    .slice(acts[boundary]?.type === 'end' ? boundary + 1 : Math.max(0, boundary))
+    .filter((act) => act.type !== 'split' || act.since >= (kept?.end ?? 0));
   const ids = new Set(since.map(({ id }) => id));
   return since
     .filter((act) => act.type !== 'hand-over' && (act.type !== 'backdate' || ids.has(act.event)))

@@ -26,6 +26,8 @@ export type RunEvent = {
   | { readonly type: 'next'; readonly from: ItemId; readonly to: ItemId }
   /** Returns to an item that had time already; the one that is left waits for its turn again. */
   | { readonly type: 'back'; readonly from: ItemId; readonly to: ItemId }
+  /** A `next` that was forgotten: the stay of `from` that held the moment `since` belongs to `to` from then on. */
+  | { readonly type: 'split'; readonly from: ItemId; readonly to: ItemId; readonly since: Instant }
   /** Passes over an item that has had no time: it stays open, and is not what comes next. */
   | { readonly type: 'skip'; readonly item: ItemId }
   /** More (or with a negative number, less) minutes for `item`. */

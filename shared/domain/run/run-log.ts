@@ -1,4 +1,4 @@
-// The log of presses in order, without what was taken back and with its corrections applied (R1, R6, R13 and R15 of
+// The log of presses in order, without what was taken back and with its corrections applied (R1, R6, R13, R15 and R17 of
 // run-state.ts).
 
 import { compare } from '../../base/sorted.ts';
@@ -7,6 +7,7 @@ import type { Instant } from '../time.ts';
 import type { RunEvent } from './run-event.ts';
 
 type Undo = Extract<RunEvent, { readonly type: 'undo' }>;
+type Split = Extract<RunEvent, { readonly type: 'split' }>;
 /** A press that does something, as opposed to taking one back. */
 export type Act = Exclude<RunEvent, Undo>;
 
@@ -47,6 +48,10 @@ export function timeline(events: readonly RunEvent[]): readonly Act[] {
   let live: ItemId | null = null;
   let last: Act | null = null;
   for (const act of standingActs(events)) {
+    if (act.type === 'split') {
+      if (insertTurn(counting, turnOf, act)) live = act.to;
+      continue;
+    }
     const after = liveAfter(live, act);
     if (after !== live) [live, last] = [after, act];
     if (last === act || !isTurn(act)) counting.push(act);
@@ -56,11 +61,43 @@ export function timeline(events: readonly RunEvent[]): readonly Act[] {
   return corrected(counting, turnOf);
 }
 
+/** Puts a forgotten turn among the presses that count so far (R17). Returns whether it is the latest turn. */
+function insertTurn(counting: Act[], turnOf: Map<EventId, EventId>, split: Split): boolean {
+  const { id, at, by, from, to } = split;
+  const since = Math.min(split.since, at) as Instant;
+  const turns = corrected(counting, turnOf).filter(isTurn);
+  const index = turns.findLastIndex((turn) => turn.at <= since);
+  const following = turns[index + 1];
+  if (from === to || itemBegunBy(turns[index]) !== from) return false;
+  for (const [i, act] of counting.entries()) {
+    if (!('from' in act) || act.from !== from) continue;
+    const isInside = act.at >= since && act.at <= (following?.at ?? at);
+    if (isInside && (act.type === 'pause' || act.type === 'resume')) counting[i] = { ...act, from: null };
+  }
+  if (following && itemBegunBy(following) === to) {
+    counting.push({ type: 'backdate', id, at, by, event: following.id, to: since });
+    return false;
+  }
+  const place = following ? counting.findIndex((act) => act.id === following.id) : counting.length;
+  const ending = counting[place];
+  if (ending && 'from' in ending) counting[place] = { ...ending, from: to };
+  counting.splice(place, 0, { type: 'next', id, at, by, from, to });
+  counting.push({ type: 'backdate', id, at, by, event: id, to: since });
+  turnOf.set(id, id);
+  return !following;
+}
+
+function itemBegunBy(turn: Act | undefined): ItemId | null {
+  if (turn?.type === 'start') return turn.item;
+  return turn?.type === 'next' || turn?.type === 'back' ? turn.to : null;
+}
+
 /** What is live after a press (R2 to R4, R9). */
 function liveAfter(live: ItemId | null, act: Act): ItemId | null {
   if (act.type === 'start') return live ?? act.item;
   if (act.type === 'end') return (act.from ?? live) === live ? null : live;
-  return (act.type === 'next' || act.type === 'back') && act.from === live ? act.to : live;
+  const isMove = act.type === 'next' || act.type === 'back' || act.type === 'split';
+  return isMove && act.from === live ? act.to : live;
 }
 
 function isTurn(act: Act): boolean {

@@ -24,6 +24,8 @@
 // R15 A reset takes back the presses that its author saw. Where a colleague who had not seen it went on timing, the presses
 //     since the start stay: a real meeting is never cleared unseen.
 // R16 `shift` is counted from the plan, and the last one for a day counts: two who move the agenda move it once.
+// R17 `split` counts as a `next` that was made at `since`, if its `from` was live then. Where `to` came next anyway, that
+//     turn counts from `since` instead. Pauses stay where they were.
 
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';
@@ -66,6 +68,8 @@ export interface RunState {
   readonly startEvent: EventId | null;
   /** In order of time; the last one may be open. */
   readonly stays: readonly Stay[];
+  /** The pauses that are over, in order. */
+  readonly pauses: readonly { readonly start: Instant; readonly end: Instant }[];
   /** Items that have had time. Holds the live item only when it had an earlier stay. */
   readonly done: ReadonlyMap<ItemId, ItemRun>;
   /** Items that had time and were left by going back: their turn comes again. */
@@ -86,8 +90,11 @@ const ZERO = 0 as Duration;
 
 /** The state while the log is read: written in place, so that a long log costs its length and not its square. */
 interface Draft
-  extends Mutable<Omit<RunState, 'stays' | 'done' | 'waiting' | 'skipped' | 'extended' | 'takenOut'>> {
+  extends Mutable<
+    Omit<RunState, 'stays' | 'pauses' | 'done' | 'waiting' | 'skipped' | 'extended' | 'takenOut'>
+  > {
   readonly stays: Stay[];
+  readonly pauses: RunState['pauses'][number][];
   readonly done: Map<ItemId, ItemRun>;
   readonly waiting: Set<ItemId>;
   readonly skipped: Map<ItemId, EventId>;
@@ -106,6 +113,7 @@ export function deriveRun(events: readonly RunEvent[]): RunState {
     pausedFor: ZERO,
     startEvent: null,
     stays: [],
+    pauses: [],
     done: new Map(),
     waiting: new Set(),
     skipped: new Map(),
@@ -149,6 +157,7 @@ function press(run: Draft, act: Act): void {
       if (phase !== 'paused' || !sawLive(run, act)) return;
       run.phase = 'running';
       run.pausedFor = pauses(run, act.at);
+      notePause(run, act.at);
       run.pausedAt = null;
       return;
     case 'end':
@@ -177,6 +186,7 @@ function press(run: Draft, act: Act): void {
     case 'hand-over':
       run[act.role === 'chair' ? 'chair' : 'noteTaker'] = act.person;
       return;
+    case 'split':
     case 'backdate':
     // Its press has come at the right time already (run-log.ts).
   }
@@ -201,8 +211,13 @@ function leave(run: Draft, { at: end, id: endedBy }: Act): void {
   const earlier = run.done.get(item);
   run.done.set(item, { start: earlier?.start ?? start, end, spent: elapsedAt(run, end) });
   run.stays.push({ item, start, end, paused: pauses(run, end), begunBy, endedBy });
+  notePause(run, end);
   run.item = run.startedAt = run.pausedAt = run.startEvent = null;
   run.pausedFor = ZERO;
+}
+
+function notePause(run: Draft, end: Instant): void {
+  if (run.pausedAt !== null) run.pauses.push({ start: run.pausedAt, end });
 }
 
 function extend(run: Draft, { item, minutes }: LengthChange): void {

@@ -6,7 +6,7 @@ import type { Stay } from './run-state.ts';
 /** No item overruns by this much, and no break lasts this long. */
 export const LONG_GAP = 4 * 60 * MINUTE;
 
-type Span = Pick<Stay, 'start' | 'end'>;
+export type Span = Pick<Stay, 'start' | 'end'>;
 
 export interface Sitting<S extends Span = Stay> {
   readonly start: Instant;

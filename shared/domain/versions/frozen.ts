@@ -14,8 +14,9 @@ import { packShortNames, unpackShortNames } from './short-names.ts';
 /**
  * How a stored version is read and laid out. Release 0.3.0 wrote no number, which is format 1: its copies date a day by the plan,
  * and take the list of attendance for the number present. Release 0.4.0 wrote format 2, whose copies infer times, roles and absences.
+ * Release 0.5.0 wrote format 3, whose copies give a resumed item one span of time.
  */
-export const FROZEN_FORMAT = 3;
+export const FROZEN_FORMAT = 4;
 
 export interface Frozen {
   readonly format?: number;

@@ -4,7 +4,8 @@ import { clockElsewhere, momentOf } from '../../domain/calendar/day-clock.ts';
 import { formatClockAs } from '../../domain/calendar/display.ts';
 import { formatDate, formatDateRange, wallTime, zoneCity, zoneLabel } from '../../domain/calendar/zones.ts';
 import type { AgendaItem, Day } from '../../domain/meeting.ts';
-import { reportedSittings, type Sitting } from '../../domain/run/sittings.ts';
+import { itemSpans } from '../../domain/run/item-spans.ts';
+import { reportedSittings, type Span } from '../../domain/run/sittings.ts';
 import { type CalendarDate, DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../domain/time.ts';
 import { hasMinutes, predates } from '../publish-options.ts';
 import { inBrackets, words } from './blocks.ts';
@@ -84,7 +85,7 @@ export function clockIn(day: Day, at: Instant | null, context: Context): string 
 const ONE_NIGHT = 12 * 60 * MINUTE;
 
 /** "11:04–11:36", or "from 11:04" while the timer runs. */
-function sittingHours({ start, end }: Sitting, zone: TimeZone, context: Context): string {
+function sittingHours({ start, end }: Span, zone: TimeZone, context: Context): string {
   const { clock, t } = context;
   if (end === null) return t('from', clock(start));
   const { date } = wallTime(end, zone);
@@ -94,7 +95,7 @@ function sittingHours({ start, end }: Sitting, zone: TimeZone, context: Context)
 }
 
 /** "11:04–11:36 (planned 11:00–11:30)", or with several sittings "10:00–10:20, Wed 11 Mar 09:10–09:20 (planned …)". */
-function actualAndPlanned(sittings: readonly Sitting[], planned: string, day: Day, context: Context): string {
+function actualAndPlanned(sittings: readonly Span[], planned: string, day: Day, context: Context): string {
   const { options, zone, t } = context;
   if (!options.actualTimes || zone === null || sittings.length === 0) {
     // In minutes, a bare time would read as what happened.
@@ -116,11 +117,13 @@ function actualAndPlanned(sittings: readonly Sitting[], planned: string, day: Da
 }
 
 /** A round ran while its slots did. Among actual times, a plan is marked as one. */
-export function itemTimes({ id, slots }: AgendaItem, planned: string, day: Day, context: Context): string {
+export function itemTimes(entry: AgendaItem, planned: string, day: Day, context: Context): string {
+  const { id, slots } = entry;
   const stays = context.run.stays.filter(({ item }) => item === id || slots.some((slot) => slot.id === item));
   const isHeld = context.options.actualTimes && context.held.get(day.id)?.sittings.length;
   if (stays.length === 0 && isHeld) return planned && context.t('planned', planned);
-  return actualAndPlanned(reportedSittings(stays), planned, day, context);
+  const spans = predates(4, context.options) ? reportedSittings(stays) : itemSpans(entry, context.run);
+  return actualAndPlanned(spans, planned, day, context);
 }
 
 export function dayTimes(day: Day, context: Context): string {

@@ -36,7 +36,7 @@ export function openVersion(
 ): Result<OpenVersion, Message> {
   const [frozen, original] = [thaw(publication), validRecord(publication)];
   const format = frozen?.format ?? 1;
-  if (!frozen || !original || ![1, 2, FROZEN_FORMAT].includes(format)) {
+  if (!frozen || !original || ![1, 2, 3, FROZEN_FORMAT].includes(format)) {
     const key = publication.frozen === undefined ? 'publish.notStored' : 'publish.unreadable';
     return fail(message(key, { version: name }));
   }

@@ -17,7 +17,7 @@ import { defaultPublishOptions } from '../../../shared/publish/publish-options.t
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { present } from '../../shared/doc/peers.ts';
 import { play } from './play.ts';
-import { lengthOf, MINUTE, meetingsOf, spentOn } from './truth.ts';
+import { aroundPauses, lengthOf, MINUTE, meetingsOf, spentOn } from './truth.ts';
 
 type Played = ReturnType<typeof play>;
 
@@ -86,8 +86,11 @@ async function checkExports(record: MeetingRecord, { truth, watch, removed }: Pl
     to === Infinity
       ? `from ${watch.clock(from)}`
       : `${watch.clock(from)}(–${watch.clock(to)})${watch.clock(from) === watch.clock(to) ? '?' : ''}`;
-  const spans = (stretches: Played['truth']) =>
-    meetingsOf(stretches.map((each) => ({ ...each, to: each.to ?? Infinity })))
+  const spans = (stretches: Played['truth'], gap?: number) =>
+    meetingsOf(
+      stretches.map((each) => ({ ...each, to: each.to ?? Infinity })),
+      gap,
+    )
       .map(({ from, to }) => `(${watch.shortDate(from)} )?${hours(from, to)}`)
       .join(', ');
   const isOpen = truth.some(({ to }) => to === null);
@@ -96,7 +99,9 @@ async function checkExports(record: MeetingRecord, { truth, watch, removed }: Pl
   const last = meetingsOf(truth).at(-1)?.to;
   const wanted = [
     ...days.map((day) => spans(truth.filter((each) => each.day === day))),
-    ...items.map((item) => spans(truth.filter((each) => each.item === item))),
+    ...items.map((item) =>
+      spans(truth.filter((each) => each.item === item).flatMap(aroundPauses), MINUTE - 1),
+    ),
   ];
   const closed = last && !isOpen ? `closed at ${watch.clock(last)} on ${watch.longDate(last)}` : '';
   const options = { ...defaultPublishOptions('minutes', 0 as Instant), timesTable: true };

@@ -27,13 +27,26 @@ export function spentOn(stretches: readonly Stretch[], item: string, now: number
   return stretches.reduce((sum, each) => sum + (each.item === item ? lengthOf(each, now) : 0), 0);
 }
 
+/** The parts of a stretch between its pauses of five minutes or more. */
+export function aroundPauses(stretch: Stretch): Stretch[] {
+  const parts: Stretch[] = [];
+  let { from } = stretch;
+  for (const pause of stretch.pauses) {
+    const end = Math.min(pause.to ?? Infinity, stretch.to ?? Infinity);
+    if (end === Infinity || end - pause.from < 5 * MINUTE) continue;
+    parts.push({ ...stretch, from, to: pause.from });
+    from = end;
+  }
+  return [...parts, { ...stretch, from }];
+}
+
 /** When people sat together. Nobody would call it a meeting that lasted seconds. */
-export function meetingsOf(stretches: readonly Stretch[]): { from: number; to: number }[] {
+export function meetingsOf(stretches: readonly Stretch[], gap = 4 * HOUR): { from: number; to: number }[] {
   const all: { from: number; to: number }[] = [];
   for (const { from, to } of stretches) {
     const last = all.at(-1);
     if (to === null) continue;
-    if (last && from - last.to <= 4 * HOUR) last.to = to;
+    if (last && from - last.to <= gap) last.to = to;
     else all.push({ from, to });
   }
   const real = all.filter(({ from, to }) => to - from >= MINUTE);

@@ -59,6 +59,43 @@ test('a round has the hours of its slots, and an item that was not timed names i
   expect(minutes).toContain('2 c planned 10:30–10:35');
 });
 
+describe('an item that was resumed', () => {
+  const minute = (minutes: number) => (at(10, 13) + minutes * 60_000) as Instant;
+  const [begin, end] = [start('1', minute(0), A), plain('4', minute(42), 'end')];
+  const away = (from: number, to: number) =>
+    meeting([begin, next('2', minute(from), A, B), next('3', minute(to), B, A), end]);
+  const paused = (to: number) => [
+    begin,
+    plain('2', minute(5), 'pause'),
+    plain('3', minute(to), 'resume'),
+    end,
+  ];
+  const pause = day('d1', '2026-03-10', [item('a', { kind: 'break' })]);
+
+  test.each([
+    ['after another item', away(5, 40), '13:00–13:05, 13:40–13:42'],
+    ['after a long pause', meeting(paused(40)), '13:00–13:05, 13:40–13:42'],
+    [
+      'after the end',
+      meeting([begin, plain('2', minute(5), 'end'), start('3', minute(40), A), end]),
+      '13:00–13:05, 13:40–13:42',
+    ],
+    ['for seconds', away(5, 41.9), '13:00–13:05'],
+    ['after a stray Next', away(5, 5.1), '13:00–13:42'],
+    ['after a short pause', meeting(paused(7)), '13:00–13:42'],
+    ['and is a paused break', meeting(paused(40), [pause]), '13:00–13:42'],
+  ])('%s prints only the time that it had', (_, record, times) => {
+    expect(markdown(record)).toContain(`- Actual: ${times}\n`);
+    const html = renderHtml(buildPrintable(record, defaultPublishOptions('minutes', at(20, 9))));
+    expect(html.replace(/<[^>]*>|\u2060/g, '').replace(/\s/g, ' ')).toContain(times);
+  });
+
+  test('keeps its one span in a version that 0.5.0 published', () => {
+    const options = { ...defaultPublishOptions('minutes', at(20, 9)), versionFormat: 3 };
+    expect(renderMarkdown(away(5, 40), options)).toContain('- Actual: 13:00–13:42\n');
+  });
+});
+
 describe('the hours of a meeting', () => {
   test('that was never ended are open, and so are those of its last item', () => {
     const text = markdown(meeting(moved));

@@ -152,10 +152,10 @@ describe('a published version', () => {
     const doc = meeting();
     publish(doc);
     const record = readRecord(doc);
-    expect(record.publications.map((each) => thaw(each)?.format)).toEqual([3]);
+    expect(record.publications.map((each) => thaw(each)?.format)).toEqual([4]);
     const publications = record.publications.map((each) => ({
       ...each,
-      frozen: freeze({ record, layout: {}, ...thaw(each), format: 4 }),
+      frozen: freeze({ record, layout: {}, ...thaw(each), format: 5 }),
     }));
     expect(() => exported({ ...record, publications })).toThrow('publish.unreadable');
     expect(stored(throughJson(completeRecord({ ...record, publications })))).toBe(stored({ publications }));

@@ -47,7 +47,7 @@ function childSchema(content: string): JsonSchema {
 export function meetingJsonSchema(): string {
   const file = v.object({
     format: v.literal('quorum.meeting'),
-    version: v.picklist([1, 2, 3, 4]),
+    version: v.picklist([1, 2, 3, 4, 5]),
     ...meetingSchema.entries,
   });
   const { $defs, ...schema } = toJsonSchema(file, {
@@ -78,5 +78,5 @@ export function meetingJsonSchema(): string {
       ],
     },
   };
-  return `${JSON.stringify({ title: 'Quorum meeting, versions 1 to 4', ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
+  return `${JSON.stringify({ title: 'Quorum meeting, versions 1 to 5', ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
 }

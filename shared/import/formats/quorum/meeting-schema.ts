@@ -119,6 +119,7 @@ const runEvent = v.variant('type', [
     person: id,
   }),
   v.object({ ...press, type: v.literal('shift'), day: id, minutes }),
+  v.object({ ...press, type: v.literal('split'), from: id, to: id, since: whole }),
   v.object({ ...press, type: v.literal('backdate'), event: id, to: whole }),
   v.object({ ...press, type: v.literal('undo'), event: id, reset: v.optional(v.literal(true)) }),
 ]);
