@@ -8,6 +8,7 @@ import { type CharId, keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import { type Char, charsOf, type Line, type SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, type TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
 import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
+import { notePaste } from '../../../shared/text/crdt/write/pasted-from.ts';
 import { reconcile } from '../../../shared/text/crdt/write/reconcile.ts';
 import { storeGhosts } from '../../../shared/text/crdt/write/settle.ts';
 import { nextId } from '../../../shared/text/crdt/write/strands.ts';
@@ -15,7 +16,6 @@ import { replaceInLine, type Typed } from '../../../shared/text/crdt/write/typin
 import { withoutGhosts } from '../../../shared/text/crdt/write/write-rich-text.ts';
 import { DISPUTED } from '../../../shared/text/runs.ts';
 import { isPaste, runsOf, toDrafts } from './drafts.ts';
-import { notePaste } from './pasted-from.ts';
 import { type Shown, toPlace } from './shown.ts';
 
 /** Backspace erases for good only this far back in what was just typed. */

@@ -8,6 +8,7 @@ import type { NewId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import list from '../../ui/controls/list-box.module.css';
 import { GripDots } from '../../ui/display/dots-icons.tsx';
+import { useOffered } from '../../ui/keyboard/view-commands.tsx';
 import { type MenuEntry, MenuList } from '../../ui/overlays/menu.tsx';
 import { motionsOf } from '../motions/motions.ts';
 import { LINE_FORMS } from '../typed/line-forms.ts';
@@ -18,6 +19,7 @@ import { deleteLines, duplicateLines } from './line-acts.ts';
 import { lineAtHeight } from './line-at-height.ts';
 import styles from './line-handle.module.css';
 import { moveLines } from './move-lines.ts';
+import { useNextItemCommands } from './next-item.ts';
 
 export function LineHandle(props: {
   readonly editor: Editor;
@@ -29,6 +31,8 @@ export function LineHandle(props: {
   const handle = useRef<HTMLButtonElement>(null);
   const mark = useRef<HTMLDivElement>(null);
   const [isOpen, setOpen] = useState(false);
+  const nextItem = useNextItemCommands(editor);
+  useOffered(nextItem);
 
   useEffect(() => {
     const grip = handle.current;
@@ -60,6 +64,7 @@ export function LineHandle(props: {
       shortcut: 'Alt Shift Down',
       onAction: act(() => moveLines(editor, 1)),
     },
+    ...nextItem.map(({ id, label, run }) => ({ id, label, onAction: act(run) })),
     // A team that never votes does not see motions.
     ...LINE_FORMS.filter(({ id }) => id !== 'motion' || motionsOf(editor.state.doc).length > 0).map(
       ({ id, label, make }, index) => ({

@@ -57,6 +57,26 @@ export function updateVotes(doc: Y.Doc): void {
   }, WRITER);
 }
 
+/**
+ * Runs `change`, which moves votes or the times of items, as one command. A vote that was written up later has the end of
+ * its item as its time, and follows that. One that was recorded live keeps its moment.
+ */
+export function redatingVotes(doc: Y.Doc, now: Instant, change: () => void): void {
+  const endOf = (meeting: Meeting, { ref }: StoredVote): Instant | null =>
+    momentOfVote(doc, meeting, attendanceOf(meeting), ref.text);
+  const before = readMeeting(doc);
+  const ends = new Map(readVotes(doc).map((vote) => [vote.ref.id, endOf(before, vote)]));
+  command(doc, () => {
+    change();
+    const meeting = readMeeting(doc);
+    for (const vote of readVotes(doc)) {
+      const [note, at] = [readVoteNote(doc, vote.ref.id), endOf(meeting, vote) ?? now];
+      if (note && note.at === ends.get(vote.ref.id) && note.at !== at)
+        recount(doc, meeting, vote, { ...note, at });
+    }
+  });
+}
+
 /** The numbers also go to the vote on `motion`, to votes that wait for them, and as a correction to those that just took them. */
 export function enterHeadcount(doc: Y.Doc, numbers: Headcount, now: Instant, motion?: DecisionId): void {
   updateVotes(doc);

@@ -47,12 +47,22 @@ export function timeline(events: readonly RunEvent[]): readonly Act[] {
   const turnOf = new Map<EventId, EventId>();
   let live: ItemId | null = null;
   let last: Act | null = null;
-  for (const act of standingActs(events)) {
-    if (act.type === 'split') {
-      if (insertTurn(counting, turnOf, act)) live = act.to;
+  /** The items that a screen may have shown as live in this turn: a split may not have arrived, or be undone by now. */
+  const aliases = new Set<ItemId | null | undefined>();
+  const standing = new Set(standingActs(events));
+  for (const press of sortPresses(events)) {
+    if (press.type === 'split') {
+      const counts = standing.has(press);
+      const isOfLive: boolean = counts ? insertTurn(counting, turnOf, press) : press.from === live;
+      if (isOfLive) aliases.add(press.from).add(press.to);
+      if (isOfLive && counts) live = press.to;
       continue;
     }
+    if (press.type === 'undo' || !standing.has(press)) continue;
+    const act: Act =
+      live !== null && 'from' in press && aliases.has(press.from) ? { ...press, from: live } : press;
     const after = liveAfter(live, act);
+    if (after !== live) aliases.clear();
     if (after !== live) [live, last] = [after, act];
     if (last === act || !isTurn(act)) counting.push(act);
     const isSame = last && situationOf(last)?.[1] === situationOf(act)?.[1] && act.at - last.at <= SAME_TURN;

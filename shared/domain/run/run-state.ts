@@ -25,7 +25,8 @@
 //     since the start stay: a real meeting is never cleared unseen.
 // R16 `shift` is counted from the plan, and the last one for a day counts: two who move the agenda move it once.
 // R17 `split` counts as a `next` that was made at `since`, if its `from` was live then. Where `to` came next anyway, that
-//     turn counts from `since` instead. Pauses stay where they were.
+//     turn counts from `since` instead. Pauses stay where they were. Splitting the live item, or undoing that, voids no
+//     press that was made from either item.
 
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';

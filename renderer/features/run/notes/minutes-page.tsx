@@ -1,15 +1,22 @@
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { MinutesLine } from '../../../../shared/doc/commands/move-minutes.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { NextItemContext } from '../../../editor/next-item-context.ts';
 import { ToolbarSlot } from '../../../editor/toolbar-slot.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
+import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
+import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { useIsFinding } from '../item/find-in-run.tsx';
 import { ItemPage } from '../item/item-page.tsx';
 import { useRun } from '../run-context.tsx';
 import { AllNotes } from './all-notes.tsx';
 import styles from './notes.module.css';
+
+const SPLIT_DIALOG = lazyCode(async () => (await import('./split-dialog.tsx')).SplitDialog);
 
 const LAYOUTS = ['item', 'all'] as const;
 type Layout = (typeof LAYOUTS)[number];
@@ -20,7 +27,9 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { focusMinutes, isReading, stopReading } = useRun();
+  const { focusMinutes, isReading, stopReading, days, readOnly } = useRun();
+  const [splitAt, setSplitAt] = useState<MinutesLine | null>(null);
+  if (splitAt && readOnly) setSplitAt(null);
   const [chosen, setLayout] = useState<Layout>('item');
   const [slot, setSlot] = useState<HTMLElement | null>(null);
   const layout = isReading ? 'all' : chosen;
@@ -54,7 +63,16 @@ export function MinutesPage(props: {
           />
         </div>
       )}
-      {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}
+      <NextItemContext value={runOrder(days).length > 1 ? setSplitAt : null}>
+        {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}
+      </NextItemContext>
+      {splitAt && (
+        <LazyDialog
+          code={SPLIT_DIALOG}
+          props={{ line: splitAt, onClose: () => setSplitAt(null) }}
+          expectsTyping
+        />
+      )}
     </ToolbarSlot>
   );
 }

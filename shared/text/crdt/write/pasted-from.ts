@@ -1,17 +1,11 @@
 // Notes where words came from that were cut from one text and pasted into another.
 
-import {
-  type CharId,
-  idInRanges,
-  indexInRanges,
-  keyOf,
-  toRanges,
-} from '../../../shared/text/crdt/char-ids.ts';
-import { type Char, charsOf, PASTE, type SharedText } from '../../../shared/text/crdt/model.ts';
-import { indexOf, type TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
-import type { Removed } from '../../../shared/text/crdt/write/match.ts';
-import { nextId, writableText } from '../../../shared/text/crdt/write/strands.ts';
-import { textOf } from '../../../shared/text/runs.ts';
+import { textOf } from '../../runs.ts';
+import { type CharId, idInRanges, indexInRanges, keyOf, toRanges } from '../char-ids.ts';
+import { type Char, charsOf, PASTE, type SharedText } from '../model.ts';
+import { indexOf, type TextIndex } from '../read/text-index.ts';
+import type { Removed } from './match.ts';
+import { nextId, writableText } from './strands.ts';
 
 /** `since` is the first id of the paste. Spaces are left out, because the clipboard may drop them. */
 export function notePaste(

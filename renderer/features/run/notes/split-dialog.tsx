@@ -1,0 +1,139 @@
+// "Next item starts here": asks which item that is, and when it began.
+
+import { type ReactNode, useState } from 'react';
+import {
+  isDisclosure,
+  linesFrom,
+  type MinutesLine,
+  type MoveObstacle,
+} from '../../../../shared/doc/commands/move-minutes.ts';
+import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
+import {
+  likelyTarget,
+  splitMoment,
+  splitTargets,
+  staysOf,
+  writtenAt,
+} from '../../../../shared/domain/run/forgotten-next.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { lineId } from '../../../../shared/text/flatten.ts';
+import { textOf } from '../../../../shared/text/runs.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { splitItem } from '../../../session/meeting/text/split-item.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import { FormDialog } from '../../../ui/overlays/dialog.tsx';
+import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
+import form from '../controls/length-dialog.module.css';
+import { useRun } from '../run-context.tsx';
+import styles from './notes.module.css';
+
+export function SplitDialog(props: { readonly line: MinutesLine; readonly onClose: () => void }): ReactNode {
+  const { line, onClose } = props;
+  const open = useOpenMeeting();
+  const { doc, undo, sync } = open;
+  const services = useServices();
+  const tell = useUndoToast(undo);
+  const { days, state, times, show, focusMinutes } = useRun();
+  const from = line.item;
+  const [lines] = useState(() => linesFrom(doc, line));
+  const [written] = useState(() =>
+    writtenAt(
+      state,
+      from,
+      lines.flatMap(({ fields }) => lineId(fields) ?? []),
+      sync.clock.now(),
+    ),
+  );
+  const [proposed] = useState(() => written ?? (state.item === from ? sync.clock.now() : null));
+  const [typed, setTyped] = useState(proposed === null ? '' : times.bare.time(proposed));
+  const [chosen, choose] = useState(() => likelyTarget(days, state, from));
+  const [problem, setProblem] = useState<MoveObstacle | 'time' | null>(null);
+
+  const target = splitTargets(days, from).find(({ id }) => id === chosen);
+  const stays = staysOf(state, from);
+  const asksTime = stays.length > 0;
+  const discloses = target !== undefined && isDisclosure(doc, from, target.id);
+  const opening = lines.map(({ spans }) => textOf(spans).trim()).find(Boolean);
+  const spans = stays.map(
+    ({ start, end }) => `${times.bare.time(start)}–${times.bare.time(end ?? sync.clock.now())}`,
+  );
+  const timeLabel = t('editor.split.time');
+
+  const submit = (): void => {
+    if (!target) return;
+    const hasTime = asksTime && typed.trim() !== '';
+    const time = hasTime ? parseTypedClock(typed) : null;
+    const clock = { zone: times.zone, now: sync.clock.now(), near: proposed };
+    const since = time === null ? null : splitMoment(state, from, time, clock);
+    const before = undo.last();
+    const found = hasTime && since === null ? 'time' : splitItem(open, services, line, target.id, since);
+    setProblem(found);
+    if (found) return;
+    onClose();
+    if (undo.last() !== before) {
+      undo.whenUndone(() => show(from));
+      tell(t('editor.split.done', { title: shownTitle(target) }));
+    }
+    show(target.id);
+    focusMinutes(true);
+  };
+
+  return (
+    <FormDialog
+      title={t('editor.split.title')}
+      size="sm"
+      verb={t(discloses ? 'editor.split.disclose' : 'editor.split.move')}
+      className={form.form}
+      onSubmit={target !== undefined && submit}
+      onClose={onClose}
+    >
+      {opening && (
+        <div className={styles.moved}>
+          <p>{t('editor.split.lines')}</p>
+          <blockquote>{opening}</blockquote>
+        </div>
+      )}
+      <Select
+        label={t('editor.split.item')}
+        items={days.flatMap((day) =>
+          splitTargets([day], from).map((item) => ({
+            id: item.id,
+            label: shownTitle(item),
+            description: days.length > 1 ? plannedDay(times, day).date('short') : undefined,
+          })),
+        )}
+        value={target?.id ?? null}
+        onChange={choose}
+        autoFocus={!asksTime || !target}
+      />
+      {asksTime && (
+        <TextField
+          label={stays.some(({ start }) => times.isForeignAt(start)) ? times.labelDate(timeLabel) : timeLabel}
+          autoFocus={target !== undefined}
+          value={typed}
+          onFocus={({ target: field }) => field instanceof HTMLInputElement && field.select()}
+          onChange={(next) => {
+            setTyped(next);
+            setProblem(null);
+          }}
+          description={t('editor.split.timeHint', { spans: spans.join(', ') })}
+          error={problem === 'time' ? t('editor.split.timeWrong', { spans: spans.join(', ') }) : ''}
+        />
+      )}
+      {discloses && (
+        <p role="alert" className={styles.warning}>
+          {t('editor.split.confidential')}
+        </p>
+      )}
+      {problem && problem !== 'time' && (
+        <p role="alert" className={styles.warning}>
+          {t(`editor.split.obstacle.${problem}`)}
+        </p>
+      )}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,80 @@
+// Moves the end of one item's minutes to another item, with what belongs to those lines. They keep their ids.
+
+import type * as Y from 'yjs';
+import type { ItemId } from '../../domain/ids.ts';
+import { findItem } from '../../domain/plan/find-item.ts';
+import { conflictsIn } from '../../text/crdt/conflicts.ts';
+import type { Line } from '../../text/crdt/model.ts';
+import type { LineRange } from '../../text/crdt/passages.ts';
+import { layoutOf } from '../../text/crdt/read/text-index.ts';
+import { moveTail, tailStart } from '../../text/crdt/write/move-tail.ts';
+import { addAnchor } from '../comments/anchors.ts';
+import { readThreads } from '../comments/read-threads.ts';
+import { findSecrets } from '../confidential.ts';
+import { command } from '../entity.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { readRows } from '../rows.ts';
+import { entityOf } from '../schema.ts';
+import { itemText } from '../texts.ts';
+import { editAttachment } from './attachments.ts';
+
+/** A line of an item's minutes. */
+export interface MinutesLine {
+  readonly item: ItemId;
+  /** The id of its first segment, which survives colleagues' edits. '' is the only line of an empty text. */
+  readonly segment: string;
+}
+
+/** `disputed`: a cut would decide a conflict, and discard somebody's edit. `newer`: a text needs a newer app. */
+export type MoveObstacle = 'gone' | 'disputed' | 'newer';
+
+/** The lines that would move; none if the first of them was deleted. */
+export function linesFrom(doc: Y.Doc, { item, segment }: MinutesLine): readonly Line[] {
+  const text = itemText(doc, item, 'minutes');
+  if (!text) return [];
+  const { lines, lineOf } = layoutOf(text);
+  const line = segment === '' ? 0 : lineOf.get(segment);
+  return line === undefined ? [] : lines.slice(tailStart(text, line));
+}
+
+export function moveObstacle(doc: Y.Doc, from: MinutesLine, to: ItemId): MoveObstacle | null {
+  const { days } = readMeeting(doc);
+  const texts = [...new Set([from.item, to])].flatMap(
+    (item) => (findItem(days, item) && itemText(doc, item, 'minutes')) ?? [],
+  );
+  const lines = linesFrom(doc, from);
+  if (texts.length < 2 || lines.length === 0) return 'gone';
+  if (texts.some((text) => layoutOf(text).unknown.length > 0)) return 'newer';
+  return lines.some((line) => conflictsIn(doc, line).length > 0) ? 'disputed' : null;
+}
+
+/** Whether lines that move between these items stop being confidential. */
+export function isDisclosure(doc: Y.Doc, from: ItemId, to: ItemId): boolean {
+  const { items } = findSecrets(readRows(doc));
+  return items.has(from) && !items.has(to);
+}
+
+/** `side` says where the lines go among the minutes that `to` has already. False if there is an obstacle. */
+export function moveMinutes(doc: Y.Doc, from: MinutesLine, to: ItemId, side: 'above' | 'below'): boolean {
+  const [source, target] = [itemText(doc, from.item, 'minutes'), itemText(doc, to, 'minutes')];
+  if (!source || !target || moveObstacle(doc, from, to)) return false;
+  const { lines } = layoutOf(source);
+  const first = lines.length - linesFrom(doc, from).length;
+  const threads = isDisclosure(doc, from.item, to) ? [] : readThreads(doc);
+  const pictures = readMeeting(doc).attachments.filter(
+    ({ id, item }) => item === from.item && lines.findIndex(({ fields }) => fields.file === id) >= first,
+  );
+  command(doc, () => {
+    const shift = moveTail(source, first, target, side) - first;
+    for (const { id, passage } of threads) {
+      const comment = entityOf(doc, 'comments', id);
+      if (!comment || passage?.item !== from.item || passage.field !== 'minutes') continue;
+      // A comment that begins above the first moved line stays there.
+      if ((passage.ranges[0]?.[0] ?? -1) < first) continue;
+      const ranges = passage.ranges.map(([line, start, end]): LineRange => [line + shift, start, end]);
+      addAnchor(doc, comment, { item: to, field: 'minutes', ranges });
+    }
+    for (const { id } of pictures) editAttachment(doc, id, { item: to });
+  });
+  return true;
+}

@@ -1,0 +1,64 @@
+// "Next item starts here" in the app's window. test/convergence/forgotten-next has the rules.
+
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
+import { minutesOf, openView } from './support/meeting.ts';
+
+const TITLE = 'Next item starts here';
+
+async function runCommand(page: Page, name: string): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+K');
+  await page.keyboard.type(name);
+  await page.getByRole('dialog').getByText(name, { exact: true }).waitFor();
+  await page.keyboard.press('Enter');
+}
+
+test('a forgotten Next is repaired from the line menu, undone by one key, and repaired by keyboard after a warning', async () => {
+  const app = await startApp({ timezoneId: 'America/Phoenix' });
+  onTestFinished(() => app.close());
+  // 09:00 in Phoenix.
+  await app.context.clock.install({ time: '2026-03-10T16:00:00Z' });
+  const page = await app.open();
+  const dialog = page.getByRole('dialog', { name: TITLE });
+  const time = dialog.getByRole('textbox', { name: 'Started at' });
+  const shows = (name: RegExp) => page.getByRole('heading', { level: 1, name }).waitFor();
+  await page.getByRole('button', { name: /sample meeting/ }).click();
+  await openView(page, 'Run');
+  await minutesOf(page).click();
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await page.keyboard.type('Everybody was greeted\n');
+  await page.clock.setSystemTime('2026-03-10T16:07:00Z');
+  await page.clock.runFor(2000);
+  await page.keyboard.type('North has a new roof\nd: Keep the van\n');
+  await page.clock.fastForward(5 * 60_000);
+
+  await minutesOf(page).getByText('North has').click();
+  await page.getByRole('button', { name: 'Line options' }).click();
+  await page.getByRole('menuitem', { name: TITLE }).click();
+  expect(await time.inputValue()).toBe('09:07');
+  await page.keyboard.type('11:00\n');
+  await dialog.getByText(/^Enter a time within 09:0/).waitFor();
+  expect(await runAxe(page)).toEqual([]);
+  await time.fill('9:05');
+  await page.keyboard.press('Enter');
+  await shows(/News from the branches/);
+  await page.getByRole('article').getByText('Started 09:05').waitFor();
+  await minutesOf(page).and(page.locator(':focus')).waitFor();
+  expect(await minutesOf(page).textContent()).toMatch(/^North has a new roof.*Keep the van/s);
+
+  await page.keyboard.press('ControlOrMeta+Z');
+  await shows(/Welcome/);
+  await expect.poll(() => minutesOf(page).textContent()).toMatch(/greetedNorth has.*Keep the van/s);
+  expect(await page.getByRole('article').textContent()).not.toContain('ended');
+
+  await runCommand(page, 'Mark this item as confidential');
+  await minutesOf(page).getByText('Keep the van').click();
+  await runCommand(page, TITLE);
+  await dialog.getByText(/no longer be confidential/).waitFor();
+  await page.keyboard.press('Enter');
+  await shows(/News from the branches/);
+  await minutesOf(page).getByText('Keep the van').waitFor();
+  expect(await minutesOf(page).textContent()).not.toContain('North has');
+});
