@@ -1,8 +1,9 @@
 import * as Y from 'yjs';
+import { UNPLANNED_FIELDS } from '../domain/plan/unplanned.ts';
 import type { Instant } from '../domain/time.ts';
 import { IMPORTED } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
-import { erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
+import { entityOf, erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
 import { isNoteMark } from './series/note-marks.ts';
@@ -28,6 +29,10 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     for (const log of [runOf(to), erasuresOf(to)]) log.delete(0, log.length);
     for (const root of ['attendance', 'publications'] as const) {
       for (const id of rootOf(to, root).keys()) rootOf(to, root).delete(id);
+    }
+    for (const root of ['days', 'items'] as const) {
+      for (const id of rootOf(to, root).keys())
+        for (const field of UNPLANNED_FIELDS) entityOf(to, root, id)?.delete(field);
     }
   }, IMPORTED);
 }

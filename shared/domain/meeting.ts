@@ -130,6 +130,8 @@ export interface Day<I extends AgendaItem = AgendaItem> extends Markable {
   readonly id: DayId;
   readonly date: CalendarDate;
   readonly title: string;
+  /** When the day was started without an agenda, as by Start now. An item's `start` at this time is no plan. */
+  readonly unplannedStart?: TimeOfDay;
   readonly blocks: readonly Block<I>[];
 }
 
@@ -158,6 +160,8 @@ export interface AgendaItem {
   /** Left out of what is published, unless asked for; whoever is in the meeting sees it. */
   readonly confidential: boolean;
   readonly tickets: readonly string[];
+  /** Set if the meeting had begun when the item was added: the time of the timer's latest move to an item. */
+  readonly addedAfter?: Instant;
   /** Sub-slots of a round, in order; [] for other kinds. */
   readonly slots: readonly this[];
 }

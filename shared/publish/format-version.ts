@@ -4,6 +4,7 @@
 import { isTranscript } from '../domain/files/transcript.ts';
 import type { Markable, MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
+import { hasUnplannedFields } from '../domain/plan/unplanned.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
 import { numbersOfLines } from '../domain/registers/registers.ts';
 import { isNewRule, parseRecurrence } from '../domain/series/recurrence.ts';
@@ -45,6 +46,8 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 | 3 | 4 | 5 {
   if (record.run.some(({ type }) => type === 'split')) return 5;
+  // Readers of version 4 would print planned times that nobody planned.
+  if (hasUnplannedFields(record.days)) return 5;
   if (hasFieldsSince4(record) || record.laterNotes || record.review?.tasks.some(({ notes }) => notes?.length))
     return 4;
   const rules = [record.meta, ...(record.schedule?.rules ?? [])];

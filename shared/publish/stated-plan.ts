@@ -1,15 +1,13 @@
 // The planned times that an export may state. `planDay` gives an item without a duration no time, which suits a timer. Here its
 // end is unknown, and so is every time up to the next fixed start.
 
-import { instantOf, wallTime } from '../domain/calendar/zones.ts';
 import type { AgendaItem, Day, MeetingRecord } from '../domain/meeting.ts';
 import { parseEstimate } from '../domain/plan/estimate.ts';
-import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, type PlannedStretch, planDay } from '../domain/plan/plan-times.ts';
-import { timeOfId } from '../domain/run/line-time.ts';
+import { hasUnplannedStart, wasAddedDuring } from '../domain/plan/unplanned.ts';
 import type { RunState } from '../domain/run/run-state.ts';
 import { REVIEW_ID } from '../domain/series/standing.ts';
-import { MINUTE, type TimeZone } from '../domain/time.ts';
+import type { TimeZone } from '../domain/time.ts';
 
 /** Documents print no time for the review that a series adds, because the next item has the same. `timesReview` states it. */
 export function statedPlan(day: Day, zone: TimeZone | null, timesReview = false): DayPlan {
@@ -32,27 +30,19 @@ export function statedPlan(day: Day, zone: TimeZone | null, timesReview = false)
   return { ...known(plan, first?.start !== null, hasEnd), slots };
 }
 
-/** Start now creates and starts a meeting at once, and stores that time on its item. Nobody planned it. */
-export function withoutStartNow(day: Day, { meta, run }: MeetingRecord): Day {
-  const start = run.find(({ type, at }) => type === 'start' && at === meta.createdAt);
-  if (start?.type !== 'start' || meta.timeZone === null) return day;
-  const minute = Math.floor(wallTime(start.at, meta.timeZone).minutes);
+/** The day without the fixed start that Start now gave its item. */
+export function withoutStartNow(day: Day, meeting: MeetingRecord): Day {
+  const isUnplanned = hasUnplannedStart(day, meeting);
   const blocks = day.blocks.map((block) => ({
     ...block,
-    items: block.items.map((item) =>
-      item.id === start.item && item.start === minute ? { ...item, start: null } : item,
-    ),
+    items: block.items.map((item) => (isUnplanned(item) ? { ...item, start: null } : item)),
   }));
   return { ...day, blocks };
 }
 
 /** The day as it was planned: without the items that were added after it had begun. */
-export function withoutAddedItems(day: Day, { stays }: RunState, { meta, run }: MeetingRecord): Day {
-  const own = new Set(agendaItems([day]).map(({ id }) => id));
-  // A reopened export may lack the timer's log. An item has a time in its id only if the meeting had begun.
-  const unlogged = run.length === 0 ? instantOf(day.date, 0, meta.timeZone ?? ('UTC' as TimeZone)) : Infinity;
-  const begun = stays.find(({ item }) => own.has(item))?.start ?? unlogged;
-  const isAdded = ({ id }: AgendaItem): boolean => timeOfId(id) > begun - MINUTE;
+export function withoutAddedItems(day: Day, { stays }: RunState, meeting: MeetingRecord): Day {
+  const isAdded = wasAddedDuring(day, stays, meeting);
   const all = day.blocks.flatMap(({ items }) => items);
   const first = all.find((item) => !isAdded(item));
   // An item that is moved to the top takes the day's start with it.

@@ -7,7 +7,6 @@ import { readNoteMarks } from '../../../shared/doc/series/note-marks.ts';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
-import { newItemId } from '../../../shared/domain/run/line-time.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -55,7 +54,7 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
   const plan = useMemo<Plan>(
     () => ({
       doc: open.doc,
-      newId: () => newItemId(newId(), open.meeting.getState().run, open.sync.clock.now()),
+      newId,
       readOnly,
       ownZone,
       read: () => open.meeting.getState(),

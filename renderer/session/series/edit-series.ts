@@ -3,7 +3,6 @@
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { addProposal, editProposal } from '../../../shared/doc/commands/proposals.ts';
 import { command } from '../../../shared/doc/entity.ts';
-import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
 import {
@@ -15,7 +14,6 @@ import {
 import { setRule, setRules } from '../../../shared/doc/series/rules.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { DayId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
-import { newItemId } from '../../../shared/domain/run/line-time.ts';
 import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import type { RulePeriod } from '../../../shared/domain/series/series-plan.ts';
@@ -164,10 +162,7 @@ export async function scheduleTopic(
 ): Promise<void> {
   await prepareOccurrence(services, meeting);
   const source = await services.library.read(topic.of.meeting).then(labelDisputes, () => null);
-  const result = await edit(meeting, (doc) => {
-    const newId = (): string => newItemId(services.newId(), readMeeting(doc).run, services.now());
-    return addTopicItem(doc, newId, topic, source, day) !== null;
-  });
+  const result = await edit(meeting, (doc) => addTopicItem(doc, services.newId, topic, source, day) !== null);
   if (!result.ok) throw new Error(result.error);
   await editDocument(services, series, (doc) => setHandled(doc, topic.id, meeting));
 }

@@ -3,13 +3,15 @@ import { storedDefaults } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
 import type { BlockId, ItemId, NewId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
+import { addedNow } from '../../domain/plan/unplanned.ts';
 import { change } from '../change.ts';
 import { keepingConfidential } from '../confidential.ts';
 import { addEntity, command, patchEntity, replaceFields, setMembers } from '../entity.ts';
 import { findEntity, findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
+import { readRun } from '../read-run.ts';
 import { decidedBy, isRemoved, markRemoved } from '../removal.ts';
-import { type Entity, entityOf, REMOVED, rootOf } from '../schema.ts';
+import { type Entity, entityOf, REMOVED, rootOf, runOf } from '../schema.ts';
 import { type PlaceOrEnd, placeItem } from './item-places.ts';
 
 export type ItemFields = Partial<Omit<AgendaItem, 'id' | 'slots'>>;
@@ -43,7 +45,8 @@ function addItemAt(doc: Y.Doc, newId: NewId, to: PlaceOrEnd, fields: ItemFields)
     const place = placeItem(doc, id, to);
     if (!place) return null;
     const { tickets, presenters, ...values } = fields;
-    const item = addEntity(doc, 'items', id, { ...storedDefaults(ITEM), ...values, ...place });
+    const added = addedNow(readRun(runOf(doc)));
+    const item = addEntity(doc, 'items', id, { ...storedDefaults(ITEM), ...values, ...added, ...place });
     if (tickets) setMembers(item, 'tickets', tickets);
     if (presenters) setMembers(item, 'presenters', presenters);
     return id;

@@ -8,7 +8,7 @@ import { type CalendarDate, type Instant, type TimeZone, timeOfDay } from '../..
 import { command } from '../entity.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { addBlock } from './blocks.ts';
-import { addDay } from './days.ts';
+import { addDay, editDay } from './days.ts';
 import { addItem } from './items.ts';
 import { appendRunEvent } from './run.ts';
 
@@ -37,7 +37,9 @@ export function startWithoutAgenda(
   const { days } = readMeeting(doc);
   const day = days.find((each) => each.date === date) ?? days[0];
   return command(doc, () => {
-    const block = day ? lastBlockOf(doc, newId, day) : addEmptyDay(doc, newId, date);
+    const id = day?.id ?? addDay(doc, newId, { date });
+    editDay(doc, id, { unplannedStart: timeOfDay(minutes) });
+    const block = day ? lastBlockOf(doc, newId, day) : addBlock(doc, newId, id);
     const item = block && addItem(doc, newId, block, { title, start: timeOfDay(minutes) });
     if (item) appendRunEvent(doc, { id: newId() as EventId, type: 'start', item, at, by });
     return item;

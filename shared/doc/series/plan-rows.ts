@@ -6,6 +6,7 @@ import { MEETING } from '../../domain/fields/tables.ts';
 import type { Meeting } from '../../domain/meeting.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { shiftDays } from '../../domain/plan/shift-dates.ts';
+import { UNPLANNED_FIELDS } from '../../domain/plan/unplanned.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { sameValue } from '../../text/flatten.ts';
 import { SET_FIELDS, VALUE_FIELDS } from '../schema.ts';
@@ -33,7 +34,9 @@ const META = namesWhere(MEETING, ({ carried }) => carried).filter((name) => !SER
 export function rowsOf({ meta, logistics, people, days }: Omit<Meeting, 'proposals'>): readonly Row[] {
   const row = (root: Exclude<Row['root'], 'meta'>, from: { readonly id: string }, place = {}): Row => {
     const all: Fields = { confidential: false, ...from, ...place };
-    const names = [...VALUE_FIELDS[root], ...SET_FIELDS[root]].filter((name) => name in all);
+    const names = [...VALUE_FIELDS[root], ...SET_FIELDS[root]].filter(
+      (name) => name in all && !UNPLANNED_FIELDS.includes(name),
+    );
     return { root, id: from.id, fields: Object.fromEntries(names.map((name) => [name, all[name]])) };
   };
   const blocks = days.flatMap((day) => day.blocks);

@@ -63,6 +63,7 @@ export const DAY: Table<Omit<Entity.Day, 'blocks'>> = {
   date: { ...VALUE, ...ONCE, type: 'date', default: '' as CalendarDate, compared: 'name' },
   title: { ...TEXT, compared: 'common.title' },
   confidential: MARK,
+  unplannedStart: { ...OPTIONAL, ...ONCE, type: 'time' },
 };
 
 export const BLOCK: Table<Omit<Entity.Block, 'items'>> = {
@@ -81,6 +82,7 @@ export const ITEM: Table<Omit<Entity.AgendaItem, 'slots'>> = {
   cancelled: { ...TEXT, ...ONCE, default: null, compared: 'history.field.cancelled' },
   confidential: { ...MARK, default: false, compared: 'history.field.confidential' },
   tickets: { ...TEXT, type: 'texts', default: [], compared: 'history.field.tickets' },
+  addedAfter: { ...INSTANT, default: undefined },
 };
 
 const STATES = ['open', 'scheduled', 'merged', 'declined'] as const;

@@ -1,5 +1,5 @@
 // When a decision or a task was written. The editor puts that into the line's id, as a ULID does, so it survives every copy
-// and format that keeps ids. It tells the days apart on which one item was held. An item that is added to a begun meeting has such an id too.
+// and format that keeps ids. It tells the days apart on which one item was held.
 
 import { type Instant, MINUTE } from '../time.ts';
 
@@ -8,11 +8,6 @@ const BEFORE_THE_TIMER = 60 * MINUTE;
 
 export function timedId(id: string, now: Instant): string {
   return `t${Math.floor(now / MINUTE)}-${id}`;
-}
-
-/** For a new agenda item. The minutes give no planned time to one that is younger than the meeting. */
-export function newItemId(id: string, run: readonly unknown[], now: Instant): string {
-  return run.length > 0 ? timedId(id, now) : id;
 }
 
 /** The start of the minute in a timed id; NaN for any other. */

@@ -5,7 +5,6 @@ import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
 import { lastBlockOf } from '../../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
-import { newItemId } from '../../../../shared/domain/run/line-time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
@@ -27,12 +26,12 @@ export interface AgendaEdits {
 }
 
 export function useAgendaEdits(): AgendaEdits {
-  const { doc, meeting, sync } = useOpenMeeting();
+  const { doc, meeting } = useOpenMeeting();
   const { newId, me } = useServices();
   const times = useTimeFormat();
   return {
     add: (dayId, text) => {
-      const { days, people, run } = meeting.getState();
+      const { days, people } = meeting.getState();
       const day = days.find(({ id }) => id === dayId);
       if (!day) return null;
       const { kind, duration, title, tickets, ...named } = parseQuickEntry(text, people);
@@ -47,7 +46,7 @@ export function useAgendaEdits(): AgendaEdits {
         const block = lastBlockOf(doc, newId, day);
         const added = named.newPeople.map((name) => addTyped(doc, newId, { name, kind: 'named' }, me));
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
-        if (block) addItem(doc, () => newItemId(newId(), run, sync.clock.now()), block, fields, place.index);
+        if (block) addItem(doc, newId, block, fields, place.index);
       });
       announce(t('run.agenda.added', { title }));
       return null;

@@ -4,7 +4,6 @@ import { BLANK_RECORD_ITEM } from '../../../domain/fields/tables.ts';
 import type { BlockId, DayId, ItemId } from '../../../domain/ids.ts';
 import type { Block, Day, ItemKind, RecordItem } from '../../../domain/meeting.ts';
 import { parseClock } from '../../../domain/plan/plan-times.ts';
-import { timedId } from '../../../domain/run/line-time.ts';
 import type { CalendarDate, Instant } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
 import {
@@ -28,7 +27,7 @@ export interface MarkdownDayContext extends MarkdownTextContext {
 }
 
 interface ItemContext extends MarkdownDayContext {
-  readonly itemId: (facts: Fields) => ItemId;
+  readonly addedMark: (facts: Fields) => Pick<RecordItem, 'addedAfter'>;
 }
 
 /** "Day 1: 2026-03-10, Title"; `null` for any other heading. */
@@ -47,14 +46,19 @@ export function readMarkdownDay(
   const mark = confidentialMark(fieldsOf(intro[0]));
   for (const block of intro.slice(mark.confidential ? 1 : 0)) context.lost(block.line, blockText(block));
   let isTimed = false;
-  // An item to which timed minutes give no planned time gets the id of one that was added in the meeting, so it gains none.
-  const itemId = (facts: Fields): ItemId => {
+  // An item to which timed minutes give no planned time counts as added on its day, so it gains none.
+  const addedMark: ItemContext['addedMark'] = (facts) => {
     isTimed ||= facts.has('start');
     const isUnplanned = context.isMinutes && isTimed && !facts.has('planned') && !facts.has('cancelled');
     const noon = Date.parse(`${head.date}T12:00Z`) as Instant;
-    return (isUnplanned ? timedId(context.newId(), noon) : context.newId()) as ItemId;
+    return isUnplanned && noon >= 0 ? { addedAfter: noon } : {};
   };
-  return { id, ...head, ...mark, blocks: sections.map((block) => readBlock(block, { ...context, itemId })) };
+  return {
+    id,
+    ...head,
+    ...mark,
+    blocks: sections.map((block) => readBlock(block, { ...context, addedMark })),
+  };
 }
 
 /** In a one-day meeting, a comment starts a block that has no title. */
@@ -115,7 +119,7 @@ function readItem(section: MarkdownSection, context: ItemContext): Numbered {
   const known = fieldsOf(intro[0]);
   const hasFacts = [...known.keys()].some((key) => FACTS.includes(key));
   const fields = hasFacts ? known : new Map<string, string>();
-  const id = context.itemId(fields);
+  const id = context.newId() as ItemId;
   if (number !== '') context.items.set(number, id);
   // Text that somebody wrote right below the heading belongs to the preparation.
   const texts = { prep: intro.slice(hasFacts ? 1 : 0), minutes: [] as MarkdownBlock[] };
@@ -144,6 +148,7 @@ function readItem(section: MarkdownSection, context: ItemContext): Numbered {
     ...confidentialMark(fields),
     ...(review?.blocks.some(hasSecretTask) && { confidential: true }),
     tickets: namesIn(fields.get('tickets') ?? ''),
+    ...context.addedMark(fields),
     prep: markdownText(texts.prep, context),
     minutes: markdownText(texts.minutes, context),
   };

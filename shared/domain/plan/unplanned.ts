@@ -1,0 +1,53 @@
+// What nobody planned: the start of a meeting that began without an agenda, and items that were added once their day had begun.
+// Both are stored. Releases up to 0.5.0 stored neither, and only this file infers them for their data.
+
+import { instantOf, wallTime } from '../calendar/zones.ts';
+import type { AgendaItem, Day, Meeting } from '../meeting.ts';
+import { timeOfId } from '../run/line-time.ts';
+import type { RunEvent } from '../run/run-event.ts';
+import { deriveRun, type Stay } from '../run/run-state.ts';
+import { type Instant, MINUTE, type TimeZone } from '../time.ts';
+import { agendaItems } from './find-item.ts';
+
+type Held = Pick<Meeting, 'meta' | 'run'>;
+type ItemTest = (item: AgendaItem) => boolean;
+
+/** The fields of days and items that store these facts. No other meeting inherits them. */
+export const UNPLANNED_FIELDS: readonly string[] = ['unplannedStart', 'addedAfter'];
+
+/** What to store on an item that is added now. The time is the log's, so the adder's clock may be wrong. */
+export function addedNow(run: readonly RunEvent[]): Pick<AgendaItem, 'addedAfter'> {
+  const stay = deriveRun(run).stays.at(-1);
+  return stay ? { addedAfter: pressedAt(stay, run) } : {};
+}
+
+/** Tests whether an item's fixed start is only the time at which the timer was started. */
+export function hasUnplannedStart({ unplannedStart }: Day, { meta, run }: Held): ItemTest {
+  if (unplannedStart !== undefined) return ({ start }) => start === unplannedStart;
+  // In older data, Start now shows in that the meeting was created and started at once.
+  const press = run.find(({ type, at }) => type === 'start' && at === meta.createdAt);
+  if (press?.type !== 'start' || meta.timeZone === null) return () => false;
+  const { minutes } = wallTime(press.at, meta.timeZone);
+  return ({ id, start }) => id === press.item && start === minutes;
+}
+
+/** Tests whether an item was added after `day` had begun. One from a rehearsal or from the day before was planned. */
+export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: Held): ItemTest {
+  const own = new Set(agendaItems([day]).map(({ id }) => id));
+  const first = stays.find(({ item }) => own.has(item));
+  // A reopened export may lack the timer's log.
+  const unlogged = run.length === 0 ? instantOf(day.date, 0, meta.timeZone ?? ('UTC' as TimeZone)) : Infinity;
+  const begun = first ? pressedAt(first, run) : unlogged;
+  // In older data, an added item has the minute of its creation in its id.
+  return ({ id, addedAfter }) =>
+    addedAfter === undefined ? timeOfId(id) > (first?.start ?? unlogged) - MINUTE : addedAfter >= begun;
+}
+
+export function hasUnplannedFields(days: readonly Day[]): boolean {
+  return [...days, ...agendaItems(days)].some((part) => UNPLANNED_FIELDS.some((name) => name in part));
+}
+
+/** Unlike a stay's start, the time of its press is not changed by a correction. */
+function pressedAt({ begunBy, start }: Stay, run: readonly RunEvent[]): Instant {
+  return run.find(({ id }) => id === begunBy)?.at ?? start;
+}
