@@ -3,6 +3,7 @@ import { UNPLANNED_FIELDS } from '../domain/plan/unplanned.ts';
 import type { Instant } from '../domain/time.ts';
 import { IMPORTED } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
+import { takeOversOf } from './runners.ts';
 import { entityOf, erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
@@ -25,6 +26,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     detachFromSeries(to);
     for (const key of reviewEntriesOf(to).keys()) if (!isNoteMark(key)) reviewEntriesOf(to).delete(key);
     sentNumbersOf(to).clear();
+    takeOversOf(to).clear();
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.
     for (const log of [runOf(to), erasuresOf(to)]) log.delete(0, log.length);
     for (const root of ['attendance', 'publications'] as const) {

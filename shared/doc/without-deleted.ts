@@ -12,6 +12,7 @@ import { claimsOf } from './people/read-claims.ts';
 import { purgeDeletedText } from './purge.ts';
 import { readRecord } from './record.ts';
 import { isRemoved } from './removal.ts';
+import { takeOversOf } from './runners.ts';
 import {
   ENTITY_ROOTS,
   type Entity,
@@ -43,6 +44,7 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
   purgeDeletedText(copy, () => true, true);
   copy.transact(() => eraseCommentCopies(copy));
   claimsOf(copy).clear();
+  takeOversOf(copy).clear();
   clearTicketCache(copy);
   const isClean = withholdDeleted(copy, doc);
   // What was withheld is not listed as deleted, so whoever has it already keeps it.

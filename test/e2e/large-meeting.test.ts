@@ -82,7 +82,7 @@ test(`${PEOPLE} people share typing, presence and the clock`, { timeout: BROWSER
     .click();
   await button(host, 'Start today').click();
   for (const page of pages.slice(1)) {
-    await button(page, /^Next/).waitFor();
+    await button(page, 'Take over…').waitFor();
     await expect
       .poll(async () => Math.abs((await secondsLeft(page)) - (await secondsLeft(host))))
       .toBeLessThanOrEqual(1);

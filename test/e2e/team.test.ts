@@ -125,7 +125,7 @@ describe('a distributed team', () => {
       .first()
       .click();
     await button(ana, 'Start today').click();
-    await button(ben, /^Next/).waitFor();
+    await ben.getByText(/^Run by Ana/).waitFor();
     await go(ben, '#/actions');
     await ben.getByRole('radio', { name: 'Everyone' }).click();
     await ben.getByPlaceholder('Find').fill('sandwiches');

@@ -178,6 +178,7 @@ test('week 2, with the host away and the clocks changed: the right Sam is remind
   for (const page of [sam, namesake]) await meetings(page, 'Upcoming').click();
   await namesake.getByRole('link', { name: /^10:0\d Discussion/ }).waitFor();
   await moveOn(namesake, /^Start: Discussion/);
+  await button(namesake, 'Start meeting').click();
   await moveOn(namesake, /^Next: Review/);
   await region(namesake, 'Open action items').getByText('Samuel Lee').waitFor();
   expect(await namesake.getByText(/^You have \d+ action items? due/).count()).toBe(0);

@@ -110,6 +110,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
             title: t('run.firstItem'),
             at,
             by: me.name,
+            user: me.user,
             zone: ownZone,
           });
         });

@@ -3,19 +3,19 @@
 import { Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
-import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
 import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
-import type { DayId, EventId, ItemId } from '../../../shared/domain/ids.ts';
+import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
-import { isDueToStart, isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
-import { pressTime } from '../../../shared/domain/run/run-log.ts';
+import { isDueToStart, isOtherDate, isReopening, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
-import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
+import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
+import { appendPress } from '../../session/meeting/run/press.ts';
 import { toStart, toWrite } from '../../session/meeting/run/to-write.ts';
+import { readRunners, useRunners } from '../../session/meeting/run/use-runners.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
@@ -25,24 +25,29 @@ import { usePlan } from './plan-context.tsx';
 
 /** Tells what starts a day at this moment; `null` where there is nothing to start: no item, or something runs already. */
 export function useStartDay(): (day: DayId) => { readonly label: string; readonly act: () => void } | null {
-  const { doc, newId, ownZone, read, readOnly, itemPath } = usePlan();
+  const { ownZone, read, readOnly, itemPath } = usePlan();
   const times = useTimeFormat();
-  const { me } = useServices();
+  const open = useOpenMeeting();
+  const services = useServices();
   const { now } = useSync().clock;
   const [, navigate] = useLocation();
   return (day) => {
     const first = readOnly ? null : firstPress(read(), day, times, now());
     if (!first) return null;
+    const { includesMe } = readRunners(open, services);
+    if (!includesMe && deriveRun(read().run).phase !== 'before') return null;
     const { item, label } = first;
     return {
       label,
       act: () => {
         const { days, meta, run } = read();
-        const rehearsed = rehearsedDay(days, deriveRun(run), meta.timeZone ?? ownZone, now());
-        // Run asks what becomes of the rehearsal's times.
-        if (rehearsed?.id === day) return navigate(itemPath(item), { state: toStart(item) });
-        const press = { id: newId() as EventId, at: pressTime(run, now()), by: me.name };
-        appendRunEvent(doc, { ...press, type: 'start', item });
+        const state = deriveRun(run);
+        const reopens = days.some((each) => each.id === day && isReopening(days, each, state));
+        const rehearsed = rehearsedDay(days, state, meta.timeZone ?? ownZone, now());
+        // Run asks whether it is meant, or what becomes of the rehearsal's times.
+        if (!includesMe || reopens || rehearsed?.id === day)
+          return navigate(itemPath(item), { state: toStart(item) });
+        appendPress(open, services, { type: 'start', item });
         holdTyping({ changesView: true });
         navigate(itemPath(item), { state: toWrite(item) });
       },
@@ -80,11 +85,12 @@ export function StartDayButton() {
 
 function DueButton({ day }: { readonly day: DayId }) {
   const startOf = useStartDay();
+  const { includesMe } = useRunners();
   const label = useMeeting(() => startOf(day)?.label);
   if (label === undefined) return null;
   return (
     <InBar>
-      <Button variant="primary" icon={<Play />} onPress={() => startOf(day)?.act()}>
+      <Button variant={includesMe ? 'primary' : 'quiet'} icon={<Play />} onPress={() => startOf(day)?.act()}>
         {label}
       </Button>
     </InBar>

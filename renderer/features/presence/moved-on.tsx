@@ -3,19 +3,23 @@
 import { ArrowRight } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
-import type { ItemId } from '../../../shared/domain/ids.ts';
+import { readRunSteps } from '../../../shared/doc/runners.ts';
+import type { EventId, ItemId } from '../../../shared/domain/ids.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
-import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useFollow } from '../../session/meeting/people/follow.ts';
 import { firstName } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
+import { useTakeBack } from '../../session/meeting/run/timer-history.ts';
+import { useRunners } from '../../session/meeting/run/use-runners.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { useWhenNoKey } from '../../ui/keyboard/use-when-no-key.ts';
 import { Notice } from '../../ui/notices/notice.tsx';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
 const SHOWN_FOR = 12_000;
 const TICK = 500;
@@ -27,6 +31,7 @@ interface Move {
   readonly by: string;
   readonly started: boolean;
   readonly to: ItemId;
+  readonly press: EventId | undefined;
 }
 
 export function MovedOnStrip(props: {
@@ -44,11 +49,19 @@ function MoveStrip(props: {
   readonly onClose: () => void;
 }) {
   const { move, onHold, onClose } = props;
-  const { id, sync } = useOpenMeeting();
+  const { id, doc, sync, undo: history } = useOpenMeeting();
   const [, navigate] = useLocation();
   const follow = useFollow();
   const title = useMeeting(({ days }) => itemTitle(days, move.to));
+  const { includesMe } = useRunners();
+  const isLocked = useLocked();
+  const takeBack = useTakeBack(useUndoToast(history));
   if (title === null) return null;
+  const undo = (): void => {
+    onClose();
+    const step = readRunSteps(doc).find(({ presses }) => presses.some((press) => press.id === move.press));
+    if (step) takeBack(step);
+  };
   const goAlong = () => {
     onClose();
     const { people } = sync.people.getState();
@@ -70,9 +83,16 @@ function MoveStrip(props: {
           role="status"
           icon={<ArrowRight />}
           actions={
-            <Button size="sm" onPress={goAlong}>
-              {t('share.presence.follow')}
-            </Button>
+            <>
+              <Button size="sm" onPress={goAlong}>
+                {t('share.presence.follow')}
+              </Button>
+              {includesMe && !isLocked && (
+                <Button size="sm" variant="quiet" preventFocusOnPress onPress={undo}>
+                  {t('common.undo')}
+                </Button>
+              )}
+            </>
           }
         >
           {moveWords(move, title)}
@@ -111,9 +131,9 @@ function useMove(shown: ItemId | null) {
     if (item === shown || item === null || shown === null) setDue(null);
     // Who looked at something else did not go along with the clock before.
     else if (item !== left && (at === left || left === null)) {
-      const press = events.findLast(({ type }) => type === 'next' || type === 'start' || type === 'undo');
+      const press = events.findLast(({ type }) => ['start', 'next', 'back', 'split', 'undo'].includes(type));
       const by = press && press.by !== me.name ? press.by : '';
-      const move = { by, started: press?.type === 'start', to: item };
+      const move = { by, started: press?.type === 'start', to: item, press: press?.id };
       later.current = setTimeout(() => setDue({ move, left: SHOWN_FOR }), OWN_MOVE_WITHIN);
     }
   }, [item, shown, events, me.name]);

@@ -9,10 +9,12 @@ import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
+import type { Runners } from '../../../shared/domain/run/runners.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
+import { useRunners } from '../../session/meeting/run/use-runners.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
@@ -34,6 +36,9 @@ export interface Run extends RunFacts {
   /** Set when the item that was asked for is no longer on the agenda: then nothing else is shown in its place. */
   readonly gone: ItemFate | null;
   readonly readOnly: boolean;
+  readonly runners: Runners;
+  /** This person runs the meeting and can edit it, so is offered the timer's controls. */
+  readonly canControl: boolean;
   /** The meeting was opened on its notes. */
   readonly isReading: boolean;
   readonly stopReading: () => void;
@@ -52,6 +57,7 @@ export const [RunContext, useRun] = createRequiredContext<Run>('RunContext');
 export function RunProvider(props: { readonly item: ItemId | undefined; readonly children: ReactNode }) {
   const { id, doc, sync } = useOpenMeeting();
   const readOnly = useLocked();
+  const runners = useRunners();
   const [, navigate] = useLocation();
   const days = useMeeting((meeting) => meeting.days);
   const events = useMeeting((meeting) => meeting.run);
@@ -87,7 +93,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   }, [id, shown, props.item, redirect]);
   useFollowLive(state.item, shownId, show);
   const focusMinutes = useTypingFocus();
-  const controls = useRunControls({ facts, previous, show, ask, focusMinutes });
+  const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {
     if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);
   }, [props.item, state.item, controls]);
@@ -100,6 +106,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     shown,
     gone,
     readOnly,
+    runners,
+    canControl: !readOnly && runners.includesMe,
     isReading,
     stopReading,
     controls,

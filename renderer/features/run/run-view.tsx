@@ -14,8 +14,10 @@ import { OverlayBoundary, PanelBoundary } from '../../ui/error-boundaries.tsx';
 import { useOffered } from '../../ui/keyboard/view-commands.tsx';
 import { ClockColumn } from './clock/clock-column.tsx';
 import { RunBar } from './clock/run-bar.tsx';
+import { HistoryDialog } from './controls/history-dialog.tsx';
 import { LengthDialog } from './controls/length-dialog.tsx';
 import { GapQuestion, RehearsalQuestion, StartQuestion } from './controls/off-plan-questions.tsx';
+import { TakeOverQuestion } from './controls/take-over-question.tsx';
 import { useCloseDrawers } from './controls/use-close-drawers.ts';
 import { useClockCommands, useRunCommands } from './controls/use-run-commands.ts';
 import type { RunQuestion } from './controls/use-run-controls.ts';
@@ -61,7 +63,13 @@ function RunLayout() {
   useRunMenu();
   useOffered(useRunCommands());
   useOffered(useClockCommands());
-  if (!shown && !gone && state.item === null) return <NoAgenda />;
+  if (!shown && !gone && state.item === null)
+    return (
+      <>
+        <NoAgenda />
+        <RunDialogs />
+      </>
+    );
   return (
     <RoomProvider columns={columns}>
       <div
@@ -103,7 +111,7 @@ function RunLayout() {
   );
 }
 
-/** What the view asks, one at a time. But for a start all of it is about the live item. */
+/** What the view asks, one at a time. */
 function RunDialogs() {
   const run = useRun();
   const { question, ask, live } = run;
@@ -114,6 +122,8 @@ function RunDialogs() {
   }, [isMoot, ask]);
   if (question === null || isMoot) return null;
   const close = () => ask(null);
+  if (question === 'take-over') return <TakeOverQuestion onClose={close} />;
+  if (question === 'history') return <HistoryDialog onClose={close} />;
   if (question === 'length') return <LengthDialog onClose={close} />;
   if (question === 'replan') return live && <ReplanDialog live={live} onClose={close} />;
   if ('move' in question) return <GapQuestion move={question.move} gap={question.gap} onClose={close} />;
@@ -125,17 +135,20 @@ function RunDialogs() {
   );
 }
 
-function applies(question: RunQuestion, { state, live }: Run): boolean {
+function applies(question: RunQuestion, { state, live, readOnly, canControl }: Run): boolean {
+  if (question === 'take-over') return !readOnly && !canControl;
+  if (question === 'history') return canControl;
   if (typeof question === 'string') return live !== null;
   return 'move' in question ? question.turn === state.startEvent : state.item === null;
 }
 
 /** The timer's controls in the desktop app's Meeting menu. */
 function useRunMenu(): void {
-  const { state, days, live, next, previous, readOnly, controls } = useRun();
-  const isLive = !readOnly && state.item !== null;
+  const { state, days, live, next, previous, readOnly, canControl, controls } = useRun();
+  const isLive = canControl && state.item !== null;
+  const canStart = state.phase === 'before' ? !readOnly : canControl && !isLive;
   useMenuCommands(useServices().host, {
-    'run-start': !readOnly && !isLive && next && controls.next,
+    'run-start': canStart && next && controls.next,
     'run-next': isLive && next && controls.next,
     'run-back': isLive && previous && controls.back,
     'run-pause': isLive && state.phase !== 'paused' && controls.pauseOrResume,

@@ -48,6 +48,7 @@ function Running(props: { readonly followed: FollowedMeeting; readonly facts: Ru
   const title = (state.item && itemTitle(days, state.item)) ?? '';
   // The window with the meeting makes the press: without it there is nobody to ask.
   const isAlone = useStore(followed.line.heard, ({ heard }) => heard === false);
+  const canControl = useStore(followed.line.heard, (line) => line.canControl);
 
   return (
     <div className={styles.running} data-look={clockLook(clock)} title={title}>
@@ -55,7 +56,7 @@ function Running(props: { readonly followed: FollowedMeeting; readonly facts: Ru
       <div role="timer" aria-label={timerName(clock)} className={styles.numerals}>
         <span aria-hidden>{numerals(clock, 'remaining')}</span>
       </div>
-      {next && (
+      {next && canControl && (
         <IconButton
           label={t(state.item === null ? 'run.startNamed' : 'run.nextNamed', {
             title: shownTitle(next.item),

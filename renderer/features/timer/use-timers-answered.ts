@@ -6,7 +6,7 @@ import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';
-import { gapBefore, isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
+import { gapBefore, isOtherDate, isReopening, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
@@ -16,6 +16,7 @@ import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
 import { answerTimers } from '../../session/meeting/run/timer-line.ts';
+import { readRunners } from '../../session/meeting/run/use-runners.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
@@ -26,13 +27,15 @@ export function useTimersAnswered(): void {
   const toasts = useToasts();
   const showUndo = useUndoToast(open.undo);
   useEffect(() => {
+    const canControl = (): boolean =>
+      open.access.getState().kind === 'edit' && readRunners(open, services).includesMe;
     const onNext = (from: ItemId | null) => {
       const { days, run, meta } = open.meeting.getState();
       const now = open.sync.clock.now();
       const state = deriveRun(run);
       // Somebody was quicker, or it is the other half of a double click: one press is enough.
       if (state.item !== from || hasJustMoved(state, now)) return;
-      if (open.access.getState().kind !== 'edit') return;
+      if (!canControl()) return;
       if (isLocked(open.doc)) {
         toasts.show({ text: t('app.edit.locked'), subject: 'meeting' });
         return;
@@ -43,6 +46,10 @@ export function useTimersAnswered(): void {
       const to = turn.item.id;
       if (rehearsedDay(days, state, zone, now)) {
         toasts.show({ text: t('timer.rehearsed'), subject: 'meeting' });
+        return;
+      }
+      if (isReopening(days, turn.day, state)) {
+        toasts.show({ text: t('timer.reopenInRun'), subject: 'meeting' });
         return;
       }
       if (from === null && isOtherDate(turn.day, state, zone, now)) {
@@ -67,6 +74,6 @@ export function useTimersAnswered(): void {
         t(from === null ? 'run.toast.started' : 'run.toast.movedOn', { title: shownTitle(turn.item) }),
       );
     };
-    return answerTimers(open.id, { offsetMs: open.sync.clock.offsetMs, onNext });
+    return answerTimers(open.id, { offsetMs: open.sync.clock.offsetMs, canControl, onNext });
   }, [open, services, toasts, showUndo]);
 }

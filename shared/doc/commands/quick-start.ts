@@ -30,8 +30,15 @@ export function startWithoutAgenda(
     title,
     at,
     by,
+    user,
     zone,
-  }: { readonly title: string; readonly at: Instant; readonly by: string; readonly zone: TimeZone },
+  }: {
+    readonly title: string;
+    readonly at: Instant;
+    readonly by: string;
+    readonly user?: string;
+    readonly zone: TimeZone;
+  },
 ): ItemId | null {
   const { date, minutes } = wallTime(at, zone);
   const { days } = readMeeting(doc);
@@ -41,7 +48,7 @@ export function startWithoutAgenda(
     editDay(doc, id, { unplannedStart: timeOfDay(minutes) });
     const block = day ? lastBlockOf(doc, newId, day) : addBlock(doc, newId, id);
     const item = block && addItem(doc, newId, block, { title, start: timeOfDay(minutes) });
-    if (item) appendRunEvent(doc, { id: newId() as EventId, type: 'start', item, at, by });
+    if (item) appendRunEvent(doc, { id: newId() as EventId, type: 'start', item, at, by }, user);
     return item;
   });
 }

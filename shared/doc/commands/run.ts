@@ -5,15 +5,25 @@ import { readRun } from '../read-run.ts';
 import { runOf } from '../schema.ts';
 
 /** Adds a press to the log. The log only grows: to take a press back is an event (`undo`) of its own. */
-export function appendRunEvent(doc: Y.Doc, event: RunEvent): boolean {
-  return appendRunEvents(doc, [event]);
+export function appendRunEvent(doc: Y.Doc, event: RunEvent, user?: string): boolean {
+  return appendRunEvents(doc, [event], user);
 }
 
-/** In one command; false when all of them are in the log already. */
-export function appendRunEvents(doc: Y.Doc, events: readonly RunEvent[]): boolean {
+/** The key under which a transaction remembers its first press. */
+const STEP = Symbol('step');
+
+/** In one command; false when all of them are in the log already. The presses of one transaction are one step of `user`. */
+export function appendRunEvents(doc: Y.Doc, events: readonly RunEvent[], user?: string): boolean {
   const run = runOf(doc);
   const known = new Set(readRun(run).map(({ id }) => id));
-  const added = events.filter(({ id }) => !known.has(id)).map((event) => ({ ...event }));
-  if (added.length > 0) command(doc, () => run.push(added));
-  return added.length > 0;
+  const added = events.filter(({ id }) => !known.has(id));
+  const [first] = added;
+  if (!first) return false;
+  command(doc, () =>
+    doc.transact(({ meta }) => {
+      if (!meta.has(STEP)) meta.set(STEP, first.id);
+      run.push(added.map((event) => ({ ...event, ...(user && { user, step: meta.get(STEP) }) })));
+    }),
+  );
+  return true;
 }

@@ -20,7 +20,11 @@ export function runCards({ run }: MeetingRecord, names: Names): PlacedCard[] {
   });
 }
 
-function pressWords(event: RunEvent, run: readonly RunEvent[], names: Names): string {
+export function pressWords(
+  event: RunEvent,
+  run: readonly RunEvent[],
+  names: Pick<Names, 't' | 'item' | 'person' | 'isOneDay'>,
+): string {
   const { t } = names;
   switch (event.type) {
     case 'start':

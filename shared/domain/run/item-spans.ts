@@ -5,8 +5,8 @@ import { MINUTE } from '../time.ts';
 import type { RunState } from './run-state.ts';
 import { realSittings, type Span, splitStays } from './sittings.ts';
 
-/** A shorter pause is not worth two spans. */
-const LONG_PAUSE = 5 * MINUTE;
+/** A shorter pause is not worth two spans. Five minutes count to the second, because shared clocks jitter. */
+const LONG_PAUSE = 5 * MINUTE - 500;
 
 /**
  * One span for each time that the item, or a slot of it, was taken up. A visit or an absence of under a minute was a stray

@@ -10,6 +10,7 @@ import { planDay } from '../plan/plan-times.ts';
 import { type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { announcedPlan } from './announced-plan.ts';
 import { heldOn, latestSitting, sittingDate, sittingsByDay } from './held-times.ts';
+import { isMeetingOver } from './meeting-over.ts';
 import { lengthInRun } from './run-length.ts';
 import { standingActs } from './run-log.ts';
 import { deriveRun, type RunState } from './run-state.ts';
@@ -21,6 +22,11 @@ export function isOtherDate(day: Day, run: RunState, zone: TimeZone, now: Instan
   const isSameSitting = last && now - (last.end ?? now) <= LONG_GAP && findItem([day], last.item);
   const date = sittingDate(day, now, zone);
   return !isSameSitting && date !== day.date && date !== heldOn(day, run, zone);
+}
+
+/** Whether a start in `day` would reopen a meeting or a day that was ended. */
+export function isReopening(days: readonly Day[], day: Day, run: RunState): boolean {
+  return isMeetingOver(days, run) || (run.phase === 'ended' && latestSitting(day, run) !== undefined);
 }
 
 const DUE_BEFORE = 60 * MINUTE;

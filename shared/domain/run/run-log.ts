@@ -12,7 +12,7 @@ type Split = Extract<RunEvent, { readonly type: 'split' }>;
 export type Act = Exclude<RunEvent, Undo>;
 
 /** People who press the same within this time press it together. */
-const AT_ONCE = 10_000;
+export const AT_ONCE = 10_000;
 
 /** Two chairs who cannot see each other's presses mean the same turn when they press within this time. */
 const SAME_TURN = 60_000;

@@ -4,6 +4,7 @@ import { mapBlocks } from '../../text/map-blocks.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
 import { labelDisputes, withEnglishLabels } from '../disputes.ts';
 import type { MeetingMeta, MeetingRecord, RecordItem } from '../meeting.ts';
+import { standingActs } from '../run/run-log.ts';
 
 /** Before approval, a new owner or due date corrects the minutes. After it, that is work on the task too. */
 export type Stage = 'published' | 'approved';
@@ -59,7 +60,9 @@ export function withSaidOf(meta: MeetingMeta, rest?: MeetingMeta): MeetingMeta {
  * conflict says the same as the label that an import makes of it.
  */
 export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
-  const { meta, logistics, people, days, attendance, run } = withoutTaskWork(labelDisputes(record), stage);
+  const { meta, logistics, people, days, attendance } = withoutTaskWork(labelDisputes(record), stage);
+  // A press that was taken back says nothing.
+  const run = standingActs(record.run);
   const held = JSON.stringify([days, attendance, run]);
   const named = people
     .filter(({ id, kind, apology }) => kind !== 'named' || apology !== null || held.includes(`"${id}"`))

@@ -4,6 +4,7 @@ import type { PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
 import { agendaLines } from '../../domain/plan/find-item.ts';
 import type { RunRole } from '../../domain/run/run-event.ts';
+import { ROLE_WORDS } from '../../domain/run/runners.ts';
 import { type Instant, MINUTE } from '../../domain/time.ts';
 import { predates } from '../publish-options.ts';
 import { dim, inBrackets, joined } from './blocks.ts';
@@ -11,13 +12,6 @@ import type { Context } from './context.ts';
 import type { Span } from './model.ts';
 import { momentWords } from './times.ts';
 
-/** A person's role is free text. */
-const ROLE_WORDS: Readonly<Record<RunRole, RegExp>> = {
-  chair:
-    /^(?:(?:co|acting)[- ]?)?(?:chair(?:man|woman|person)?|vorsitz(?:ender?)?|sitzungsleitung|pr[ée]sident[ea]?)$/iu,
-  'note-taker':
-    /note.?taker|(?<!\d )minutes|\bscribe|recording secretary|protokoll|schriftf|^(?:secrétaire(?: de séance)?|secretari[oa])$/iu,
-};
 /** Versions before format 3 credit every kind of secretary with the minutes. */
 const OLD_NOTE_TAKER = /note.?taker|minutes|scribe|secretar|protokoll|schriftf|secrétaire/iu;
 

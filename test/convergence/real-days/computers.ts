@@ -7,7 +7,6 @@ import { followTimer } from '../../../renderer/session/meeting/run/follow-timer.
 import { takeBackPresses } from '../../../renderer/session/meeting/run/press.ts';
 import { openUndo } from '../../../renderer/session/meeting/undo.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
-import type { Instant } from '../../../shared/domain/time.ts';
 import { fork, meet, newId } from '../../shared/doc/peers.ts';
 
 export type Computer = ReturnType<typeof createComputers>['mara'];
@@ -29,17 +28,19 @@ export function createComputers(doc: Y.Doc, start: number) {
   function computer(name: string, own: Y.Doc) {
     const [memory, edits] = [slot<never>(), slot<number[]>()];
     const system = { off: 0, stoodStill: start };
+    let readings = 0;
     const boot = () => {
       const clock = createClockCore({
         ...{ name, memory },
-        mono: () => world.time - system.stoodStill,
+        // As in a browser, it has fractions of a millisecond.
+        mono: () => world.time - system.stoodStill + ((readings++ * 3) % 10) / 10,
         wall: () => world.time + system.off,
         send: (to, bytes) => (to === 'mara' ? mara : ben).clock().receive(name, bytes),
       });
       return { clock, stop: followTimer(own, clock, edits, memory.read() === null) };
     };
     let page = boot();
-    const now = () => Math.round(page.clock.now()) as Instant;
+    const now = () => page.clock.now();
     const open = { doc: own, meeting: { getState: () => readMeeting(own) }, sync: { clock: { now } } };
     const services = { newId, me: { name, user: name, device: name } };
     const undo = openUndo(own, (presses) => takeBackPresses(open, services, presses));
@@ -50,7 +51,7 @@ export function createComputers(doc: Y.Doc, start: number) {
       link(false);
       link(world.isTogether);
     };
-    return { name, doc: own, system, open, services, undo, now, reload, clock: () => page.clock };
+    return { name, doc: own, system, open, services, undo, edits, now, reload, clock: () => page.clock };
   }
 
   const [mara, ben] = [computer('mara', doc), computer('ben', fork(doc))];

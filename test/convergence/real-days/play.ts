@@ -21,6 +21,7 @@ import { deriveRun, elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
 import { mulberry } from '../../renderer/session/meeting/room/clock-room.ts';
 import { date, newId, present } from '../../shared/doc/peers.ts';
+import { playAccident } from './accidents.ts';
 import { type Computer, createComputers, SETTLE } from './computers.ts';
 import { HOUR, MINUTE, type Stretch, spentOn, watchIn } from './truth.ts';
 
@@ -34,7 +35,9 @@ const STARTS = [
 /** Days lie this far apart, so that what is forgotten on one is dealt with before the next. */
 const DAYS_APART = 7;
 
-export function play(seed: number, story: string[]) {
+/** `hasAccidents`: between the same steps, the other person presses something by mistake, and the chair takes it back. */
+export function play(seed: number, story: string[], hasAccidents = false) {
+  const mishap = mulberry(-seed);
   const random = mulberry(seed);
   const between = (low: number, high: number) => low + Math.floor(random() * (high - low + 1));
   const pick = <T>(list: readonly T[]) => present(list[between(0, list.length - 1)]);
@@ -269,11 +272,26 @@ export function play(seed: number, story: string[]) {
     ],
   ];
 
+  /** A wrong system clock is left out: an accident that stops the timer would make the app go by it. */
+  function accident(): void {
+    if (!hasAccidents || !world.isTogether || both.some(({ system }) => system.off !== 0)) return;
+    const pass = (): void => {
+      net.sync();
+      net.passUntil(world.time + 15_000);
+    };
+    const items = present(days[today]).items.filter((id) => !removed.has(id));
+    playAccident({ chair, attendee: other(), items, zone, random: mishap, pass, note });
+  }
+
   function checkTimers(): void {
+    if (world.isTogether) expect(Math.abs(mara.now() - ben.now()), 'the shared clock').toBeLessThan(1_000);
     for (const who of world.isTogether ? both : [chair]) {
       const run = deriveRun(meeting(who).run);
       const item = live()?.item ?? null;
       expect(run.item, `what is live for ${who.name}`).toBe(item);
+      // The question after a gap shows these moments.
+      for (const at of [who.now(), ...(who.edits.read() ?? [])])
+        expect(at % 1, 'a fraction of a millisecond').toBe(0);
       const off = elapsedAt(run, who.now()) - (item ? spentOn(truth, item, world.time) : 0);
       expect(Math.abs(off), `how far the timer of ${who.name} is off`).toBeLessThan(1_000);
     }
@@ -293,7 +311,9 @@ export function play(seed: number, story: string[]) {
     start();
     for (let left = between(5, 22); left > 0; left -= 1) {
       net.sync();
-      wait(between(2, 9));
+      const until = world.time + between(2, 9) * MINUTE;
+      accident();
+      net.passUntil(until);
       checkTimers();
       const [name, , act] = pick(steps.filter(([, when]) => when()));
       note(name);
@@ -305,7 +325,9 @@ export function play(seed: number, story: string[]) {
     if (live() && (index < days.length - 1 || random() < 0.8)) move({ type: 'end' });
     fixIdleClocks();
     rejoin();
-    wait(2);
+    const until = world.time + 2 * MINUTE;
+    accident();
+    net.passUntil(until);
     checkTimers();
   }
   return {

@@ -1,5 +1,6 @@
 // Days of random presses by two chairs, with sleeps, clock steps, nights, corrections, resets and agenda edits: the timer
-// (checked in play.ts), Planned vs. actual and the exports say what really happened.
+// (checked in play.ts), Planned vs. actual and the exports say what really happened. Accidents that were taken back change
+// nothing in the minutes.
 
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
@@ -32,6 +33,9 @@ test.each(Array.from({ length: COUNT }, (_, index) => FIRST + index))('seed %i',
     expect(deriveRun(present(twin).run)).toEqual(deriveRun(present(record).run));
     checkReport(present(record), played);
     await checkExports(present(record), played);
+    story.push('The same again, with accidents:');
+    const careful = await minutesText(present(record));
+    for (const doc of play(seed, story, true).docs) expect(await minutesText(readRecord(doc))).toBe(careful);
   } catch (error) {
     if (error instanceof Error) error.message += `\n${story.join('\n')}`;
     throw error;
@@ -80,6 +84,13 @@ const host: ExportHost = {
   // All that the typesetter is given; e-mail attaches the same.
   writePdf: async (job) => ({ bytes: new TextEncoder().encode(JSON.stringify(job)), warnings: [] }),
 };
+
+/** What a reader sees, without the embedded data, whose ids differ from play to play. */
+async function minutesText(record: MeetingRecord): Promise<string> {
+  const options = { ...defaultPublishOptions('minutes', 0 as Instant), timesTable: true };
+  const { bytes } = await exportCopy('html', record, options, host);
+  return strFromU8(bytes).replace(/(<script.*?<\/script>|<[^>]*>)+/gs, '\n');
+}
 
 async function checkExports(record: MeetingRecord, { truth, watch, removed }: Played): Promise<void> {
   const hours = (from: number, to: number) =>

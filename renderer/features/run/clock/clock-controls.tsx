@@ -1,4 +1,5 @@
 import { Pause, Play, Send, Square, StepForward } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
@@ -6,23 +7,24 @@ import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { runnerWords } from '../../../session/meeting/run/use-runners.ts';
 import button from '../../../ui/controls/button.module.css';
 import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
 import { Kbd } from '../../../ui/keyboard/kbd.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
-import { useLeadsMeeting } from '../controls/use-leads-meeting.ts';
 import { useRunCommands } from '../controls/use-run-commands.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
 
 /** The controls: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls() {
-  const { state, days, live, next, readOnly, controls } = useRun();
+  const { state, days, live, next, readOnly, runners, controls } = useRun();
   const acts = useRunCommands();
   const paused = state.phase === 'paused';
   const isTimed = live !== null && itemEstimate(live.item) !== null;
+  if (!runners.includesMe) return <AttendeeControls />;
   return (
     <div className={styles.controls}>
       <MainPress />
@@ -61,7 +63,7 @@ export function ClockControls() {
           </Button>
         </>
       )}
-      {state.phase !== 'before' && (
+      {(state.phase !== 'before' || acts.some(({ id }) => id === 'run-history')) && (
         <MenuButton
           label={t('run.moreControls')}
           icon={<Ellipsis />}
@@ -79,11 +81,32 @@ export function ClockControls() {
   );
 }
 
+/** An attendee sees who runs the meeting, and can take over. Before the start, starting it is the way to do so. */
+function AttendeeControls(): ReactNode {
+  const { state, days, readOnly, runners, ask } = useRun();
+  const isBefore = state.phase === 'before';
+  return (
+    <div className={styles.controls}>
+      {(isBefore || isMeetingOver(days, state)) && <MainPress />}
+      {!isBefore && (
+        <div className={styles.runners}>
+          <p>{runnerWords(runners)}</p>
+          {!readOnly && (
+            <Button variant="quiet" size="sm" onPress={() => ask('take-over')}>
+              {t('run.takeOver.open')}
+            </Button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
 /** Start, Next, End or Send minutes: whatever moves the meeting on from here. */
 export function MainPress(props: { readonly short?: boolean }) {
-  const { state, days, next, readOnly, controls } = useRun();
+  const { state, days, next, readOnly, runners, controls } = useRun();
   const { id } = useOpenMeeting();
-  const leads = useLeadsMeeting();
+  const leads = runners.includesMe;
   if (isMeetingOver(days, state)) {
     const look = leads && cx(button.primary, !props.short && button.lg);
     return (

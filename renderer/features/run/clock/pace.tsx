@@ -31,7 +31,7 @@ export function Pace(props: Props): ReactNode {
 function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
   const { day } = props.live;
   const run = useRun();
-  const { state, plans, zone, times, readOnly, controls, ask } = run;
+  const { state, plans, zone, times, canControl, controls, ask } = run;
   const [now, projection, plan] = [useProjectionTime(), useProjection(run, day), plans.get(day.id)];
   const warning = plan && paceWarning({ day, plan, run: state, zone, now }, projection);
   const missed = warning?.kind === 'late' && props.only !== 'off-plan' ? warning.missed : null;
@@ -68,7 +68,7 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
         </Button>
       </>
     );
-    if (readOnly) return null;
+    if (!canControl) return null;
     return props.only ? (
       <Notice kind="off-plan" label={t('run.pace.title')}>
         <Strip actions={actions}>{words}</Strip>
@@ -86,7 +86,7 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
     <section aria-label={t('run.pace.title')} className={styles.pace} data-late>
       {behind && <p>{behind}</p>}
       {due && <p>{due}</p>}
-      {!readOnly && (
+      {canControl && (
         <Button size="sm" onPress={() => ask('replan')}>
           {t('run.replan.open')}
         </Button>

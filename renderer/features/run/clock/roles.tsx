@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { distinctName } from '../../../../shared/domain/people/namesakes.ts';
 import type { RunRole } from '../../../../shared/domain/run/run-event.ts';
+import { ROLE_WORDS } from '../../../../shared/domain/run/runners.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
@@ -14,16 +15,14 @@ import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './clock.module.css';
 
-/** A person's role is free text, in any of the interface languages. */
-const NOTE_TAKER = /^(?:note[- ]?taker|protokoll(?:führung)?|secrétaire|secretari[oa])$/i;
-
 export function Roles() {
   const { state, live } = useRun();
   const people = usePeople();
   if (!live || people.length === 0) return null;
   // Until it is handed over, the chair is with whoever moderates the block.
   const chair = state.chair ?? live.block.moderators[0] ?? null;
-  const noteTaker = state.noteTaker ?? people.find(({ role }) => NOTE_TAKER.test(role))?.id ?? null;
+  const noteTaker =
+    state.noteTaker ?? people.find(({ role }) => ROLE_WORDS['note-taker'].test(role.trim()))?.id ?? null;
   return (
     <section aria-label={t('run.roles')} className={styles.roles}>
       <Role part="chair" name={t('run.chair')} person={chair} />
@@ -34,10 +33,19 @@ export function Roles() {
 
 function Role(props: { readonly part: RunRole; readonly name: string; readonly person: PersonId | null }) {
   const { part, name, person } = props;
-  const { readOnly, controls } = useRun();
+  const { canControl, controls } = useRun();
   const people = usePeople();
   const nameOf = (id: PersonId | null) => people.find((other) => other.id === id)?.name ?? '';
   useTold(part, nameOf(person));
+  if (!canControl)
+    return (
+      person && (
+        <>
+          <span>{name}</span>
+          <p className={styles.holder}>{nameOf(person)}</p>
+        </>
+      )
+    );
   const able = people.filter(({ id, kind, apology }) => id === person || (kind !== 'absent' && !apology));
   return (
     <>
@@ -49,7 +57,6 @@ function Role(props: { readonly part: RunRole; readonly name: string; readonly p
         items={able.map((each) => ({ id: each.id, label: distinctName(people, each) }))}
         value={person}
         placeholder={t('run.nobodyYet')}
-        isDisabled={readOnly}
         className={styles.role}
         onChange={(id) => id !== person && controls.handOver(part, id, nameOf(id))}
       />

@@ -9,7 +9,6 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { isOver } from '../../../session/meeting/run/moment-words.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
-import { useLeadsMeeting } from '../controls/use-leads-meeting.ts';
 import { useRun } from '../run-context.tsx';
 import type { Columns } from '../use-columns.ts';
 import { MainPress } from './clock-controls.tsx';
@@ -20,7 +19,7 @@ import styles from './run-bar.module.css';
 export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
   const run = useRun();
   const { state, days, live, next, shown } = run;
-  const leads = useLeadsMeeting();
+  const leads = run.runners.includesMe;
   const isElsewhere = !columns.rail && live !== null && live.item.id !== shown?.item.id;
   // The title belongs to the timer beside it, whichever item is on screen.
   const timed = isOver(run) ? shown : state.item === null ? next : findItem(days, state.item);
@@ -100,7 +99,7 @@ function TimeControls(): ReactNode {
   );
 }
 
-/** For a guest it takes the place of Next. */
+/** For an attendee it takes the place of Next. */
 function CatchUp({ isMain }: { readonly isMain: boolean }): ReactNode {
   const { live, show } = useRun();
   const label = t('run.goToCurrent');

@@ -6,6 +6,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { Gap, Move } from '../../../../shared/domain/run/off-plan.ts';
+import { isOtherDate, isReopening } from '../../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
@@ -20,28 +21,38 @@ import { MomentForm } from '../times/moment-form.tsx';
 import form from './length-dialog.module.css';
 
 export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
-  const { days, times, controls } = useRun();
+  const { state, days, zone, times, runners, controls } = useRun();
   const { now } = useSync().clock;
   const found = findItem(days, item);
   if (!found) return null;
   const day = plannedDay(times, found.day).date('weekday');
+  const unit = runUnit(days);
+  const reopens = isReopening(days, found.day, state);
+  const isOther = isOtherDate(found.day, state, zone, now());
+  const [title, label] = reopens
+    ? [t('run.reopen.title', { unit }), t('run.reopen.confirm')]
+    : isOther
+      ? [t('run.otherDate.title', { unit, date: day }), t('run.otherDate.confirm')]
+      : [t('run.attendeeStart.title'), t('run.startMeeting')];
   const start = (): void => {
     onClose();
     controls.start(item, true);
   };
   return (
-    <Dialog
-      title={t('run.otherDate.title', { unit: runUnit(days), date: day })}
-      role="alertdialog"
-      onClose={onClose}
-      size="sm"
-      action={{ label: t('run.otherDate.confirm'), onPress: start }}
-    >
-      {t('run.otherDate.text', {
-        title: shownTitle(found.item),
-        date: day,
-        today: times.date(now(), 'weekday'),
-      })}
+    <Dialog title={title} role="alertdialog" onClose={onClose} size="sm" action={{ label, onPress: start }}>
+      <div className={form.form}>
+        {reopens && <p>{t('run.reopen.text', { title: shownTitle(found.item) })}</p>}
+        {!runners.includesMe && <p>{t('run.attendeeStart.text')}</p>}
+        {isOther && (
+          <p>
+            {t('run.otherDate.text', {
+              title: shownTitle(found.item),
+              date: day,
+              today: times.date(now(), 'weekday'),
+            })}
+          </p>
+        )}
+      </div>
     </Dialog>
   );
 }

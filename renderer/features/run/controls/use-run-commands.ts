@@ -6,20 +6,31 @@ import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { isOwnEntry, readTimerHistory } from '../../../session/meeting/run/timer-history.ts';
+import { useRunnerValue } from '../../../session/meeting/run/use-runners.ts';
+import type { Services } from '../../../session/services.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
 import type { ViewCommand } from '../../../ui/keyboard/view-commands.tsx';
 import { useRun } from '../run-context.tsx';
 import { TIMES } from '../times/times-view.tsx';
 
 export function useRunCommands(): readonly ViewCommand[] {
-  const { state, days, plans, zone, live, next, previous, readOnly, controls, ask, show } = useRun();
+  const { state, days, plans, zone, live, next, previous, readOnly, canControl, controls, ask, show } =
+    useRun();
+  const hasHistory = useRunnerValue(hasOthersSteps);
   const plan = live && plans.get(live.day.id);
   const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
-    if (readOnly || state.phase === 'before') return [times];
+    const takeOver = { id: 'run-take-over', label: t('run.takeOver.open'), run: () => ask('take-over') };
+    if (!canControl) return readOnly ? [times] : [times, takeOver];
+    const history = hasHistory
+      ? [{ id: 'run-history', label: t('run.history.open'), run: () => ask('history') }]
+      : [];
+    if (state.phase === 'before') return [times, ...history];
     const reset = { id: 'run-reset', label: t('run.reset'), run: () => controls.reset() };
-    if (state.phase === 'ended') return [times, reset];
+    if (state.phase === 'ended') return [times, ...history, reset];
     return [
       previous && {
         id: 'run-back',
@@ -45,17 +56,35 @@ export function useRunCommands(): readonly ViewCommand[] {
         : null,
       next && { id: 'run-end', label: t('run.end', { unit: runUnit(days) }), run: controls.endDay },
       times,
+      ...history,
       reset,
     ].filter((act) => act !== null);
-  }, [state.phase, days, live, offset, next, previous, readOnly, controls, ask, show]);
+  }, [
+    state.phase,
+    days,
+    live,
+    offset,
+    next,
+    previous,
+    readOnly,
+    canControl,
+    hasHistory,
+    controls,
+    ask,
+    show,
+  ]);
+}
+
+function hasOthersSteps(open: OpenMeeting, { me }: Services): boolean {
+  return readTimerHistory(open).some((entry) => !isOwnEntry(entry, me));
 }
 
 /** For the palette only: the clock has buttons for these. */
 export function useClockCommands(): readonly ViewCommand[] {
-  const { state, live, readOnly, controls } = useRun();
+  const { state, live, canControl, controls } = useRun();
   const hasLength = live !== null && itemEstimate(live.item) !== null;
   return useMemo(() => {
-    if (readOnly || state.phase === 'ended') return [];
+    if (!canControl || state.phase === 'ended') return [];
     const command = (name: 'next' | 'pause' | 'addFive', run: () => void): ViewCommand => ({
       id: `run-${name}`,
       label: t(`app.keys.${name}`),
@@ -67,5 +96,5 @@ export function useClockCommands(): readonly ViewCommand[] {
       command('pause', controls.pauseOrResume),
       ...(hasLength ? [command('addFive', () => controls.extend(5))] : []),
     ];
-  }, [state.phase, hasLength, readOnly, controls]);
+  }, [state.phase, hasLength, canControl, controls]);
 }

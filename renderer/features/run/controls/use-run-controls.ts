@@ -1,5 +1,6 @@
-// The chair's controls. Each appends one event to the run log, and those that move the meeting on offer Undo in a toast.
-// Only two ask first, because a slip would spoil the record: starting on another date, and moving on after a long gap.
+// The timer's controls. Each appends one event to the run log, and those that move the meeting on offer Undo in a toast.
+// Some ask first, because a slip would spoil the record: an attendee's start, reopening, starting on another date, and moving
+// on after a long gap.
 
 import { useMemo } from 'react';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
@@ -12,6 +13,7 @@ import {
   type Gap,
   gapBefore,
   isOtherDate,
+  isReopening,
   type Move,
   rehearsedDay,
 } from '../../../../shared/domain/run/off-plan.ts';
@@ -19,6 +21,7 @@ import type { LengthChange, RunRole } from '../../../../shared/domain/run/run-ev
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import type { Runners } from '../../../../shared/domain/run/runners.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isLocked } from '../../../session/library/lock.ts';
@@ -38,7 +41,7 @@ import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import type { FocusMinutes } from './use-typing-focus.ts';
 
 export interface RunControls {
-  /** Starts `item`, or asks first where its day is another; with something live, moves on to it. */
+  /** Starts `item`, or asks first where that may be a slip; with something live, moves on to it. */
   readonly start: (item: ItemId, isAsked?: boolean) => void;
   readonly next: () => void;
   /** Makes a move whose gap was asked about: the live item ended at `endedAt`, or without it just now. */
@@ -60,15 +63,18 @@ export interface RunControls {
   readonly reset: (item?: ItemId) => void;
 }
 
-/** `start`: whether an item is meant that is of another date, or of a day that was rehearsed. `move`: when the live item ended. */
+/** `start`: whether starting this item is meant. `move`: when the live item ended. */
 export type RunQuestion =
   | 'length'
   | 'replan'
+  | 'take-over'
+  | 'history'
   | { readonly start: ItemId; readonly rehearsed: Day | null }
   | { readonly move: Move; readonly gap: Gap; readonly turn: EventId | null };
 
 export function useRunControls(deps: {
   readonly facts: RunFacts;
+  readonly runners: Runners;
   readonly previous: RunItem | null;
   readonly show: (item: ItemId) => void;
   readonly ask: (question: RunQuestion) => void;
@@ -77,7 +83,7 @@ export function useRunControls(deps: {
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useUndoToast(open.undo);
-  const { facts, previous, show, ask, focusMinutes } = deps;
+  const { facts, runners, previous, show, ask, focusMinutes } = deps;
 
   return useMemo(() => {
     const { state, live, next, days, zone } = facts;
@@ -86,7 +92,13 @@ export function useRunControls(deps: {
       focusMinutes(press.type === 'start');
       return appendPress(open, services, press);
     };
-    const blocked = () => access.getState().kind !== 'edit' || isLocked(doc);
+    const isReadOnly = () => access.getState().kind !== 'edit' || isLocked(doc);
+    /** An attendee has no buttons, but may press a key, and is told why it does nothing. */
+    const blocked = (): boolean => {
+      if (isReadOnly()) return true;
+      if (!runners.includesMe) tell(t('run.runners.keyHint'), { step: null, subject: 'take-over' });
+      return !runners.includesMe;
+    };
     const justMoved = () => hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
 
@@ -119,12 +131,13 @@ export function useRunControls(deps: {
       else make(wanted);
     };
     const start = (item: ItemId, isAsked = false) => {
-      if (blocked() || item === state.item) return;
+      // Anybody can start a meeting whose host is away.
+      if ((state.phase === 'before' ? isReadOnly() : blocked()) || item === state.item) return;
       if (state.item !== null) return move({ type: 'next', to: item });
       const [day, now] = [findItem(days, item)?.day, sync.clock.now()];
       const rehearsed = rehearsedDay(days, state, zone, now);
-      if (!isAsked && (rehearsed || (day && isOtherDate(day, state, zone, now))))
-        return ask({ start: item, rehearsed });
+      const isOffPlan = day && (isOtherDate(day, state, zone, now) || isReopening(days, day, state));
+      if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
       append({ type: 'start', item });
       tell(t('run.toast.started', { title: titleOf(item) }));
       show(item);
@@ -200,7 +213,7 @@ export function useRunControls(deps: {
         tell(handOverWords(role, name), { subject: role });
       },
     };
-  }, [open, services, tell, facts, previous, show, ask, focusMinutes]);
+  }, [open, services, tell, facts, runners, previous, show, ask, focusMinutes]);
 }
 
 export function handOverWords(role: RunRole, name: string): string {

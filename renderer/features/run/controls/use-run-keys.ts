@@ -35,7 +35,7 @@ export function useRunKeys(columns: Columns): void {
     };
     const pause = () => {
       controls.pauseOrResume();
-      if (!live) return;
+      if (!live || !run.canControl) return;
       const { item } = live;
       const clock = clockAt(
         deriveRun(meeting.getState().run),

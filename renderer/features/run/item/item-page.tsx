@@ -146,9 +146,9 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
 /** Out of turn: for an item that is neither live nor what the large press would make live. */
 function StartThis({ found }: { readonly found: FoundItem }) {
   const { item, day } = found;
-  const { state, next, readOnly, controls } = useRun();
+  const { state, next, canControl, controls } = useRun();
   const canRun = runOrder([day]).some((each) => each.item.id === item.id);
-  if (readOnly || !canRun || item.id === state.item || item.id === next?.item.id) return null;
+  if (!canControl || !canRun || item.id === state.item || item.id === next?.item.id) return null;
   const again = state.done.has(item.id);
   return (
     <li>

@@ -12,9 +12,15 @@ import styles from '../run-view.module.css';
 export function NoAgenda(): ReactNode {
   const { doc, sync } = useOpenMeeting();
   const { newId, me } = useServices();
-  const { zone, readOnly, focusMinutes } = useRun();
+  const { zone, readOnly, canControl, ask, focusMinutes } = useRun();
   const start = (): void => {
-    startWithoutAgenda(doc, newId, { title: t('run.firstItem'), at: sync.clock.now(), by: me.name, zone });
+    startWithoutAgenda(doc, newId, {
+      title: t('run.firstItem'),
+      at: sync.clock.now(),
+      by: me.name,
+      user: me.user,
+      zone,
+    });
     focusMinutes(true);
   };
   return (
@@ -24,10 +30,12 @@ export function NoAgenda(): ReactNode {
         title={t('run.noAgenda')}
         text={readOnly ? undefined : t('run.noAgendaHint')}
         action={
-          !readOnly && (
+          canControl ? (
             <Button variant="primary" icon={<Play />} onPress={start}>
               {t('run.startMeeting')}
             </Button>
+          ) : (
+            !readOnly && <Button onPress={() => ask('take-over')}>{t('run.takeOver.open')}</Button>
           )
         }
       />

@@ -13,7 +13,7 @@ import { useAgendaEdits } from './use-agenda-edits.ts';
 
 export function RailMenu({ item, title }: { readonly item: ItemId; readonly title: string }) {
   const run = useRun();
-  const { state, readOnly, controls } = run;
+  const { state, readOnly, canControl, controls } = run;
   const { canMove, move } = useAgendaEdits();
   const commands = useItemCommands(item);
   if (readOnly) return null;
@@ -33,8 +33,8 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
       size="sm"
       className={styles.menu}
       items={() => [
-        ...(canSkip(run, item) ? [skip] : []),
-        ...(canStart(run, item) ? [start] : []),
+        ...(canControl && canSkip(run, item) ? [skip] : []),
+        ...(canControl && canStart(run, item) ? [start] : []),
         ...(['up', 'down'] as const).map((step) => ({
           id: step,
           label: t(step === 'up' ? 'common.moveUp' : 'common.moveDown'),

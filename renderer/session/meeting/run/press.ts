@@ -1,14 +1,19 @@
 import type * as Y from 'yjs';
+import { bringBackItem, moveItem, restoreItem } from '../../../../shared/doc/commands/items.ts';
 import { appendRunEvent, appendRunEvents } from '../../../../shared/doc/commands/run.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRun } from '../../../../shared/doc/read-run.ts';
 import { runOf } from '../../../../shared/doc/schema.ts';
 import type { EventId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { Move } from '../../../../shared/domain/run/off-plan.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { pressTime } from '../../../../shared/domain/run/run-log.ts';
 import type { RunState } from '../../../../shared/domain/run/run-state.ts';
+import type { RunStep } from '../../../../shared/domain/run/run-steps.ts';
+import { reversalOf, standingIds } from '../../../../shared/domain/run/run-steps.ts';
 import { isGoneOnFrom } from '../../../../shared/domain/run/went-on.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { Services } from '../../services.tsx';
@@ -43,7 +48,7 @@ export function hasJustMoved({ startedAt }: Pick<RunState, 'startedAt'>, now: In
 /** Puts a press of this person into the log, in the room's time and after every press that is known here. */
 export function appendPress(open: Pressed, services: Presser, press: Press): EventId {
   const event = stamp(open, services, press);
-  appendRunEvent(open.doc, event);
+  appendRunEvent(open.doc, event, services.me.user);
   return event.id;
 }
 
@@ -71,15 +76,45 @@ export function makeMove(
 
 /** Clears these presses, as one step to undo. */
 export function resetPresses(open: Pressed, services: Presser, presses: readonly EventId[]): void {
-  appendRunEvents(open.doc, undosOf(open, services, presses, { reset: true }));
+  appendRunEvents(open.doc, undosOf(open, services, presses, { reset: true }), services.me.user);
 }
 
 /** Takes back what was pressed at once; false where others went on from it, and all of it has to stay. */
 export function takeBackPresses(open: Pressed, services: Presser, presses: readonly EventId[]): boolean {
-  const undos = undosOf(open, services, presses);
-  if (isGoneOnFrom(open.meeting.getState().run, undos)) return false;
-  appendRunEvents(open.doc, undos);
+  // Undoing what somebody else took back already would take along the press that was made in its place (R6).
+  const standing = standingIds(readRun(runOf(open.doc)));
+  const undos = undosOf(
+    open,
+    services,
+    presses.filter((id) => standing.has(id)),
+  );
+  if (undos.length === 0 || isGoneOnFrom(open.meeting.getState().run, undos)) return false;
+  appendRunEvents(open.doc, undos, services.me.user);
   return true;
+}
+
+/** Takes back anybody's step, as one step to undo. False if it is taken back already, or later steps depend on it. */
+export function takeBackStep({ doc, sync }: Pressed, { newId, me }: Presser, step: RunStep): boolean {
+  const presses = reversalOf(readRun(runOf(doc)), step, { now: sync.clock.now(), by: me.name, newId });
+  if (!presses) return false;
+  doc.transact(() => {
+    appendRunEvents(doc, presses, me.user);
+    for (const { item, after } of step.presses.flatMap((press) =>
+      press.type === 'replan' ? press.changes : [],
+    ))
+      if (after) putBack(doc, item, after);
+  }, LOCAL);
+  return true;
+}
+
+/** Returns an item that was dropped or postponed to its day. */
+function putBack(doc: Y.Doc, item: ItemId, after: ItemId): void {
+  bringBackItem(doc, item);
+  restoreItem(doc, item);
+  const { days } = readMeeting(doc);
+  const before = findItem(days, after);
+  if (before && before.day !== findItem(days, item)?.day)
+    moveItem(doc, item, { block: before.block.id, index: before.block.items.indexOf(before.item) + 1 });
 }
 
 function undosOf(

@@ -13,14 +13,21 @@ const ASK_EVERY = 2_000;
 /** Without an answer for so long there is no such window. */
 const SILENT_AFTER = 5_000;
 
-/** To the window with the meeting; its answer to `time` is a number of milliseconds. */
+/** To the window with the meeting. */
 type Wish = { readonly wish: 'time' } | { readonly wish: 'next'; readonly from: ItemId | null };
+
+interface Answer {
+  readonly offsetMs: number;
+  readonly canControl: boolean;
+}
 
 const lineOf = (id: MeetingId) => new BroadcastChannel(`quorum:timer:${id}`);
 
 export interface TimerAnswers {
   /** Milliseconds by which the room's time is ahead of this computer's clock. */
   readonly offsetMs: () => number;
+  /** Whether this person runs the meeting. */
+  readonly canControl: () => boolean;
   /** *Next* was pressed while `from` was live. */
   readonly onNext: (from: ItemId | null) => void;
 }
@@ -28,13 +35,15 @@ export interface TimerAnswers {
 /** Answers the timers of this computer until it is disposed. */
 export function answerTimers(id: MeetingId, answers: TimerAnswers): Dispose {
   const line = lineOf(id);
-  line.onmessage = ({ data }: MessageEvent<Wish | number>) => {
-    if (typeof data === 'number') return;
-    if (data.wish === 'time') line.postMessage(answers.offsetMs());
+  const answer = (): void =>
+    line.postMessage({ offsetMs: answers.offsetMs(), canControl: answers.canControl() } satisfies Answer);
+  line.onmessage = ({ data }: MessageEvent<Wish | Answer>) => {
+    if (!('wish' in data)) return;
+    if (data.wish === 'time') answer();
     else answers.onNext(data.from);
   };
   // To timers that were here before.
-  line.postMessage(answers.offsetMs());
+  answer();
   return () => line.close();
 }
 
@@ -42,21 +51,24 @@ export interface TimerLine {
   /** The room's time; this computer's while nothing was heard. */
   now(): Instant;
   /** Whether the meeting is open in another window; `null` until that is known. */
-  readonly heard: StoreApi<{ readonly heard: boolean | null }>;
+  readonly heard: StoreApi<{ readonly heard: boolean | null; readonly canControl: boolean }>;
   next(from: ItemId | null): void;
   dispose: Dispose;
 }
 
 export function openTimerLine(id: MeetingId, wall: () => Instant): TimerLine {
   const line = lineOf(id);
-  const heard = createStore<{ readonly heard: boolean | null }>(() => ({ heard: null }));
+  const heard = createStore<{ readonly heard: boolean | null; readonly canControl: boolean }>(() => ({
+    heard: null,
+    canControl: true,
+  }));
   const wish = (what: Wish) => line.postMessage(what);
   let offset = clockMemory(id).read()?.offset ?? 0;
   const listen = debounce(() => heard.setState({ heard: false }), SILENT_AFTER);
-  line.onmessage = ({ data }: MessageEvent<Wish | number>) => {
-    if (typeof data !== 'number') return;
-    offset = data;
-    heard.setState({ heard: true });
+  line.onmessage = ({ data }: MessageEvent<Wish | Answer>) => {
+    if ('wish' in data) return;
+    offset = data.offsetMs;
+    heard.setState({ heard: true, canControl: data.canControl });
     listen();
   };
   const timer = setInterval(() => wish({ wish: 'time' }), ASK_EVERY);

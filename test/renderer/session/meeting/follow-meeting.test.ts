@@ -43,9 +43,12 @@ describe('a window that only shows a meeting', () => {
     const session = await startTestSession();
     const { line } = await follow(session);
     expect(line.now()).toBe(NOON);
-    onTestFinished(answerTimers(session.id, { offsetMs: () => -90_000, onNext: () => {} }));
+    onTestFinished(
+      answerTimers(session.id, { offsetMs: () => -90_000, canControl: () => false, onNext: () => {} }),
+    );
     await vi.waitUntil(() => line.heard.getState().heard === true);
     expect(line.now()).toBe(NOON - 90_000);
+    expect(line.heard.getState().canControl).toBe(false);
   });
 
   test('notices that the meeting was shared since', async () => {
@@ -60,7 +63,13 @@ describe('a window that only shows a meeting', () => {
   test('asks the other window to move on, from the item that it shows', async () => {
     const session = await startTestSession();
     const asked: unknown[] = [];
-    onTestFinished(answerTimers(session.id, { offsetMs: () => 0, onNext: (from) => asked.push(from) }));
+    onTestFinished(
+      answerTimers(session.id, {
+        offsetMs: () => 0,
+        canControl: () => true,
+        onNext: (from) => asked.push(from),
+      }),
+    );
     const { line } = await follow(session);
     line.next('a' as ItemId);
     await vi.waitUntil(() => asked.length > 0);

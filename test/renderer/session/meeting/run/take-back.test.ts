@@ -5,14 +5,22 @@ import {
   appendPress,
   type Press,
   takeBackPresses,
+  takeBackStep,
 } from '../../../../../renderer/session/meeting/run/press.ts';
 import { openUndo } from '../../../../../renderer/session/meeting/undo.ts';
-import { editItem, removeItem } from '../../../../../shared/doc/commands/items.ts';
+import { addDay } from '../../../../../shared/doc/commands/days.ts';
+import { cancelItem, editItem, removeItem } from '../../../../../shared/doc/commands/items.ts';
+import { postponeItem } from '../../../../../shared/doc/commands/postpone.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
+import { readRecord } from '../../../../../shared/doc/record.ts';
+import { readRunSteps, takeOver } from '../../../../../shared/doc/runners.ts';
+import { runOf } from '../../../../../shared/doc/schema.ts';
+import type { EventId } from '../../../../../shared/domain/ids.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
-import type { Instant } from '../../../../../shared/domain/time.ts';
-import { createScene, fork, meet, newId, outline } from '../../../../shared/doc/peers.ts';
+import type { CalendarDate, Instant } from '../../../../../shared/domain/time.ts';
+import { whatIsSaid } from '../../../../../shared/domain/versions/said.ts';
+import { createScene, fork, meet, newId, outline, present } from '../../../../shared/doc/peers.ts';
 
 /** Two people run one meeting; a minute passes before each press, or not. */
 function scene() {
@@ -30,6 +38,10 @@ function scene() {
     onTestFinished(undo.dispose);
     return {
       ...{ doc, undo },
+      takeBack: (press: EventId) => {
+        now += 1_000;
+        return takeBackStep(open, services, present(readRunSteps(doc).find(({ id }) => id === press)));
+      },
       run: () => deriveRun(readMeeting(doc).run),
       press: (press: Press, minutes = 1) => {
         now += minutes * 60_000;
@@ -125,5 +137,102 @@ describe('a press that others went on from', () => {
     expect(ben.undo.undo()).toBe(true);
     meet(mara.doc, ben.doc);
     expect(mara.run().item).toBe(A);
+  });
+});
+
+describe('taking back somebody else’s step', () => {
+  /** Mara started A, and Ben moved on to C by mistake. */
+  function afterAccident() {
+    const all = scene();
+    const { A, C, mara, ben } = all;
+    const start = mara.press({ type: 'start', item: A });
+    meet(mara.doc, ben.doc);
+    const accident = ben.press({ type: 'next', from: A, to: C });
+    meet(mara.doc, ben.doc);
+    const stays = () =>
+      mara.run().stays.map((stay) => [stay.item, stay.start / 60_000, stay.end && stay.end / 60_000]);
+    return { ...all, start, accident, stays };
+  }
+
+  test.each(['next', 'end'] as const)(
+    'the wrong item’s time goes to the one before it, also after %s',
+    (type) => {
+      const { A, B, C, mara, accident, stays } = afterAccident();
+      mara.press(type === 'next' ? { type, from: C, to: B } : { type, from: C });
+      if (type === 'next') mara.press({ type: 'end', from: B });
+      const before = stays();
+      expect(mara.takeBack(accident)).toBe(true);
+      expect(stays()).toEqual([[A, 1, 3], ...(type === 'next' ? [[B, 3, 4]] : [])]);
+      expect(mara.undo.undo()).toBe(true);
+      expect(stays()).toEqual(before);
+    },
+  );
+
+  test('its author’s later undo leaves the step alone that was taken in its place', () => {
+    const { A, B, mara, ben, accident } = afterAccident();
+    mara.takeBack(accident);
+    mara.press({ type: 'next', from: A, to: B });
+    meet(mara.doc, ben.doc);
+    expect(ben.undo.undo()).toBe(false);
+    expect(ben.takeBack(accident)).toBe(false);
+    expect(ben.run().item).toBe(B);
+  });
+
+  test('a repaired Next is taken back without the pauses before it', () => {
+    const { B, C, mara } = afterAccident();
+    mara.press({ type: 'pause', from: C }, 5);
+    mara.press({ type: 'resume', from: C });
+    const before = mara.run();
+    const split = mara.press({ type: 'split', from: C, to: B, since: 240_000 as Instant });
+    expect(mara.takeBack(split)).toBe(true);
+    expect(mara.run()).toEqual(before);
+  });
+
+  test('a start that the meeting went on from stays', () => {
+    const { C, mara, start } = afterAccident();
+    expect(mara.takeBack(start)).toBe(false);
+    expect(mara.run().item).toBe(C);
+  });
+
+  test.each(['dropped', 'postponed'])(
+    'an item that was %s with a new schedule returns to its place',
+    (how) => {
+      const { A, B, mara, ben } = scene();
+      const day = addDay(ben.doc, newId, { date: '2030-01-01' as CalendarDate });
+      const before = readMeeting(ben.doc).days[0];
+      if (how === 'dropped') cancelItem(ben.doc, B, '');
+      else postponeItem(ben.doc, newId, B, day);
+      const step = ben.press({ type: 'replan', after: null, changes: [{ item: B, minutes: -10, after: A }] });
+      meet(mara.doc, ben.doc);
+      expect(readMeeting(mara.doc).days[0]).not.toEqual(before);
+      mara.takeBack(step);
+      expect(readMeeting(mara.doc).days[0]).toEqual(before);
+    },
+  );
+
+  test('minutes do not count as changed after a reopening that was taken back', () => {
+    const { A, C, mara, ben } = afterAccident();
+    const said = () => whatIsSaid(readRecord(mara.doc), 'published');
+    mara.press({ type: 'end', from: C });
+    const published = said();
+    meet(mara.doc, ben.doc);
+    takeOver(ben.doc, { user: 'Ben', name: 'Ben' }, 0 as Instant);
+    const reopening = ben.press({ type: 'start', item: A }, 120);
+    ben.press({ type: 'pause', from: A });
+    ben.press({ type: 'end', from: A });
+    meet(mara.doc, ben.doc);
+    expect(said()).not.toBe(published);
+    mara.takeBack(reopening);
+    expect(said()).toBe(published);
+  });
+
+  test('a reset by release 0.5.0, which names no step, is taken back whole', () => {
+    const { mara, start, accident, stays } = afterAccident();
+    const before = stays();
+    const undo = { type: 'undo', reset: true, at: 120_500, by: 'Ben' };
+    runOf(mara.doc).push([start, accident].map((event, index) => ({ ...undo, id: `reset${index}`, event })));
+    expect(stays()).toEqual([]);
+    mara.takeBack('reset0' as EventId);
+    expect(stays()).toEqual(before);
   });
 });

@@ -1,0 +1,62 @@
+// Tells everybody of a take-over, and tells whoever runs the meeting what others do to the timer, with a way to undo it.
+
+import { useEffect } from 'react';
+import { readRunSteps, readTakeOvers } from '../../../shared/doc/runners.ts';
+import { isReset } from '../../../shared/domain/run/run-steps.ts';
+import { MINUTE } from '../../../shared/domain/time.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import {
+  entryKey,
+  entryWords,
+  isOwnEntry,
+  readTimerHistory,
+  useTakeBack,
+} from '../../session/meeting/run/timer-history.ts';
+import { readRunners, watchRunners } from '../../session/meeting/run/use-runners.ts';
+import { useServices } from '../../session/services.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
+
+/** What is older arrives with a first copy or after a time offline, and is no news. */
+const RECENT = 2 * MINUTE;
+
+export function useStepNotices(): void {
+  const open = useOpenMeeting();
+  const services = useServices();
+  const { show, drop } = useToasts();
+  const takeBack = useTakeBack(useUndoToast(open.undo));
+  useEffect(() => {
+    const read = () => ({
+      entries: [...readRunSteps(open.doc), ...readTakeOvers(open.doc)],
+      runs: readRunners(open, services).includesMe && open.access.getState().kind === 'edit',
+    });
+    let last = read();
+    const stop = watchRunners(open, () => {
+      const before = last;
+      last = read();
+      const known = new Set(before.entries.map(entryKey));
+      if (last.entries.every((entry) => known.has(entryKey(entry)))) return;
+      // The step itself may have taken the controls away, as an attendee's start does from the host.
+      const runs = before.runs || last.runs;
+      for (const entry of readTimerHistory(open)) {
+        if (known.has(entryKey(entry))) continue;
+        const isStep = 'presses' in entry;
+        // An earlier step's Undo must not be mistaken for that of this one.
+        if (isStep) drop('timer-step');
+        const isNews =
+          open.sync.clock.now() - entry.at < RECENT || (known.size > 0 && (!isStep || isReset(entry)));
+        if (!isNews || isOwnEntry(entry, services.me) || (isStep && !runs)) continue;
+        show({
+          text: entryWords(open, entry),
+          subject: isStep ? 'timer-step' : 'take-over',
+          undo: runs ? () => takeBack(entry) : undefined,
+        });
+      }
+    });
+    return () => {
+      stop();
+      drop('timer-step');
+      drop('take-over');
+    };
+  }, [open, services, show, drop, takeBack]);
+}
