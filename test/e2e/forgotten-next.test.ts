@@ -61,4 +61,8 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   await shows(/News from the branches/);
   await minutesOf(page).getByText('Keep the van').waitFor();
   expect(await minutesOf(page).textContent()).not.toContain('North has');
+
+  // The palette still finds the ordinary Next first.
+  await runCommand(page, 'Next item');
+  await shows(/late fees/);
 });

@@ -23,6 +23,6 @@ export function useNextItemCommands(editor: Editor): readonly ViewCommand[] {
       const stored = layout.lines.slice(0, line + 1).findLast(({ segments }) => segments.length > 0);
       ask({ item: place.item, segment: stored?.segments[0]?.id ?? '' });
     };
-    return [{ id: 'next-item-here', label: t('editor.split.title'), run }];
+    return [{ id: 'next-item-here', label: t('editor.split.title'), isRare: true, run }];
   }, [ask, editor]);
 }

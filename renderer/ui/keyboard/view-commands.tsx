@@ -8,6 +8,8 @@ export interface ViewCommand {
   readonly label: string;
   /** As written in menus: "Ctrl Shift L". The view binds them itself. */
   readonly keys?: string | undefined;
+  /** Listed last, so that an everyday command with a similar name is found first. */
+  readonly isRare?: boolean;
   readonly run: () => void;
 }
 
@@ -24,5 +26,5 @@ export function useOffered(commands: readonly ViewCommand[]): void {
 }
 
 export function offeredCommands(): readonly ViewCommand[] {
-  return [...offered].flat();
+  return [...offered].flat().sort((a, b) => Number(a.isRare ?? false) - Number(b.isRare ?? false));
 }
