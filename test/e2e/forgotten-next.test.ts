@@ -4,7 +4,8 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
-import { minutesOf, openView } from './support/meeting.ts';
+import { inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { button, join } from './support/team.ts';
 
 const TITLE = 'Next item starts here';
 
@@ -65,4 +66,29 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   // The palette still finds the ordinary Next first.
   await runCommand(page, 'Next item');
   await shows(/late fees/);
+});
+
+test('an attendee moves only the lines, and the host stays on the live item', async () => {
+  const app = await startApp();
+  onTestFinished(() => app.close());
+  const other = await startApp({ served: { url: app.url, close: async () => {} } });
+  onTestFinished(() => other.close());
+  for (const { context } of [app, other]) await context.clock.install({ time: '2026-03-10T16:00:00Z' });
+  const host = await app.open();
+  await button(host, /sample meeting/).click();
+  await openView(host, 'Run');
+  await button(host, /^Start: Welcome/).click();
+  await minutesOf(host).click();
+  await host.keyboard.type('Everybody was greeted\nNorth has a new roof');
+  const guest = await other.open(new URL(await inviteLink(host)).hash);
+  await join(guest, 'Zeno');
+  await openView(guest, 'Run');
+
+  await minutesOf(guest).getByText('North has a new roof').click();
+  await button(guest, 'Line options').click();
+  await guest.getByRole('menuitem', { name: TITLE }).click();
+  await guest.getByText(/^The times stay as they are/).waitFor();
+  await button(guest, 'Move lines').click();
+  await expect.poll(() => minutesOf(host).textContent()).toBe('Everybody was greeted');
+  await button(host, /^Next: News from the branches/).waitFor();
 });

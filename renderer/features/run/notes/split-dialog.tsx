@@ -37,7 +37,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   const { doc, undo, sync } = open;
   const services = useServices();
   const tell = useUndoToast(undo);
-  const { days, state, times, show, focusMinutes } = useRun();
+  const { days, state, times, canControl, show, focusMinutes } = useRun();
   const from = line.item;
   const [lines] = useState(() => linesFrom(doc, line));
   const [written] = useState(() =>
@@ -55,7 +55,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
 
   const target = splitTargets(days, from).find(({ id }) => id === chosen);
   const stays = staysOf(state, from);
-  const asksTime = stays.length > 0;
+  const asksTime = canControl && stays.length > 0;
   const discloses = target !== undefined && isDisclosure(doc, from, target.id);
   const opening = lines.map(({ spans }) => textOf(spans).trim()).find(Boolean);
   const spans = stays.map(
@@ -124,6 +124,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
           error={problem === 'time' ? t('editor.split.timeWrong', { spans: spans.join(', ') }) : ''}
         />
       )}
+      {stays.length > 0 && !canControl && <p>{t('editor.split.linesOnly')}</p>}
       {discloses && (
         <p role="alert" className={styles.warning}>
           {t('editor.split.confidential')}
