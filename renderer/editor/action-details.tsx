@@ -2,9 +2,10 @@
 
 import type { Editor } from '@tiptap/core';
 import { X } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { use, useRef, useState } from 'react';
 import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
+import { useStore } from 'zustand';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { canonicalIds } from '../../shared/domain/people/aliases.ts';
@@ -18,6 +19,7 @@ import { DateField } from '../ui/controls/date-field.tsx';
 import { Select } from '../ui/controls/select.tsx';
 import { TextField } from '../ui/controls/text-field.tsx';
 import { announce } from '../ui/overlays/live-region.tsx';
+import { FollowUpContext } from '../ui/text/follow-up.ts';
 import styles from './editor.module.css';
 import type { ActionAttrs } from './nodes/action-words.ts';
 import { useEditorState } from './use-editor-state.ts';
@@ -39,6 +41,7 @@ export function ActionDetails(props: {
   const find = () => placeOf(editor, props.open);
   const shown = useEditorState(editor, () => JSON.stringify(find()?.attrs ?? null), 'null');
   const action: ActionAttrs | null = JSON.parse(shown);
+  const followed = useStore(use(FollowUpContext), ({ lines }) => lines?.get(action?.id ?? ''));
 
   const set = (patch: Partial<ActionAttrs>) => {
     const place = find();
@@ -52,6 +55,10 @@ export function ActionDetails(props: {
     editor.commands.focus();
   };
   const noteProgress = () => {
+    if (followed) {
+      onClose();
+      return followed.openHistory();
+    }
     const place = find();
     const note = editor.schema.nodes.progressNote?.create();
     if (!place || !note) return;
@@ -75,6 +82,7 @@ export function ActionDetails(props: {
       className={styles.popover ?? ''}
     >
       <Dialog aria-label={t('editor.action.details')} className={styles.detailsForm ?? ''}>
+        {followed && <p className={styles.reason}>{t('editor.action.corrects')}</p>}
         <PeopleField
           label={t('editor.action.assignees')}
           people={people}
@@ -108,7 +116,7 @@ export function ActionDetails(props: {
           />
         )}
         <Button variant="quiet" size="sm" onPress={noteProgress}>
-          {t('editor.action.addNote')}
+          {t(followed ? 'editor.action.followUp' : 'editor.action.addNote')}
         </Button>
       </Dialog>
     </Popover>

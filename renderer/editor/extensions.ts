@@ -35,6 +35,7 @@ export interface EditorHost {
   readonly openLink: (url: string) => void;
   readonly openDetails: ActionHost['openDetails'];
   readonly findLater: ActionHost['findLater'];
+  readonly followUp?: ActionHost['followUp'];
   readonly people: PeopleSource;
   readonly placeholder: string;
   readonly now: TypedHost['now'];
@@ -52,7 +53,14 @@ export interface EditorHost {
 export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
   const { people, now, openDetails, findLater, newId, addPerson, floor = () => UNKNOWN_FLOOR } = host;
   const writing = () => writingIn(now, people.get());
-  const actions = { people: people.get, onPeople: people.watch, now, openDetails, findLater };
+  const actions = {
+    people: people.get,
+    onPeople: people.watch,
+    now,
+    openDetails,
+    findLater,
+    followUp: host.followUp,
+  };
   return [
     ...schemaExtensions({ actions, openLink: host.openLink, images: host.images }),
     Lines.configure({ newId }),

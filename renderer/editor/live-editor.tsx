@@ -12,6 +12,7 @@ import { useMayTakeFocus } from '../ui/late-focus.ts';
 import { LazyDialog } from '../ui/lazy-dialog.tsx';
 import { lazyCode } from '../ui/lazy-view.tsx';
 import { ToastContext } from '../ui/overlays/toast.tsx';
+import { FollowUpContext } from '../ui/text/follow-up.ts';
 import { useTextImages } from '../ui/text/text-images.tsx';
 import { VotingContext } from '../ui/text/voting.ts';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
@@ -25,8 +26,8 @@ import { useVoteNotice } from './motions/use-vote-notice.ts';
 import type { Obstacle } from './mount.ts';
 import { mountEditor } from './mount.ts';
 import { LineHandle } from './move/line-handle.tsx';
-import { type ReviewNoteEvent, reviewNotes } from './nodes/review-notes.ts';
-import { secretNotes } from './nodes/secret-notes.ts';
+import { oldNotes, type ReviewNoteEvent } from './nodes/old-notes.ts';
+import { noteExtensions } from './note-extensions.ts';
 import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
@@ -66,6 +67,9 @@ export function LiveEditor(props: TextEditorProps) {
   const tellOfNotes = useEffectEvent((event: ReviewNoteEvent) =>
     toasts?.show({ text: t(`editor.reviewNotes.${event}`), tone: 'warn', subject: 'meeting' }),
   );
+  const followUp = use(FollowUpContext);
+  const isNote = props.note !== undefined;
+  const leaveNote = useEffectEvent((step: 1 | -1) => props.note?.onLeave(step) ?? false);
   const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
@@ -75,24 +79,28 @@ export function LiveEditor(props: TextEditorProps) {
   useEffect(() => {
     if (obstacle !== null || !place.current) return;
     const openDetails = (pos: number, anchor: HTMLElement) => setDetails({ pos, anchor });
+    const host = {
+      newId,
+      openLink,
+      openDetails,
+      findLater,
+      people: source,
+      addPerson,
+      here,
+      now,
+      floor,
+      suggests,
+      placeholder,
+      carets,
+      images,
+      followUp,
+    };
     const mounted = mountEditor({
       text,
       element: place.current,
-      extensions: buildExtensions({
-        newId,
-        openLink,
-        openDetails,
-        findLater,
-        people: source,
-        addPerson,
-        here,
-        now,
-        floor,
-        suggests,
-        placeholder,
-        carets,
-        images,
-      }).concat(TypeAhead, secretNotes(text), reviewNotes(text, tellOfNotes)),
+      extensions: isNote
+        ? [...noteExtensions(host, leaveNote), TypeAhead]
+        : buildExtensions(host).concat(TypeAhead, oldNotes(text, tellOfNotes)),
       attributes: { 'aria-label': label, ...FIELD },
       onObstacle: (found) => {
         setEditor(null);
@@ -116,7 +124,7 @@ export function LiveEditor(props: TextEditorProps) {
       setDetails(null);
       mounted.dispose();
     };
-  }, [text, obstacle, source, label, placeholder, autoFocus, mayTakeFocus, carets, images]);
+  }, [text, obstacle, source, label, placeholder, autoFocus, mayTakeFocus, carets, images, followUp, isNote]);
 
   // A change may take the obstacle away; mounting asks again.
   useEffect(() => {

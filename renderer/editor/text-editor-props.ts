@@ -4,6 +4,7 @@ import type { NewId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import type { CaretSource } from './carets/caret-source.ts';
 import type { ActionHost } from './nodes/action-view.ts';
+import type { LeaveNote } from './note-extensions.ts';
 import type { TypedHost } from './typed/typed-choices.ts';
 
 export interface TextEditorProps {
@@ -32,6 +33,8 @@ export interface TextEditorProps {
   readonly heading?: ReactNode;
   /** Above the text, or in the page's `ToolbarSlot`. */
   readonly toolbar?: boolean | 'slot' | undefined;
+  /** The text is a note in a review. Up and Down call `onLeave` at its first and last line. */
+  readonly note?: { readonly onLeave: LeaveNote } | undefined;
   readonly readOnly?: boolean | undefined;
   readonly autoFocus?: boolean | undefined;
   /** Called once the text can be typed into. */

@@ -15,7 +15,7 @@ import {
   rootOf,
   runOf,
   SET_FIELDS,
-  TEXT_FIELDS,
+  textFieldsOf,
   VALUE_FIELDS,
   writersOf,
 } from './schema.ts';
@@ -98,7 +98,7 @@ function entityProblems(root: EntityRoot, entity: Entity): (readonly [DocProblem
     if (set !== undefined && !(set instanceof Y.Map)) problems.push(['field', field]);
     else if (set instanceof Y.Map && set.size > MAX_ENTRIES) problems.push(['too-many', field]);
   }
-  for (const field of TEXT_FIELDS[root]) {
+  for (const field of textFieldsOf(root, entity)) {
     const text = fragment(entity.get(field));
     if (!text) problems.push(['text', field]);
     else if (lettersOf(text) > MAX_TEXT) problems.push(['too-long', field]);

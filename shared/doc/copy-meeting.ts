@@ -1,14 +1,14 @@
 import * as Y from 'yjs';
 import { UNPLANNED_FIELDS } from '../domain/plan/unplanned.ts';
 import type { Instant } from '../domain/time.ts';
+import { isNoteMark } from './follow-up/old-notes.ts';
+import { reviewEntriesOf } from './follow-up/review.ts';
 import { IMPORTED } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
 import { takeOversOf } from './runners.ts';
-import { entityOf, erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
+import { entityOf, erasuresOf, metaOf, noteFieldsOf, rootOf, runOf, updatesOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
-import { isNoteMark } from './series/note-marks.ts';
-import { reviewEntriesOf } from './series/review-entries.ts';
 
 /**
  * Fills an empty document with the meeting of another, as a draft that has not run. A record would carry only what
@@ -25,6 +25,12 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     meta.set('createdAt', createdAt);
     detachFromSeries(to);
     for (const key of reviewEntriesOf(to).keys()) if (!isNoteMark(key)) reviewEntriesOf(to).delete(key);
+    // The copy reviews nothing, so nobody could read or delete these notes.
+    for (const id of rootOf(to, 'items').keys()) {
+      const item = entityOf(to, 'items', id);
+      for (const field of item ? noteFieldsOf(item) : []) item?.delete(field);
+    }
+    updatesOf(to).clear();
     sentNumbersOf(to).clear();
     takeOversOf(to).clear();
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.

@@ -2,6 +2,7 @@
 // are the same operations for everyone, and those that differ merge like concurrent edits.
 
 import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
 import { IMPORTED } from './origins.ts';
 
@@ -26,12 +27,29 @@ export function writeDerived(doc: Y.Doc, edit: (doc: Y.Doc) => unknown): void {
   Y.applyUpdate(doc, update, IMPORTED);
 }
 
+/** Adds an empty text to an entity. Two people who do so while apart get the same text, and not one each. */
+export function addDerivedText(doc: Y.Doc, entity: Y.Map<unknown>, field: string): void {
+  const parent = entity._item?.id;
+  // A field that was deleted leaves a tombstone, which the new text has to follow.
+  const left = entity._map.get(field) ?? null;
+  const client = clientFor(utf8ToBytes(JSON.stringify([parent, field, left?.lastId])));
+  doc.transact((transaction) => {
+    const id = Y.createID(client, Y.getState(doc.store, client));
+    const content = new Y.ContentType(new Y.XmlFragment());
+    new Y.Item(id, left, left?.lastId ?? null, null, null, entity, field, content).integrate(transaction, 0);
+  }, IMPORTED);
+}
+
 function hashed(writeAs: (client: number) => Uint8Array): Uint8Array {
+  return writeAs(clientFor(writeAs(0)));
+}
+
+function clientFor(content: Uint8Array): number {
   // 48 bits: a large meeting has a thousand of these ids, and two equal ones would drop an update.
-  const client = sha256(writeAs(0))
+  const client = sha256(content)
     .subarray(0, 6)
     .reduce((id, byte) => id * 256 + byte, 0);
-  return writeAs(isDerivedClient(client) ? client : client + SESSION_CLIENTS);
+  return isDerivedClient(client) ? client : client + SESSION_CLIENTS;
 }
 
 function written(

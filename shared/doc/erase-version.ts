@@ -8,7 +8,7 @@ import { isBareLength } from '../domain/versions/passages.ts';
 import { CONTEXT } from '../text/crdt/model.ts';
 import { findItem } from '../text/crdt/read/spans.ts';
 import { TYPED_FIELD } from '../text/crdt/withhold.ts';
-import { ENTITY_ROOTS, metaOf, rootOf } from './schema.ts';
+import { ENTITY_ROOTS, metaOf, rootOf, updatesOf } from './schema.ts';
 import { STRUCTURE } from './without-deleted.ts';
 
 const PICKED: readonly FieldType[] = ['choice', 'date', 'zone', 'id', 'item'];
@@ -28,7 +28,7 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
     else deleted.clients.delete(client);
   }
   const roots = new Set<unknown>(ENTITY_ROOTS.map((root) => rootOf(version, root)));
-  const meta = metaOf(version);
+  const [meta, updates] = [metaOf(version), updatesOf(version)];
   const isEntity = (type: Y.Item['parent']): boolean =>
     type === meta || (type instanceof Y.Map && roots.has(type._item?.parent));
   version.transact((transaction) =>
@@ -42,7 +42,8 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
       if (key === null || content instanceof Y.ContentType || !holdsText(value) || isBareLength(key, value))
         return;
       const isTicket = item.parent instanceof Y.Map && item.parent._item?.parentSub === 'tickets';
-      const isTyped = isTicket || key[0] === CONTEXT || TYPED_FIELD.test(key);
+      const isUpdate = item.parent === updates && ['note', 'deferredTo'].includes(Object(value).field);
+      const isTyped = isTicket || isUpdate || key[0] === CONTEXT || TYPED_FIELD.test(key);
       if (isEntity(item.parent) ? CHOSEN.includes(key) : !isTyped) return;
       const current = successorOf(item, key, meeting);
       if (current) item.content = current;

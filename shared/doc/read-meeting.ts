@@ -9,7 +9,7 @@ import { readRun } from './read-run.ts';
 import { type RowChange, rearrange } from './rearrange.ts';
 import { isMarked } from './removal.ts';
 import { type RowOf, type Rows, readMeta, readRow, readRows } from './rows.ts';
-import { ENTITY_ROOTS, type EntityRoot, entityOf, metaOf, rootOf, runOf, TEXT_FIELDS } from './schema.ts';
+import { ENTITY_ROOTS, type EntityRoot, entityOf, isTextField, metaOf, rootOf, runOf } from './schema.ts';
 import { share } from './share.ts';
 
 type SharedType = Y.Transaction['changed'] extends Map<infer T, unknown> ? T : never;
@@ -99,7 +99,7 @@ function refreshRow<R extends EntityRoot>(
 ): RowChange<R> | null {
   const known = rows[root] as Map<string, RowOf[R]>;
   // A word written into a removed entity brings it back, and away again with the word; in any other it changes nothing here.
-  const isText = field !== null && TEXT_FIELDS[root].includes(field);
+  const isText = field !== null && isTextField(root, field);
   const entity = isText ? entityOf(doc, root, id) : null;
   if (entity && !isMarked(entity)) return null;
   const before = known.get(id);

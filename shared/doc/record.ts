@@ -11,13 +11,13 @@ import { writeComment } from './comments/write-comment.ts';
 import { markLeftovers } from './confidential.ts';
 import { resolveAliases } from './duplicates/resolve-aliases.ts';
 import { addEntity, setMembers } from './entity.ts';
+import { copyNoteMarks, withLaterNotes } from './follow-up/old-notes.ts';
+import { readFollowUp, writeFollowUp } from './follow-up/review.ts';
 import { keysFor } from './order-key.ts';
 import { IMPORTED } from './origins.ts';
 import { readMeeting } from './read-meeting.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
-import { withLaterNotes, writeLaterNotes } from './series/later-notes.ts';
-import { REVIEW_WRITTEN, reviewEntriesOf } from './series/review-entries.ts';
 import { itemText, proposalNotes, writeRichText } from './texts.ts';
 import { withSettledVersions } from './versions/later-changes.ts';
 
@@ -40,9 +40,15 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(withTexts) })),
   }));
   const [proposals, comments] = [meeting.proposals.map(withNotes), recordComments(doc, meeting)];
-  const written = reviewEntriesOf(doc).has(REVIEW_WRITTEN) && { isReviewWritten: true as const };
   const record = resolveAliases(
-    withLaterNotes(doc, { ...meeting, days, proposals, comments, ...readNumbers(doc), ...written }),
+    withLaterNotes(doc, {
+      ...meeting,
+      days,
+      proposals,
+      comments,
+      ...readNumbers(doc),
+      ...readFollowUp(doc, meeting),
+    }),
   );
   return withSettledVersions(doc, markLeftovers(doc, record));
 }
@@ -70,13 +76,8 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
     addAll(doc, 'next', record.next);
     addAll(doc, 'publications', record.publications);
     writeNumbers(doc, record.numbers ?? []);
-    // By reference, as in any meeting: the tasks themselves stay where they were written.
-    for (const { id, meeting, status } of record.review?.tasks ?? [])
-      reviewEntriesOf(doc).set(id, { meeting, status });
-    for (const { key } of record.review?.tasks.flatMap(({ notes = [] }) => notes) ?? [])
-      reviewEntriesOf(doc).set(key, true);
-    if (record.isReviewWritten) reviewEntriesOf(doc).set(REVIEW_WRITTEN, true);
-    writeLaterNotes(doc, record);
+    writeFollowUp(doc, record);
+    copyNoteMarks(doc, record);
     runOf(doc).push(record.run.map((event) => ({ ...event })));
   }, IMPORTED);
 }

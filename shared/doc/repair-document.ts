@@ -20,11 +20,12 @@ import {
   type Entity,
   type EntityRoot,
   entityOf,
+  isTextField,
   metaOf,
   rootOf,
   runOf,
   SET_FIELDS,
-  TEXT_FIELDS,
+  textFieldsOf,
   writersOf,
 } from './schema.ts';
 import { fragment, writeRichText } from './texts.ts';
@@ -65,7 +66,7 @@ function mendField(
   const entity = entityOf(doc, root, id);
   const source = good && entityOf(good, root, id);
   if (!entity) return;
-  if (TEXT_FIELDS[root].includes(field)) restoreText(entity, source, field);
+  if (isTextField(root, field)) restoreText(entity, source, field);
   else if (SET_FIELDS[root].includes(field)) restoreSet(entity, source, field);
   else mendValue(entity, source, field);
 }
@@ -96,7 +97,7 @@ function restoreEntity(doc: Y.Doc, root: EntityRoot, id: string, source: Entity 
   );
   const entity = addEntity(doc, root, id, Object.fromEntries(values));
   for (const field of SET_FIELDS[root]) restoreSet(entity, source, field);
-  for (const field of TEXT_FIELDS[root]) restoreText(entity, source, field);
+  for (const field of textFieldsOf(root, source)) restoreText(entity, source, field);
 }
 
 function restoreSet(entity: Entity, source: Entity | null, field: string): void {

@@ -11,6 +11,7 @@ import { collectRegisters } from '../domain/registers/registers.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
 import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
+import { EMPTY_RICH_DOC } from '../text/rich-text.ts';
 import { restoreAnchors } from './comments/restore-anchors.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
@@ -24,10 +25,11 @@ import {
   type EntityRoot,
   entityOf,
   metaOf,
+  NOTE_FIELD,
   REMOVED,
   rootOf,
   SET_FIELDS,
-  TEXT_FIELDS,
+  textFieldsOf,
   VALUE_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
@@ -142,9 +144,10 @@ function restoreEntity(
     if (set instanceof Y.Map && then instanceof Y.Map)
       restoreValues(set, then, [...set.keys(), ...then.keys()]);
   }
-  const texts = TEXT_FIELDS[root].flatMap((field) => {
+  const texts = textFieldsOf(root, entity).flatMap((field) => {
     const [text, then] = [fragment(entity.get(field)), fragment(source.get(field))];
     if (text && then) writeRichText(text, readRichText(then).doc);
+    else if (text && field.startsWith(NOTE_FIELD)) writeRichText(text, EMPTY_RICH_DOC);
     return text ?? [];
   });
   if (wasRemoved && !isRemoved(source)) entity.set(REMOVED, false);

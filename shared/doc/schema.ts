@@ -6,7 +6,7 @@ import * as Y from 'yjs';
 import { type Field, isSet, namesWhere } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
 
-export const SCHEMA_VERSION = 4;
+export const SCHEMA_VERSION = 5;
 
 export const ENTITY_ROOTS = [
   'logistics',
@@ -40,6 +40,21 @@ function fieldNames(test: (field: Field) => boolean, extra: Partial<FieldNames>)
 export const SET_FIELDS = fieldNames(isSet, { publications: ['lines', 'hidden'] });
 export const TEXT_FIELDS = fieldNames(() => false, { items: ['prep', 'minutes'], proposals: ['notes'] });
 
+/** A review item also has a text for each action item with a note, under this prefix and that action item's id. */
+export const NOTE_FIELD = 'note:';
+
+export function isTextField(root: EntityRoot, field: string): boolean {
+  return TEXT_FIELDS[root].includes(field) || (root === 'items' && field.startsWith(NOTE_FIELD));
+}
+
+export function noteFieldsOf(item: Entity): readonly string[] {
+  return [...item.keys()].filter((field) => field.startsWith(NOTE_FIELD)).sort();
+}
+
+export function textFieldsOf(root: EntityRoot, entity: Entity): readonly string[] {
+  return root === 'items' ? [...TEXT_FIELDS.items, ...noteFieldsOf(entity)] : TEXT_FIELDS[root];
+}
+
 /** The fields that hold one value, including those that say where the entity stands. */
 export const VALUE_FIELDS = fieldNames((field) => !isSet(field), {
   ...{ logistics: ['order'], proposals: ['order'], attachments: ['order'], next: ['order'] },
@@ -70,6 +85,11 @@ export function writersOf(doc: Y.Doc): Y.Map<unknown> {
 /** The times at which somebody erased deleted text (erase.ts). */
 export function erasuresOf(doc: Y.Doc): Y.Array<unknown> {
   return doc.getArray('erasures');
+}
+
+/** The updates of action items by id (follow-up/updates.ts). */
+export function updatesOf(doc: Y.Doc): Y.Map<unknown> {
+  return doc.getMap('updates');
 }
 
 export function rootOf(doc: Y.Doc, root: EntityRoot): Y.Map<unknown> {

@@ -6,7 +6,15 @@ import type { SharedText } from '../text/crdt/model.ts';
 import { replaceText } from '../text/crdt/write/write-rich-text.ts';
 import type { RichDoc } from '../text/rich-text.ts';
 import { LOCAL } from './origins.ts';
-import { ENTITY_ROOTS, type Entity, type EntityRoot, entityOf, rootOf, TEXT_FIELDS } from './schema.ts';
+import {
+  ENTITY_ROOTS,
+  type Entity,
+  type EntityRoot,
+  entityOf,
+  rootOf,
+  TEXT_FIELDS,
+  textFieldsOf,
+} from './schema.ts';
 
 export function itemText(doc: Y.Doc, item: ItemId, which: 'prep' | 'minutes'): SharedText | null {
   return fragment(entityOf(doc, 'items', item)?.get(which));
@@ -36,13 +44,13 @@ export interface EntityText {
 
 /** Those of removed entities too. */
 export function allTexts(doc: Y.Doc): EntityText[] {
-  return ENTITY_ROOTS.flatMap((root) =>
-    TEXT_FIELDS[root].flatMap((field) =>
-      [...rootOf(doc, root).keys()].flatMap((id) => {
-        const entity = entityOf(doc, root, id);
+  return ENTITY_ROOTS.filter((root) => TEXT_FIELDS[root].length > 0).flatMap((root) =>
+    [...rootOf(doc, root).keys()].flatMap((id) => {
+      const entity = entityOf(doc, root, id);
+      return (entity ? textFieldsOf(root, entity) : []).flatMap((field) => {
         const text = fragment(entity?.get(field));
         return entity && text ? { root, id, entity, text } : [];
-      }),
-    ),
+      });
+    }),
   );
 }

@@ -26,6 +26,8 @@ export const UPGRADES: readonly Migration[] = [
   { to: 3 },
   // New words are no longer rivals. An old app would hide some of them, and delete them with its next edit.
   { to: 4 },
+  // A review stores its ticks and notes in its own meeting. An old app would show finished work as open.
+  { to: 5 },
 ];
 
 export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): VersionState {

@@ -20,7 +20,7 @@ import {
   entityOf,
   REMOVED,
   rootOf,
-  TEXT_FIELDS,
+  textFieldsOf,
   VALUE_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
@@ -60,7 +60,7 @@ export function withholdDeleted(copy: Y.Doc, doc: Y.Doc, { inShownTexts = true }
   const outcomes = copy.transact((transaction) =>
     entitiesOf(copy).flatMap(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
-      const texts = TEXT_FIELDS[root].flatMap((field) => fragment(entity.get(field)) ?? []);
+      const texts = textFieldsOf(root, entity).flatMap((field) => fragment(entity.get(field)) ?? []);
       const withheld = (isGone || inShownTexts ? texts : []).map((text) =>
         withholdText(transaction, text, isGone ? null : isShown),
       );
@@ -129,7 +129,7 @@ export function restoreWithheld(doc: Y.Doc, states: readonly [Uint8Array, Uint8A
       for (const field of VALUE_FIELDS[root])
         if (field !== 'quote' && !entity.has(field) && source.has(field))
           entity.set(field, source.get(field));
-      for (const field of TEXT_FIELDS[root]) {
+      for (const field of textFieldsOf(root, entity)) {
         whole ??= decode(Y.encodeStateAsUpdate(other), withDeletions(side, NO_DELETIONS));
         const [text, all] = [fragment(entity.get(field)), fragment(entityOf(whole, root, id)?.get(field))];
         if (text && all) writeRichText(text, readRichText(all).doc);

@@ -20,11 +20,16 @@ interface Node {
 }
 
 /** The titles of the items and proposals that have a dispute. */
-export function disputedTitles({ days, proposals }: MeetingRecord): string[] {
+export function disputedTitles({ days, proposals, reviewNotes = [] }: MeetingRecord): string[] {
   const within = (item: RecordItem): readonly RecordItem[] => [item, ...item.slots.flatMap(within)];
   const items = days.flatMap(({ blocks }) => blocks.flatMap((block) => block.items.flatMap(within)));
   return [
-    ...items.filter(({ prep, minutes }) => hasDispute(prep) || hasDispute(minutes)),
+    ...items.filter(
+      ({ id, prep, minutes }) =>
+        hasDispute(prep) ||
+        hasDispute(minutes) ||
+        reviewNotes.some(({ item, text }) => item === id && hasDispute(text)),
+    ),
     ...proposals.filter(({ notes }) => hasDispute(notes)),
   ].map(({ title }) => title);
 }
@@ -49,6 +54,9 @@ export function labelDisputes(
       blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(item) })),
     })),
     proposals: record.proposals.map((proposal) => ({ ...proposal, notes: text(proposal.notes) })),
+    ...(record.reviewNotes && {
+      reviewNotes: record.reviewNotes.map((note) => ({ ...note, text: text(note.text) })),
+    }),
   };
 }
 

@@ -4,6 +4,7 @@
 
 import type { RichDoc } from '../text/rich-text.ts';
 import type { Comment } from './comments/comment.ts';
+import type { StoredFollowUp } from './follow-up/updates.ts';
 import type {
   AttachmentId,
   AttendanceId,
@@ -17,7 +18,6 @@ import type {
   ProposalId,
 } from './ids.ts';
 import type { Language } from './language.ts';
-import type { LaterNote } from './registers/later-note.ts';
 import type { RunEvent } from './run/run-event.ts';
 import type { FromSeries } from './series/from-series.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
@@ -41,13 +41,9 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
 }
 
 /** A meeting with all its texts. */
-export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, FromSeries {
+export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, FromSeries, StoredFollowUp {
   /** Absent until a number has left the app. */
   readonly numbers?: readonly SentNumber[];
-  /** The progress notes that were added after the meeting, which its minutes leave out. */
-  readonly laterNotes?: readonly LaterNote[];
-  /** The minutes were imported: their text has the review of action items, and the series adds none to it. */
-  readonly isReviewWritten?: true;
   /** It is a published version as it was stored (publish/versions/open-version.ts). No document or file has this. */
   readonly asVersion?: AsVersion<MeetingRecord>;
 }

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../base/result.ts';
+import { withAgreedValues } from '../domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { meetingSchema } from './formats/quorum/meeting-schema.ts';
 import { withoutDangling } from './formats/quorum/without-dangling.ts';
@@ -29,7 +30,8 @@ export function readMeetingJson(text: string): Result<MeetingRecord, ImportProbl
     return refuse('newer-version', 'import.error.newerVersion', { version, supported: VERSION });
   const checked = v.safeParse(meetingSchema, file, { abortEarly: true });
   // The schema is the types field by field; brands exist for the compiler only.
-  if (checked.success) return ok(withoutDangling(checked.output as unknown as MeetingRecord));
+  if (checked.success)
+    return ok(withoutDangling(withAgreedValues(checked.output as unknown as MeetingRecord)));
   const [issue] = checked.issues;
   return damaged(v.getDotPath(issue) ?? '$', issue.message);
 }

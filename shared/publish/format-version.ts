@@ -48,6 +48,8 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 | 3 | 4 | 5 {
   if (record.run.some(({ type }) => type === 'split')) return 5;
   // Readers of version 4 would print planned times that nobody planned.
   if (hasUnplannedFields(record.days)) return 5;
+  // Readers of version 4 drop updates, and print an action item's current values as the agreed ones.
+  if (record.updates || record.reviewNotes || record.seenUpdates || record.followUp) return 5;
   if (hasFieldsSince4(record) || record.laterNotes || record.review?.tasks.some(({ notes }) => notes?.length))
     return 4;
   const rules = [record.meta, ...(record.schedule?.rules ?? [])];

@@ -3,8 +3,8 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { withoutLaterNotes } from '../domain/follow-up/old-notes.ts';
 import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
-import { withoutLaterNotes } from '../domain/registers/later-notes.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
 import { thaw } from '../domain/versions/frozen.ts';
 import { canonical, hasOtherApprovals, whatIsSaid } from '../domain/versions/said.ts';

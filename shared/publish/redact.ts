@@ -3,13 +3,14 @@
 import type { Region } from '../domain/calendar/region.ts';
 import { labelDisputes } from '../domain/disputes.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
+import { withCurrentValues, withoutFollowUp } from '../domain/follow-up/current-values.ts';
+import { withoutLaterNotes } from '../domain/follow-up/old-notes.ts';
 import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { withOwnMarks } from '../domain/plan/confidential.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
-import { withoutLaterNotes } from '../domain/registers/later-notes.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
@@ -110,7 +111,12 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const locale =
     language === 'en' && options.region?.dateOrder === 'month-first' ? 'en-US' : LOCALES[language];
   const t = translator(language, locale);
-  const { asVersion: _, withheldTasks: __, ...own } = withoutLaterNotes(meeting, options.what === 'minutes');
+  const isMinutes = options.what === 'minutes';
+  const {
+    asVersion: _,
+    withheldTasks: __,
+    ...own
+  } = withoutFollowUp(withoutLaterNotes(isMinutes ? meeting : withCurrentValues(meeting), isMinutes));
   const publications = own.publications.map(({ frozen: _, withheld: __, approval: ___, ...each }) => each);
   const disputed = labelDisputes({ ...own, publications }, language);
   const approved = hasMinutes(options.what) ? approvedVersions(meeting.publications).at(-1) : undefined;

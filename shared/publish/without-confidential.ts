@@ -4,6 +4,7 @@ import { reset } from '../domain/fields/field.ts';
 import { BLANK_BLOCK, DAY } from '../domain/fields/tables.ts';
 import { coversMeeting } from '../domain/files/import-source.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
+import { publicReviewNotes } from '../domain/follow-up/notes.ts';
 import type { Day, Markable, Meeting, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
 import {
   confidentialItems,
@@ -42,12 +43,16 @@ export function withoutConfidential(
     if (!cameForSecret(person)) return [unmarked(person)];
     return remaining.includes(`"${person.id}"`) ? [{ ...unmarked(person), kind: 'named' as const }] : [];
   });
-  const { review } = record;
+  const { review, followUp: _, updates: __, ...rest } = record;
+  const tasks = (review?.tasks ?? []).flatMap(({ notes, ...task }) =>
+    task.confidential ? [] : { ...task, ...(notes && review && !hidden.has(review.item) && { notes }) },
+  );
   const listed = new Set(people.map(({ id }) => id));
   const shown = filesInTexts({ ...record, days, proposals });
   return {
-    ...record,
-    ...(review && { review: { ...review, tasks: review.tasks.filter((task) => !task.confidential) } }),
+    ...rest,
+    ...(review && { review: { ...review, tasks } }),
+    ...(record.reviewNotes && { reviewNotes: publicReviewNotes(record) }),
     days,
     people,
     proposals,
@@ -99,9 +104,13 @@ export function countConfidential({
   return parts.filter(({ confidential }) => confidential).length;
 }
 
-/** Whether a JSON or Quorum file has anything confidential. Unlike a copy, it also has the notes of later reviews. */
+/** Whether a JSON or Quorum file has anything confidential. Unlike a copy, it also has the notes that its minutes do not print. */
 export function holdsConfidential(record: MeetingRecord): boolean {
-  return countConfidential(record) > 0 || (record.laterNotes ?? []).some(({ confidential }) => confidential);
+  return (
+    countConfidential(record) > 0 ||
+    (record.laterNotes ?? []).some(({ confidential }) => confidential) ||
+    publicReviewNotes(record).length < (record.reviewNotes?.length ?? 0)
+  );
 }
 
 /** An item that followed a confidential one gets a pinned start, so that it keeps its time. */

@@ -1,4 +1,5 @@
 import { strToU8, type Zippable, zipSync } from 'fflate';
+import { withoutLaterReviews } from '../domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { keptFiles } from '../domain/versions/frozen.ts';
 import { writeMeetingJson } from './write-meeting-json.ts';
@@ -18,7 +19,7 @@ export function attachmentEntry(sha256: string): string {
  * attachment of the meeting lists are left out.
  */
 export function writeBundle(record: MeetingRecord, attachments: ReadonlyMap<string, Uint8Array>): Uint8Array {
-  const entries: Zippable = { [MEETING_ENTRY]: strToU8(writeMeetingJson(record)) };
+  const entries: Zippable = { [MEETING_ENTRY]: strToU8(writeMeetingJson(withoutLaterReviews(record))) };
   const listed = new Set(keptFiles(record).map((attachment) => attachment.sha256));
   const kept = [...attachments].filter(([hash]) => listed.has(hash)).sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [hash, bytes] of kept) entries[attachmentEntry(hash)] = [bytes, { level: 0 }];

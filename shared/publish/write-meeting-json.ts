@@ -3,6 +3,7 @@
 
 import { type AnyTable, pick, valueIn } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
+import { withCurrentValues } from '../domain/follow-up/current-values.ts';
 import type { ItemId } from '../domain/ids.ts';
 import type { Comment, Day, MeetingRecord, Publication, RecordItem, SentNumber } from '../domain/meeting.ts';
 import { formatClock, type PlannedSlot } from '../domain/plan/plan-times.ts';
@@ -19,7 +20,8 @@ export const MEETING_JSON_FORMAT = 'quorum.meeting';
 /** The newest version; a file declares the lowest that can hold its meeting. */
 export const MEETING_JSON_VERSION = 5;
 
-export function writeMeetingJson(record: MeetingRecord): string {
+export function writeMeetingJson(meeting: MeetingRecord): string {
+  const record = withCurrentValues(meeting);
   const file = {
     format: MEETING_JSON_FORMAT,
     version: jsonFormatVersion(record),
@@ -44,7 +46,11 @@ export function writeMeetingJson(record: MeetingRecord): string {
     lateMarks: record.lateMarks,
     approved: record.approved,
     withheldTasks: record.withheldTasks,
-    laterNotes: record.laterNotes?.map(({ review: _, ...note }) => note),
+    laterNotes: record.laterNotes?.map(({ review: _, isDoubtful: __, ...note }) => note),
+    updates: record.updates,
+    reviewNotes: record.reviewNotes?.map((note) => ({ ...note, text: orderRichDoc(note.text) })),
+    seenUpdates: record.seenUpdates,
+    followUp: record.followUp,
   };
   return `${JSON.stringify(file, null, 2)}\n`;
 }

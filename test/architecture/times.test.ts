@@ -27,7 +27,7 @@ const EXCEPTIONS: Readonly<Record<string, Partial<Record<Way, readonly string[]>
       'editor/suggest/chip.ts',
       'editor/typed/line-choices.ts',
       'features/actions/details/due-cell.tsx',
-      'features/actions/details/progress.tsx',
+      'features/actions/follow-up/history.tsx',
       'features/actions/details/tickets.tsx',
       'features/actions/model/arrange-actions.ts',
       'features/attachments/file-words.ts',

@@ -51,7 +51,7 @@ test('Home asks who I am, since nobody has my name', async () => {
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test('the review edits a task in the minutes where it arose, and keeps one that was ticked', async () => {
+test('the review takes ticks and live notes, and a rewording corrects the minutes where the task arose', async () => {
   await region('Upcoming')
     .getByRole('link', { name: /^Meeting/ })
     .first()
@@ -62,28 +62,31 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
   await page.getByRole('link', { name: /Review of action items/ }).click();
   await button(/^Overdue, due Fri 23 Oct/, row('Open action items', 'fix the chart')).waitFor();
   await tick('renew the lease').press('Space');
-  await button('1 progress note: renew the lease').click();
-  await row('Open action items', 'renew the lease').getByText('Status: Done').waitFor();
+  await button('0 progress notes: renew the lease').click();
+  await row('Open action items', 'renew the lease').getByRole('listitem').getByText(/Done$/).waitFor();
   // The pointer keeps the offer to undo from running out.
   await region('Messages').getByText('Done: renew the lease').hover();
   expect(await axeViolations(page)).toEqual([]);
   await undo('Done: renew the lease');
   await page.getByRole('radio', { name: 'All notes' }).click();
-  await button('0 progress notes: renew the lease').waitFor();
+  await expect.poll(() => tick('renew the lease').isChecked()).toBe(false);
   await button('Action item: fix the chart').click();
   await page.getByRole('textbox', { name: 'Action item', exact: true }).fill('fix the sales chart');
+  await page.getByText('This corrects the minutes in which it was agreed').waitFor();
   await page.keyboard.press('Enter');
   await tick('fix the sales chart').press('Space');
   await region('Messages').getByText('Done: fix the sales chart').waitFor();
-  await button('2 progress notes: fix the sales chart').click();
-  await page.getByRole('textbox', { name: 'Add a note' }).fill('The axis was wrong');
-  await page.keyboard.press('Enter');
-  await button('3 progress notes: fix the sales chart').waitFor();
+  const note = (text: string) => page.getByRole('textbox', { name: `Note on ${text}` });
+  await note('fix the sales chart').click();
+  await page.keyboard.type('The axis was');
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.type('Oops');
+  await note('renew the lease').getByText('Oops').waitFor();
   await page.keyboard.press('ControlOrMeta+z');
-  await button('2 progress notes: fix the sales chart').waitFor();
-  await page.keyboard.press('ControlOrMeta+Shift+z');
-  await button('3 progress notes: fix the sales chart').waitFor();
-  expect(await page.getByRole('textbox', { name: 'Add a note' }).inputValue()).toBe('');
+  await expect.poll(() => note('renew the lease').textContent()).toBe('');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.type(' wrong');
+  expect(await axeViolations(page)).toEqual([]);
   const notes = async () => JSON.parse(String(await saveExport(page, 'json'))).review.tasks[0].notes;
   await expect.poll(notes).toMatchObject([{ text: 'The axis was wrong' }]);
 
@@ -92,42 +95,24 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
     .poll(() => row('From earlier meetings', 'fix the sales chart').getByRole('checkbox').isChecked())
     .toBe(true);
   await link('20 Oct A1').click();
-  await page
-    .getByRole('group', { name: /^Action item.*done/ })
-    .filter({ hasText: 'fix the sales chart' })
-    .waitFor();
+  await button('Done Tue 27 Oct').click();
+  await page.getByRole('dialog').getByText('The axis was wrong').waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
 });
 
-test('a note is labelled while its review is confidential, and Backspace does not make it public', async () => {
-  const earlier = page.url();
-  await page.goBack();
-  await openView(page, 'Plan');
-  const plan = page.url();
-  const toggle = async () => {
-    await page.goto(plan);
-    await button('Options for Review of action items', page.getByRole('table')).click();
-    await page.getByRole('menuitem', { name: /confidential/i }).click();
-    await page.goto(earlier);
-  };
-  await toggle();
-  const note = page.locator('[data-secret="Confidential"]');
-  await note.click();
-  await page.keyboard.press('Home');
-  await page.keyboard.press('Backspace');
-  expect(await note.textContent()).toBe('The axis was wrong');
-  await page
-    .getByRole('group', { name: /^Action item/ })
-    .getByText('fix the sales chart')
-    .click();
-  await page.keyboard.press('ControlOrMeta+Shift+a');
-  await region('Messages').getByText('has notes from a later meeting').waitFor();
-  expect(await note.textContent()).toBe('The axis was wrong');
-  await page.goto(plan);
-  await openView(page, 'Actions');
-  await page.getByText('so you can’t reword them here').waitFor();
-  expect(await button('Action item: fix the sales chart').count()).toBe(0);
-  await toggle();
-  await page.locator('[data-progress-note]:not([data-secret])', { hasText: 'The axis was wrong' }).waitFor();
+test('a tick on the line of an earlier meeting leaves its minutes as they were', async () => {
+  const line = page.getByRole('group', { name: /^Action item/ }).filter({ hasText: 'renew the lease' });
+  await line.getByRole('checkbox').click();
+  await region('Messages').getByText('Done: renew the lease').waitFor();
+  await button('Done Tue 27 Oct', line).waitFor();
+  const run = page.url();
+  const minutes = String(await saveExport(page, 'readable'));
+  expect(minutes).toMatch(/\[ \].*fix the sales chart.*\[ \].*renew the lease/s);
+  expect(minutes).not.toContain('axis');
+  await page.goto(run);
+  await line.getByRole('checkbox', { checked: true }).click();
+  await region('Messages').getByText('Open: renew the lease').waitFor();
 });
 
 test('tasks added outside a meeting are mine on Home, and go into a calendar file', async () => {

@@ -1,12 +1,15 @@
 // The five views of a meeting: what each is given. Those that show the texts of all items get the
 // whole record.
 
-import { useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
+import { createStore } from 'zustand/vanilla';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { useMeeting } from '../../session/meeting/meeting-context.tsx';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { FollowUpContext, type FollowUpStore, NO_FOLLOW_UP } from '../../ui/text/follow-up.ts';
 import { Busy } from '../routes/busy.tsx';
 import {
   asksToSend,
@@ -50,7 +53,9 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
     case 'run':
       return (
         <ReviewContext value={review}>
-          <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+          <FollowUp>
+            <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+          </FollowUp>
         </ReviewContext>
       );
     case 'actions':
@@ -70,6 +75,27 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
     case 'history':
       return <History place={place} itemPath={itemPath} />;
   }
+}
+
+const FOLLOWED_LINES = lazyCode(
+  async () => (await import('../../features/actions/follow-up/followed-lines.tsx')).FollowedLines,
+);
+
+/** In a series, the texts of a meeting show what became of its action items. */
+function FollowUp({ children }: { readonly children: ReactNode }): ReactNode {
+  const isInSeries = useMeeting(({ meta }) => !meta.template && Boolean(meta.seriesId ?? meta.series));
+  const [store] = useState(
+    (): FollowUpStore => createStore(() => ({ lines: isInSeries ? null : new Map() })),
+  );
+  useEffect(() => {
+    if (!isInSeries) store.setState(NO_FOLLOW_UP.getState());
+  }, [store, isInSeries]);
+  return (
+    <FollowUpContext value={store}>
+      {children}
+      {isInSeries && <LazyView code={FOLLOWED_LINES} props={{ lineHref }} waiting={null} />}
+    </FollowUpContext>
+  );
 }
 
 interface RecordViewProps {

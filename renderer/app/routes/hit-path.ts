@@ -1,5 +1,5 @@
 import type { SearchHit } from '../../session/library/use-search.ts';
-import { meetingPath, wordsPath } from './paths.ts';
+import { meetingPath, REPORT, wordsPath } from './paths.ts';
 
 /** Where something that was found is read: the line in the texts of its item, the proposal, or the plan of the meeting. */
 export function hitPath({
@@ -7,7 +7,9 @@ export function hitPath({
   item,
   proposal,
   line,
-}: Pick<SearchHit, 'meeting' | 'item' | 'proposal' | 'line'>) {
+  isInList,
+}: Pick<SearchHit, 'meeting' | 'item' | 'proposal' | 'line' | 'isInList'>) {
+  if (isInList) return REPORT;
   // A scheduled proposal has an item as well; it is the proposal that was found.
   if (proposal) return `/m/${meeting}/plan/${proposal}`;
   if (!item) return meetingPath(meeting, 'plan');

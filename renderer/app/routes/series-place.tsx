@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -8,16 +8,22 @@ import { SeriesView, type SeriesViewProps } from '../../features/series/series-v
 import { SeriesArchive } from '../../features/share/invite/series-archive.tsx';
 import { SeriesTickets } from '../../features/tickets/series-tickets.tsx';
 import { SeriesVoting } from '../../features/voting/series-voting.tsx';
+import { LazyDialog } from '../../ui/lazy-dialog.tsx';
+import { lazyCode } from '../../ui/lazy-view.tsx';
 import { NotHere } from '../errors/not-here.tsx';
 import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
 
+const ERASE = lazyCode(async () => (await import('../../features/erase/erase-dialog.tsx')).EraseListDialog);
+
 export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'all'>): ReactNode {
   const [, go] = useLocation();
+  const [isErasing, setErasing] = useState(false);
   const links = useMemo<SeriesLinks>(
     () => ({
       meetingHref: (id, view) => `#${view ? meetingPath(id, view) : dayPath(id)}`,
       lineHref,
       onPlan: (id) => go(meetingPath(id, 'plan')),
+      onErase: () => setErasing(true),
       onDeleted: () => go(HOME),
     }),
     [go],
@@ -30,6 +36,12 @@ export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'a
     <SeriesTickets key={listed.key} id={listed.key as MeetingId}>
       <SeriesVoting id={listed.key as MeetingId}>
         <SeriesView listed={listed} all={all} links={links} tasks={tasks} sharing={sharing} />
+        {isErasing && (
+          <LazyDialog
+            code={ERASE}
+            props={{ series: listed.key as MeetingId, onClose: () => setErasing(false) }}
+          />
+        )}
       </SeriesVoting>
     </SeriesTickets>
   );

@@ -1,6 +1,7 @@
 // What an editor needs to know of other people's carets in its text, and what it tells of its own. Knows neither the
 // network nor who is grouped how: the side that gives it does.
 
+import { createContext } from 'react';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { PeerMark } from '../../../shared/domain/people/peer-colour.ts';
 
@@ -29,3 +30,6 @@ export interface CaretSource {
   /** Something was typed just now; at most once a second. */
   readonly onTyping: () => void;
 }
+
+/** A review's notes share the source of its minutes: a position belongs to one text, and the others ignore it. */
+export const NoteCaretsContext = createContext<CaretSource | null>(null);

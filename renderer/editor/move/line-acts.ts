@@ -7,7 +7,7 @@ import type { NewId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { withDisputeLabels } from '../copy/disputes.ts';
-import { reviewNoteSigns, withoutNotes } from '../copy/review-notes.ts';
+import { reviewNoteSigns, withoutNotes } from '../nodes/old-notes.ts';
 import { fresh } from '../paste/fresh.ts';
 import { asOneStep } from '../undo.ts';
 import { linesAt } from './chosen-lines.ts';

@@ -8,6 +8,7 @@ import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { type FollowUpStore, NO_FOLLOW_UP } from '../../ui/text/follow-up.ts';
 import styles from '../editor.module.css';
 import { describeAction, readAction } from './action-words.ts';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
@@ -22,6 +23,7 @@ export interface ActionHost {
   readonly openDetails: (pos: number, anchor: HTMLElement) => void;
   /** Where an action item goes on that a later meeting has taken over: it is changed there. */
   readonly findLater: (action: string) => Promise<LaterAction | null>;
+  readonly followUp?: FollowUpStore | undefined;
 }
 
 interface LaterAction {
@@ -43,26 +45,39 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
   const who = element('span', styles.who);
   const text = element('div', styles.text);
   const details = button(styles.details);
+  const news = button(styles.news);
+  news.setAttribute('aria-haspopup', 'dialog');
   dom.setAttribute('role', 'group');
   // The line runs the way of its text: what has a direction of its own, as names have, does not count.
   for (const part of [dom, details]) part.dir = 'auto';
   tick.setAttribute('role', 'checkbox');
-  for (const part of [tick, who, details]) part.contentEditable = 'false';
+  for (const part of [tick, who, news, details]) part.contentEditable = 'false';
   body.append(who, text);
   dom.append(tick, body, details);
   leaveByEscape(dom, editor);
 
   let current = node;
   let later: LaterAction | null = null;
+  const { followUp = NO_FOLLOW_UP } = host;
+  const followed = () => followUp.getState().lines?.get(current.attrs.id);
+  const isDone = (): boolean => followed()?.isDone ?? readAction(current).status === 'done';
+  const showFollowUp = () => {
+    const label = followed()?.label;
+    tick.setAttribute('aria-checked', String(isDone()));
+    tick.disabled = !editor.isEditable || later !== null || followUp.getState().lines === null;
+    if (!label) return news.remove();
+    news.textContent = label;
+    news.title = t('actions.history.title');
+    if (!news.parentNode) details.before(news);
+  };
   const show = () => {
     const action = readAction(current);
     const words = describeAction(action, host.people(), host.now().date);
     dom.dataset.id = action.id;
     dom.dataset.status = action.status;
     dom.setAttribute('aria-label', words.name);
-    tick.setAttribute('aria-checked', String(action.status === 'done'));
     tick.setAttribute('aria-label', t('common.status.done'));
-    tick.disabled = !editor.isEditable || later !== null;
+    showFollowUp();
     who.replaceChildren(...whoParts(words));
     details.textContent = later ? t('editor.action.carriedOver') : (words.chip ?? t('editor.action.assign'));
     details.dataset.tone = words.tone;
@@ -84,6 +99,8 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
   const toggle = () => {
     const pos = getPos();
     if (pos === undefined) return;
+    const line = followed();
+    if (line) return line.tick(!isDone());
     const status = readAction(current).status === 'done' ? 'open' : 'done';
     editor.view.dispatch(editor.state.tr.setNodeAttribute(pos, 'status', status));
   };
@@ -93,10 +110,11 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
   };
   tick.addEventListener('click', toggle);
   details.addEventListener('click', () => (later ? location.assign(later.href) : open()));
+  news.addEventListener('click', () => followed()?.openHistory());
   who.addEventListener('click', open);
   show();
   look().catch(console.error);
-  const stop = host.onPeople(show);
+  const stops = [host.onPeople(show), followUp.subscribe(showFollowUp)];
 
   return {
     dom,
@@ -112,11 +130,13 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
     },
     stopEvent: (event) => event.target instanceof globalThis.Node && isControl(event.target),
     ignoreMutation: (mutation) => isOutside(text, mutation),
-    destroy: stop,
+    destroy: () => {
+      for (const stop of stops) stop();
+    },
   };
 
   function isControl(target: globalThis.Node): boolean {
-    return [tick, who, details].some((part) => part.contains(target));
+    return [tick, who, news, details].some((part) => part.contains(target));
   }
 }
 

@@ -11,6 +11,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { withSeriesClaims } from '../../../shared/domain/people/claims.ts';
 import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { rosterOf, tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
@@ -61,21 +62,32 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
   const isLocked = useLocked();
   const today = wallTime(now(), ownZone).date;
   const cues = useTranscriptCues();
-  const register = useMemo(
-    () => withSecretTalkMarked(readRegister(id, doc, record), cues),
-    [id, doc, record, cues],
-  );
-  const registers = useMemo(() => [register], [register]);
   const all = useRegisters();
+  const listed = all?.registers.find(({ meeting }) => meeting === id);
+  const seriesId = listed ? listed.seriesId : record.meta.seriesId;
+  const register = useMemo(() => {
+    const { seriesId: _, ...own } = withSecretTalkMarked(readRegister(id, doc, record), cues);
+    return { ...own, ...(seriesId && { seriesId }) };
+  }, [id, doc, record, cues, seriesId]);
+  const registers = useMemo(() => [register], [register]);
   const others = useMemo(() => all?.registers.filter(({ meeting }) => meeting !== id) ?? [], [all, id]);
-  const people = useMemo(() => knowPeople(withSeriesClaims(register, all)), [register, all]);
+  const people = useMemo(() => {
+    // Somebody who was assigned later may be listed only in another meeting.
+    const rosters = tasksOf([register], others).flatMap((task) =>
+      [...task.assignees, ...task.helpers].map((id) => rosterOf(task, id)),
+    );
+    return knowPeople([
+      ...withSeriesClaims(register, all),
+      ...new Set(rosters.filter((of) => of !== register)),
+    ]);
+  }, [register, others, all]);
   const { me, sayWho } = useMe(people);
   const write = useWriteOpen();
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');
   // Where nothing is left to do, what was done is what one came to see.
   const [start] = useState(() => ({
     ...NO_FILTER,
-    show: register.actions.some(isOpen) ? ('open' as const) : ('all' as const),
+    show: tasksOf(registers, others).some(isOpen) ? ('open' as const) : ('all' as const),
     group: 'due' as const,
     order: BY_DUE,
   }));

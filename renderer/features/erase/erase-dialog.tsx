@@ -1,11 +1,16 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { notesOnDeleted } from '../../../shared/domain/follow-up/notes.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { passagesOnlyInVersions } from '../../../shared/domain/versions/frozen.ts';
 import type { Passage } from '../../../shared/domain/versions/passages.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { documentsOf } from '../../session/access/series-sharing.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
 import { useThreads } from '../../session/meeting/comments/use-threads.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
@@ -33,17 +38,23 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
     [record, name],
   );
   const threads = useThreads(({ isItemDeleted }) => isItemDeleted).length;
+  const registers = useRegisters()?.registers;
+  const noted = useMemo(
+    () => notesOnDeleted(readRegister(id, doc, record), registers ?? []),
+    [id, doc, record, registers],
+  );
+  const keepers = others.filter((each) => noted.has(each.id));
   const [ticked, setTicked] = useState<readonly string[]>([]);
 
   const run: ConfirmDialogProps['run'] = async (onProgress) => {
     const how = { series: name ?? '', passages: ticked };
-    const isWhole = eraseMeeting(services, doc, how);
+    const isWhole = eraseMeeting(services, doc, { ...how, tasks: noted.get(id) });
     await versions.erased();
     const left: string[] = [];
     for (const [done, other] of (inSeries ? others : []).entries()) {
       onProgress({ done, total: others.length });
-      if (!(await eraseStored(services, other.id, how)))
-        left.push([other.title, other.firstDay].filter(Boolean).join(', '));
+      if (!(await eraseStored(services, other.id, { ...how, tasks: noted.get(other.id) })))
+        left.push(titleOf(other));
     }
     if (!isWhole) throw new Error(t('history.erase.partly'));
     if (left.length > 0) throw new Error(t('history.erase.left', { titles: formatList(left) }));
@@ -70,11 +81,73 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
       </ul>
       <p>{t('history.erase.advice')}</p>
       <PublishedPassages passages={passages} ticked={ticked} onChange={setTicked} />
+      {keepers.length > 0 && (
+        <p>{t('history.erase.notesElsewhere', { titles: formatList(keepers.map(titleOf)) })}</p>
+      )}
       {others.length + deleted.length > 0 && (
         <Checkbox label={t('history.erase.series')} checked={inSeries} onChange={setInSeries} />
       )}
       {inSeries && <p>{t('history.erase.seriesPublished')}</p>}
       {inSeries && deleted.length > 0 && <p>{t('history.erase.seriesDeleted', { count: deleted.length })}</p>}
+    </ConfirmDialog>
+  );
+}
+
+function titleOf({ kind, title, firstDay }: Pick<MeetingRegister, 'kind' | 'title' | 'firstDay'>): string {
+  return kind === 'tasks' ? t('history.erase.list') : [title, firstDay].filter(Boolean).join(', ');
+}
+
+/** Erases in a series' list of action items, which also has the notes from between its meetings. */
+export function EraseListDialog({
+  series,
+  onClose,
+}: {
+  readonly series: MeetingId;
+  readonly onClose: () => void;
+}): ReactNode {
+  const services = useServices();
+  const { show } = useToasts();
+  const registers = useRegisters()?.registers.filter(({ seriesId }) => seriesId === series);
+  const lists = registers?.filter(({ kind }) => kind === 'tasks') ?? [];
+  const noted = new Map(lists.flatMap((list) => [...notesOnDeleted(list, registers ?? [])]));
+  const keepers = registers?.filter(({ meeting, kind }) => !kind && noted.has(meeting)) ?? [];
+  const [inKeepers, setInKeepers] = useState(false);
+  const run = async (): Promise<void> => {
+    const left: string[] = [];
+    for (const of of [...lists, ...(inKeepers ? keepers : [])])
+      if (
+        !(await eraseStored(services, of.meeting, {
+          series: of.series,
+          passages: [],
+          tasks: noted.get(of.meeting),
+        }))
+      )
+        left.push(titleOf(of));
+    if (left.length > 0) throw new Error(t('history.erase.left', { titles: formatList(left) }));
+    show({ text: t('history.erase.done'), tone: 'ok' });
+    onClose();
+  };
+  return (
+    <ConfirmDialog
+      title={t('history.erase.title')}
+      act={t('history.erase.confirm')}
+      run={run}
+      isDisabled={!registers}
+      isDestructive
+      onClose={onClose}
+    >
+      <p>{t('history.erase.listEffect')}</p>
+      <ul>
+        <li>{t('history.erase.server')}</li>
+        <li>{t('history.erase.copies')}</li>
+        <li>{t('history.erase.seriesPublished')}</li>
+      </ul>
+      {keepers.length > 0 && (
+        <>
+          <p>{t('history.erase.notesElsewhere', { titles: formatList(keepers.map(titleOf)) })}</p>
+          <Checkbox label={t('history.erase.inThose')} checked={inKeepers} onChange={setInKeepers} />
+        </>
+      )}
     </ConfirmDialog>
   );
 }

@@ -1,11 +1,12 @@
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { writeDerived } from '../../../shared/doc/derived-writes.ts';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
+import { deleteNotesOn } from '../../../shared/doc/follow-up/review.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { isUntouched } from '../../../shared/doc/series/read-register.ts';
 import { eraseFromVersions } from '../../../shared/doc/versions/later-changes.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import { passagesOnlyInVersions } from '../../../shared/domain/versions/frozen.ts';
 import { sealRecord } from '../../../shared/publish/published.ts';
 import { editStored } from '../../session/library/edit-stored.ts';
@@ -20,10 +21,17 @@ export interface Erasing {
   readonly series: string;
   /** The passages to take from published versions. */
   readonly passages: readonly string[];
+  /** The deleted action items whose notes are erased with them. */
+  readonly tasks?: readonly ActionId[] | undefined;
 }
 
 /** False where something had to stay. */
-export function eraseMeeting(services: SeriesServices, doc: Doc, { series, passages }: Erasing): boolean {
+export function eraseMeeting(
+  services: SeriesServices,
+  doc: Doc,
+  { series, passages, tasks = [] }: Erasing,
+): boolean {
+  deleteNotesOn(doc, tasks);
   if (series && readMeta(doc).series !== series) editMeta(doc, { series });
   const record = readRecord(doc);
   const gone = passagesOnlyInVersions(record).map(({ words }) => words);

@@ -1,12 +1,13 @@
+import { withoutFollowUp } from '../../../shared/domain/follow-up/current-values.ts';
+import { withoutLaterNotes } from '../../../shared/domain/follow-up/old-notes.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { confidentialItems, marked, withOwnMarks } from '../../../shared/domain/plan/confidential.ts';
-import { withoutLaterNotes } from '../../../shared/domain/registers/later-notes.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { withoutInvites } from '../../../shared/publish/without-invites.ts';
 
 /** A version as it may be printed: without what is confidential in it or in any of `others`, which may have been marked later. */
 export function printedRecord(version: MeetingRecord, others: readonly MeetingRecord[]): MeetingRecord {
-  const record = withoutLaterNotes(version, true);
+  const record = withoutFollowUp(withoutLaterNotes(version, true));
   const hidden = new Set<string>(
     others
       .map(withOwnMarks)

@@ -130,7 +130,7 @@ export function VersionPage(props: VersionPageProps) {
           !comparison.changes ||
           (isPrinting &&
             [record, ...comparison.states].some(
-              (state) => countConfidential(state) > 0 || state.laterNotes,
+              (state) => countConfidential(state) > 0 || state.laterNotes || state.reviewNotes,
             )) ? (
             <WholeView
               record={

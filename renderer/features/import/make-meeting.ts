@@ -1,3 +1,4 @@
+import { writeCarriedUpdates } from '../../../shared/doc/follow-up/review.ts';
 import { writeRecord } from '../../../shared/doc/record.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
@@ -40,10 +41,17 @@ export async function makeMeeting(
     ...(isCopy && { meta: withoutSeries(opened.record.meta) }),
     attachments: [...opened.record.attachments, ...original],
   };
-  return library.create((doc) => (history ? applyHistory(doc, history.state) : writeRecord(doc, record)), {
-    id,
-    keep: { why: 'imported', name: '', by: '' },
-  });
+  return library.create(
+    (doc) => {
+      if (!history) return writeRecord(doc, record);
+      applyHistory(doc, history.state);
+      writeCarriedUpdates(doc, record);
+    },
+    {
+      id,
+      keep: { why: 'imported', name: '', by: '' },
+    },
+  );
 }
 
 /** In the series, the tasks, decisions and topics of a second copy would count twice. */

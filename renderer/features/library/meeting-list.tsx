@@ -6,6 +6,7 @@ import { importedTwice } from '../../session/library/duplicates.ts';
 import { dateMark, pastWhen, whenOf } from '../../session/library/meeting-times.ts';
 import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { useUpdatedTasks } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/display/chip.tsx';
 import { Ellipsis } from '../../ui/display/dots-icons.tsx';
@@ -76,7 +77,12 @@ function MeetingLine(props: {
   readonly isWaiting: boolean;
   readonly href: string | null;
 }) {
-  const { meeting, past, state, acts } = props;
+  const { past, state, acts } = props;
+  const actionsDone = useUpdatedTasks(props.meeting.id).reduce(
+    (count, { status, agreed }) => count + Number(status === 'done') - Number(agreed?.status === 'done'),
+    props.meeting.actionsDone,
+  );
+  const meeting = { ...props.meeting, actionsDone };
   const services = useServices();
   const row = useFocusBeside<HTMLLIElement>();
   const mark = dateMark(meeting, services);

@@ -71,9 +71,10 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
     const isInSeries = async (id: MeetingId): Promise<boolean> =>
       (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
     const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
+      const isMember = await isInSeries(id);
+      if (isMember) await (await import('../../session/series/follow-up.ts')).keepUpdates(services, id);
       const keepsMarks =
-        !(await isInSeries(id)) ||
-        (await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id));
+        !isMember || (await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id));
       const unsent = await deleteMeeting(services, id);
       const undo = told(() => library.restore(id).then(moveBack), t('library.failed.restore'));
       const deleted = t('library.toast.deleted', { title, unsent });

@@ -2,8 +2,8 @@
 // by id, and acts that can be taken back from a toast. Holds no meeting data of its own.
 
 import { type ReactNode, useMemo, useRef } from 'react';
+import { readNoteMarks } from '../../../shared/doc/follow-up/old-notes.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import { readNoteMarks } from '../../../shared/doc/series/note-marks.ts';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';

@@ -90,8 +90,18 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
       item: line.item,
       label: `${LINE_KINDS.motion.letter}${numberText(line)} ${line.text}`,
     }));
+  const disputed = (record.review?.tasks ?? []).flatMap(({ disputed, text }) =>
+    disputed ? { item: record.review?.item ?? null, label: text } : [],
+  );
+  const doubtful = actions.flatMap(({ action, item, text }) =>
+    record.laterNotes?.some(({ key, isDoubtful }) => isDoubtful && key.startsWith(`${action.attrs.id}/`))
+      ? { item, label: text }
+      : [],
+  );
   return [
     ...urgent(contradictions, 'publish.missing.contradictions'),
+    ...urgent(disputed, 'publish.missing.disputedTasks'),
+    ...urgent(doubtful, 'publish.missing.doubtfulNotes'),
     ...urgent(undecided, 'publish.missing.outcome'),
     ...missing(silent, 'publish.missing.minutes'),
     ...missing(

@@ -1,6 +1,7 @@
 // Writes a meeting in a format and hands it to the host. The file is complete before the host is asked where it goes, so a
 // failed or cancelled export leaves nothing behind.
 
+import { withoutLaterReviews } from '../../../shared/domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
 import type { SaveOutcome } from '../../../shared/ipc/contract.ts';
@@ -66,7 +67,8 @@ export async function saveAs(
 }
 
 /** Of Blobs, because attachments may be larger than memory. */
-async function streamBundle(today: MeetingRecord, { files, history }: SaveParts): Promise<Written> {
+async function streamBundle(whole: MeetingRecord, { files, history }: SaveParts): Promise<Written> {
+  const today = withoutLaterReviews(whole);
   const record = completeRecord(today, history?.omitDeleted);
   // Before anything is awaited, while the document still says what the record does. The edit history has the versions whole.
   const edits = history && record === today ? historyEntries(history, record) : [];

@@ -1,8 +1,11 @@
 // What was found, by meeting. Every hit is a link; the arrow keys walk them.
 
 import { memo } from 'react';
+import { lineOf } from '../../../shared/domain/people/claims.ts';
+import { rosterOf } from '../../../shared/domain/registers/tasks.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useListedDays } from '../../session/library/use-listed-days.ts';
+import { useUpdatedTasks } from '../../session/library/use-registers.ts';
 import type { MeetingHits, SearchHit } from '../../session/library/use-search.ts';
 import { Chip } from '../../ui/display/chip.tsx';
 import { KINDS } from './kinds.tsx';
@@ -27,16 +30,21 @@ function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs:
   const { title, date, live, series } = of;
   const listed = useListedDays();
   const itself = of.hits.find(({ kind }) => kind === 'meeting');
+  const inList = of.hits.find(({ isInList }) => isInList);
   const hits = of.hits.filter((hit) => hit !== itself);
   return (
     <section className={styles.group} aria-label={title || t('common.untitledMeeting')}>
       <h2 className={styles.meeting}>
-        <a data-hit href={hrefs.meeting(of)}>
+        <a data-hit href={inList ? hrefs.hit(inList) : hrefs.meeting(of)}>
           {itself?.title.text ? <Marked {...itself.title} /> : title || t('common.untitledMeeting')}
         </a>
         {live && <Chip tone="over">{t('library.state.live')}</Chip>}
         <span className={styles.when}>
-          {date ? listed(of.meeting, date).date('long') : t('search.noDate')}
+          {inList
+            ? t('actions.actionItems')
+            : date
+              ? listed(of.meeting, date).date('long')
+              : t('search.noDate')}
           {series && !title.includes(series) && ` · ${series}`}
         </span>
       </h2>
@@ -55,12 +63,17 @@ function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs:
 }
 
 function Hit({ hit, href }: { readonly hit: SearchHit; readonly href: string }) {
-  const { kind, title, excerpt, people } = hit;
+  const { kind, title, excerpt } = hit;
+  const task = useUpdatedTasks(hit.meeting).find(({ id }) => id === hit.action);
+  const people = task
+    ? [...task.assignees, ...task.helpers].flatMap((id) => lineOf(rosterOf(task, id), id)?.name ?? [])
+    : hit.people;
+  const state = task ? { outcome: task.status, due: (task.status === 'open' && task.due) || undefined } : hit;
   const { name, icon } = KINDS[kind];
   // A title is what was found, or where that is.
   const isTitled = kind === 'item' || kind === 'proposal' || kind === 'file';
   const where = isTitled ? null : title.text;
-  const facts = [kind === 'action' ? people.join(', ') : '', outcomeText(hit)].filter(Boolean).join(' · ');
+  const facts = [kind === 'action' ? people.join(', ') : '', outcomeText(state)].filter(Boolean).join(' · ');
   return (
     <a data-hit href={href} className={styles.hit}>
       <span className={styles.kind} data-kind={kind}>

@@ -11,6 +11,7 @@ export interface SeriesLinks {
   readonly meetingHref: (id: MeetingId, view?: 'plan' | 'run') => string;
   readonly lineHref: (meeting: MeetingId, item: ItemId, line: string) => string;
   readonly onPlan: (id: MeetingId) => void;
+  readonly onErase: () => void;
   readonly onDeleted: () => void;
 }
 

@@ -1,4 +1,4 @@
-import { CalendarPlus, ListOrdered, Merge, Repeat, Ticket, Trash, Vote } from 'lucide-react';
+import { CalendarPlus, Eraser, ListOrdered, Merge, Repeat, Ticket, Trash, Vote } from 'lucide-react';
 import { type ReactNode, use, useState } from 'react';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -27,7 +27,7 @@ export function SeriesHead({
   readonly listed: ListedSeries;
   readonly all: readonly MeetingSummary[];
 }): ReactNode {
-  const { id, today, dayOn, mayEdit, onPlan, onDeleted } = useSeriesPage();
+  const { id, today, dayOn, mayEdit, onPlan, onErase, onDeleted } = useSeriesPage();
   const services = useServices();
   const report = useReport();
   const openTracker = use(TrackerDialogContext);
@@ -53,6 +53,7 @@ export function SeriesHead({
     { label: t('series.merge.open'), icon: <Merge />, onAction: () => setDialog('merge') },
     { label: t('tickets.open'), icon: <Ticket />, onAction: openTracker },
     ...(openRules ? [{ label: t('voting.rules'), icon: <Vote />, onAction: openRules }] : []),
+    { label: t('app.menu.erase'), icon: <Eraser />, onAction: onErase },
   ];
   return (
     <div className={styles.head}>

@@ -1,7 +1,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { groupBy } from '../../../shared/base/group-by.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import type { AllRegisters } from '../../storage/lists/registers.ts';
 import { useServices } from '../services.tsx';
@@ -24,4 +26,20 @@ export function seriesWhenRead(
 ): Series | null | undefined {
   const series = all && seriesOfMeeting(all, id, meta.seriesId);
   return !all || (all.missing > 0 && (series || meta.series !== '')) ? undefined : series;
+}
+
+const updated = new WeakMap<AllRegisters, ReadonlyMap<MeetingId, readonly Task[]>>();
+
+/** The action items of a meeting that have updates. Its summary and the search index know only their lines. */
+export function useUpdatedTasks(meeting: MeetingId): readonly Task[] {
+  const all = useRegisters();
+  if (!all) return [];
+  const byMeeting =
+    updated.get(all) ??
+    groupBy(
+      tasksOf(all.registers).filter(({ history }) => history),
+      ({ of }) => of.meeting,
+    );
+  updated.set(all, byMeeting);
+  return byMeeting.get(meeting) ?? [];
 }

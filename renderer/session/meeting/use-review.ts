@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
+import { reviewEntriesOf } from '../../../shared/doc/follow-up/review.ts';
+import { updatesOf } from '../../../shared/doc/schema.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
-import { readReview, reviewEntriesOf } from '../../../shared/doc/series/review-entries.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
@@ -25,28 +26,26 @@ export function useReview(): OpenReview | null {
   const facts = useMeeting(({ meta, days, run, publications, people }) => ({
     ...{ named: meta.seriesId, isTemplate: meta.template, run, publications, people },
     dates: days.map(({ date }) => date).join(),
+    item: reviewItemOf(agendaItems(days))?.id,
     isSecret: hasSecretReview(days),
   }));
   const found = useSeriesOf(id, facts.named);
   const series = facts.isTemplate ? null : found;
   const isInSeries = Boolean(series);
   const listed = series?.all.find(({ meeting }) => meeting === id);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `facts` and `listed` tell when the document's register has changed
-  const register = useMemo(
-    () => (isInSeries ? readRegister(id, doc) : null),
-    [id, doc, isInSeries, facts, listed],
-  );
-  const [review, setReview] = useState(() => readReview(doc));
+  const [changes, setChanges] = useState(0);
   useEffect(() => {
-    const entries = reviewEntriesOf(doc);
-    const read = (): void => setReview(readReview(doc));
-    read();
-    entries.observe(read);
-    return () => entries.unobserve(read);
+    const maps = [reviewEntriesOf(doc), updatesOf(doc)];
+    const count = (): void => setChanges((before) => before + 1);
+    for (const map of maps) map.observe(count);
+    return () => {
+      for (const map of maps) map.unobserve(count);
+    };
   }, [doc]);
-  return useMemo(() => {
-    if (!register || !series) return null;
-    const own = { ...register, review };
-    return { ...reviewOf(own, series), own, series };
-  }, [register, review, series]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `facts`, `listed` and `changes` tell when the document's register has changed
+  const own = useMemo(
+    () => (isInSeries ? readRegister(id, doc) : null),
+    [id, doc, isInSeries, facts, listed, changes],
+  );
+  return useMemo(() => (own && series ? { ...reviewOf(own, series), own, series } : null), [own, series]);
 }

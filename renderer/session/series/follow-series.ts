@@ -4,6 +4,12 @@ import type * as Y from 'yjs';
 import type { StoreApi } from 'zustand/vanilla';
 import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import { command } from '../../../shared/doc/entity.ts';
+import {
+  forgetReview,
+  REVIEW_WRITTEN,
+  recordReview,
+  reviewEntriesOf,
+} from '../../../shared/doc/follow-up/review.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { writeUnattended } from '../../../shared/doc/people/write-claims.ts';
 import { rootOf, runOf } from '../../../shared/doc/schema.ts';
@@ -11,7 +17,6 @@ import { applyLateMarks } from '../../../shared/doc/series/agenda.ts';
 import { readLayout, setLayout } from '../../../shared/doc/series/layout.ts';
 import { mendCopy, removeCopies, restoreShortened } from '../../../shared/doc/series/old-copies.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
-import { REVIEW_WRITTEN, recordReview, reviewEntriesOf } from '../../../shared/doc/series/review-entries.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -21,12 +26,11 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { confidentialStanding, lateMarks } from '../../../shared/domain/series/late-marks.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
-import { hasSecretReview, reviewItemOf } from '../../../shared/domain/series/standing.ts';
+import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { keepPrivateMarks } from '../library/private-marks.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { whenIdle } from '../when-idle.ts';
-import { secretNotesKeeper } from './secret-notes.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 
 /** A press that arrives later than this is history, and the tasks may have changed since. */
@@ -47,7 +51,6 @@ export function followSeries(
 ): Dispose {
   const off = createDisposer();
   const all = registerStoreOf(services.library);
-  const keepSecretNotes = secretNotesKeeper(services, { id, doc });
   let others: readonly MeetingRegister[] = [];
 
   function series(): Series | null {
@@ -79,7 +82,6 @@ export function followSeries(
       applyLateMarks(doc, marks);
       onMarked(marks.length);
     }
-    keepSecretNotes([...others, marks.length > 0 ? readRegister(id, doc) : own]);
     // Before the meeting, a copy that is out of date gives way to the task itself.
     const tasks = copiedTasks([...others, own]);
     const stale = own.actions.filter((line) => {
@@ -107,12 +109,12 @@ export function followSeries(
       mendCopy(doc, line, details, settles);
   }
 
-  function record(isOwnPress: boolean): void {
+  function record(isOwnPress: boolean, isStarting: boolean): void {
     const found = series();
     if (!found || !reviewItemOf(agendaItems(meeting.getState().days))) return;
     const own = readRegister(id, doc);
-    const { tasks } = reviewOf({ ...own, isFinal: false }, found);
-    recordReview(doc, isOwnPress ? tasks : tasks.filter((task) => !own.review?.[task.id]));
+    const { tasks, unrecorded } = reviewOf({ ...own, isFinal: false }, found, isStarting);
+    recordReview(doc, isOwnPress ? tasks : tasks.filter((task) => !own.review?.[task.id]), unrecorded);
   }
 
   const stageOf = ({ run, publications }: Meeting): string => {
@@ -128,7 +130,7 @@ export function followSeries(
   let stage = stageOf(meeting.getState());
   // Whoever starts, ends or, without the timer, first publishes the meeting records its review. A guest who does so may
   // not have the series, so those who are there add what is missing.
-  const onTransaction = ({ origin, changed }: Y.Transaction): void => {
+  const onTransaction = ({ origin, changed, local }: Y.Transaction): void => {
     const types: ReadonlyMap<unknown, unknown> = changed;
     if (!types.has(runOf(doc)) && !types.has(rootOf(doc, 'publications'))) return;
     const before = stage;
@@ -137,17 +139,13 @@ export function followSeries(
     if (before === '' && stage === 'live' && origin === LOCAL && reviewEntriesOf(doc).has(REVIEW_WRITTEN))
       command(doc, () => reviewEntriesOf(doc).delete(REVIEW_WRITTEN));
     const isNow = Math.abs(services.now() - (meeting.getState().run.at(-1)?.at ?? 0)) < PRESENT;
-    if (stage !== before && stage !== '' && (origin === LOCAL || isNow)) record(origin === LOCAL);
+    // A start that is taken back leaves no record, and a meeting that is reopened records nothing until it ends again.
+    if (stage === '' && before === 'live' && local) forgetReview(doc);
+    else if (stage !== before && stage !== '' && before !== 'ended' && (origin === LOCAL || isNow))
+      record(origin === LOCAL, stage === 'live');
   };
   doc.on('afterTransaction', onTransaction);
   off.add(() => doc.off('afterTransaction', onTransaction));
-  off.add(
-    meeting.subscribe(({ days }, before) => {
-      const found =
-        days !== before.days && hasSecretReview(days) !== hasSecretReview(before.days) && series();
-      if (found) keepSecretNotes([...found.all.filter((each) => each.meeting !== id), readRegister(id, doc)]);
-    }),
-  );
   off.add(all.subscribe(takeChanges));
   off.add(all.subscribe(mendCopies));
   off.add(all.subscribe(passMarksOn));

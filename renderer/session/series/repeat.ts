@@ -7,6 +7,7 @@ import { readRecord } from '../../../shared/doc/record.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { setStandingAgenda } from '../../../shared/doc/series/agenda.ts';
 import { setInboxSince, setMembership } from '../../../shared/doc/series/plan.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { setRule } from '../../../shared/doc/series/rules.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
@@ -24,6 +25,7 @@ import { readMemories, readMemory } from '../library/rooms/shared-meetings.ts';
 import { adoptMeetings, groupDocuments, isLoose, seriesIdOf } from './adopt-meetings.ts';
 import { type Place, redate } from './change-following.ts';
 import { createSeries, type NewSeries, standingOf } from './create-series.ts';
+import { keepUpdates } from './follow-up.ts';
 import { keepMarks } from './keep-marks.ts';
 import { editDocument, type SeriesServices, todayIn } from './series-services.ts';
 
@@ -165,6 +167,7 @@ export async function leaveSeries(
     doc.transact(() => editMeta(doc, { series: isIn ? name : '', repeat: '' }), IMPORTED);
   };
   await keepMarks(services, id, readRecord(doc));
+  await keepUpdates(services, id, readRegister(id, doc));
   await setIn(false);
   return () => setIn(true);
 }

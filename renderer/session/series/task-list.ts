@@ -4,9 +4,10 @@ import type * as Y from 'yjs';
 import { appendBlocks } from '../../../shared/doc/commands/append-action.ts';
 import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { command } from '../../../shared/doc/entity.ts';
+import { copyNoteMarks } from '../../../shared/doc/follow-up/old-notes.ts';
+import { writeUpdates } from '../../../shared/doc/follow-up/updates.ts';
 import { findEntity } from '../../../shared/doc/locate.ts';
 import { seedRecord } from '../../../shared/doc/seed-record.ts';
-import { writeLaterNotes } from '../../../shared/doc/series/later-notes.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
@@ -27,12 +28,8 @@ export interface NewTask {
   readonly due: CalendarDate | null;
 }
 
-async function editList(
-  services: SeriesServices,
-  series: MeetingId | null,
-  people: readonly PersonLine[],
-  act: (doc: Y.Doc) => boolean,
-): Promise<void> {
+/** Creates or restores the list of a series, or with `null` this device's own. */
+export async function ensureTaskList(services: SeriesServices, series: MeetingId | null): Promise<MeetingId> {
   const id = taskListId(series);
   const all = await listMeetings(services.library);
   const known = all.find((each) => each.id === id);
@@ -40,7 +37,16 @@ async function editList(
   const record = taskListRecord(series, name, todayIn(services, null), services.now());
   if (!known || known.waiting) await createDerived(services, id, series, (doc) => seedRecord(doc, record));
   else if (known.deletedAt !== null) await services.library.restore(id);
-  await editDocument(services, id, (doc) =>
+  return id;
+}
+
+async function editList(
+  services: SeriesServices,
+  series: MeetingId | null,
+  people: readonly PersonLine[],
+  act: (doc: Y.Doc) => boolean,
+): Promise<void> {
+  await editDocument(services, await ensureTaskList(services, series), (doc) =>
     command(doc, () => {
       for (const { id, name, shortName, email } of people)
         if (!findEntity(doc, 'people', id))
@@ -77,7 +83,9 @@ export async function addTask(
 /** The open tasks that live in a meeting, and those that would be open again without it. */
 export function openTasksIn({ registers }: Registers, meeting: MeetingId): readonly Task[] {
   return tasksOf(registers).filter(
-    (task) => task.of.meeting === meeting && !(isClosed(task) && isClosed(task.origin.line)),
+    (task) =>
+      task.of.meeting === meeting &&
+      (!isClosed(task) || (isClosed(task.agreed ?? task) && !isClosed(task.origin.line))),
   );
 }
 
@@ -98,21 +106,26 @@ export async function moveTasksToSeries(
       return line ? { ...line, attrs: { ...line.attrs, carriedFrom: referenceOf(task) } } : [];
     });
   const named = new Set(
-    tasks.flatMap(({ assignees, helpers, progress }) => [
-      ...assignees,
-      ...helpers,
-      ...progress.map(({ by }) => by),
-      ...progress.flatMap(({ change }) =>
-        [change?.before.assignees ?? [], change?.before.helpers ?? []].flat(),
-      ),
-    ]),
+    tasks
+      .flatMap((task) => [task, task.agreed ?? task])
+      .flatMap(({ assignees, helpers, progress }) => [
+        ...assignees,
+        ...helpers,
+        ...progress.map(({ by }) => by),
+        ...progress.flatMap(({ change }) =>
+          [change?.before.assignees ?? [], change?.before.helpers ?? []].flat(),
+        ),
+      ]),
   );
   await editList(
     services,
     first.of.seriesId,
     first.of.people.filter(({ id }) => named.has(id)),
     (doc) => {
-      command(doc, () => writeLaterNotes(doc, record));
+      copyNoteMarks(doc, record);
+      writeUpdates(doc, {
+        add: record.updates?.filter(({ task }) => tasks.some(({ id }) => id === task)) ?? [],
+      });
       return appendBlocks(doc, TASKS, moved(false)) && appendBlocks(doc, SECRET_TASKS, moved(true));
     },
   );

@@ -123,9 +123,20 @@ function answer(
 }
 
 function toHit({ meeting, passage }: Entry, isAsked: Marker): SearchHit {
-  const { kind, item, proposal, people, outcome, due, date } = passage;
+  const { kind, item, proposal, people, outcome, due, date, action } = passage;
   const { line, excerpt } = bestLine(passage.text, isAsked);
   const inText = kind === 'minutes' || kind === 'preparation' || kind === 'decision' || kind === 'action';
-  const about = { meeting: meeting.id, kind, item, proposal, people, outcome, due, date };
+  const about = {
+    meeting: meeting.id,
+    kind,
+    item,
+    proposal,
+    people,
+    outcome,
+    due,
+    date,
+    action,
+    isInList: meeting.isList,
+  };
   return { ...about, title: markText(passage.title, isAsked), excerpt, line: inText ? line : '' };
 }

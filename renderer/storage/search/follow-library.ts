@@ -98,13 +98,26 @@ function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; 
     const rows = meetings.flatMap(({ id, deletedAt }) => (deletedAt === null ? [known.get(id)] : []));
     const membershipOf = membershipIn(meetings, summaries);
     const list = rows
-      .flatMap((row) => (row && !row.summary.template && !membershipOf(row.summary).isUntouched ? [row] : []))
+      .flatMap((row) =>
+        row &&
+        (!row.summary.template || (row.summary.kind === 'tasks' && row.summary.seriesId)) &&
+        !membershipOf(row.summary).isUntouched
+          ? [row]
+          : [],
+      )
       .sort((a, b) => b.summary.updatedAt - a.summary.updatedAt)
       .map((row) => {
         const { title, firstDay, live } = row.summary;
         const { series } = membershipOf(row.summary);
         return {
-          meeting: { id: row.id, title, series, firstDay, live: live !== null },
+          meeting: {
+            id: row.id,
+            title,
+            series,
+            firstDay,
+            live: live !== null,
+            ...(row.summary.kind && { isList: true }),
+          },
           stamp: stampOf(row)?.concat(` ${files.get(row.id) ?? 0} ${series}`) ?? null,
         };
       });

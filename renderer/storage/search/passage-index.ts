@@ -10,6 +10,8 @@ import { createVocabulary, type Vocabulary } from './vocabulary.ts';
 /** What the index needs to know of a meeting besides its passages. */
 export type IndexedMeeting = Pick<MeetingFacts, 'id' | 'title' | 'series' | 'firstDay'> & {
   readonly live: boolean;
+  /** This is a series' list of action items, which is no meeting. */
+  readonly isList?: boolean;
 };
 
 /** `about` is the meeting and the item it stands in: found together with its own words, never alone. */
@@ -96,7 +98,9 @@ export function createPassageIndex(): PassageIndex {
       const { id, title, series, firstDay: date } = meeting;
       const nobody = { people: [], tickets: [], outcome: '' } as const;
       const whole = { kind: 'meeting', item: null, proposal: null, title, text: series, date } as const;
-      const next = [{ ...whole, ...nobody }, ...passages].map((passage) => toEntry(meeting, passage));
+      const next = [...(meeting.isList ? [] : [{ ...whole, ...nobody }]), ...passages].map((passage) =>
+        toEntry(meeting, passage),
+      );
       remove(id);
       all.set(id, next);
       for (const entry of next) add(entry);

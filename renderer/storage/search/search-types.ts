@@ -40,6 +40,9 @@ export interface SearchHit {
   readonly line: string;
   readonly people: readonly string[];
   readonly outcome: Passage['outcome'];
+  /** The hit is in a series' list of action items, which cannot be opened. */
+  readonly isInList?: boolean | undefined;
+  readonly action?: string | undefined;
   readonly due?: CalendarDate | undefined;
   readonly date: CalendarDate | null;
 }

@@ -18,6 +18,8 @@ export interface InlineTextProps {
   readonly onKeyExit?: (() => void) | undefined;
   readonly placeholder?: string | undefined;
   readonly as?: 'h1' | 'h2' | 'h3' | 'span' | undefined;
+  /** Shown below the field while it is edited. */
+  readonly hint?: string | undefined;
   readonly multiline?: boolean | undefined;
   readonly readOnly?: boolean | undefined;
   /** Starts as a field with the cursor in it: for what has just been made. */
@@ -45,6 +47,7 @@ export function InlineText(props: InlineTextProps) {
             if (byKey) props.onKeyExit?.();
           }}
         />
+        {props.hint && <small className={styles.hint}>{props.hint}</small>}
       </Tag>
     );
   }
@@ -81,6 +84,7 @@ function Field(props: InlineTextProps & { readonly onDone: (byKey: boolean) => v
   };
   const shared = {
     'aria-label': props.label,
+    'aria-description': props.hint,
     value: text,
     placeholder: props.placeholder ?? '',
     className: styles.input,

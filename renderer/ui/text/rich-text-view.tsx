@@ -2,7 +2,8 @@
 // safeHref, so a text from a peer cannot carry a script. It does not know where the text is kept.
 
 import { Circle, CircleCheck } from 'lucide-react';
-import { Fragment, type ReactElement, type ReactNode } from 'react';
+import { Fragment, type ReactElement, type ReactNode, use } from 'react';
+import { useStore } from 'zustand';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { findPerson } from '../../../shared/domain/people/aliases.ts';
@@ -26,8 +27,10 @@ import type {
   Table,
 } from '../../../shared/text/rich-text.ts';
 import { safeHref } from '../../../shared/text/safe-href.ts';
+import { Button } from '../controls/button.tsx';
 import { cx } from '../cx.ts';
 import { Chip, type Tone } from '../display/chip.tsx';
+import { FollowUpContext } from './follow-up.ts';
 import { LINE_ICONS } from './line-looks.ts';
 import { MotionLine, ShownText } from './motion-line.tsx';
 import { reachSideways } from './reach-sideways.ts';
@@ -163,6 +166,7 @@ function ActionLine({
     ids.flatMap((id) => findPerson(people, id)?.name ?? []).join(', ');
   const who = names(assignees);
   const helped = names(helpers);
+  const followed = useStore(use(FollowUpContext), ({ lines }) => lines?.get(action.attrs.id));
   return (
     <div className={styles.line} dir="auto">
       {status === 'done' ? <CircleCheck /> : <Circle />}
@@ -186,6 +190,13 @@ function ActionLine({
           ),
         )}
       </div>
+      {followed?.label && (
+        <span>
+          <Button variant="quiet" size="sm" aria-haspopup="dialog" onPress={followed.openHistory}>
+            {followed.label}
+          </Button>
+        </span>
+      )}
       {status === 'open' && due ? (
         <Chip>{formatDate(due, 'shortWithYear')}</Chip>
       ) : (

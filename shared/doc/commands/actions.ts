@@ -1,6 +1,5 @@
 import type * as Y from 'yjs';
 import type { ActionId, DecisionId, ItemId, RemarkId } from '../../domain/ids.ts';
-import { noteKey } from '../../domain/registers/later-notes.ts';
 import type { ProgressLine } from '../../domain/registers/register-lines.ts';
 import {
   addNote,
@@ -17,7 +16,6 @@ import type { ActionItemNode, LineNode } from '../../text/rich-text.ts';
 import { textOf, toRuns } from '../../text/runs.ts';
 import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
-import { markNote } from '../series/note-marks.ts';
 import { overrideInherited } from '../series/old-copies.ts';
 import { itemText } from '../texts.ts';
 
@@ -35,10 +33,7 @@ export function noteProgress(doc: Y.Doc, item: ItemId, action: ActionId, note: P
   const found = findLine(doc, item, 'actionItem', action);
   if (!found) return false;
   const { date, by, text } = note;
-  command(doc, () => {
-    markNote(doc, keyAfter(notesOf(found), action, note), note);
-    addNote(found, { date, by }, toRuns([{ type: 'text', text }], false));
-  });
+  command(doc, () => addNote(found, { date, by }, toRuns([{ type: 'text', text }], false)));
   return true;
 }
 
@@ -47,21 +42,8 @@ export function takeBackProgress(doc: Y.Doc, item: ItemId, action: ActionId, not
   const found = findLine(doc, item, 'actionItem', action);
   const line = found && notesOf(found).findLast((one) => says(one, note));
   if (!line) return false;
-  const notes = notesOf(found);
-  command(doc, () => {
-    // A note below it may rely on the same mark.
-    if (line === notes.at(-1)) markNote(doc, keyAfter(notes.slice(0, -1), action, note), note, true);
-    removeLine({ ...found, line });
-  });
+  command(doc, () => removeLine({ ...found, line }));
   return true;
-}
-
-function keyAfter(earlier: readonly Line[], action: ActionId, note: ProgressLine): string {
-  return noteKey(
-    action,
-    note,
-    earlier.map((line) => lineAttrs(line) as Pick<ProgressLine, 'date'>),
-  );
 }
 
 function says(line: Line, { date, by, text }: ProgressLine): boolean {

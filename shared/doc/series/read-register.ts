@@ -5,31 +5,35 @@ import { commentLines } from '../../domain/comments/notifications.ts';
 import { labelDisputes } from '../../domain/disputes.ts';
 import { sensitiveTranscripts } from '../../domain/files/confidential-quotes.ts';
 import { secretStretches } from '../../domain/files/quote-transcript.ts';
+import { listedUpdates } from '../../domain/follow-up/notes.ts';
+import type { ReviewFacts } from '../../domain/follow-up/updates.ts';
 import type { MeetingId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { confidentialItems, withOwnMarks } from '../../domain/plan/confidential.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { type MeetingRegister, registerLines } from '../../domain/registers/register-lines.ts';
 import { plainText } from '../../domain/registers/registers.ts';
-import type { ReviewFacts } from '../../domain/registers/review-facts.ts';
 import type { TopicLine } from '../../domain/registers/topic-line.ts';
 import { isMeetingOver } from '../../domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
 import { parseRecurrence } from '../../domain/series/recurrence.ts';
+import { readsAsReview } from '../../domain/series/review-title.ts';
 import type { SeriesFacts } from '../../domain/series/series-plan.ts';
 import { hoursOf, venueOf } from '../../domain/series/series-schedule.ts';
 import { hasSecretReview, isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/standing.ts';
 import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
 import { isDerivedClient } from '../derived-writes.ts';
+import { readOldNoteKeys } from '../follow-up/old-notes.ts';
+import { readReview } from '../follow-up/review.ts';
 import { readRoster } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
 import { type Entity, entityOf, metaOf, rootOf } from '../schema.ts';
 import { readTicketCache } from '../ticket-cache.ts';
+import { checkVersion } from '../upgrade.ts';
 import { readLayout } from './layout.ts';
 import { withCopyFacts } from './old-copies.ts';
 import { readPlan } from './plan.ts';
-import { readReview, readReviewNotes } from './review-entries.ts';
 
 /** A document that only derived writes have made. */
 export function isUntouched(doc: Y.Doc): boolean {
@@ -58,7 +62,10 @@ export function readRegister(
   doc: Y.Doc,
   record: MeetingRecord = readRecord(doc),
 ): MeetingRegister {
-  const lines = registerLines(labelDisputes(record));
+  const labelled = labelDisputes(record);
+  const lines = registerLines(labelled);
+  const facts = readReviewFacts(doc, record);
+  const updates = listedUpdates(id, labelled, facts.reviewItem);
   const run = deriveRun(record.run);
   const isOver = isMeetingOver(record.days, run);
   const ticketCache = readTicketCache(doc);
@@ -88,7 +95,10 @@ export function readRegister(
     }),
     topics: readTopics(doc, record, run),
     review: readReview(doc),
-    ...readReviewFacts(doc, record),
+    ...facts,
+    ...(updates.length > 0 && { updates }),
+    ...(record.seenUpdates && { seenUpdates: record.seenUpdates }),
+    ...(record.meta.kind === 'series' && checkVersion(doc) === 'older' && { hasOlderSchema: true }),
     ...(record.meta.kind === 'series' && { layout: readLayout(doc) }),
     ...(comments.length > 0 && { comments }),
     ...(ticketCache.length > 0 && { ticketCache }),
@@ -106,8 +116,19 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
     run.length === 0 &&
     !metaOf(doc).has('standing') &&
     days.every(({ date }) => Date.parse(date) + 2 * DAY_MINUTES * MINUTE < meta.createdAt);
+  const oldNotes = readOldNoteKeys(doc);
+  const wasSecretReview = (id: string): boolean => {
+    const other = id !== item.id && entityOf(doc, 'items', id);
+    return (
+      !!other &&
+      other.get('confidential') === true &&
+      (id === REVIEW_ID || readsAsReview(String(other.get('title'))))
+    );
+  };
   return {
-    notes: readReviewNotes(doc),
+    reviewItem: item.id,
+    ...(oldNotes.length > 0 && { oldNotes }),
+    ...([...rootOf(doc, 'items').keys()].some(wasSecretReview) && { hadSecretReview: true }),
     ...(run.length > 0 && { isTimed: true }),
     ...(hasSecretReview(days) && { hasSecretReview: true }),
     ...(wasUnmarked(entity) && { isReviewUnmarked: true }),

@@ -7,7 +7,7 @@ import { FIXED_WORDING, type Wording } from '../../text/wording.ts';
 import type { ItemId, PersonId } from '../ids.ts';
 import type { Meeting, MeetingRecord } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
-import { canonical, hasOtherApprovals, whatIsSaid } from '../versions/said.ts';
+import { canonical, hasOtherApprovals, reviewedValues, whatIsSaid } from '../versions/said.ts';
 import { type CardChanges, type Change, compareCards } from './compare-cards.ts';
 import { alignLines, type LinePair, linesChanged } from './compare-lines.ts';
 import * as cards from './record-cards.ts';
@@ -44,7 +44,7 @@ export interface PartChanges {
 }
 
 export interface TextChanges {
-  readonly field: 'prep' | 'minutes' | 'notes';
+  readonly field: 'prep' | 'minutes' | 'notes' | `note:${string}`;
   readonly place: string;
   /** What it is called within its part; '' for minutes. */
   readonly heading: string;
@@ -102,6 +102,15 @@ export function compareParts(
     const lines = alignLines(textLines(from, names.person, names), textLines(to, names.person, names));
     return linesChanged(lines).length === 0 ? [] : [{ field, place, heading, lines, after: to }];
   };
+  const notesUnder = (item: ItemId | null, place: string): TextChanges[] => {
+    const [from = [], to = []] = [before, after].map(({ reviewNotes }) =>
+      reviewNotes?.filter((note) => note.item === item),
+    );
+    return [...new Set([...from, ...to].map(({ task }) => task))].flatMap((id) => {
+      const [was, is] = [from, to].map((notes) => notes.find(({ task }) => task === id)?.text);
+      return text(`note:${id}`, place, t('history.reviewNote'), was, is);
+    });
+  };
   const parts = [
     ...others('meta', t('common.meeting'), cards.metaCards),
     ...others('logistics', t('plan.details'), cards.logisticsCards),
@@ -120,6 +129,7 @@ export function compareParts(
           to?.source.prep,
         ),
         ...text('minutes', place, '', from?.source.minutes, to?.source.minutes),
+        ...notesUnder(item, place),
       ];
       const isIn = from === null ? 'after' : to === null ? 'before' : 'both';
       const isRestyled =
@@ -151,6 +161,7 @@ export function compareParts(
   const found = parts.filter(({ changes, texts }) => changes.length + texts.length > 0);
   const changes = [
     !isEqual(before.meta.voting ?? null, after.meta.voting ?? null) && t('voting.rules'),
+    !isEqual(reviewedValues(before), reviewedValues(after)) && t('history.reviewedDetails'),
     hasOtherApprovals(after, before) && t('publish.approval.earlierChanged'),
   ].flatMap((what) => (what ? unspecified(what) : []));
   // Whatever makes published minutes count as changed shows as a change.

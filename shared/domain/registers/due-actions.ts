@@ -2,7 +2,7 @@ import { ownPersonId } from '../people/claims.ts';
 import { knowPeople, type User } from '../people/known-people.ts';
 import type { CalendarDate } from '../time.ts';
 import type { ActionLine, MeetingRegister } from './register-lines.ts';
-import { tasksOf } from './tasks.ts';
+import { rosterOf, tasksOf } from './tasks.ts';
 
 /**
  * The open tasks of a user, or of the person of a name, that are due today or overdue, each once. `registers` include
@@ -22,11 +22,13 @@ export function dueActions(
   const me = typeof who === 'string' ? people.keyOfName(who) : people.keyOfUser(who, said);
   const own = typeof who === 'string' ? null : ownPersonId(who.user);
   const name = typeof who === 'string' ? who : who.name;
-  return due.filter(({ of, assignees }) => {
+  return due.filter((task) => {
+    const { of, assignees } = task;
     const isPrivate = of.kind === 'tasks' && !of.seriesId;
     const ids = [own, people.idByFirstName(of, name)];
     return (
-      isPrivate || assignees.some((id) => ids.includes(id) || (me !== null && people.keyIn(of, id) === me))
+      isPrivate ||
+      assignees.some((id) => ids.includes(id) || (me !== null && people.keyIn(rosterOf(task, id), id) === me))
     );
   });
 }

@@ -7,6 +7,7 @@ import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, roomOfDecision } from '../attendance/room-words.ts';
 import type { CommentLine } from '../comments/notifications.ts';
 import type { Stretches } from '../files/quote-transcript.ts';
+import type { LaterNote, ReviewFacts } from '../follow-up/updates.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
 import type { Claims } from '../people/claim.ts';
@@ -20,11 +21,8 @@ import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Approval } from '../versions/version-facts.ts';
 import type { VotingRules } from '../voting/rules.ts';
-import type { LaterNote } from './later-note.ts';
-import { keyedNotes } from './later-notes.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
-import { collectRegisters, itemNumbers, lineText } from './registers.ts';
-import type { ReviewFacts } from './review-facts.ts';
+import { collectRegisters, itemNumbers, keyedNotes, lineText } from './registers.ts';
 import type { TopicLine } from './topic-line.ts';
 
 export interface PersonLine extends Pick<Person, 'id' | 'name' | 'shortName' | 'email'> {
@@ -55,6 +53,8 @@ export interface ProgressLine extends Omit<LaterNote, 'key'> {
   readonly text: string;
   /** The note was written in the review of a later meeting. */
   readonly inReview?: true;
+  /** The id of the update that holds the note. Without it, the note is part of the line. */
+  readonly update?: string;
 }
 
 export const INHERITED = ['status', 'due'] as const;

@@ -191,6 +191,22 @@ export function progressNotes(action: ActionItemNode): readonly ProgressNote[] {
   return action.content.filter((part) => part.type === 'progressNote');
 }
 
+type Dated = Pick<ProgressNote['attrs'], 'date'>;
+
+export const NOTE_KEY: RegExp = /^[\w-]{1,128}\/\d{4}-\d\d-\d\d\/\d{1,6}$/;
+
+/** Identifies a note without its words, which may be corrected or erased: by its action item, its date and its rank on that date. */
+export function noteKey(task: string, { date }: Dated, earlier: readonly Dated[]): string {
+  return `${task}/${date}/${earlier.filter((each) => each.date === date).length}`;
+}
+
+/** The notes of an action item by their keys, the oldest first. */
+export function keyedNotes(action: ActionItemNode): readonly (readonly [string, ProgressNote])[] {
+  const notes = progressNotes(action);
+  const dates = notes.map(({ attrs }) => attrs);
+  return notes.map((note, i) => [noteKey(action.attrs.id, note.attrs, dates.slice(0, i)), note]);
+}
+
 function childrenOf(node: RichNode): readonly RichNode[] {
   return 'content' in node && node.content ? node.content : [];
 }

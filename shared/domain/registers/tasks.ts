@@ -3,6 +3,8 @@
 // A status or date that nobody set on that copy is the one that was set last before it.
 
 import type { ActionStatus } from '../../text/rich-text.ts';
+import { fold, historiesIn, type PlacedUpdate } from '../follow-up/history.ts';
+import type { PersonId } from '../ids.ts';
 import { inOrder } from '../series/series-registers.ts';
 import type { ActionLine, Inherited, MeetingRegister, ProgressLine } from './register-lines.ts';
 
@@ -16,6 +18,10 @@ export interface Task extends ActionLine {
   readonly of: MeetingRegister;
   /** Where it arose. */
   readonly origin: ActionPlace;
+  /** The updates that its values and notes include, the oldest first. Absent if there are none. */
+  readonly history?: readonly PlacedUpdate[];
+  /** The action item without those updates. */
+  readonly agreed?: Task;
 }
 
 export function isClosed({ status }: { readonly status: ActionStatus }): boolean {
@@ -24,8 +30,62 @@ export function isClosed({ status }: { readonly status: ActionStatus }): boolean
 
 const known = new WeakMap<MeetingRegister, readonly Task[]>();
 
-/** Each task once. An unchanged register gives the same objects for the tasks that it alone has. */
-export function tasksOf(registers: readonly MeetingRegister[]): readonly Task[] {
+const updated = new WeakMap<Task, Task>();
+
+/**
+ * Each task once, as it is now. `others` may hold more of their updates. A task that has not changed is the same object, so
+ * that its row does not re-render.
+ */
+export function tasksOf(
+  registers: readonly MeetingRegister[],
+  others: readonly MeetingRegister[] = [],
+): readonly Task[] {
+  const historyOf = historiesIn([...registers, ...others]);
+  return agreedTasks(registers).map((agreed) => {
+    const history = historyOf(agreed.id, agreed.of, agreed.origin.of);
+    if (history.length === 0) return agreed;
+    const before = updated.get(agreed);
+    const isSame = ({ update, rank, of }: PlacedUpdate, index: number): boolean => {
+      const was = before?.history?.[index];
+      const hasSamePeople = update.field !== 'person' || was?.of === of;
+      return (
+        was?.update.id === update.id &&
+        was.rank === rank &&
+        hasSamePeople &&
+        was.update.to === update.to &&
+        was.update.confidential === update.confidential
+      );
+    };
+    if (before?.history?.length === history.length && history.every(isSame)) return before;
+    const task = withHistory(agreed, history);
+    updated.set(agreed, task);
+    return task;
+  });
+}
+
+export function withHistory(agreed: Task, history: readonly PlacedUpdate[]): Task {
+  if (history.length === 0) return agreed;
+  const notes = history.flatMap(({ update: { field, to, id, date, confidential } }) =>
+    field === 'note' ? { date, by: null, text: to, update: id, ...(confidential && { confidential }) } : [],
+  );
+  return {
+    ...agreed,
+    ...fold(agreed, agreed.of, history),
+    progress: [...agreed.progress, ...notes],
+    history,
+    agreed,
+  };
+}
+
+/** The register that lists somebody whom a task names. Whoever was assigned later may be unknown to the task's own meeting. */
+export function rosterOf({ of, history }: Pick<Task, 'of' | 'history'>, person: PersonId): MeetingRegister {
+  const lists = ({ people }: MeetingRegister): boolean => people.some(({ id }) => id === person);
+  if (!history || lists(of)) return of;
+  return history.findLast((each) => each.update.field === 'person' && lists(each.of))?.of ?? of;
+}
+
+/** Each task once, without its updates. An unchanged register gives the same objects for the tasks that it alone has. */
+export function agreedTasks(registers: readonly MeetingRegister[]): readonly Task[] {
   const copied = copiedTasks(registers);
   return registers.flatMap((of) => {
     const own = known.get(of) ?? of.actions.map((line) => ({ ...line, of, origin: { of, line } }));

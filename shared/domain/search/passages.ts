@@ -51,6 +51,8 @@ export interface Passage {
   readonly tickets: readonly string[];
   /** The status of an action item, a decided proposal or a cancelled item; otherwise ''. */
   readonly outcome: ActionItemNode['attrs']['status'] | RecordProposal['state'] | '';
+  /** The id of an action item, by which its updates are found. */
+  readonly action?: string;
   /** Of an open action item. */
   readonly due?: CalendarDate;
   /** On the passage of a transcript's file: what the search needs to read and split it. */
@@ -121,6 +123,9 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
       { kind: 'item', ...at, text, tickets, outcome },
       { kind: 'preparation', ...at, text: words(item.prep) },
       { kind: 'minutes', ...at, text: words(item.minutes) },
+      ...(record.reviewNotes ?? [])
+        .filter((note) => note.item === id)
+        .map((note): Part => ({ kind: 'minutes', ...at, text: words(note.text) })),
       ...decisions
         .filter((entry) => entry.item === id)
         .map(
@@ -141,6 +146,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
             date: dateIn(action.attrs.id),
             people,
             text: actionWords(action, language),
+            action: action.attrs.id,
             ...actionState(action),
           };
         }),
@@ -169,6 +175,19 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
   };
   const parts: readonly Part[] = [
     ...record.days.flatMap(({ blocks }) => blocks.flatMap(({ items }) => items.flatMap(ofItem))),
+    ...(record.updates ?? []).flatMap(({ field, to, date, by, task }): readonly Part[] =>
+      field === 'note'
+        ? [
+            {
+              kind: 'action',
+              text: to,
+              date,
+              people: by ? [by] : [],
+              item: actions.find(({ action }) => action.attrs.id === task)?.item ?? null,
+            },
+          ]
+        : [],
+    ),
     ...record.proposals.map(ofProposal),
     ...record.attachments.map((file): Part => {
       const { item, name, label, author, sha256 } = file;
@@ -185,7 +204,11 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
     { kind: 'people', text: record.people.map(personLine).filter(Boolean).join('\n') },
     { kind: 'plan', text: planWords(record) },
   ];
-  return parts.map((part) => ({ ...BLANK, ...part })).filter(saysSomething);
+  // A list of action items has no agenda or people of its own.
+  return parts
+    .filter(({ kind }) => record.meta.kind !== 'tasks' || kind === 'action')
+    .map((part) => ({ ...BLANK, ...part }))
+    .filter(saysSomething);
 }
 
 function saysSomething({ kind, title, text }: Passage): boolean {

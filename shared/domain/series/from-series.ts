@@ -1,11 +1,13 @@
 // What an exported meeting holds of its series, so that the file stands alone (with-series.ts). No document stores it.
 
 import type { ActionStatus } from '../../text/rich-text.ts';
+import type { ActionUpdate, Details } from '../follow-up/updates.ts';
 import type { ActionId, DayId, ItemId, MeetingId, PersonId } from '../ids.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 
 export interface FromSeries {
   readonly review?: ExportedReview;
+  readonly followUp?: ExportedFollowUp;
   readonly schedule?: Schedule;
   /** Items that are confidential in this export only, through an earlier meeting. */
   readonly lateMarks?: readonly ItemId[];
@@ -13,6 +15,23 @@ export interface FromSeries {
   readonly approved?: readonly ApprovedMinutes[];
   /** Tasks that a published version reviews, and that are confidential by now. */
   readonly withheldTasks?: readonly string[];
+}
+
+/** What became of the meeting's own action items. Its minutes print none of it. */
+export interface ExportedFollowUp {
+  readonly tasks: readonly FollowedTask[];
+  /** The updates that other documents store, and that an import needs to give the same state and minutes. */
+  readonly updates: readonly ActionUpdate[];
+  /** The people whom those updates assign, and whom the meeting does not list. */
+  readonly people: readonly NamedPerson[];
+}
+
+export interface FollowedTask {
+  readonly id: ActionId;
+  readonly agreed: Details;
+  readonly current: Details;
+  /** The later notes that are not confidential, one for each line. */
+  readonly notes: readonly { readonly date: CalendarDate; readonly text: string }[];
 }
 
 export interface ApprovedMinutes {
@@ -50,8 +69,22 @@ export interface ExportedTask extends Reference {
   readonly confidential: boolean;
   /** When a later review or a list last changed its words. */
   readonly reworded?: CalendarDate;
-  /** The progress notes that were written in this review. */
-  readonly notes?: readonly { readonly key: string; readonly text: string }[];
+  /** The day on which it was done or cancelled, if that was between the last meeting and this one. */
+  readonly closedOn?: CalendarDate;
+  /** Two people gave it different values, and nobody has chosen one. */
+  readonly disputed?: true;
+  /** The notes since the last meeting, and those of this review. */
+  readonly notes?: readonly ExportedNote[];
+}
+
+export interface ExportedNote {
+  readonly key: string;
+  readonly text: string;
+  /** Where the note was written. Absent for one that is stored in the action item's line. */
+  readonly from?: 'review' | 'list';
+  /** The date and writer of a note from a list. */
+  readonly date?: CalendarDate;
+  readonly by?: string;
 }
 
 export interface NamedPerson {

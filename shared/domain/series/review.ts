@@ -1,16 +1,38 @@
-// The review of a meeting: the open tasks of its series, as a query. Nothing of them is copied into the meeting.
+// The review of a meeting: the open tasks of its series, as a query. Their words are not copied into the meeting.
 
-import type { ActionStatus } from '../../text/rich-text.ts';
-import { computerZone, wallTime } from '../calendar/zones.ts';
+import {
+  conflictsIn,
+  fold,
+  historiesIn,
+  isInTimeFor,
+  type PlacedUpdate,
+  rankOf,
+} from '../follow-up/history.ts';
+import { asReviewedIn } from '../follow-up/old-notes.ts';
+import { type Details, detailsOf } from '../follow-up/updates.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
-import { isClosed, type Task, tasksOf } from '../registers/tasks.ts';
+import { agreedTasks, isClosed, type Task, withHistory } from '../registers/tasks.ts';
 import { timeOfId } from '../run/line-time.ts';
 import type { Instant } from '../time.ts';
+import type { ExportedTask } from './from-series.ts';
 import { inOrder, type Series } from './series-registers.ts';
 
+/** What one meeting made of an action item. */
+export interface Reviewed {
+  /** The values without the updates that were made in this review. */
+  readonly found: Details;
+  /** The values as this meeting left them. */
+  readonly left: Details;
+  /** The updates that these minutes print: the review's own, and those since the meeting before. */
+  readonly updates: readonly PlacedUpdate[];
+  readonly conflicts: readonly (readonly PlacedUpdate[])[];
+  /** What releases up to 0.5 noted in this review. */
+  readonly old: Pick<ExportedTask, 'notes' | 'reworded'>;
+}
+
+/** An action item as it is now, with what one meeting made of it. */
 export interface ReviewedTask extends Task {
-  /** As this meeting left it, once its review is final; until then, as it is. */
-  readonly statusThen: ActionStatus;
+  readonly reviewed: Reviewed;
 }
 
 export interface Review {
@@ -18,34 +40,71 @@ export interface Review {
   readonly tasks: readonly ReviewedTask[];
   /** Reviewed tasks that were deleted afterwards, or whose meetings are not in the series on this device. */
   readonly missing: number;
+  /** The ids of the updates from between meetings that this review takes into account, and has yet to record. */
+  readonly unrecorded: readonly string[];
 }
 
-export function reviewOf(own: MeetingRegister, series: Series): Review {
-  const { review = {}, isFinal, isReviewWritten } = own;
+/** The meetings and lists of a series in their order, with `register` in place of its cached one. */
+export function registersWith(
+  register: MeetingRegister,
+  series: Series,
+): { readonly own: MeetingRegister; readonly all: readonly MeetingRegister[] } {
+  const own = { ...register, seriesId: series.id };
   const others = series.all.filter(({ meeting, kind }) => meeting !== own.meeting && kind !== 'series');
-  const all = tasksOf([...others, own]);
+  return { own, all: [...others, own].sort(inOrder) };
+}
+
+/** A meeting that `isStarting` takes every update that no earlier one has, whatever the writer's clock said. */
+export function reviewOf(register: MeetingRegister, series: Series, isStarting = false): Review {
+  const { own, all } = registersWith(isStarting ? { ...register, lastDay: null } : register, series);
+  const { review = {}, isFinal, isReviewWritten, seenUpdates = [] } = own;
+  const [historyOf, rank] = [historiesIn(all, own), rankOf(own)];
   const seen = new Set<string>(own.actions.map(({ id }) => id));
-  const tasks = all.flatMap((task): ReviewedTask[] => {
-    const entry = Object.hasOwn(review, task.id) ? review[task.id] : undefined;
-    const isDue = !isFinal && !isReviewWritten && !isClosed(task) && aroseBefore(task, own);
-    if (!(entry || isDue) || seen.has(task.id)) return [];
-    seen.add(task.id);
-    return [{ ...task, statusThen: isFinal && entry ? entry.status : task.status }];
+  const recorded = new Set(all.slice(0, all.indexOf(own)).flatMap((of) => of.seenUpdates ?? []));
+  const unrecorded = new Set<string>();
+  const tasks = agreedTasks(all).flatMap((agreed): ReviewedTask[] => {
+    const { id, of, origin } = agreed;
+    const entry = Object.hasOwn(review, id) ? review[id] : undefined;
+    const history = historyOf(id, of, origin.of);
+    if (seen.has(id) || (!entry && history.length === 0 && (isFinal || isClosed(agreed)))) return [];
+    const known = history.filter((each) => each.rank <= rank);
+    const updates = known.filter((each) => each.rank === rank);
+    const isListed =
+      entry !== undefined ||
+      updates.some(({ update }) => update.field !== 'wording') ||
+      (!isFinal && !isReviewWritten && !isClosed(fold(agreed, of, known)) && aroseBefore(agreed, register));
+    // Those of a listed task are recorded again, so that these minutes do not depend on an earlier review's record.
+    for (const { update } of known)
+      if (!update.inReview && !update.copyOf && (isListed || !recorded.has(update.id)))
+        unrecorded.add(update.id);
+    if (!isListed) return [];
+    seen.add(id);
+    const old = asReviewedIn(own, agreed, all);
+    const stateAfter = (some: readonly PlacedUpdate[]): Details => {
+      const state = fold(detailsOf({ ...agreed, ...old }), of, some);
+      const isSetHere = some.some((each) => each.rank === rank && each.update.field === 'status');
+      return isFinal && entry && !isSetHere ? { ...state, status: entry.status } : state;
+    };
+    const reviewed = {
+      found: stateAfter(known.filter((each) => each.of !== own || !each.update.inReview)),
+      left: stateAfter(known),
+      conflicts: conflictsIn(known).filter(([first]) => first?.rank === rank),
+      ...{ updates, old },
+    };
+    return [{ ...withHistory(agreed, history), reviewed }];
   });
-  const here = new Set<string>(others.map(({ meeting }) => meeting));
+  const here = new Set<string>(all.flatMap((of) => (of === own ? [] : of.meeting)));
   const missing = Object.entries(review).filter(
     ([id, { meeting }]) => !seen.has(id) && (isFinal || !here.has(meeting)),
   );
-  return { tasks: tasks.sort((a, b) => inOrder(a.origin.of, b.origin.of)), missing: missing.length };
+  for (const id of seenUpdates) unrecorded.delete(id);
+  tasks.sort((a, b) => inOrder(a.origin.of, b.origin.of));
+  return { tasks, missing: missing.length, unrecorded: [...unrecorded] };
 }
 
 /** An action item of the series itself has the time in its id, unless a release up to 0.4 added it. */
 function aroseBefore({ id, origin: { of } }: Task, own: MeetingRegister): boolean {
   if (of.kind !== 'tasks') return inOrder(of, own) < 0;
   const added = timeOfId(id) as Instant;
-  if (!added || !own.lastDay) return true;
-  const { end, timeZone } = own.hours?.at(-1) ?? {};
-  const { date, minutes } = wallTime(added, timeZone ?? computerZone());
-  if (date !== own.lastDay) return date < own.lastDay;
-  return own.isTimed || minutes <= (end ?? -1);
+  return !added || isInTimeFor(own, added);
 }

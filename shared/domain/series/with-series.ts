@@ -1,19 +1,18 @@
 // The one step between a stored meeting and every export: it resolves what the meeting takes from its series.
 
 import { addDays } from '../calendar/zones.ts';
-import type { PersonId } from '../ids.ts';
+import { exportedFollowUp, exportedTask } from '../follow-up/exported.ts';
+import { notesWrittenLater } from '../follow-up/old-notes.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import { marked } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
-import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { CalendarDate } from '../time.ts';
 import { withApprovals, withheldTasks } from './approvals.ts';
-import type { ExportedTask, NamedPerson } from './from-series.ts';
+import type { ExportedTask } from './from-series.ts';
 import { lateMarks } from './late-marks.ts';
 import { advance, formatRecurrence } from './recurrence.ts';
 import { type ReviewedTask, reviewOf } from './review.ts';
-import { asReviewedIn, notesWrittenLater } from './review-notes.ts';
 import { currentRule, EMPTY_PLAN } from './series-plan.ts';
 import type { Series } from './series-registers.ts';
 import { scheduleOfSeries } from './series-schedule.ts';
@@ -40,7 +39,8 @@ export function withSeries(
   const withheld = withheldTasks(record, series);
   const later = [...(record.laterNotes ?? []), ...notesWrittenLater(own, series)];
   const laterNotes = [...new Map(later.map((note) => [note.key, note])).values()];
-  const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own, series);
+  const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own);
+  const followUp = exportedFollowUp(own, series, tasks);
   return {
     ...withApprovals(result, own, series),
     meta: {
@@ -51,28 +51,10 @@ export function withSeries(
     },
     ...(item &&
       tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(reviewed), missing } }),
+    ...(followUp && { followUp }),
     ...(laterNotes.length > 0 && { laterNotes }),
     ...(schedule && { schedule }),
     ...(withheld.length > 0 && { withheldTasks: withheld }),
-  };
-}
-
-export function exportedTask(task: ReviewedTask, own: MeetingRegister, series: Series): ExportedTask {
-  const { id, of, text, statusThen, confidential = false } = task;
-  const { status, due, assignees, helpers, notes, reworded } = {
-    ...task,
-    ...asReviewedIn(own, task, series),
-  };
-  const named = (ids: readonly PersonId[]): readonly NamedPerson[] =>
-    ids.flatMap((id) =>
-      of.people.flatMap((each) => (each.id === id ? { id, name: each.currentName ?? each.name } : [])),
-    );
-  return {
-    ...{ id, meeting: of.meeting, ...originOf(task), text },
-    ...{ assignees: named(assignees), helpers: named(helpers) },
-    ...{ due, status: own.isFinal ? statusThen : status, confidential },
-    ...(reworded && { reworded }),
-    ...(notes && { notes }),
   };
 }
 

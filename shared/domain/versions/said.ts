@@ -3,6 +3,7 @@
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
 import { labelDisputes, withEnglishLabels } from '../disputes.ts';
+import { keyOf } from '../follow-up/updates.ts';
 import type { MeetingMeta, MeetingRecord, RecordItem } from '../meeting.ts';
 import { standingActs } from '../run/run-log.ts';
 
@@ -60,15 +61,24 @@ export function withSaidOf(meta: MeetingMeta, rest?: MeetingMeta): MeetingMeta {
  * conflict says the same as the label that an import makes of it.
  */
 export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
-  const { meta, logistics, people, days, attendance } = withoutTaskWork(labelDisputes(record), stage);
+  const { meta, logistics, people, days, attendance, reviewNotes } = withoutTaskWork(labelDisputes(record), stage);
   // A press that was taken back says nothing.
   const run = standingActs(record.run);
   const held = JSON.stringify([days, attendance, run]);
   const named = people
     .filter(({ id, kind, apology }) => kind !== 'named' || apology !== null || held.includes(`"${id}"`))
     .map((person) => ({ ...person, email: '', timeZone: null }));
-  const said = { meta: withSaidOf(meta), logistics, named, days, attendance, run };
+  const review = { notes: reviewNotes ?? [], updates: reviewedValues(record) };
+  const said = { meta: withSaidOf(meta), logistics, named, days, attendance, run, review };
   return withEnglishLabels(JSON.stringify(canonical(said, ['id', 'confidential'])));
+}
+
+/** The values that the meeting's review has set, whoever set them and when. */
+export function reviewedValues({ updates = [] }: MeetingRecord): readonly string[] {
+  const values = updates.flatMap((each) =>
+    each.inReview && keyOf(each) ? `${each.task} ${keyOf(each)} ${each.to}` : [],
+  );
+  return [...new Set(values)].sort();
 }
 
 /** Whether `today` states other approvals of earlier minutes than its `version`. Without its series, it states none. */

@@ -1,10 +1,11 @@
 // The open action items of a Markdown folder. They have no numbers, because only sending a number fixes it.
 
+import type { PersonId } from '../../domain/ids.ts';
 import type { Language, Translations } from '../../domain/language.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { confidentialItems } from '../../domain/plan/confidential.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
-import { isClosed, type Task } from '../../domain/registers/tasks.ts';
+import { isClosed, rosterOf, type Task } from '../../domain/registers/tasks.ts';
 import { translator } from '../labels/labels.ts';
 import { bold, inBrackets, joined, paragraph, spans, words } from '../layout/blocks.ts';
 import type { Block } from '../layout/model.ts';
@@ -31,19 +32,21 @@ export function writeActions(
 ): string {
   const t = translator(language);
   const hidden = confidentialItems(record?.days ?? []);
-  const names = (ids: readonly string[]): string =>
-    of.people
+  const names = (task: Task, ids: readonly PersonId[]): string =>
+    [...new Set([of, ...ids.map((id) => rosterOf(task, id))])]
+      .flatMap((roster) => roster.people.filter(({ id }) => rosterOf(task, id) === roster))
       .flatMap(({ id, name, currentName }) => (ids.includes(id) ? (currentName ?? name) : []))
       .join(', ');
   const all = tasks
     .filter((task) => !isClosed(task))
-    .map(({ item, confidential, text, assignees, helpers, due, status }) => ({
+    .map((task) => ({ ...task, who: names(task, task.assignees), helping: names(task, task.helpers) }))
+    .map(({ item, confidential, text, who, helping, due, status }) => ({
       confidential: confidential || hidden.has(item),
-      who: names(assignees),
+      who,
       text,
       notes: words(
         ', ',
-        names(helpers) && t('with', names(helpers)),
+        helping && t('with', helping),
         due ? t('due', due) : '',
         status === 'open' ? '' : t(status),
       ),

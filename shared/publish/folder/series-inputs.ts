@@ -1,10 +1,10 @@
+import { exportedTask } from '../../domain/follow-up/exported.ts';
+import { notesWrittenLater } from '../../domain/follow-up/old-notes.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { lateMarks } from '../../domain/series/late-marks.ts';
 import { reviewOf } from '../../domain/series/review.ts';
-import { notesWrittenLater } from '../../domain/series/review-notes.ts';
 import { inOrder, type Series } from '../../domain/series/series-registers.ts';
 import { dateAfter, scheduleOfSeries } from '../../domain/series/series-schedule.ts';
-import { exportedTask } from '../../domain/series/with-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 
 /**
@@ -16,7 +16,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
   const first = all.find(({ kind }) => !kind);
   const schedule = first && scheduleOfSeries(first, series);
   return (own) => {
-    const review = own.notes ? reviewOf(own, series) : null;
+    const review = own.reviewItem ? reviewOf(own, series) : null;
     const approved = all.flatMap(({ firstDay, plannedDay, approvals }) =>
       approvals?.some(({ meeting, date }) => meeting === own.meeting || date === own.firstDay)
         ? [firstDay, plannedDay, approvals]
@@ -38,7 +38,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
       schedule && dateAfter(schedule, own.hours?.at(-1)?.date),
       lateMarks(own, series, today),
       notesWrittenLater(own, series),
-      [review?.tasks.map((task) => exportedTask(task, own, series)), review?.missing, approved, earlier],
+      [review?.tasks.map((task) => exportedTask(task, own)), review?.missing, approved, earlier],
     ];
   };
 }

@@ -88,6 +88,24 @@ export const TRANSLATIONS = {
     'Actions revues qui manquent ici : {0}',
     'Tareas revisadas que faltan aquí: {0}',
   ],
+  doneSince: [
+    'Done since the last meeting ({0})',
+    'Seit der letzten Sitzung erledigt ({0})',
+    'Terminée depuis la dernière réunion ({0})',
+    'Hecha desde la última reunión ({0})',
+  ],
+  cancelledSince: [
+    'Cancelled since the last meeting ({0})',
+    'Seit der letzten Sitzung gestrichen ({0})',
+    'Annulée depuis la dernière réunion ({0})',
+    'Cancelada desde la última reunión ({0})',
+  ],
+  disputedDetails: [
+    'Its status, due date or assignees are disputed',
+    'Status, Termin oder Zuständige sind strittig',
+    'Son statut, son échéance ou ses responsables sont contestés',
+    'Su estado, su fecha o sus responsables están en disputa',
+  ],
   rewordedOn: ['Reworded on {0}', 'Umformuliert am {0}', 'Reformulée le {0}', 'Reformulada el {0}'],
   missingTasks: [
     'Reviewed action items that are not listed, because their meetings were not available: {0}',

@@ -5,9 +5,10 @@ import type { ItemId, PersonId } from '../../domain/ids.ts';
 import { formatReference } from '../../domain/registers/references.ts';
 import { isClosed } from '../../domain/registers/tasks.ts';
 import type { ExportedTask, NamedPerson } from '../../domain/series/from-series.ts';
+import type { CalendarDate } from '../../domain/time.ts';
 import type { ActionItemNode } from '../../text/rich-text.ts';
 import { isExtract, predates } from '../publish-options.ts';
-import { bold, joined, paragraph, spans } from './blocks.ts';
+import { bold, joined, paragraph, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
 import { describeLine } from './lines.ts';
 import type { Block } from './model.ts';
@@ -19,10 +20,16 @@ export function referenceIn(task: ExportedTask, { locale, today }: Context): str
   return formatReference(task, locale, today);
 }
 
-/** What was noted in this review, and whether the words are no longer those that it reviewed. */
-export function notesOf({ notes = [], reworded }: ExportedTask, { t, locale }: Context): readonly string[] {
-  const later = reworded ? [t('rewordedOn', formatDate(reworded, 'long', locale))] : [];
-  return [...notes.map(({ text }) => text), ...later];
+/** The lines below a reviewed action item: what happened since the last meeting, and what was noted in this one. */
+export function notesOf(task: ExportedTask, { t, locale }: Context): readonly string[] {
+  const { notes = [], status, closedOn, disputed, reworded } = task;
+  const day = (date: CalendarDate): string => formatDate(date, 'long', locale);
+  return [
+    ...(closedOn ? [t(status === 'done' ? 'doneSince' : 'cancelledSince', day(closedOn))] : []),
+    ...notes.map(({ text, date, by = '' }) => (date ? `${text} (${words(', ', by, day(date))})` : text)),
+    ...(disputed ? [t('disputedDetails')] : []),
+    ...(reworded ? [t('rewordedOn', day(reworded))] : []),
+  ];
 }
 
 /** Who has the task, as people of this meeting. Somebody whose id it does not know is found by name. */

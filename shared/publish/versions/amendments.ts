@@ -4,7 +4,7 @@
 import { alignLines } from '../../domain/compare/compare-lines.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
-import { mapItems, withoutTaskWork, withSaidOf } from '../../domain/versions/said.ts';
+import { canonical, mapItems, withoutTaskWork, withSaidOf } from '../../domain/versions/said.ts';
 import { labelStruck, struckIn } from '../../text/struck.ts';
 import { childrenOf, textOf, textOfSpans, words } from '../layout/blocks.ts';
 import { createContext } from '../layout/context.ts';
@@ -53,9 +53,23 @@ function amendmentsOf(meeting: MeetingRecord, { options, language, t }: Copy): r
   // Without its series, a meeting does not know what it approved.
   const stated =
     meeting.asVersion || meeting.approved ? meeting : { ...meeting, approved: before.approved ?? [] };
-  const linesOf = ({ review: _, ...state }: MeetingRecord, shown: PublishOptions): readonly Line[] => {
+  // A reviewed action item counts where this meeting's own notes or updates on it differ. The rest is other meetings' text.
+  const reviewedIn = ({ reviewNotes = [], updates = [] }: MeetingRecord, id: string): string =>
+    JSON.stringify(
+      canonical(
+        [...reviewNotes, ...updates.filter(({ inReview }) => inReview)].filter(({ task }) => task === id),
+        [],
+      ),
+    );
+  const isAmended = ({ id }: { readonly id: string }): boolean =>
+    reviewedIn(before, id) !== reviewedIn(meeting, id) &&
+    meeting.review?.tasks.some((task) => task.id === id) === true;
+  const linesOf = ({ review, ...state }: MeetingRecord, shown: PublishOptions): readonly Line[] => {
     const record: MeetingRecord = {
       ...mapItems(withoutTaskWork(state, 'approved'), (item) => marked(item, secret.has(item.id))),
+      ...(review?.tasks.some(isAmended) && {
+        review: { ...review, missing: 0, tasks: review.tasks.filter(isAmended) },
+      }),
       meta: { ...withSaidOf(state.meta, meeting.meta), language },
       attachments: state.attachments.map((file) => ({ ...file, item: null })),
     };

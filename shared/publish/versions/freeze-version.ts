@@ -1,7 +1,7 @@
 // Makes the next version of a meeting: the record as it leaves the app, with all that its exports depend on.
 
+import { withoutLaterNotes } from '../../domain/follow-up/old-notes.ts';
 import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
-import { withoutLaterNotes } from '../../domain/registers/later-notes.ts';
 import { isNewRule, parseRecurrence } from '../../domain/series/recurrence.ts';
 import { nextDate } from '../../domain/series/series-schedule.ts';
 import { BY_RULE, FROZEN_FORMAT, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
@@ -24,7 +24,14 @@ export interface Publishing extends Pick<Frozen, 'taskItems' | 'erasures' | 'del
 export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publication, 'id'> {
   const { by, options, logo, ...rest } = how;
   // The schedule grows with the series, and minutes print only one date of it.
-  const { schedule: _, withheldTasks: __, ...own } = withoutLaterNotes(record, true);
+  const {
+    schedule: _,
+    withheldTasks: __,
+    followUp: ___,
+    updates = [],
+    ...own
+  } = withoutLaterNotes(record, true);
+  const reviewed = updates.filter(({ inReview }) => inReview);
   const dates = record.next.length === 0 && nextDate(record);
   // Release 0.3 could not open a version with a rule that it does not know.
   const { repeat, ...unruled } = own.meta;
@@ -40,6 +47,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
       meta: { ...meta, language: meetingLanguage(record, options.fallbackLanguage) },
       people: own.people.map((person) => ({ ...person, email: '' })),
       comments: [],
+      ...(reviewed.length > 0 && { updates: reviewed }),
       next: dates ? [{ id: BY_RULE, title: '', dates, mode: '', note: '' }] : own.next,
       publications: own.publications.map(({ frozen: _, withheld: __, ...each }) => ({ ...each, seal: '' })),
     },

@@ -2,35 +2,30 @@ import { readFileSync } from 'node:fs';
 import { strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { entryOf } from '../../../renderer/features/actions/model/action-entry.ts';
-import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
-import { noteKeys, withChangeNote } from '../../../renderer/features/actions/model/change-note.ts';
 import { withWrittenReview } from '../../../renderer/features/import/written-review.ts';
-import { editAction, noteProgress } from '../../../shared/doc/commands/actions.ts';
+import { findMissing } from '../../../renderer/features/publish/find-missing.ts';
+import { editAction } from '../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
-import { editPerson, removePerson } from '../../../shared/doc/commands/people.ts';
+import { addPerson, editPerson, removePerson } from '../../../shared/doc/commands/people.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
+import { recordReview } from '../../../shared/doc/follow-up/review.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { markRemoved } from '../../../shared/doc/removal.ts';
 import { entityOf } from '../../../shared/doc/schema.ts';
 import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
-import { writeSecrecy } from '../../../shared/doc/series/later-notes.ts';
 import { readPlan, setRecipients, setSkipped } from '../../../shared/doc/series/plan.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
-import { recordReview, recordReviewNotes } from '../../../shared/doc/series/review-entries.ts';
 import { setRule } from '../../../shared/doc/series/rules.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import { isChangeNote, publicNotes } from '../../../shared/domain/follow-up/old-notes.ts';
 import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
 import { LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { isChangeNote } from '../../../shared/domain/registers/change-notes.ts';
-import { noteKey } from '../../../shared/domain/registers/later-notes.ts';
 import { collectRegisters, numbersOfLines } from '../../../shared/domain/registers/registers.ts';
 import { inboxOf } from '../../../shared/domain/series/inbox.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
-import { publicNotes } from '../../../shared/domain/series/review-notes.ts';
 import { REVIEW_ID } from '../../../shared/domain/series/standing.ts';
 import { embeddedRecord } from '../../../shared/publish/embedded-record.ts';
 import { extensionOf } from '../../../shared/publish/export-formats.ts';
@@ -44,6 +39,7 @@ import { freezeVersion } from '../../../shared/publish/versions/freeze-version.t
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { readRichText } from '../../../shared/text/crdt/read/read-rich-text.ts';
 import { STATUSES } from '../../../shared/text/rich-text-attrs.ts';
+import { addOldNote, makeOldChange, recordOldReview } from '../doc/old-reviews.ts';
 import { date, newId, present } from '../doc/peers.ts';
 import { importDocument } from '../import/documents.ts';
 import { addBlocks } from '../text/edit.ts';
@@ -136,7 +132,11 @@ test('the summary lists what was still open then, and a copy says what it lacks'
   const { series, second, tasks, publish, record } = twoWeeks();
   recordReview(
     second,
-    tasks().map((task) => (task.id === 'call' ? { ...task, status: 'done' } : task)),
+    tasks().map((task) =>
+      task.id === 'call'
+        ? { ...task, reviewed: { ...task.reviewed, found: { ...task, status: 'done' } } }
+        : task,
+    ),
   );
   publish();
   const { text } = summarize(redact(record(), minutes));
@@ -219,7 +219,7 @@ test('neither the review nor a topic from the inbox opens a closed session', asy
   expect(page).not.toContain('ZZclosed');
 });
 
-describe('a progress note in the review', () => {
+describe('a progress note from a review of release 0.5 or earlier', () => {
   function noted(on: string, isRecorded = true) {
     const weeks = twoWeeks();
     const write = (text: string, meeting: typeof weeks.second | null, id = 'pay'): void => {
@@ -233,9 +233,8 @@ describe('a progress note in the review', () => {
             review: present([...weeks.series.meetings].find(([, each]) => each === meeting))[0],
           }),
       };
-      if (meeting) recordReview(meeting, [task], true);
-      if (meeting && isRecorded) recordReviewNotes(meeting, [noteKey(id, note, task.progress)], false);
-      noteProgress(weeks.first, task.item, task.id, note);
+      const key = addOldNote(weeks.first, task.item, task.id, note);
+      if (meeting) recordOldReview(meeting, task, isRecorded ? key : undefined);
     };
     return { ...weeks, write };
   }
@@ -301,15 +300,49 @@ describe('a progress note in the review', () => {
       edited.content[0].content.splice(gone + 1, 1);
       writeRichText(text, edited);
       const printed = await Promise.all([FIRST, id, last].map((each) => notesIn(series.exported(each))));
-      expect(printed).toEqual(words.map((word, i) => (i === gone ? [] : [word])));
+      // The list's note has no mark, so it cannot be told from a rewritten note of the review that lost one.
+      expect(printed).toEqual(words.map((word, i) => (i === 0 ? [] : [i === gone ? words[0] : word])));
+    },
+  );
+
+  test.each([
+    [true, true],
+    [true, false],
+    [false, true],
+    [false, false],
+  ])(
+    'that is confidential stays out when the note above it is deleted and it is corrected (marked by 0.5: %s, both in a review: %s)',
+    async (isMarked, isInReview) => {
+      const { series, id, first, second, write } = noted('2026-02-08');
+      const [last, third] = series.open('2026-02-16');
+      write('ZZplain', isInReview ? second : null);
+      const note = { date: date('2026-02-08'), by: null, text: 'Ola fyred', review: last };
+      addOldNote(first, 'money' as never, 'pay' as never, {
+        ...note,
+        ...(isMarked && { confidential: true }),
+      });
+      editItem(third, REVIEW_ID, { confidential: true });
+      const text = present(itemText(first, 'money' as ItemId, 'minutes'));
+      const edited = JSON.parse(JSON.stringify(readRichText(text).doc).replace('fyred', 'fired'));
+      edited.content[0].content.splice(1, 1);
+      writeRichText(text, edited);
+      for (const record of [readRecord(first), ...[FIRST, id, last].map((each) => series.exported(each))])
+        expect(await exportedText('html', record)).not.toContain('Ola');
+      if (isMarked || isInReview)
+        expect(JSON.stringify(findMissing(series.exported(FIRST), 'minutes'))).toContain(
+          'may be from a confidential review',
+        );
+      if (isMarked || !isInReview)
+        expect(await exportedText('html', series.exported(last), { confidential: true })).toContain(
+          'Ola fired',
+        );
     },
   );
 
   test('of a deleted confidential review does not pass to the item that replaces it', async () => {
-    const { series, first, second, write, record } = noted('2026-02-09');
+    const { second, write, record } = noted('2026-02-09');
     write('ZZhush', second);
     editItem(second, REVIEW_ID, { confidential: true });
-    writeSecrecy(first, readRecord(first), present(series.exported(FIRST).laterNotes));
     markRemoved(present(entityOf(second, 'items', REVIEW_ID)));
     editItem(second, 'money' as ItemId, { title: 'Open actions' });
     expect(record().review?.item).toBe('money');
@@ -380,22 +413,15 @@ describe('a progress note in the review', () => {
   );
 
   describe('that changes the due date or the people', () => {
-    const SAM = { id: 'sam', name: 'Lee, Sam', email: '' };
     function changed() {
       const weeks = twoWeeks();
       const change = (meeting: typeof weeks.second | null, on: string, patch: object): void => {
-        const entry = entryOf(present(weeks.tasks().find(({ id }) => id === 'pay')));
-        const author = { id: null, name: 'mara' };
-        const noted = withChangeNote(
-          { entry, patch, newcomer: SAM as never },
-          author,
-          date(on),
-          [...weeks.series.meetings].find(([, each]) => each === meeting)?.[0],
-        );
-        applyChanges(weeks.first, [noted]);
-        if (!meeting) return;
-        recordReview(meeting, [entry], true);
-        recordReviewNotes(meeting, noteKeys([noted]), false);
+        const task = present(weeks.tasks().find(({ id }) => id === 'pay'));
+        const review = [...weeks.series.meetings].find(([, each]) => each === meeting)?.[0];
+        if (!entityOf(weeks.first, 'people', 'sam'))
+          addPerson(weeks.first, () => 'sam', { name: 'Lee, Sam', kind: 'named' });
+        const key = makeOldChange(weeks.first, task, patch, { date: date(on), ...(review && { review }) });
+        if (meeting) recordOldReview(meeting, task, key);
       };
       const printed = (id = FIRST, what: 'minutes' | 'actions' = 'minutes') =>
         exportedText('readable', weeks.series.exported(id), { ...now, what });
@@ -497,7 +523,7 @@ describe('a progress note in the review', () => {
         Y.applyUpdate(theirs, Y.encodeStateAsUpdate(first));
         theirs.clientID = client;
         const note = { date: date('2026-02-09'), by: null, text: 'ZZquote', inReview: true } as const;
-        noteProgress(theirs, 'money' as never, 'pay' as never, note);
+        addOldNote(theirs, 'money' as never, 'pay' as never, note);
         change(second, '2026-02-09', { due: '2026-04-17' });
         Y.applyUpdate(first, Y.encodeStateAsUpdate(theirs));
         expect(await printed()).toBe(before);
@@ -543,7 +569,12 @@ describe('a progress note in the review', () => {
           'utf8',
         ),
       );
-    const words = { ...read('actions'), ...read('common'), ...read('history') };
+    const words = {
+      'actions.nobody': { en: 'nobody', de: 'niemand', fr: 'personne', es: 'nadie' }[language],
+      ...read('actions'),
+      ...read('common'),
+      ...read('history'),
+    };
     const values = ['actions.noDate', 'actions.nobody', ...STATUSES.map((each) => `common.status.${each}`)];
     const notes = ['status', 'dueDate', 'assignedTo', 'with'].flatMap((label) =>
       values.map((value) =>

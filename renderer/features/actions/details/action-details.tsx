@@ -7,6 +7,7 @@ import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { IconButton } from '../../../ui/controls/button.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
+import { Conflicts } from '../follow-up/history.tsx';
 import { DeleteTask, TaskWords } from '../lists/task-controls.tsx';
 import {
   type ActionEntry,
@@ -113,6 +114,7 @@ export function ActionDetails({
           {t('actions.goToMinutes')} <ArrowRight size={14} />
         </a>
       )}
+      <Conflicts entry={entry} />
       <SameAction entry={entry} />
       <Tickets entry={entry} />
       <Progress key={`${entry.key} ${status}`} entry={entry} />

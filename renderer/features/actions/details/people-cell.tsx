@@ -65,10 +65,16 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
   const [typed, setTyped] = useState('');
   const all = useRegisters();
   // As it was when this opened: whoever is added keeps their place in the list.
-  const [of] = useState(entry.of);
+  const [{ of, history }] = useState(entry);
   const people = useMemo(
-    () => peopleOf([of, ...(reviewing ? [reviewing] : []), ...teamRegisters(all, of.seriesId)]),
-    [of, reviewing, all],
+    () =>
+      peopleOf([
+        of,
+        ...(history ?? []).flatMap((each) => (each.update.field === 'person' ? each.of : [])),
+        ...(reviewing ? [reviewing] : []),
+        ...teamRegisters(all, of.seriesId),
+      ]),
+    [of, history, reviewing, all],
   );
   if (people.length === 0) return t('actions.people.none');
   const words = foldName(typed);

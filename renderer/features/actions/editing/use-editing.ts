@@ -1,16 +1,21 @@
-// Changes rows of a register where they stand in the minutes, at once on the screen, and offers the way back. Where the
-// minutes are (in the open meeting, in one that is closed) is the affair of `write`.
+// Changes rows of a list of action items, at once on the screen, and offers to undo that.
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { groupBy } from '../../../../shared/base/group-by.ts';
+import { fail } from '../../../../shared/base/result.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { registerStoreOf } from '../../../session/library/register-store.ts';
 import { useOpenMeetingIfAny } from '../../../session/meeting/meeting-context.tsx';
+import { homeOfUpdates, upgradeSeries } from '../../../session/series/follow-up.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { routeChange } from '../follow-up/route-change.ts';
 import { type ActionEntry, meetingTitle } from '../model/action-entry.ts';
 import { type ActionChange, applyChanges, changedLine, inverseOf, redoOf } from '../model/change-action.ts';
-import { isFollowUp, withChangeNote } from '../model/change-note.ts';
 
 /** `words` say what was done, for the offer to undo it. */
 export type Edit = (changes: readonly ActionChange[], words: string) => void;
@@ -27,15 +32,15 @@ interface Applied {
   readonly isShared: boolean;
 }
 
-/** `onApplied` is called as changes enter their document, before any list shows them. */
+/** `reviewing` is the open meeting's register, if `entries` are its review. */
 export function useEditing(
   entries: readonly ActionEntry[],
   write: EditMeeting,
-  onApplied?: (changes: readonly ActionChange[], isUndo: boolean) => void,
+  reviewing?: MeetingRegister,
 ): { readonly entries: readonly ActionEntry[]; readonly edit: Edit } {
   const { show, drop } = useToasts();
   const open = useOpenMeetingIfAny();
-  const [{ name }, today] = [useServices().me, useToday()];
+  const [services, today] = [useServices(), useToday()];
   const [waiting, setWaiting] = useState<readonly Waiting[]>([]);
   useEffect(() => {
     setWaiting((list) => {
@@ -45,21 +50,28 @@ export function useEditing(
   }, [entries]);
 
   const apply = useCallback(
-    async (changes: readonly ActionChange[], isUndo: boolean): Promise<Applied> => {
-      const lines = changes.map((change) => ({
-        key: change.entry.key,
-        line: changedLine(change),
-        written: false,
-      }));
+    async (changes: readonly ActionChange[]): Promise<Applied> => {
+      // A review reads its own document at once.
+      const lines = changes
+        .filter(({ storedIn }) => !storedIn || storedIn !== open?.id)
+        .map((change) => ({
+          key: change.entry.key,
+          line: changedLine(change),
+          written: false,
+        }));
       setWaiting((list) => [...list, ...lines]);
-      const meetings = [...new Set(changes.map(({ entry }) => entry.of))];
-      const written = meetings.map(async (of) => {
-        const own = changes.filter(({ entry }) => entry.of === of);
-        const result = await write(of.meeting, (doc, isTrial) => {
-          const found = applyChanges(doc, own);
-          if (found && !isTrial) onApplied?.(own, isUndo);
-          return found;
-        });
+      const groups = groupBy(changes, ({ entry, storedIn }) => `${entry.of.meeting} ${storedIn}`);
+      const written = [...groups.values()].map(async (own) => {
+        const {
+          entry: { of },
+          storedIn = of.meeting,
+          updates,
+        } = own[0] as ActionChange;
+        const writeIn = (meeting: MeetingId) => write(meeting, (doc) => applyChanges(doc, own));
+        const result = await (storedIn === 'series'
+          ? homeOfUpdates(services, of.meeting).then(writeIn, (error: unknown) => fail(errorText(error)))
+          : writeIn(storedIn));
+        if (updates && result.ok) upgradeSeries(services, of.meeting).catch(console.warn);
         const isOwn = (one: Waiting) => lines.includes(one) && own.some(({ entry }) => entry.key === one.key);
         if (!result.ok) {
           setWaiting((list) => list.filter((one) => !isOwn(one)));
@@ -72,31 +84,32 @@ export function useEditing(
       const parts = await Promise.all(written);
       return { done: parts.flatMap(({ own }) => own), isShared: parts.some(({ shared }) => shared) };
     },
-    [write, show, onApplied],
+    [write, show, services, open],
   );
   const edit = useCallback<Edit>(
     (wanted, words) => {
-      const changes = wanted.map((change) =>
-        change.entry.of.meeting !== open?.id && isFollowUp(change, today)
-          ? withChangeNote(change, { id: null, name }, today)
-          : change,
-      );
-      const applied = apply(changes, false);
+      const { me, now, newId, library } = services;
+      const registers = registerStoreOf(library).getState().all?.registers ?? [];
+      const writing = { by: me.name, today, at: now(), newId, open: open?.id, reviewing, registers };
+      const changes = wanted.map((change) => routeChange(change, writing));
+      const applied = apply(changes);
       const subject = changes.map(({ entry }) => entry.key).join(' ');
       const take = (way: 'undo' | 'redo'): void =>
         void applied.then(({ done }) => {
           drop(subject);
-          return apply(done.map(way === 'undo' ? inverseOf : redoOf), way === 'undo');
+          return apply(done.map(way === 'undo' ? inverseOf : redoOf));
         });
       // The open meeting records the steps in its own document by itself.
-      const step = changes.some(({ entry }) => entry.of.meeting === open?.id) ? null : open?.undo.add(take);
+      const step = changes.some(({ entry, storedIn = entry.of.meeting }) => storedIn === open?.id)
+        ? null
+        : open?.undo.add(take);
       void applied.then(({ done, isShared }) => {
         if (done.length === 0) return void (step && open?.undo.discard(step));
         const text = isShared ? t('actions.syncsLater', { change: words }) : words;
         show({ text, subject, undo: () => (step && open?.undo.undo(step)) || take('undo') });
       });
     },
-    [apply, open, name, today, show, drop],
+    [apply, open, services, reviewing, today, show, drop],
   );
   const shown = useMemo(() => withWaiting(entries, waiting), [entries, waiting]);
   return { entries: shown, edit };
@@ -112,7 +125,15 @@ function withWaiting(entries: readonly ActionEntry[], waiting: readonly Waiting[
 
 function hasCome({ key, line }: Waiting, entries: readonly ActionEntry[]): boolean {
   const entry = entries.find((row) => row.key === key);
-  const names = Object.keys(line).filter((name) => name !== 'of') as (keyof ActionEntry)[];
+  const names = Object.keys(line).filter(
+    (name) => !['of', 'agreed', 'history'].includes(name),
+  ) as (keyof ActionEntry)[];
+  const ids = ({ history = [] }: Partial<ActionEntry>): string =>
+    history
+      .map(({ update }) => update.id)
+      .sort()
+      .join();
+  if (entry && line.history && ids(entry) !== ids(line)) return false;
   return (
     entry === undefined || names.every((name) => JSON.stringify(entry[name]) === JSON.stringify(line[name]))
   );

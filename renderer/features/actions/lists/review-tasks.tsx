@@ -1,21 +1,18 @@
-// The open tasks of the series in a meeting's review. A change is written to the task's own line, with a progress note.
+// The open tasks of the series in a meeting's review. Ticks and notes are stored in this meeting.
 
-import { type ReactNode, useCallback, useMemo } from 'react';
-import { recordReview, recordReviewNotes } from '../../../../shared/doc/series/review-entries.ts';
-import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
+import { type ReactNode, useCallback, useEffect, useMemo } from 'react';
+import { recordReview } from '../../../../shared/doc/follow-up/review.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
-import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
-import { useToday } from '../../../session/series/use-today.ts';
+import { upgradeSeries } from '../../../session/series/follow-up.ts';
 import { useServices } from '../../../session/services.tsx';
-import { type Edit, useEditing } from '../editing/use-editing.ts';
+import { useEditing } from '../editing/use-editing.ts';
 import { useWriteOpen } from '../editing/use-write.ts';
-import { entryOf } from '../model/action-entry.ts';
-import type { ActionChange } from '../model/change-action.ts';
-import { noteKeys, reviewedStatuses, withChangeNote } from '../model/change-note.ts';
+import { OrphanedNotes, ReviewNote } from '../follow-up/review-note.tsx';
+import { type ActionEntry, reviewEntry } from '../model/action-entry.ts';
 import type { LineHref } from '../register-context.ts';
-import { useMe } from '../use-me.ts';
 import styles from './task-list.module.css';
 import { TaskList, TaskSection } from './task-list.tsx';
 
@@ -36,44 +33,38 @@ export function ReviewList(props: {
   readonly lineHref: LineHref;
 }): ReactNode {
   const { tasks, missing, own, series } = props.review;
-  const { id } = useOpenMeeting();
-  const { name } = useServices().me;
-  const readOnly = useReadOnly();
-  const today = useToday();
-  const write = useWriteOpen();
-  const people = useMemo(() => knowPeople([own, ...series.all]), [own, series]);
-  const { me } = useMe(people);
+  const { id, doc } = useOpenMeeting();
+  const services = useServices();
+  const readOnly = useLocked();
   const { isFinal = false } = own;
-  const record = useCallback(
-    (changes: readonly ActionChange[], isUndo: boolean): void => {
-      const reviewed = reviewedStatuses(changes, { isFinal, isUndo });
-      const notes = noteKeys(changes);
-      if (reviewed.length + notes.length > 0)
-        void write(id, (doc) => recordReview(doc, reviewed, true) && recordReviewNotes(doc, notes, isUndo));
-    },
-    [write, id, isFinal],
+  const { entries, edit } = useEditing(
+    useMemo(() => tasks.map(reviewEntry), [tasks]),
+    useWriteOpen(),
+    own,
   );
-  const editing = useEditing(
-    useMemo(() => tasks.map(entryOf), [tasks]),
-    write,
-    record,
+  // The review's record says where the action item of each note is, which an erasure needs to know.
+  useEffect(() => {
+    const noted = tasks.filter(
+      (task) => !own.review?.[task.id] && task.reviewed.updates.some(({ update }) => update.item),
+    );
+    if (readOnly || noted.length === 0) return;
+    recordReview(doc, noted);
+    upgradeSeries(services, id).catch(console.warn);
+  }, [tasks, own, readOnly, doc, services, id]);
+  const { reviewItem } = own;
+  const renderNote = useCallback(
+    ({ id, text }: ActionEntry) =>
+      reviewItem && <ReviewNote item={reviewItem} task={id} label={t('actions.review.noteOn', { text })} />,
+    [reviewItem],
   );
-  const review = own.notes ? id : null;
-  const edit = useCallback<Edit>(
-    (changes, words) =>
-      editing.edit(
-        changes.map((change) =>
-          withChangeNote(change, { id: people.idIn(change.entry.of, me), name }, today, review),
-        ),
-        words,
-      ),
-    [editing.edit, people, me, name, today, review],
-  );
+  const sharingOf = useSharingStates();
+  const isPrivate =
+    sharingOf(series.id).room !== null && !sharingOf(id).room?.invite.series && !sharingOf(id).follows;
   const isAlone = series.all.every(({ meeting }) => meeting === id);
   // Until the review is final, only the tasks that somebody has changed in it are known to be missing.
   const isCounted = missing > 0 && (isFinal || !isAlone);
   const none = isAlone ? 'actions.review.alone' : 'actions.noOpenTasks';
-  const isGuest = useSharingStates()(series.id).room?.guest === true;
+  const isGuest = sharingOf(series.id).room?.guest === true;
   const here = new Set<string>(series.all.map(({ meeting }) => meeting));
   const lacksSome =
     isGuest &&
@@ -81,14 +72,19 @@ export function ReviewList(props: {
   return (
     <TaskSection title={props.title}>
       <TaskList
-        entries={editing.entries}
+        entries={entries}
         first={FIRST}
         empty={isCounted ? '' : t(isFinal ? 'actions.review.noneThen' : none)}
         reviewing={own}
+        renderNote={renderNote}
         lineHref={props.lineHref}
         edit={edit}
         readOnly={readOnly}
       />
+      <OrphanedNotes review={props.review} />
+      {isPrivate && !readOnly && tasks.length > 0 && (
+        <p className={styles.hint}>{t('actions.review.unshared')}</p>
+      )}
       {own.hasSecretReview && !readOnly && tasks.some(({ confidential }) => !confidential) && (
         <p className={styles.hint}>{t('actions.review.publicTasks')}</p>
       )}

@@ -15,6 +15,7 @@ import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { useLineEdit } from '../editing/use-line-edit.ts';
 import { useWriteStored } from '../editing/use-write.ts';
 import type { ActionEntry } from '../model/action-entry.ts';
+import { isTaskList } from '../model/action-entry.ts';
 import { toStatus } from '../model/change-action.ts';
 import { useRegister } from '../register-context.ts';
 import styles from './task-list.module.css';
@@ -41,9 +42,7 @@ export function TaskTick({ entry }: Props): ReactNode {
 }
 
 export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactNode {
-  const { edit, readOnly, reviewing } = useRegister(entry);
-  // The words would be stored in a public item of another meeting.
-  const isRefused = reviewing?.hasSecretReview === true && !entry.confidential;
+  const { edit, readOnly } = useRegister(entry);
   const isAmending = useIsAmending(entry.of.meeting);
   return (
     <InlineText
@@ -52,12 +51,19 @@ export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactN
       value={entry.text}
       placeholder={t('actions.untitled')}
       multiline
+      hint={isTaskList(entry.of) ? undefined : t('actions.rewordHint')}
       autosave={false}
-      readOnly={readOnly || isRefused || (Boolean(entry.of.approvals?.length) && !isAmending)}
+      readOnly={readOnly || (Boolean(entry.of.approvals?.length) && !isAmending)}
       onCommit={(typed) => {
         const text = typed.replace(/\s+/gu, ' ').trim();
         if (text !== '' && text !== entry.text)
-          edit([{ entry, patch: { text } }], t('actions.labelled', { label: t('actions.reworded'), text }));
+          edit(
+            [{ entry, patch: { text } }],
+            t('actions.labelled', {
+              label: isTaskList(entry.of) ? t('actions.reworded') : t('actions.rewordedIn'),
+              text,
+            }),
+          );
       }}
     />
   );

@@ -1,6 +1,6 @@
 // The compact list of tasks from several meetings: in a review, on a series' page and on Home.
 
-import { type ReactNode, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useId, useMemo, useState } from 'react';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
@@ -46,6 +46,19 @@ export interface TaskListProps extends Pick<RegisterScreen, 'reviewing' | 'readO
   readonly empty: string;
   /** Rows name their meeting and not their assignees. */
   readonly isMine?: boolean;
+  readonly startsExpanded?: boolean;
+  readonly renderNote?: (entry: ActionEntry) => ReactNode;
+}
+
+/** Up and Down go from one action item's check box to the next. */
+function moveAmongTicks(event: KeyboardEvent<HTMLElement>): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (!step || event.altKey || event.ctrlKey || event.metaKey) return;
+  const ticks = [...event.currentTarget.querySelectorAll<HTMLElement>('input[type="checkbox"]:enabled')];
+  const index = ticks.indexOf(event.target as HTMLElement);
+  if (index < 0) return;
+  event.preventDefault();
+  ticks[index + step]?.focus();
 }
 
 export function TaskList(props: TaskListProps): ReactNode {
@@ -69,12 +82,18 @@ export function TaskList(props: TaskListProps): ReactNode {
   return (
     <>
       {shown.length > 0 && (
-        <ul className={styles.list}>
+        <ul className={styles.list} onKeyDownCapture={moveAmongTicks}>
           {shown.map((entry) => {
             const isViewOnly = !readOnly && isReadOnly(sharingOf(entry.of.meeting).room);
             return (
               <RegisterContext key={entry.key} value={isViewOnly ? locked : screen}>
-                <TaskRow entry={entry} isViewOnly={isViewOnly} isMine={isMine} />
+                <TaskRow
+                  entry={entry}
+                  isViewOnly={isViewOnly}
+                  isMine={isMine}
+                  startsExpanded={props.startsExpanded}
+                  renderNote={props.renderNote}
+                />
               </RegisterContext>
             );
           })}

@@ -12,6 +12,7 @@ import { PeopleCell } from '../details/people-cell.tsx';
 import { Progress } from '../details/progress.tsx';
 import { StatusCell } from '../details/status-cell.tsx';
 import { TaskTickets } from '../details/task-tickets.tsx';
+import { Conflicts, History } from '../follow-up/history.tsx';
 import {
   type ActionEntry,
   isOverdue,
@@ -30,16 +31,19 @@ export const TaskRow = memo(function TaskRow(props: {
   /** Its meeting cannot be edited here, though others in the list can. */
   readonly isViewOnly: boolean;
   readonly isMine: boolean;
+  readonly startsExpanded?: boolean | undefined;
+  /** Renders today's note, in a review. */
+  readonly renderNote?: ((entry: ActionEntry) => ReactNode) | undefined;
 }): ReactNode {
   const { entry, isMine } = props;
   const { today, readOnly, reviewing } = useRegister();
-  const [isExpanded, setExpanded] = useState(false);
+  const [isExpanded, setExpanded] = useState(props.startsExpanded ?? false);
   // The field mounts again when anybody changes the status, and must not take the focus then.
   const [openedAt, setOpenedAt] = useState<ActionEntry['status'] | null>(null);
   if (openedAt !== null && openedAt !== entry.status) setOpenedAt(null);
-  const { text, status, statusThen = status, progress } = entry;
+  const { text, status, statusNow = status, progress, history } = entry;
   return (
-    <li className={cx(styles.row, entry.confidential && styles.confidential)}>
+    <li data-id={reviewing && entry.id} className={cx(styles.row, entry.confidential && styles.confidential)}>
       <TaskTick entry={entry} />
       <div className={cx(styles.words, isClosed(entry) && styles.closed)}>
         <TaskWords entry={entry} />
@@ -52,7 +56,11 @@ export const TaskRow = memo(function TaskRow(props: {
         className={styles.notes}
         aria-label={t('actions.notesOf', { count: progress.length, text })}
         aria-expanded={isExpanded}
-        isDisabled={readOnly && progress.length === 0}
+        isDisabled={
+          (readOnly || (reviewing?.reviewItem !== undefined && !isTaskList(entry.of))) &&
+          progress.length === 0 &&
+          !history
+        }
         icon={<MessageSquareText size={14} />}
         onPress={() => {
           setExpanded(!isExpanded);
@@ -72,19 +80,24 @@ export const TaskRow = memo(function TaskRow(props: {
         )}
         <StatusCell
           entry={entry}
-          onChosen={(next) => (next === 'deferred' || next === 'cancelled') && setExpanded(true)}
+          onChosen={(next) =>
+            !reviewing?.reviewItem && (next === 'deferred' || next === 'cancelled') && setExpanded(true)
+          }
         />
-        {reviewing?.isFinal && statusThen !== status && (
-          <Chip>{t('actions.review.then', { status: t(`common.status.${statusThen}`) })}</Chip>
+        {statusNow !== status && (
+          <Chip>{t('actions.review.now', { status: t(`common.status.${statusNow}`) })}</Chip>
         )}
         {props.isViewOnly && <Chip>{t('actions.viewOnly')}</Chip>}
       </div>
+      {history && <Conflicts entry={entry} />}
+      {reviewing && !isExpanded && (history || progress.length > 0) && <History entry={entry} isBrief />}
       {isExpanded && (
         <div className={styles.details}>
           <TaskNotes entry={entry} autoFocus={openedAt !== null} />
           {!readOnly && isTaskList(entry.of) && <DeleteTask entry={entry} />}
         </div>
       )}
+      {props.renderNote?.(entry)}
     </li>
   );
 });

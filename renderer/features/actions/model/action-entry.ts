@@ -9,9 +9,12 @@ import type { ActionLine, MeetingRegister } from '../../../../shared/domain/regi
 import {
   type ActionPlace,
   copiedTasks,
+  rosterOf,
   type Task,
   tasksOf,
+  withHistory,
 } from '../../../../shared/domain/registers/tasks.ts';
+import type { Reviewed, ReviewedTask } from '../../../../shared/domain/series/review.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -22,8 +25,9 @@ export interface ActionEntry extends Task {
   readonly key: string;
   /** Where the task is tracked, if this line is only its history. */
   readonly later?: ActionPlace;
-  /** In a review: as that meeting left it. */
-  readonly statusThen?: ActionStatus;
+  /** In a review, whose rows have the values that it left. */
+  readonly reviewed?: Reviewed;
+  readonly statusNow?: ActionStatus;
 }
 
 const known = new WeakMap<Task, ActionEntry>();
@@ -35,14 +39,19 @@ export function entryOf(task: Task): ActionEntry {
   return entry;
 }
 
+export function reviewEntry(task: ReviewedTask): ActionEntry {
+  return { ...entryOf(task), ...task.reviewed.left, statusNow: task.status };
+}
+
 /** Each task of `registers` once. One that is tracked in a meeting of `others` says so. */
 export function actionEntries(
   registers: readonly MeetingRegister[],
   others: readonly MeetingRegister[] = [],
 ): readonly ActionEntry[] {
   const copied = others.length === 0 ? null : copiedTasks([...registers, ...others]);
-  return tasksOf(registers).map((own) => {
-    const task = copied?.get(own.id) ?? own;
+  return tasksOf(registers, others).map((own) => {
+    const copy = copied?.get(own.id);
+    const task = copy ? withHistory(copy, own.history ?? []) : own;
     return registers.includes(task.of) ? entryOf(task) : historyEntry(own, task);
   });
 }
@@ -87,11 +96,11 @@ export function isOverdue(entry: Pick<ActionLine, 'status' | 'due'>, today: Cale
 
 /** In the order given; who is no longer listed in the meeting is said to be so. */
 export function namesOf(
-  { of, later }: Pick<ActionEntry, 'of' | 'later'>,
+  entry: Pick<ActionEntry, 'of' | 'later' | 'history'>,
   ids: readonly PersonId[],
 ): readonly string[] {
-  const people = later ? [...of.people, ...later.of.people] : of.people;
   return ids.map((id) => {
+    const people = [...rosterOf(entry, id).people, ...(entry.later?.of.people ?? [])];
     const person = people.find((one) => one.id === id);
     return person ? shownName(person.currentName ?? person.name) : t('actions.formerParticipant');
   });

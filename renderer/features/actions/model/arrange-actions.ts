@@ -5,6 +5,7 @@ import { formatDate, startOfWeek } from '../../../../shared/domain/calendar/disp
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { KnownPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import { rosterOf } from '../../../../shared/domain/registers/tasks.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
@@ -106,7 +107,7 @@ function placesOf(
 }
 
 function personPlaces(entry: ActionEntry, people: KnownPeople): readonly Place[] {
-  const keys = new Set(entry.assignees.map((id) => people.keyIn(entry.of, id)));
+  const keys = new Set(entry.assignees.map((id) => people.keyIn(rosterOf(entry, id), id)));
   return [...keys].map((key) => {
     const title = (key !== null && people.names.get(key)) || t('actions.formerParticipant');
     return { id: key ?? '?', order: title.toLowerCase(), title: () => title };

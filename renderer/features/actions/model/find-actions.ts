@@ -2,6 +2,7 @@
 
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import { foldName } from '../../../../shared/domain/people/person-search.ts';
+import { rosterOf } from '../../../../shared/domain/registers/tasks.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import {
   type ActionEntry,
@@ -61,7 +62,9 @@ export function findActions(
     if (who === '') return true;
     if (who === NOBODY) return entry.assignees.length === 0;
     const ids = [...entry.assignees, ...entry.helpers];
-    return who === ME ? isMine(entry, ids, context) : ids.some((id) => people.keyIn(entry.of, id) === who);
+    return who === ME
+      ? isMine(entry, ids, context)
+      : ids.some((id) => people.keyIn(rosterOf(entry, id), id) === who);
   };
   return entries.filter(
     (entry) =>

@@ -4,6 +4,7 @@ import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { KnownPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { Task } from '../../../../shared/domain/registers/tasks.ts';
+import { rosterOf } from '../../../../shared/domain/registers/tasks.ts';
 import { isTaskList } from './action-entry.ts';
 
 export interface Self {
@@ -21,12 +22,15 @@ export function isPrivateList(of: MeetingRegister): boolean {
 
 /** Whether they are among `ids`. Every task of the private list is theirs. */
 export function isMine(
-  { of }: Pick<Task, 'of'>,
+  task: Pick<Task, 'of' | 'history'>,
   ids: readonly PersonId[],
   { people, me, ownId, ownName = '' }: Self,
 ): boolean {
-  const own = [ownId, people.idByFirstName(of, ownName)];
-  return (
-    isPrivateList(of) || ids.some((id) => own.includes(id) || (me !== null && people.keyIn(of, id) === me))
-  );
+  const isMe = (id: PersonId): boolean => {
+    const of = rosterOf(task, id);
+    return (
+      id === ownId || id === people.idByFirstName(of, ownName) || (me !== null && people.keyIn(of, id) === me)
+    );
+  };
+  return isPrivateList(task.of) || ids.some(isMe);
 }

@@ -1,7 +1,7 @@
 // The action items of one meeting or of all: filters, table, and what can be done with several at once.
 
 import { type ReactNode, useState } from 'react';
-import { publicNotes } from '../../../../shared/domain/series/review-notes.ts';
+import { publicNotes } from '../../../../shared/domain/follow-up/old-notes.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import type { Choice } from '../../../ui/controls/select.tsx';
 import styles from '../actions-view.module.css';

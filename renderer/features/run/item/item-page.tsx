@@ -8,6 +8,7 @@ import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
@@ -57,7 +58,9 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
         <Facts found={found} people={people} />
         {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
       </ItemDetails>
-      <ReviewSlot item={item.id} />
+      <NoteCaretsContext value={carets}>
+        <ReviewSlot item={item.id} />
+      </NoteCaretsContext>
       {minutes && (
         <section
           ref={caret.place}

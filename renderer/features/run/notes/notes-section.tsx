@@ -7,6 +7,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -93,7 +94,9 @@ function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }:
         {isConfidential && <Chip>{t('run.confidential')}</Chip>}
       </div>
       {prep && <Preparation item={item} text={prep} people={people} isCompact />}
-      <ReviewSlot item={item.id} />
+      <NoteCaretsContext value={carets}>
+        <ReviewSlot item={item.id} />
+      </NoteCaretsContext>
       {minutes && (
         <div className={styles.minutes} data-current-minutes={isSelected || undefined}>
           <TextEditor

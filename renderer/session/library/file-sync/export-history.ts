@@ -1,7 +1,7 @@
 import type * as Y from 'yjs';
+import { isSecretMark, readNoteMarks } from '../../../../shared/doc/follow-up/old-notes.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { entityOf, rootOf } from '../../../../shared/doc/schema.ts';
-import { isSecretMark, readNoteMarks } from '../../../../shared/doc/series/note-marks.ts';
 import { encodeWhole, encodeWithoutDeleted } from '../../../../shared/doc/without-deleted.ts';
 import { historyEntry } from '../../../../shared/domain/files/bundle-history.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';

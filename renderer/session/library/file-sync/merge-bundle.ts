@@ -67,6 +67,7 @@ export async function canAdopt(
         approved: _a,
         withheldTasks: _w,
         laterNotes: _l,
+        followUp: _f,
         isReviewWritten: _r,
         ...own
       } = one;

@@ -156,5 +156,8 @@ export const meetingSchema = v.object({
   next: list(next),
   publications: v.optional(list(publication), []),
   numbers: v.exactOptional(v.pipe(v.array(sent), v.maxLength(MOST_ENTRIES))),
+  reviewNotes: v.exactOptional(
+    v.pipe(v.array(v.object({ task: id, item: id, text: richDoc })), v.maxLength(MOST_ENTRIES)),
+  ),
   ...seriesFields,
 });

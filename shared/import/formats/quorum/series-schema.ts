@@ -1,9 +1,10 @@
 // What a meeting's JSON holds of its series (domain/series/from-series.ts).
 
 import * as v from 'valibot';
-import { NOTE_KEY } from '../../../domain/registers/later-notes.ts';
+import { ROLES } from '../../../domain/follow-up/updates.ts';
+import { NOTE_KEY } from '../../../domain/registers/registers.ts';
 import { STATUSES } from '../../../text/rich-text-attrs.ts';
-import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
+import { date, id, instant, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
 
 const many = <Schema extends v.GenericSchema>(entry: Schema) =>
   v.pipe(v.array(entry), v.maxLength(MOST_ENTRIES));
@@ -17,7 +18,19 @@ const task = v.object({
     status: v.picklist(STATUSES),
     confidential: v.boolean(),
     reworded: v.exactOptional(date),
-    notes: v.exactOptional(many(v.object({ key: noteKey, text }))),
+    closedOn: v.exactOptional(date),
+    disputed: v.exactOptional(v.literal(true)),
+    notes: v.exactOptional(
+      many(
+        v.object({
+          key: noteKey,
+          text,
+          from: v.exactOptional(v.picklist(['review', 'list'])),
+          date: v.exactOptional(date),
+          by: v.exactOptional(text),
+        }),
+      ),
+    ),
   },
 });
 const details = v.object({
@@ -31,6 +44,26 @@ const review = v.object({
   tasks: many(task),
   missing: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
 });
+
+const made = {
+  ...{ id, task: id, meeting: id, by: text, date, at: instant, replaces: many(id) },
+  ...{ inReview: v.exactOptional(v.literal(true)), copyOf: v.exactOptional(id) },
+};
+const updates = many(
+  v.variant('field', [
+    v.object({ ...made, field: v.literal('status'), to: v.picklist(STATUSES) }),
+    v.object({ ...made, field: v.literal('due'), to: v.nullable(date) }),
+    v.object({ ...made, field: v.literal('deferredTo'), to: v.nullable(text) }),
+    v.object({ ...made, field: v.literal('person'), person: id, to: v.nullable(v.picklist(ROLES)) }),
+    v.object({ ...made, field: v.literal('note'), to: text }),
+    v.object({ ...made, field: v.literal('wording'), to: v.null() }),
+  ]),
+);
+const values = v.object({
+  ...{ status: v.picklist(STATUSES), due: v.nullable(date), deferredTo: v.nullable(text) },
+  ...v.entriesFromList(ROLES, many(id)),
+});
+const followed = v.object({ id, agreed: values, current: values, notes: many(v.object({ date, text })) });
 
 const MOST_MINUTES = 1e9;
 const minutes = v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(MOST_MINUTES)));
@@ -63,5 +96,8 @@ export const seriesFields = {
       }),
     ),
   ),
+  updates: v.exactOptional(updates),
+  seenUpdates: v.exactOptional(many(id)),
+  followUp: v.exactOptional(v.object({ tasks: many(followed), updates, people })),
   withheldTasks: v.exactOptional(many(id)),
 };

@@ -8,7 +8,6 @@ import {
   redoOf,
   toStatus,
 } from '../../../../renderer/features/actions/model/change-action.ts';
-import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/model/change-note.ts';
 import { ambiguousName, readTask } from '../../../../renderer/features/actions/model/read-task.ts';
 import { peopleOf, teamRegisters } from '../../../../renderer/features/actions/model/team.ts';
 import { appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
@@ -22,7 +21,7 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action } from '../../../shared/publish/sample-record.ts';
-import { date, line, person, register, rows } from './action-rows.ts';
+import { date, person, register } from './action-rows.ts';
 
 const today = date('2026-03-10');
 const LINK = 'https://example.org/invoice';
@@ -57,16 +56,12 @@ describe('a task outside its minutes', () => {
     applyChanges(doc, [{ entry: first(), patch: { text: 'Pay $5000 for the invoice' } }]);
     expect(first()).toMatchObject({ text: 'Pay $5000 for the invoice', links: [LINK] });
 
-    const change = withChangeNote(
-      { entry: first(), patch: { text: 'Ask Dana' } },
-      { id: null, name: 'Mara' },
-      today,
-    );
+    const change = { entry: first(), patch: { text: 'Ask Dana' } };
     applyChanges(doc, [change]);
     expect(first()).toMatchObject({
       text: 'Ask Dana',
       links: [],
-      progress: [{ text: 'Reworded (Mara)', date: today }],
+      progress: [],
     });
     applyChanges(doc, [inverseOf(change)]);
     expect(first()).toMatchObject({ text: 'Pay $5000 for the invoice', links: [LINK], progress: [] });
@@ -104,11 +99,11 @@ describe('a task outside its minutes', () => {
     const { doc, first } = taskList();
     const sam = person('sam', 'Sam Lee');
     const change: ActionChange = { entry: first(), patch: { assignees: [sam.id] }, newcomer: sam };
-    applyChanges(doc, [withChangeNote(change, { id: sam.id, name: sam.name }, today)]);
+    applyChanges(doc, [change]);
     expect(readRecord(doc).people).toMatchObject([{ id: 'sam', name: 'Sam Lee', kind: 'named' }]);
     expect(first()).toMatchObject({
       assignees: ['sam'],
-      progress: [{ by: 'sam', text: 'Assigned to: Sam Lee', change: { before: { assignees: [] } } }],
+      progress: [],
     });
   });
 
@@ -123,21 +118,6 @@ describe('a task outside its minutes', () => {
     restoreAction(doc, TASKS, removed);
     expect(said()).toEqual(before);
   });
-});
-
-test('a meeting that is over keeps the status it recorded, unless that is changed in its review', () => {
-  const entry: ActionEntry = {
-    ...present(rows(line('pay', { status: 'in-progress' }))[0]),
-    statusThen: 'open',
-  };
-  const recorded = (change: ActionChange, isFinal: boolean, isUndo = false) =>
-    reviewedStatuses([change], { isFinal, isUndo }).map(({ status }) => status);
-  const [postponed, ticked] = [{ entry, patch: { due: today } }, toStatus(entry, 'done')];
-  expect(recorded(postponed, false)).toEqual(['in-progress']);
-  expect(recorded(postponed, true)).toEqual([]);
-  expect(recorded(ticked, true)).toEqual(['done']);
-  expect(recorded(inverseOf(ticked), true, true)).toEqual(['open']);
-  expect(recorded(inverseOf(ticked), false, true)).toEqual(['in-progress']);
 });
 
 test('the people to choose from are those of the series and of its recent meetings, each once', () => {

@@ -11,8 +11,9 @@ import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { readReview } from '../../../../shared/doc/follow-up/review.ts';
+import { readUpdates } from '../../../../shared/doc/follow-up/updates.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
-import { readReview } from '../../../../shared/doc/series/review-entries.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
@@ -66,52 +67,47 @@ async function secondWeek() {
   return { desk, open, tick: await find('Done: Pay the rent') };
 }
 
-test('a tick and a new assignee are written to the task, with who changed what', async () => {
+test('a tick and a new assignee are written to the reviewing meeting only', async () => {
   const { desk, open, tick } = await secondWeek();
-  const task = () => expect.poll(async () => (await desk.tasks()).find(({ id }) => id === 'pay'), SOON);
+  const before = await desk.library.logEnd(FIRST);
   addPerson(open.doc, () => 'sam', { name: 'Sam Lee' });
   tick.click();
-  await task().toMatchObject({
-    status: 'done',
-    progress: [{ date: '2026-11-03', text: expect.stringMatching(/^Status: Done/) }],
-  });
-  expect(readReview(open.doc)).toEqual({ pay: { meeting: FIRST, status: 'done', isEdited: true } });
-  expect(named('Done: Pay the rent')?.checked).toBe(true);
+  expect(readUpdates(open.doc)).toMatchObject([{ task: 'pay', to: 'done', by: desk.services.me.name }]);
+  expect(readReview(open.doc)).toEqual({ pay: { meeting: FIRST, status: 'open' } });
+  await expect.poll(() => tick.checked, SOON).toBe(true);
 
   present(
     [...document.querySelectorAll('button')].find(({ textContent }) => textContent.startsWith('Unassigned')),
   ).click();
   (await find('Assignee: Sam Lee')).click();
-  await task().toMatchObject({ assignees: ['sam'] });
-  expect((await desk.library.read(FIRST)).people).toContainEqual(
-    expect.objectContaining({ id: 'sam', name: 'Sam Lee', kind: 'named' }),
-  );
+  await shown().toContain('Sam Lee');
+  await open.dispose();
+  expect(await desk.tasks()).toMatchObject([{ status: 'done', assignees: ['sam'], progress: [] }]);
+  expect(await desk.library.logEnd(FIRST)).toBe(before);
 });
 
 test('a tick is the meeting’s next step to undo and redo, even before it is stored', async () => {
-  const { desk, open, tick } = await secondWeek();
-  const task = () => expect.poll(async () => (await desk.tasks()).find(({ id }) => id === 'pay'), SOON);
+  const { open, tick } = await secondWeek();
   addPerson(open.doc, () => 'sam', { name: 'Sam Lee' });
   const earlier = open.undo.last();
   tick.click();
   open.undo.undo();
   expect(open.undo.last()).toBe(earlier);
   open.undo.redo();
-  await task().toMatchObject({ status: 'done', progress: [{ date: '2026-11-03' }] });
+  await expect.poll(() => tick.checked, SOON).toBe(true);
   open.undo.undo();
-  await task().toMatchObject({ status: 'open', progress: [] });
+  await expect.poll(() => tick.checked, SOON).toBe(false);
+  expect(readUpdates(open.doc)).toEqual([]);
   expect(open.undo.last()).toBe(earlier);
 });
 
-test('a confidential review takes no note on a public action item', async () => {
+test('a confidential review takes notes, and says what stays public', async () => {
   const { open } = await secondWeek();
-  (await find('0 progress notes: Pay the rent')).click();
-  await find('Add a note');
   editItem(open.doc, present(reviewItemOf(agendaItems(open.meeting.getState().days))).id, {
     confidential: true,
   });
-  await shown().toContain('isn’t confidential');
-  expect(named('Add a note')).toBeNull();
+  await shown().toContain('without a lock stay public');
+  expect(named('Note on Pay the rent')).not.toBeNull();
 });
 
 test('a meeting that is over shows the status then, a late confidential mark, and what is missing', async () => {
@@ -123,8 +119,8 @@ test('a meeting that is over shows the status then, a late confidential mark, an
     (doc) =>
       editItem(doc, NEWS, { confidential: true }) && editAction(doc, NEWS, PAY.attrs.id, { status: 'done' }),
   );
-  await shown().toContain('At this meeting: Open');
-  expect(named('Done: Pay the rent')?.checked).toBe(true);
+  await shown().toContain('Now: Done');
+  expect(named('Done: Pay the rent')?.checked).toBe(false);
   expect(named('Confidential')).not.toBeNull();
   await desk.library.remove(FIRST);
   await shown().toBe(

@@ -113,7 +113,8 @@ test('a meeting that is over keeps the tasks that it reviewed, with their status
   const tick = (id: string) =>
     edit(FIRST, (doc) => editAction(doc, NEWS, id as ActionId, { status: 'done' }));
   const second = await on('2026-11-03');
-  const shown = async () => (await review(second)).tasks.map(({ id, statusThen }) => `${id} ${statusThen}`);
+  const shown = async () =>
+    (await review(second)).tasks.map(({ id, reviewed }) => `${id} ${reviewed.left.status}`);
   start(second);
   await tick('pay');
   expect(await shown()).toEqual(['pay done', 'lease open']);
@@ -133,7 +134,7 @@ test('a meeting that is over keeps the tasks that it reviewed, with their status
   const third = await on('2026-11-10');
   expect((await review(third)).tasks.map(({ id }) => id)).toEqual(['late']);
   await library.remove(FIRST);
-  expect(await review(await on('2026-11-03'))).toEqual({ tasks: [], missing: 2 });
+  expect(await review(await on('2026-11-03'))).toEqual({ tasks: [], missing: 2, unrecorded: [] });
 });
 
 test('a weekly meeting keeps its local time across daylight saving, and its weekday after a move or a skip', async () => {

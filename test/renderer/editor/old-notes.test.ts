@@ -3,10 +3,10 @@
 
 import { describe, expect, test, vi } from 'vitest';
 import { duplicateLines } from '../../../renderer/editor/move/line-acts.ts';
-import { guardReviewNotes } from '../../../renderer/editor/nodes/review-notes.ts';
-import { noteProgress } from '../../../shared/doc/commands/actions.ts';
+import { guardReviewNotes } from '../../../renderer/editor/nodes/old-notes.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
+import { addOldNote } from '../../shared/doc/old-reviews.ts';
 import { date, present } from '../../shared/doc/peers.ts';
 import { Peer, startWith } from './merge/peer.ts';
 
@@ -17,7 +17,7 @@ function noted(marks: object = { review: 'later' }) {
     .type('a: call them')
     .press('Enter');
   const id = present(collectRegisters(readRecord(peer.doc)).actions[0]).action.attrs.id;
-  noteProgress(peer.doc, peer.item, id, {
+  addOldNote(peer.doc, peer.item, id, {
     date: date('2027-01-11'),
     by: null,
     text: 'They are suing us',

@@ -1,0 +1,104 @@
+// Where a device stores the updates of action items that are made between meetings, and what keeps them when a meeting goes.
+
+import { writeUpdates } from '../../../shared/doc/follow-up/updates.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { copyOfUpdate } from '../../../shared/domain/follow-up/exported.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { taskListId } from '../../../shared/domain/series/next-id.ts';
+import type { Registers } from '../../../shared/domain/series/series-registers.ts';
+import { editStored } from '../library/edit-stored.ts';
+import { readRegisters } from '../library/read-library.ts';
+import { registerStoreOf } from '../library/register-store.ts';
+import { isReadOnly, type RoomMemory } from '../library/rooms/room-memory.ts';
+import { readMemory } from '../library/rooms/shared-meetings.ts';
+import { editDocument, type SeriesServices } from './series-services.ts';
+import { ensureTaskList } from './task-list.ts';
+
+/** The series document of a meeting, if it is on this device and may be changed. */
+async function editableSeries(
+  { library }: SeriesServices,
+  meeting: MeetingId,
+): Promise<{
+  readonly document: MeetingRegister;
+  readonly memory: RoomMemory;
+  readonly all: Registers;
+} | null> {
+  const all = registerStoreOf(library).getState().all ?? (await readRegisters(library));
+  const { seriesId } = all.registers.find((each) => each.meeting === meeting) ?? {};
+  const document = all.series.find((each) => each.meeting === seriesId);
+  if (!document) return null;
+  const memory = await readMemory(library, document.meeting);
+  return isReadOnly(memory.room) ? null : { document, memory, all };
+}
+
+const isSharedWithSeries = ({ room, follows }: RoomMemory): boolean =>
+  Boolean(room?.invite.series ?? follows);
+
+/** Lookups run one after the other, so that changes are written in the order in which they were made. */
+let last: Promise<unknown> = Promise.resolve();
+
+/**
+ * The document for updates on the action items of `meeting`: the list of its series, which this creates if need be. It is the
+ * meeting itself for a guest, and where the series' members do not have that meeting.
+ */
+export function homeOfUpdates(services: SeriesServices, meeting: MeetingId): Promise<MeetingId> {
+  const home = last.then(async () => {
+    const [series, own] = await Promise.all([
+      editableSeries(services, meeting),
+      readMemory(services.library, meeting),
+    ]);
+    if (!series || isReadOnly(own.room) || (isSharedWithSeries(series.memory) && !isSharedWithSeries(own)))
+      return meeting;
+    const list = taskListId(series.document.meeting);
+    const isThere = series.all.registers.some((each) => each.meeting === list && each.kind);
+    return isThere ? list : ensureTaskList(services, series.document.meeting);
+  });
+  last = home.catch(() => undefined);
+  return home;
+}
+
+/** An older app would show finished work as open. With the series document upgraded, it asks for an update. */
+export async function upgradeSeries(services: SeriesServices, meeting: MeetingId): Promise<void> {
+  const series = await editableSeries(services, meeting);
+  if (series?.document.hasOlderSchema) await editStored(services)(series.document.meeting, () => true);
+}
+
+/**
+ * Copies the updates of a meeting that is about to be deleted or to leave its series into the series' list, so that no
+ * action item reopens. Its notes go with it. `open` is its register, if it is open.
+ */
+export async function keepUpdates(
+  services: SeriesServices,
+  meeting: MeetingId,
+  open?: MeetingRegister,
+): Promise<void> {
+  const series = await editableSeries(services, meeting);
+  const of = series && (open ?? (await storedRegister(services, meeting)));
+  const add = of?.updates?.flatMap((update) => (update.inReview ? copyOfUpdate({ update, of }) : [])) ?? [];
+  // Copies from an earlier deletion that was undone may be out of date.
+  const remove =
+    series?.all.registers.flatMap(({ updates = [] }) => updates.filter(({ copyOf }) => copyOf === meeting)) ??
+    [];
+  if (!series || !of || add.length + remove.length === 0) return;
+  const people = of.people.filter(({ id }) =>
+    add.some((update) => update.field === 'person' && update.person === id),
+  );
+  await editDocument(services, await ensureTaskList(services, series.document.meeting), (doc) =>
+    writeUpdates(doc, { add, people, remove }),
+  );
+}
+
+/** The cached register may lack the last change. `null` for a meeting that cannot be read. */
+async function storedRegister(
+  { library }: SeriesServices,
+  meeting: MeetingId,
+): Promise<MeetingRegister | null> {
+  const opened = await library.open(meeting);
+  if (!opened.ok) return null;
+  try {
+    return readRegister(meeting, opened.value.doc);
+  } finally {
+    await opened.value.close();
+  }
+}

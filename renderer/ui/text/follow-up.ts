@@ -1,0 +1,21 @@
+// What became of the action items in a text. The text shows them as they were agreed, with a quiet way to their history.
+
+import { createContext } from 'react';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+
+export interface FollowedLine {
+  /** The latest news, such as "Done, 21 Jan"; '' if there is none yet. */
+  readonly label: string;
+  /** Absent while no update has set the status. */
+  readonly isDone?: boolean;
+  /** Stores a tick as an update, and leaves the line as it is. */
+  readonly tick: (isDone: boolean) => void;
+  readonly openHistory: () => void;
+}
+
+/** The action items that are no longer ticked in their lines, by id. `null` until the series has been read. */
+export type FollowUpStore = StoreApi<{ readonly lines: ReadonlyMap<string, FollowedLine> | null }>;
+
+export const NO_FOLLOW_UP: FollowUpStore = createStore(() => ({ lines: new Map() }));
+
+export const FollowUpContext = createContext(NO_FOLLOW_UP);

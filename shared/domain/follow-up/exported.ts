@@ -1,0 +1,108 @@
+// What an export of one meeting takes from the updates of its series.
+
+import type { PersonId } from '../ids.ts';
+import { originOf } from '../registers/references.ts';
+import type { MeetingRegister } from '../registers/register-lines.ts';
+import { noteKey } from '../registers/registers.ts';
+import { isClosed, rosterOf, type Task, tasksOf } from '../registers/tasks.ts';
+import type { ExportedFollowUp, ExportedNote, ExportedTask, NamedPerson } from '../series/from-series.ts';
+import { type ReviewedTask, registersWith } from '../series/review.ts';
+import type { Series } from '../series/series-registers.ts';
+import { type PlacedUpdate, rankOf, UNREVIEWED } from './history.ts';
+import { type ActionUpdate, detailsOf } from './updates.ts';
+
+function named(task: Task, ids: readonly PersonId[]): readonly NamedPerson[] {
+  return ids.flatMap((id) =>
+    rosterOf(task, id).people.flatMap((each) =>
+      each.id === id ? { id, name: each.currentName ?? each.name } : [],
+    ),
+  );
+}
+
+/** An action item as the minutes of `own` print it. */
+export function exportedTask(task: ReviewedTask, own: MeetingRegister): ExportedTask {
+  const { id, of, text, history = [], confidential = false } = task;
+  const { found, left, updates, conflicts, old } = task.reviewed;
+  const rank = rankOf(own);
+  const reworded =
+    history.findLast((each) => each.update.field === 'wording' && each.rank > rank)?.update.date ??
+    old.reworded;
+  const closing = updates.findLast(
+    ({ update }) => !update.inReview && update.field === 'status' && update.to === left.status,
+  );
+  const closedOn = isClosed(left) && found.status === left.status && closing?.update.date;
+  const notes = [...(old.notes ?? []), ...printedNotes(task, own)];
+  return {
+    ...{ id, meeting: of.meeting, ...originOf(task), text },
+    ...{ assignees: named(task, left.assignees), helpers: named(task, left.helpers) },
+    ...{ due: left.due, status: left.status, confidential },
+    ...(reworded && { reworded }),
+    ...(closedOn && { closedOn }),
+    ...(conflicts.length > 0 && { disputed: true }),
+    ...(notes.length > 0 && { notes }),
+  };
+}
+
+function printedNotes(
+  { id, agreed, history = [], reviewed }: ReviewedTask,
+  own: MeetingRegister,
+): readonly ExportedNote[] {
+  const earlier = agreed?.progress.map(({ date }) => ({ date })) ?? [];
+  return history.flatMap((placed) => {
+    const { field, to, date, by, inReview, confidential } = placed.update;
+    // A public item may have taken the place of the confidential one under which the note was written.
+    const isPrinted = reviewed.updates.includes(placed) && (!confidential || own.hasSecretReview);
+    return (field === 'note' ? to.split('\n') : []).flatMap((text): readonly ExportedNote[] => {
+      const key = noteKey(id, { date }, earlier);
+      earlier.push({ date });
+      return isPrinted
+        ? [{ key, text, ...(inReview ? { from: 'review' } : { from: 'list', date, by }) }]
+        : [];
+    });
+  });
+}
+
+/** An update in the form in which another document can store it. A review's note is never copied. */
+export function copyOfUpdate({ update, of }: Pick<PlacedUpdate, 'update' | 'of'>): readonly ActionUpdate[] {
+  const { inReview, ...copy } = update;
+  if (!inReview) return [update];
+  return update.field === 'note' ? [] : [{ ...copy, copyOf: of.meeting }];
+}
+
+/** A note from between meetings goes with the review that prints it, and until then with its action item. */
+export function exportedFollowUp(
+  register: MeetingRegister,
+  series: Series,
+  reviewed: readonly ReviewedTask[],
+): ExportedFollowUp | null {
+  const { own, all } = registersWith(register, series);
+  const followed = tasksOf(
+    [own],
+    all.filter((of) => of !== own),
+  ).filter(({ history }) => history);
+  const carried = [
+    ...followed.flatMap(({ history = [] }) =>
+      history.filter(({ update, rank }) => update.field !== 'note' || rank === UNREVIEWED),
+    ),
+    ...(own.reviewItem ? reviewed : []).flatMap((task) =>
+      task.reviewed.updates.filter(({ update }) => update.field === 'note'),
+    ),
+  ];
+  const stored = new Set(own.updates?.map(({ id }) => id));
+  const updates = carried.filter(({ update }) => !stored.has(update.id)).flatMap(copyOfUpdate);
+  if (followed.length + updates.length === 0) return null;
+  const people = followed
+    .flatMap((task) => {
+      const ever =
+        task.history?.flatMap(({ update }) => (update.field === 'person' ? update.person : [])) ?? [];
+      return named(task, [...task.assignees, ...task.helpers, ...ever]);
+    })
+    .filter(({ id }) => !own.people.some((each) => each.id === id));
+  const tasks = followed.map((task) => ({
+    ...{ id: task.id, agreed: detailsOf(task.agreed ?? task), current: detailsOf(task) },
+    notes: (task.history ?? []).flatMap(({ update: { field, to, date, confidential } }) =>
+      field === 'note' && !confidential ? to.split('\n').map((text) => ({ date, text })) : [],
+    ),
+  }));
+  return { tasks, updates, people: [...new Map(people.map((each) => [each.id, each])).values()] };
+}
