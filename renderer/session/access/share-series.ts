@@ -9,6 +9,7 @@ import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { RelayError } from '../../sync/relay/room-admin.ts';
 import { openRoomLog } from '../../sync/relay/room-log.ts';
 import { keepPrivateMarks } from '../library/private-marks.ts';
+import { movePrivateNotes } from '../library/private-notes.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { NO_ROOM } from '../library/rooms/room-memory.ts';
 import { readMemories, readMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
@@ -66,6 +67,11 @@ export async function shareSeries(hub: SyncHub, room: Room, now: Instant): Promi
   if (own) {
     const outside = outsideLink(documents, memoryOf, holder);
     const joining = sharedWith(own, outside, { isNewLink: !link, now });
+    const shared = documents.filter(
+      (each) => joining.includes(each) || memoryOf(each.id).room?.invite.series || memoryOf(each.id).follows,
+    );
+    for (const list of joining.filter(({ kind }) => kind === 'tasks'))
+      await movePrivateNotes({ library, now: () => now }, list.id, new Set(shared.map(({ id }) => id)));
     await addToLink(library, holder, link ? joining : joining.filter(({ id }) => id !== own.id));
   }
   await updateRoom(library, invite, (kept) => ({

@@ -129,7 +129,7 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
     reviewItem: item.id,
     ...(oldNotes.length > 0 && { oldNotes }),
     ...([...rootOf(doc, 'items').keys()].some(wasSecretReview) && { hadSecretReview: true }),
-    ...(run.length > 0 && { isTimed: true }),
+    ...(deriveRun(run).phase !== 'before' && { isTimed: true }),
     ...(hasSecretReview(days) && { hasSecretReview: true }),
     ...(wasUnmarked(entity) && { isReviewUnmarked: true }),
     ...((record.isReviewWritten || isOldImport()) && { isReviewWritten: true }),

@@ -50,6 +50,7 @@ export function tasksOf(
       const hasSamePeople = update.field !== 'person' || was?.of === of;
       return (
         was?.update.id === update.id &&
+        was.of.meeting === of.meeting &&
         was.rank === rank &&
         hasSamePeople &&
         was.update.to === update.to &&
