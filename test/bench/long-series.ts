@@ -6,7 +6,8 @@ import { crc32 } from '../../renderer/storage/log/checksum.ts';
 import { writeRecord } from '../../shared/doc/record.ts';
 import { seedPlan } from '../../shared/doc/series/plan.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';
-import type { MeetingId } from '../../shared/domain/ids.ts';
+import type { ActionUpdate } from '../../shared/domain/follow-up/updates.ts';
+import type { ActionId, MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { occurrenceId, seriesIdFrom } from '../../shared/domain/series/next-id.ts';
 import { EVERY_DAY, weekdayOf, weeklyOn } from '../../shared/domain/series/recurrence.ts';
@@ -33,12 +34,17 @@ const NOTES = 'The rollout reached the second site. Two kiosks still lose their 
 );
 
 /** Every fifth task is open, and is due a week after its meeting. Every fourth meeting leaves a topic. */
-function buildMeeting(week: number, date: CalendarDate, tasks: readonly number[]): MeetingRecord {
+function buildMeeting(
+  week: number,
+  date: CalendarDate,
+  tasks: readonly number[],
+  isTickedLater = false,
+): MeetingRecord {
   const lines = tasks.map((task) =>
     action(`task-${task}`, `Follow up on ticket ${task}`, {
       assignees: ids(PEOPLE[task % PEOPLE.length] ?? ''),
       due: addDays(date, 7),
-      status: task % 5 === 0 ? 'open' : 'done',
+      status: isTickedLater || task % 5 === 0 ? 'open' : 'done',
     }),
   );
   const items = [
@@ -79,6 +85,7 @@ export async function putSeries(
   tasks: number,
   today: CalendarDate,
   daysApart: 1 | 7 = 7,
+  ticksInReviews = false,
 ): Promise<void> {
   const first = addDays(today, -3 - daysApart * (weeks - 1));
   const rule = weeklyOn(first, daysApart === 1 ? EVERY_DAY : [weekdayOf(first)]);
@@ -86,7 +93,29 @@ export async function putSeries(
   const rows = Array.from({ length: weeks }, (_, week) => {
     const date = addDays(first, daysApart * week);
     const own = all.filter((task) => Math.floor((task * weeks) / tasks) === week);
-    return buildRows(occurrenceId(SERIES_ID, date), (to) => writeRecord(to, buildMeeting(week, date, own)));
+    const record = buildMeeting(week, date, own, ticksInReviews && week < weeks - 1);
+    const ticked = all.filter(
+      (task) => ticksInReviews && task % 5 !== 0 && Math.floor((task * weeks) / tasks) === week - 1,
+    );
+    const updates = ticked.map(
+      (task): ActionUpdate => ({
+        ...{
+          id: `tick-${task}`,
+          task: `task-${task}` as ActionId,
+          meeting: occurrenceId(SERIES_ID, addDays(date, -daysApart)),
+        },
+        ...{
+          by: 'Ann',
+          date,
+          at: Date.parse(date) as Instant,
+          replaces: [],
+          inReview: true,
+          field: 'status',
+          to: 'done',
+        },
+      }),
+    );
+    return buildRows(occurrenceId(SERIES_ID, date), (to) => writeRecord(to, { ...record, updates }));
   });
   const standing = standingRecord(buildMeeting(0, first, []), {
     ...{ seriesId: SERIES_ID, name: SERIES_NAME, language: 'en', createdAt: 0 as Instant },

@@ -10,14 +10,14 @@ const WEEKS = Number(process.env.QUORUM_BENCH_WEEKS ?? 52);
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 9);
 const GOAL = 2;
 
-const STEPS = {
+export const STEPS = {
   load: 'loading the app on the series page',
   open: 'opening the series page from Home',
   tick: 'ticking an old task, until it shows',
   stored: 'ticking an old task, until it is stored and the lists have it',
 } as const;
 
-type Times = Record<keyof typeof STEPS, number[]>;
+export type Times = Record<keyof typeof STEPS, number[]>;
 
 export async function bench(): Promise<readonly BenchResult[]> {
   return [
@@ -54,22 +54,7 @@ async function measure(weeks: number, daysApart: 1 | 7): Promise<Times> {
     await page.goto(`${app.url}#/series/${SERIES_ID}`);
     const times: Times = { load: [], open: [], tick: [], stored: [] };
     for (let round = 0; round < ROUNDS; round += 1) {
-      await page.reload();
-      times.load.push(await page.evaluate(() => Reflect.get(window, 'loaded')));
-      await page.getByRole('link', { name: 'Home' }).click();
-      await page.getByRole('heading', { name: 'Upcoming' }).waitFor();
-      await idle(page);
-      const link = page.getByRole('navigation').getByRole('link', { name: SERIES_NAME });
-      times.open.push(await link.evaluate((element) => Reflect.get(window, 'timeOpening')(element)));
-      await idle(page);
-      // The oldest open task is the first.
-      const box = page
-        .getByRole('region', { name: 'Open action items' })
-        .getByRole('checkbox', { checked: false })
-        .first();
-      const [tick, stored] = await box.evaluate((element) => Reflect.get(window, 'timeTick')(element));
-      times.tick.push(tick);
-      times.stored.push(stored);
+      await timeRound(page, times);
     }
     return times;
   } finally {
@@ -77,12 +62,32 @@ async function measure(weeks: number, daysApart: 1 | 7): Promise<Times> {
   }
 }
 
+/** Starts and ends on the series page, in which `watchPage` runs. */
+export async function timeRound(page: Page, times: Times): Promise<void> {
+  await page.reload();
+  times.load.push(await page.evaluate(() => Reflect.get(window, 'loaded')));
+  await page.getByRole('link', { name: 'Home' }).click();
+  await page.getByRole('heading', { name: 'Upcoming' }).waitFor();
+  await idle(page);
+  const link = page.getByRole('navigation').getByRole('link', { name: SERIES_NAME });
+  times.open.push(await link.evaluate((element) => Reflect.get(window, 'timeOpening')(element)));
+  await idle(page);
+  // The oldest open task is the first.
+  const box = page
+    .getByRole('region', { name: 'Open action items' })
+    .getByRole('checkbox', { checked: false })
+    .first();
+  const [tick, stored] = await box.evaluate((element) => Reflect.get(window, 'timeTick')(element));
+  times.tick.push(tick);
+  times.stored.push(stored);
+}
+
 function idle(page: Page): Promise<unknown> {
   return page.evaluate(() => new Promise((resolve) => requestIdleCallback(() => resolve(null))));
 }
 
 /** In the page. Every time ends after the paint of the first frame that has the result. */
-function watchPage(): void {
+export function watchPage(): void {
   const painted = async (isThere: () => unknown): Promise<number> => {
     do await new Promise(requestAnimationFrame);
     while (!isThere());

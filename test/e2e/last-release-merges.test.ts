@@ -1,4 +1,4 @@
-// The code of release 0.4.0 and today's work on one document, in Node.
+// The code of releases 0.4.0 and 0.5.0 works on one document, and today's opens the result, in Node.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,6 +8,7 @@ import { releaseCheckout } from '../bench/release.ts';
 import { NOW, person, sampleRecord } from '../shared/publish/sample-record.ts';
 
 const RELEASE = releaseCheckout('d6bd50ea');
+const LAST = releaseCheckout('d4c33b5c');
 const SAMPLE = sampleRecord();
 const RECORD = { ...SAMPLE, people: [...SAMPLE.people, person('mia', 'Mia Holt', { shortName: 'Mimi' })] };
 
@@ -32,12 +33,12 @@ function peerOf(root: string) {
   };
 }
 
-function startPair(publisher = 'today') {
-  const [old, today] = [peerOf(RELEASE), peerOf(ROOT)];
-  today.load('doc/record').writeRecord(today.doc, RECORD);
-  today.load('doc/series/layout').setLayout(today.doc, { footer: 'Charity 123' });
-  today.load('doc/series/review-entries').recordReviewNotes(today.doc, ['task/2027-01-05/0'], false);
-  const [{ item, id }] = today.load('doc/series/read-register').readRegister('meeting', today.doc).actions;
+function startPair(publisher = '0.5.0') {
+  const [old, last, today] = [peerOf(RELEASE), peerOf(LAST), peerOf(ROOT)];
+  last.load('doc/record').writeRecord(last.doc, RECORD);
+  last.load('doc/series/layout').setLayout(last.doc, { footer: 'Charity 123' });
+  last.load('doc/series/review-entries').recordReviewNotes(last.doc, ['task/2027-01-05/0'], false);
+  const [{ item, id }] = last.load('doc/series/read-register').readRegister('meeting', last.doc).actions;
   const note = {
     date: '2027-01-05',
     by: null,
@@ -45,15 +46,15 @@ function startPair(publisher = 'today') {
     inReview: true,
     change: { before: { due: '2020-01-01' }, after: {}, length: 9 },
   };
-  today.load('doc/commands/actions').noteProgress(today.doc, item, id, note);
-  old.receive(today);
-  (publisher === 'today' ? today : old).publish();
-  old.receive(today);
+  last.load('doc/commands/actions').noteProgress(last.doc, item, id, note);
+  old.receive(last);
+  (publisher === '0.5.0' ? last : old).publish();
+  old.receive(last);
   today.receive(old);
   return { old, today };
 }
 
-test.for(['today', '0.4.0'])(
+test.for(['0.5.0', '0.4.0'])(
   'neither a short name nor a later note amends a version that was published by %s',
   (publisher) => {
     for (const { load, read } of Object.values(startPair(publisher)))
@@ -71,7 +72,7 @@ test('what 0.4.0 does not know passes its check, its erasure and its Quorum file
   expect(read().people).toEqual(today.read().people);
   expect(read().publications[0]?.frozen).toBe(today.read().publications[0]?.frozen);
   expect(load('doc/series/layout').readLayout(doc)).toEqual({ footer: 'Charity 123' });
-  expect(load('doc/series/review-entries').readReviewNotes(doc)).toEqual(['task/2027-01-05/0']);
+  expect(load('doc/follow-up/old-notes').readOldNoteKeys(doc)).toEqual(['task/2027-01-05/0']);
 });
 
 test('a person whom 0.4.0 erases from a version loses their short name there too', () => {
@@ -82,17 +83,18 @@ test('a person whom 0.4.0 erases from a version loses their short name there too
   old.load('doc/commands/people').removePerson(old.doc, 'mia');
   old.erase('Mia Holt');
   today.receive(old);
+  today.load('doc/upgrade').upgrade(today.doc);
   today.load('doc/erase').finishErasure(today.doc);
   old.receive(today);
   expect(`${stored()} ${Buffer.from(today.state())}`.match(/Mia Holt|Mimi/g)).toBeNull();
 });
 
 test('a short name leaves a file of 0.4.0 together with its confidential person', () => {
-  const [old, today] = [peerOf(RELEASE), peerOf(ROOT)];
+  const [old, last, today] = [peerOf(RELEASE), peerOf(LAST), peerOf(ROOT)];
   const secret = person('zoe', 'Zoe Kern', { shortName: 'Zozo', kind: 'guest', confidential: true });
-  today.load('doc/record').writeRecord(today.doc, { ...RECORD, people: [...RECORD.people, secret] });
-  today.publish();
-  old.receive(today);
+  last.load('doc/record').writeRecord(last.doc, { ...RECORD, people: [...RECORD.people, secret] });
+  last.publish();
+  old.receive(last);
   old.load('doc/commands/people').removePerson(old.doc, 'zoe');
   const { publications } = old.load('publish/versions/open-version').completeRecord(old.read(), true);
   for (const { load } of [old, today]) {
@@ -101,9 +103,9 @@ test('a short name leaves a file of 0.4.0 together with its confidential person'
   }
 });
 
-test('both create an occurrence by the same operations, so neither replaces the other’s edits', () => {
-  const [old, today] = [RELEASE, ROOT].map((root) => {
-    const { load, doc, state } = peerOf(root);
+test('both create an occurrence by the same operations but for its schema, so neither replaces the other’s edits', () => {
+  const [old, today] = [LAST, ROOT].map((root) => {
+    const { load, doc } = peerOf(root);
     const { standingRecord, occurrenceRecord } = load('domain/series/standing');
     const how = { seriesId: 'series', name: 'Board', language: 'en', createdAt: NOW, repeats: () => true };
     for (const series of [SAMPLE, standingRecord(SAMPLE, how)])
@@ -112,7 +114,9 @@ test('both create an occurrence by the same operations, so neither replaces the 
       doc,
       load('domain/series/task-list').taskListRecord('series', 'Board', '2027-01-05', NOW),
     );
-    return state();
+    // A derived write's client id is a hash of its content.
+    const schema = doc.getMap('meta')._map.get('schema').id.client;
+    return [...doc.store.clients.keys()].filter((client) => client !== schema).sort();
   });
   expect(today).toEqual(old);
 });

@@ -1,4 +1,4 @@
-// A team on the real release 0.4.0 is updated while one member works offline in a series. The other uses what is new since.
+// A team on the real release 0.5.0 is updated while one member works offline in a series. The other uses what is new since.
 import { cpSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
@@ -38,15 +38,20 @@ test.for([
   ['returns', 'new'],
   ['is updated', 'old'],
   ['is updated', 'new'],
-])('0.4.0 edits offline and first %s, on the %s relay', { timeout: 600_000 }, async ([order, relay]) => {
+])('0.5.0 edits offline and first %s, on the %s relay', { timeout: 600_000 }, async ([order, relay]) => {
   const { host, guest, first, next, setOffline, updateServer } = await startTeam();
   await setOffline(true);
   await editInRelease(guest);
-  await prepareNext(guest, next, 'Prepared offline', 'The landlord called');
+  await prepareNext(guest, next, 'Prepared offline');
+  await button(guest, '0 progress notes: renew the lease').click();
+  await enter(guest, 'Add a note', 'The landlord called');
+  await button(guest, '1 progress note: renew the lease').waitFor();
   await updateServer(relay === 'new');
   await reload(host);
   await useWhatIsNew(host);
-  await prepareNext(host, next, 'Prepared after the update', 'The draft is signed');
+  await prepareNext(host, next, 'Prepared after the update');
+  await host.getByRole('textbox', { name: 'Note on renew the lease' }).click();
+  await host.keyboard.type('The draft is signed');
 
   await openMeeting(guest, first);
   if (order === 'is updated') {
@@ -55,21 +60,18 @@ test.for([
   }
   await setOffline(false);
   if (order === 'returns') {
-    await expectBothSides(guest, first, next, false);
-    await pickVersion(guest, 'Version 1');
-    await guest
-      .getByText(/needs a newer Quorum/)
-      .first()
-      .waitFor();
+    await guest.getByText('Update Quorum to edit it.').waitFor();
+    await openMeeting(host, first);
+    await minutesOf(host).getByText('Keep the chimney').waitFor();
+    await reload(guest);
   }
   await openMinutes(guest, 'Discussion');
   await appendToMinutes(guest, '\nBoth write again');
   await openMeeting(host, first);
   await minutesOf(host).getByText('Both write again').waitFor();
-  if (order === 'returns') await reload(guest);
 
   for (const page of [host, guest]) {
-    await expectBothSides(page, first, next, true);
+    await expectBothSides(page, first, next);
     await pickVersion(page, 'Version 1');
     const published = await webPage(page);
     for (const words of ['The roof leaks since the storm', 'MHO', 'Charity 123'])
@@ -81,9 +83,9 @@ test.for([
   }
 });
 
-/** Starts two members of a weekly series, with 0.4.0 as app and relay. */
+/** Starts two members of a weekly series, with 0.5.0 as app and relay. */
 async function startTeam() {
-  const [release, port, database] = [releaseCheckout('d6bd50ea'), await freePort(), temporaryDatabase()];
+  const [release, port, database] = [releaseCheckout('d4c33b5c'), await freePort(), temporaryDatabase()];
   let relay = await startRelayOf(release, port, database);
   const served = { url: `http://127.0.0.1:${port}/`, close: () => stop(relay) };
   const apps = [await startMember(served), await startMember(served)] as const;
@@ -179,36 +181,30 @@ async function useWhatIsNew(page: Page): Promise<void> {
 }
 
 /** Writes in a coming meeting, which each side creates by itself. */
-async function prepareNext(page: Page, next: string, minutes: string, note: string): Promise<void> {
+async function prepareNext(page: Page, next: string, minutes: string): Promise<void> {
   await openMeeting(page, next);
   await appendToMinutes(page, minutes);
   await openMinutes(page, 'Review of action items');
-  await button(page, '0 progress notes: renew the lease').click();
-  await enter(page, 'Add a note', note);
-  await button(page, '1 progress note: renew the lease').waitFor();
 }
 
 /** Checks the series and both meetings, and ends in the first meeting's Publish. */
-async function expectBothSides(page: Page, first: string, next: string, isUpdated: boolean): Promise<void> {
+async function expectBothSides(page: Page, first: string, next: string): Promise<void> {
   await openSeries(page);
   for (const name of ['sweep the yard', 'oil the gate', 'order the tiles'])
     await page.getByRole('checkbox', { name }).waitFor();
   await button(page, '2 progress notes: renew the lease').waitFor();
   await openMeeting(page, next);
   for (const words of NEXT_MINUTES) await minutesOf(page).getByText(words).waitFor();
-  if (isUpdated) {
-    const { review } = JSON.parse(String(await exportAs(page, 'JSON')));
-    for (const note of ['The landlord called', 'The draft is signed'])
-      expect(JSON.stringify(review)).toContain(note);
-  }
+  const { review } = JSON.parse(String(await exportAs(page, 'JSON')));
+  for (const note of ['The landlord called', 'The draft is signed'])
+    expect(JSON.stringify(review).split(note)).toHaveLength(2);
   await openMeeting(page, first);
   await (await openMinutes(page, 'Staff')).getByText(SECRET).waitFor();
   await openView(page, 'Publish');
   await chooseFormat(page, 'Web page');
   await pickVersion(page, 'Draft');
   const draft = await webPage(page);
-  for (const words of [...FIRST_MINUTES, 'Mia Holt', ...(isUpdated ? ['MHO', 'Charity 123'] : [])])
-    expect(draft).toContain(words);
+  for (const words of [...FIRST_MINUTES, 'Mia Holt', 'MHO', 'Charity 123']) expect(draft).toContain(words);
   for (const words of ['twice', '[disputed', SECRET]) expect(draft).not.toContain(words);
 }
 

@@ -1,0 +1,137 @@
+// @vitest-environment happy-dom
+// Where updates of action items are stored, and what keeps them, over a real library.
+
+import { expect, test } from 'vitest';
+import { movePrivateNotes } from '../../../../renderer/session/library/private-notes.ts';
+import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
+import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
+import { seedStored } from '../../../../renderer/session/library/seed-stored.ts';
+import { homeOfUpdates, keepUpdates, upgradeSeries } from '../../../../renderer/session/series/follow-up.ts';
+import { leaveSeries, setRepeat } from '../../../../renderer/session/series/repeat.ts';
+import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
+import { openReviewNote, reviewEntriesOf } from '../../../../shared/doc/follow-up/review.ts';
+import { writeUpdates } from '../../../../shared/doc/follow-up/updates.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { metaOf } from '../../../../shared/doc/schema.ts';
+import { readRegister } from '../../../../shared/doc/series/read-register.ts';
+import { writeRichText } from '../../../../shared/doc/texts.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
+import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { REVIEW_ID } from '../../../../shared/domain/series/standing.ts';
+import { newId, present } from '../../../shared/doc/peers.ts';
+import { action, doc, para } from '../../../shared/publish/sample-record.ts';
+import { date, NEWS, startDesk, weekly } from './desk.ts';
+
+const FIRST = 'first' as MeetingId;
+
+async function secondWeek() {
+  const desk = await startDesk('2026-10-27');
+  await desk.library.create(
+    (doc) => writeRecord(doc, weekly('2026-10-27', {}, [action('pay', 'Pay the rent')])),
+    { id: FIRST },
+  );
+  const first = await desk.open(FIRST);
+  const series = await setRepeat(
+    desk.services,
+    first,
+    parseRecurrence('2026-10-27/weekly/1'),
+    new Set([NEWS]),
+  );
+  await first.dispose();
+  desk.clock.today = '2026-11-03';
+  const open = await desk.open(occurrenceId(series, date('2026-11-03')));
+  const add = (fields: object) => (doc: typeof open.doc) => {
+    const made = {
+      id: newId(),
+      task: 'pay',
+      meeting: FIRST,
+      by: '',
+      date: '2026-11-03',
+      at: desk.services.now(),
+      replaces: [],
+    };
+    return writeUpdates(doc, { add: [{ ...made, field: 'status', to: 'done', ...fields } as never] });
+  };
+  return { desk, series, open, add };
+}
+
+test('an update between meetings goes to the series’ list, unless its members lack the meeting or this device lacks the series', async () => {
+  const { desk, series, open } = await secondWeek();
+  await open.dispose();
+  expect(await homeOfUpdates(desk.services, FIRST)).toBe(taskListId(series));
+  await updateMemory(desk.library, series, () => ({ follows: open.id }));
+  expect(await homeOfUpdates(desk.services, FIRST)).toBe(FIRST);
+  await updateMemory(desk.library, FIRST, () => ({ follows: open.id }));
+  expect(await homeOfUpdates(desk.services, FIRST)).toBe(taskListId(series));
+  await desk.library.remove(series);
+  expect(await homeOfUpdates(desk.services, FIRST)).toBe(FIRST);
+});
+
+test.each(['is deleted', 'leaves the series'])(
+  'a tick outlasts a reviewing meeting that %s, and its note does not',
+  async (how) => {
+    const { desk, series, open, add } = await secondWeek();
+    add({ inReview: true })(open.doc);
+    writeRichText(present(openReviewNote(open.doc, REVIEW_ID, 'pay' as never)), doc(para('Paid')));
+    if (how === 'leaves the series') await leaveSeries(desk.services, series, open);
+    await open.dispose();
+    if (how === 'is deleted')
+      await keepUpdates(desk.services, open.id).then(() => desk.library.remove(open.id));
+    expect(await desk.tasks()).toMatchObject([{ status: 'done', progress: [] }]);
+  },
+);
+
+test('the copy of a tick stops counting when its meeting is back and unticks it', async () => {
+  const { desk, open, add } = await secondWeek();
+  add({ inReview: true })(open.doc);
+  await keepUpdates(desk.services, open.id, readRegister(open.id, open.doc));
+  open.undo.undo();
+  await open.dispose();
+  expect(await desk.tasks()).toMatchObject([{ status: 'open' }]);
+});
+
+test('notes on a meeting that stays private leave the list before it is shared', async () => {
+  const { desk, open, add } = await secondWeek();
+  const list = await homeOfUpdates(desk.services, FIRST);
+  await desk.edit(list, add({ field: 'note', to: 'ZZhush' }));
+  await movePrivateNotes(desk.services, list, new Set([list, FIRST]));
+  expect(JSON.stringify(await desk.library.read(FIRST))).not.toContain('ZZhush');
+  await movePrivateNotes(desk.services, list, new Set([list, open.id]));
+  expect(JSON.stringify(await desk.library.read(list))).not.toContain('ZZhush');
+  expect(await desk.tasks()).toMatchObject([{ progress: [{ text: 'ZZhush' }] }]);
+});
+
+test('Start records the updates that it has seen, and taking it back forgets them', async () => {
+  const { desk, open, add } = await secondWeek();
+  await desk.edit(
+    await homeOfUpdates(desk.services, FIRST),
+    add({ id: 'tick', at: Date.parse('2030-01-01') }),
+  );
+  await expect
+    .poll(() =>
+      registerStoreOf(desk.library)
+        .getState()
+        .all?.registers.some(({ updates }) => updates),
+    )
+    .toBe(true);
+  desk.start(open);
+  expect(readRecord(open.doc).seenUpdates).toEqual(['tick']);
+  appendRunEvent(open.doc, {
+    id: newId(),
+    at: desk.services.now(),
+    by: '',
+    type: 'undo',
+    event: readRecord(open.doc).run[0]?.id,
+  } as never);
+  expect(reviewEntriesOf(open.doc).size).toBe(0);
+});
+
+test('an update upgrades a series document of an older release', async () => {
+  const { desk, series, open } = await secondWeek();
+  await open.dispose();
+  await seedStored(desk.services, series, (doc) => metaOf(doc).set('schema', 4));
+  expect((await desk.series(series)).document?.hasOlderSchema).toBe(true);
+  await upgradeSeries(desk.services, FIRST);
+  expect((await desk.series(series)).document?.hasOlderSchema).toBeUndefined();
+});
