@@ -104,8 +104,6 @@ test('each PDF says what happened in its own meeting, through a drop', { timeout
   await note(ann, 1).getByText('Zzben').waitFor();
   await button(ben, 'In progress (Ben Ode)').waitFor();
   expect(await axeViolations(ben)).toEqual([]);
-  await ben.emulateMedia({ colorScheme: 'dark' });
-  await ben.screenshot({ path: '/tmp/s1.png' });
   await button(ann, 'In progress (Ben Ode)').click();
   await button(ben, 'In progress (Ben Ode)').waitFor({ state: 'detached' });
   const reviewed = await pdfOf(ann);

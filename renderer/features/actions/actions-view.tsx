@@ -23,6 +23,7 @@ import { useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { cx } from '../../ui/cx.ts';
+import { PanelBoundary } from '../../ui/error-boundaries.tsx';
 import styles from './actions-view.module.css';
 import { DecisionsPane } from './decisions/decisions-pane.tsx';
 import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
@@ -182,7 +183,9 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
           )}
         </main>
         {shown === 'actions' && chosen && (
-          <ActionDetails key={chosen.key} entry={chosen} onClose={() => state.choose(null)} />
+          <PanelBoundary key={chosen.key}>
+            <ActionDetails entry={chosen} onClose={() => state.choose(null)} />
+          </PanelBoundary>
         )}
       </div>
     </RegisterContext>

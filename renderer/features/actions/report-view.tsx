@@ -11,6 +11,7 @@ import { type AllRegisters, useRegisters } from '../../session/library/use-regis
 import { useServices } from '../../session/services.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { cx } from '../../ui/cx.ts';
+import { PanelBoundary } from '../../ui/error-boundaries.tsx';
 import styles from './actions-view.module.css';
 import { DecisionsPane } from './decisions/decisions-pane.tsx';
 import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
@@ -128,7 +129,9 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
           )}
         </main>
         {shown === 'actions' && chosen && (
-          <ActionDetails key={chosen.key} entry={chosen} onClose={() => state.choose(null)} />
+          <PanelBoundary key={chosen.key}>
+            <ActionDetails entry={chosen} onClose={() => state.choose(null)} />
+          </PanelBoundary>
         )}
       </div>
     </RegisterContext>

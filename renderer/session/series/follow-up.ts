@@ -19,13 +19,14 @@ import { ensureTaskList } from './task-list.ts';
 async function editableSeries(
   { library }: SeriesServices,
   meeting: MeetingId,
+  named?: MeetingId,
 ): Promise<{
   readonly document: MeetingRegister;
   readonly memory: RoomMemory;
   readonly all: Registers;
 } | null> {
   const all = registerStoreOf(library).getState().all ?? (await readRegisters(library));
-  const { seriesId } = all.registers.find((each) => each.meeting === meeting) ?? {};
+  const { seriesId } = all.registers.find((each) => each.meeting === meeting) ?? { seriesId: named };
   const document = all.series.find((each) => each.meeting === seriesId);
   if (!document) return null;
   const memory = await readMemory(library, document.meeting);
@@ -73,8 +74,8 @@ export async function keepUpdates(
   meeting: MeetingId,
   open?: MeetingRegister,
 ): Promise<void> {
-  const series = await editableSeries(services, meeting);
-  const of = series && (open ?? (await storedRegister(services, meeting)));
+  const of = open ?? (await storedRegister(services, meeting));
+  const series = await editableSeries(services, meeting, of?.seriesId);
   const add = of?.updates?.flatMap((update) => (update.inReview ? copyOfUpdate({ update, of }) : [])) ?? [];
   // Copies from an earlier deletion that was undone may be out of date.
   const remove =

@@ -61,7 +61,10 @@ export function withSaidOf(meta: MeetingMeta, rest?: MeetingMeta): MeetingMeta {
  * conflict says the same as the label that an import makes of it.
  */
 export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
-  const { meta, logistics, people, days, attendance, reviewNotes } = withoutTaskWork(labelDisputes(record), stage);
+  const { meta, logistics, people, days, attendance, reviewNotes } = withoutTaskWork(
+    labelDisputes(record),
+    stage,
+  );
   // A press that was taken back says nothing.
   const run = standingActs(record.run);
   const held = JSON.stringify([days, attendance, run]);

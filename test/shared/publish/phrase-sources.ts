@@ -12,7 +12,7 @@ export const SOURCES = {
   /** These describe the export, or say that something was not entered. */
   copy: list(`draft fileDraft untitledMeeting untitledItem untitledProposal somebody noZone openEnd none leftOut someDays
     omitPreparation omitDialIn omitAbsenceReasons omitInvites omitTasks omitAttachments omitProposals omitComments missingTasks
-    unlistedTasks rewordedOn`),
+    unlistedTasks rewordedOn disputedDetails`),
   version:
     list(`version amended workingCopy uncheckedVersion fileUnchecked fileWorkingCopy fileAmended versionMarked
     versionWithheld versionErased basedOn`),
@@ -42,7 +42,9 @@ export const SOURCES = {
   file: list('file files image attachments'),
   replacedDecision: list('replaces earlierDecision'),
   actionItem: list('open'),
-  actionDetails: list('due overdue with carriedFrom in-progress done deferred deferredTo'),
+  actionDetails: list(
+    'due overdue with carriedFrom doneSince cancelledSince in-progress done deferred deferredTo',
+  ),
   remark: list('questions topics'),
   proposal: list('proposals requestedBy presentedBy partOf scheduled merged mergedInto declined comments'),
   motion: votes('motion'),

@@ -8,11 +8,11 @@ import { upgrade } from '../../../shared/doc/upgrade.ts';
 import { decode } from '../../../shared/doc/without-deleted.ts';
 import { seriesIn } from '../../../shared/domain/series/series-registers.ts';
 import { withSeries } from '../../../shared/domain/series/with-series.ts';
+import { readBundle } from '../../../shared/import/bundle.ts';
 import { latestPublished } from '../../../shared/publish/published.ts';
 import { date, present } from '../doc/peers.ts';
 import { exportedText, reopen } from './export-samples.ts';
 import { docOf, SERIES } from './sample-series.ts';
-import { readBundle } from '../../../shared/import/bundle.ts';
 
 const frozen = (name: string) =>
   readFileSync(new URL(`../../fixtures/released-d4c33b5c/${name}`, import.meta.url));
@@ -22,10 +22,10 @@ test.each(['json', 'quorum'])(
   'each note of the .%s files is printed once, and no published version has changed',
   async (ending) => {
     const docs = [1, 2, 3].map((week) => {
-  const file = frozen(`week-${week}.${ending}`);
- if (ending === 'json') return docOf(reopen('a.json', file).record);
- const bundle = readBundle(file);
- return decode(present(bundle.ok ? bundle.value.history : null).state);
+      const file = frozen(`week-${week}.${ending}`);
+      if (ending === 'json') return docOf(reopen('a.json', file).record);
+      const bundle = readBundle(file);
+      return decode(present(bundle.ok ? bundle.value.history : null).state);
     });
     for (const doc of docs) upgrade(doc);
     const registers = docs.map((doc, i) => ({
