@@ -8,6 +8,7 @@ import { Plugin, Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { Carets } from './carets/carets.ts';
 import type { EditorHost } from './extensions.ts';
+import { KeepLine } from './keep-line.ts';
 import { CaretKeys } from './keyboard/caret-keys.ts';
 import { TicketLinks } from './links/ticket-links.ts';
 import { schemaExtensions } from './schema.ts';
@@ -34,7 +35,7 @@ export function noteExtensions(host: EditorHost, leave: LeaveNote): readonly Any
   });
   return [
     ...schemaExtensions({ actions: null, openLink: host.openLink }),
-    ...[note, CaretKeys, UndoSteps, TicketLinks],
+    ...[note, CaretKeys, UndoSteps, TicketLinks, KeepLine],
     Placeholder.configure({ placeholder: host.placeholder }),
     Carets.configure({ source: host.carets }),
     Tidy.configure({ newId: host.newId }),

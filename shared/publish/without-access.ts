@@ -74,8 +74,9 @@ function invitationRules(record: MeetingRecord): Replacement[] {
   const titles = agendaItems(record.days)
     .map(({ title }) => title)
     .join('\n');
+  const notes = record.review?.tasks.map(({ notes = [] }) => notes.map(({ text }) => text).join('\n'));
   const byLine = new Map<string, readonly string[]>();
-  for (const text of textsIn([details, titles, record.days, record.proposals, record.next], [])) {
+  for (const text of textsIn([details, titles, notes, record.days, record.proposals, record.next], [])) {
     const lines = text.split('\n');
     for (const { codes } of findCalls(lines, () => false))
       for (const [at, found] of codes) byLine.set(lines[at]?.replace(TARGET, '') ?? '', found);

@@ -48,7 +48,7 @@ export function disclosureTest(
 
 /** Searches `days`, which may be those of a published version. */
 export function confidentialQuotes(
-  meeting: Pick<Meeting, 'days' | 'run' | 'attachments'>,
+  meeting: Pick<Meeting, 'days' | 'run' | 'attachments'> & Pick<MeetingRecord, 'reviewNotes'>,
   days: MeetingRecord['days'],
   cues: CuesByFile,
 ): ConfidentialQuote[] {
@@ -62,10 +62,12 @@ export function confidentialQuotes(
     const text = plainText(node);
     return test(text, isQuoted) ? [text] : [];
   };
+  const notesUnder = (id: string): readonly RichNode[] =>
+    meeting.reviewNotes?.flatMap(({ item, text }) => (item === id ? text : [])) ?? [];
   return agendaItems(days)
     .filter(({ id }) => !hidden.has(id))
     .flatMap(({ id, title, prep, minutes }) =>
-      [...new Set([prep, minutes].flatMap((doc) => search(doc, false)))].map((text) => ({
+      [...new Set([prep, minutes, ...notesUnder(id)].flatMap((doc) => search(doc, false)))].map((text) => ({
         item: id,
         title,
         text,

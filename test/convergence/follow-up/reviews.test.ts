@@ -177,6 +177,18 @@ test.each(['json', 'quorum'])('a series that is moved as %s files prints the sam
   );
 });
 
+test('the passcode of an invitation in a note is left out, also where it is repeated', () => {
+  const ann = new Device('Ann');
+  ann.editNote(2, 'pay', () => [
+    'Join Zoom Meeting',
+    'https://zoom.us/j/81234567890',
+    'Meeting ID: 812 3456 7890',
+    'Passcode: x7Kp2q',
+  ]);
+  ann.editNote(2, 'call', () => ['Try x7Kp2q again']);
+  expect([true, false].map((dialIn) => ann.printed(2, { dialIn }).includes('x7Kp2q'))).toEqual([true, false]);
+});
+
 test('a note is withheld where its action item is missing, and a file keeps it as confidential', async () => {
   const guest = new Device('Gus', [2]);
   guest.sync(followed());

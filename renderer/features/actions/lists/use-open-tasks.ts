@@ -24,13 +24,14 @@ export function useOpenTasks(
 ): OpenTasks {
   const [kept, setKept] = useState<ReadonlySet<string>>(new Set());
   const keep = useCallback((keys: readonly string[]) => setKept((old) => new Set([...old, ...keys])), []);
+  const tasks = useMemo(() => tasksOf(registers), [registers]);
   const listed = useMemo(
     () =>
-      tasksOf(registers)
+      tasks
         .filter((task) => isListed(task) || (kept.size > 0 && kept.has(entryOf(task).key)))
         .sort(byDue)
         .map(entryOf),
-    [registers, isListed, kept],
+    [tasks, isListed, kept],
   );
   const editing = useEditing(listed, useWriteStored());
   const edit = useCallback<Edit>(
