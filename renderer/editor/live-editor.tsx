@@ -26,6 +26,7 @@ import { useVoteNotice } from './motions/use-vote-notice.ts';
 import type { Obstacle } from './mount.ts';
 import { mountEditor } from './mount.ts';
 import { LineHandle } from './move/line-handle.tsx';
+import { watchFollowedLines } from './nodes/followed-lines.ts';
 import { oldNotes, type ReviewNoteEvent } from './nodes/old-notes.ts';
 import { noteExtensions } from './note-extensions.ts';
 import { createPeopleSource } from './people-source.ts';
@@ -64,7 +65,7 @@ export function LiveEditor(props: TextEditorProps) {
   const { floorOf } = use(VotingContext);
   const floor = useEffectEvent(() => floorOf(text));
   const toasts = use(ToastContext);
-  const tellOfNotes = useEffectEvent((event: ReviewNoteEvent) =>
+  const tellOfNotes = useEffectEvent((event: ReviewNoteEvent | 'followed') =>
     toasts?.show({ text: t(`editor.reviewNotes.${event}`), tone: 'warn', subject: 'meeting' }),
   );
   const followUp = use(FollowUpContext);
@@ -100,7 +101,11 @@ export function LiveEditor(props: TextEditorProps) {
       element: place.current,
       extensions: isNote
         ? [...noteExtensions(host, leaveNote), TypeAhead]
-        : buildExtensions(host).concat(TypeAhead, oldNotes(text, tellOfNotes)),
+        : buildExtensions(host).concat(
+            TypeAhead,
+            oldNotes(text, tellOfNotes),
+            watchFollowedLines(followUp, () => tellOfNotes('followed')),
+          ),
       attributes: { 'aria-label': label, ...FIELD },
       onObstacle: (found) => {
         setEditor(null);

@@ -47,7 +47,13 @@ export function latestPublished(record: MeetingRecord): Published | null {
     const isSame =
       said(frozen.record) === said(known) ||
       (!frozen.record.laterNotes && said(frozen.record) === whatIsSaid(known, stage));
-    return !isSame || hasOtherApprovals(record, frozen.record);
+    // A guest of one meeting publishes without its review. Whoever has the series can then publish the whole.
+    const isFuller =
+      (frozen.format ?? 1) > 3 &&
+      record.review !== undefined &&
+      record.review.tasks.length > (frozen.record.review?.tasks.length ?? 0) &&
+      Boolean(frozen.record.review?.missing);
+    return !isSame || isFuller || hasOtherApprovals(record, frozen.record);
   };
   const all = approvedVersions(record.publications);
   const [approved, others] = [all.at(-1), all.slice(0, -1).map((each) => each.name)];

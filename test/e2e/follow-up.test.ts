@@ -10,6 +10,7 @@ import { importPage } from './support/import-page.ts';
 import { exportAs, openView } from './support/meeting.ts';
 import { pdfText } from './support/publish.ts';
 import { button, go, join, toggleOffline } from './support/team.ts';
+import { publishVersion } from './support/versions.ts';
 
 const rows = (page: Page) =>
   page.getByRole('region', { name: 'Open action items' }).locator(':scope > ul > li');
@@ -117,6 +118,13 @@ test('each PDF says what happened in its own meeting, through a drop', { timeout
   await tick(ann, 0).press('Space');
   await note(ann, 0).getByText('Zzthird').waitFor();
   expect(notesIn(await pdfOf(ann))).toEqual(['Zzthird']);
+  await publishVersion(ann, 1);
+  await button(ann, 'Meeting options').click();
+  await ann.getByRole('menuitem', { name: /^Erase deleted text/ }).click();
+  await ann.getByRole('checkbox', { name: /^Also in the other meetings/ }).waitFor();
+  // Nothing was deleted, so no passage of the version is offered.
+  expect(await ann.getByRole('alertdialog').getByRole('checkbox').count()).toBe(1);
+  await button(ann, 'Cancel').click();
 
   await openReview(ann, `${second}/plan`);
   expect(await pdfOf(ann)).toBe(reviewed);

@@ -113,6 +113,11 @@ test('a tick on the line of an earlier meeting leaves its minutes as they were',
   await page.goto(run);
   await line.getByRole('checkbox', { checked: true }).click();
   await region('Messages').getByText('Open: renew the lease').waitFor();
+  await line.getByText('renew the lease').click();
+  await page.keyboard.press('ControlOrMeta+Shift+a');
+  await region('Messages').getByText('was followed up later').waitFor();
+  await page.keyboard.press('ControlOrMeta+z');
+  await line.waitFor();
 });
 
 test('tasks added outside a meeting are mine on Home, and go into a calendar file', async () => {

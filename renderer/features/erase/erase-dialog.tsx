@@ -2,6 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { exportedTask } from '../../../shared/domain/follow-up/exported.ts';
 import { notesOnDeleted } from '../../../shared/domain/follow-up/notes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
@@ -13,6 +14,7 @@ import { useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { useThreads } from '../../session/meeting/comments/use-threads.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
 import { ConfirmDialog, type ConfirmDialogProps } from '../../ui/overlays/confirm-dialog.tsx';
@@ -33,10 +35,19 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
   const others = series.filter((each) => each.id !== id);
   const [inSeries, setInSeries] = useState(false);
   const [record] = useState(() => readRecord(doc));
-  const passages = useMemo(
-    () => passagesOnlyInVersions({ ...record, meta: { ...record.meta, series: name ?? record.meta.series } }),
-    [record, name],
-  );
+  const review = useReview();
+  const passages = useMemo(() => {
+    // What the review takes from its series is not deleted, although this document lacks it.
+    const item = review?.own.reviewItem;
+    const reviewed = item && {
+      review: { item, missing: 0, tasks: review.tasks.map((task) => exportedTask(task, review.own)) },
+    };
+    return passagesOnlyInVersions({
+      ...record,
+      ...reviewed,
+      meta: { ...record.meta, series: name ?? record.meta.series },
+    });
+  }, [record, name, review]);
   const threads = useThreads(({ isItemDeleted }) => isItemDeleted).length;
   const registers = useRegisters()?.registers;
   const noted = useMemo(
@@ -47,8 +58,8 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
   const [ticked, setTicked] = useState<readonly string[]>([]);
 
   const run: ConfirmDialogProps['run'] = async (onProgress) => {
-    const how = { series: name ?? '', passages: ticked };
-    const isWhole = eraseMeeting(services, doc, { ...how, tasks: noted.get(id) });
+    const how = { series: name ?? '', passages: [] };
+    const isWhole = eraseMeeting(services, doc, { ...how, passages: ticked, tasks: noted.get(id) });
     await versions.erased();
     const left: string[] = [];
     for (const [done, other] of (inSeries ? others : []).entries()) {

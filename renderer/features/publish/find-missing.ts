@@ -93,6 +93,16 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
   const disputed = (record.review?.tasks ?? []).flatMap(({ disputed, text }) =>
     disputed ? { item: record.review?.item ?? null, label: text } : [],
   );
+  const { review, reviewNotes = [] } = record;
+  const unprinted = reviewNotes.filter(({ task }) => !review?.tasks.some(({ id }) => id === task));
+  const [count, reviewItem] = [
+    Math.max(review?.missing ?? 0, unprinted.length),
+    review?.item ?? unprinted[0]?.item,
+  ];
+  const unlisted =
+    count > 0 && reviewItem
+      ? [{ text: t('publish.missing.reviewed', { count }), places: placesOf([reviewItem]), isUrgent: true }]
+      : [];
   const doubtful = actions.flatMap(({ action, item, text }) =>
     record.laterNotes?.some(({ key, isDoubtful }) => isDoubtful && key.startsWith(`${action.attrs.id}/`))
       ? { item, label: text }
@@ -100,6 +110,7 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
   );
   return [
     ...urgent(contradictions, 'publish.missing.contradictions'),
+    ...unlisted,
     ...urgent(disputed, 'publish.missing.disputedTasks'),
     ...urgent(doubtful, 'publish.missing.doubtfulNotes'),
     ...urgent(undecided, 'publish.missing.outcome'),

@@ -19,6 +19,7 @@ import { mendCopy, removeCopies, restoreShortened } from '../../../shared/doc/se
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { copiedTasks, isCurrent, outdatedCopies } from '../../../shared/domain/registers/tasks.ts';
@@ -32,6 +33,7 @@ import { keepPrivateMarks } from '../library/private-marks.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { whenIdle } from '../when-idle.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
+import { withheldTasksKeeper } from './withheld-tasks.ts';
 
 /** A press that arrives later than this is history, and the tasks may have changed since. */
 const PRESENT = 5 * MINUTE;
@@ -51,6 +53,7 @@ export function followSeries(
 ): Dispose {
   const off = createDisposer();
   const all = registerStoreOf(services.library);
+  const keepWithheld = withheldTasksKeeper(services, { id, doc });
   let others: readonly MeetingRegister[] = [];
 
   function series(): Series | null {
@@ -82,6 +85,7 @@ export function followSeries(
       applyLateMarks(doc, marks);
       onMarked(marks.length);
     }
+    keepWithheld([...others, own]);
     // Before the meeting, a copy that is out of date gives way to the task itself.
     const tasks = copiedTasks([...others, own]);
     const stale = own.actions.filter((line) => {
@@ -119,16 +123,11 @@ export function followSeries(
 
   const stageOf = ({ run, publications }: Meeting): string => {
     const { phase } = deriveRun(run);
-    return phase === 'before'
-      ? publications.length > 0
-        ? 'published'
-        : ''
-      : phase === 'ended'
-        ? phase
-        : 'live';
+    if (phase === 'before') return publications.length > 0 ? 'published' : '';
+    return phase === 'ended' ? phase : publications.length > 0 ? 'published live' : 'live';
   };
   let stage = stageOf(meeting.getState());
-  // Whoever starts, ends or, without the timer, first publishes the meeting records its review. A guest who does so may
+  // Whoever starts, ends or first publishes the meeting records its review. A guest who does so may
   // not have the series, so those who are there add what is missing.
   const onTransaction = ({ origin, changed, local }: Y.Transaction): void => {
     const types: ReadonlyMap<unknown, unknown> = changed;
@@ -138,14 +137,29 @@ export function followSeries(
     // What was imported as minutes is held after all.
     if (before === '' && stage === 'live' && origin === LOCAL && reviewEntriesOf(doc).has(REVIEW_WRITTEN))
       command(doc, () => reviewEntriesOf(doc).delete(REVIEW_WRITTEN));
-    const isNow = Math.abs(services.now() - (meeting.getState().run.at(-1)?.at ?? 0)) < PRESENT;
+    const { run, publications } = meeting.getState();
+    const isNow = [run, publications].some(
+      (log) => Math.abs(services.now() - (log.at(-1)?.at ?? 0)) < PRESENT,
+    );
     // A start that is taken back leaves no record, and a meeting that is reopened records nothing until it ends again.
     if (stage === '' && before === 'live' && local) forgetReview(doc);
     else if (stage !== before && stage !== '' && before !== 'ended' && (origin === LOCAL || isNow))
-      record(origin === LOCAL, stage === 'live');
+      record(origin === LOCAL, before === '' && stage === 'live');
   };
   doc.on('afterTransaction', onTransaction);
   off.add(() => doc.off('afterTransaction', onTransaction));
+  const secretsOf = ({ days }: Meeting): string => [...confidentialItems(days)].join();
+  const passSecretsOn = (): void => {
+    const found = series();
+    if (found) keepWithheld([...found.all.filter((each) => each.meeting !== id), readRegister(id, doc)]);
+  };
+  off.add(
+    meeting.subscribe(
+      (now, before) => now.days !== before.days && secretsOf(now) !== secretsOf(before) && passSecretsOn(),
+    ),
+  );
+  // A line may also have been moved into a confidential item.
+  off.add(all.subscribe(() => secretsOf(meeting.getState()) && passSecretsOn()));
   off.add(all.subscribe(takeChanges));
   off.add(all.subscribe(mendCopies));
   off.add(all.subscribe(passMarksOn));

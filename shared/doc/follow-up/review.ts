@@ -1,6 +1,7 @@
 // What a meeting stores of its review: a note under each action item, and the map `review`, whose keys are
 //   ID               An action item that the review listed (a `ReviewEntry`).
 //   /seen/ID         An update from between meetings that the review has seen.
+//   /secret/ID       A reviewed action item is confidential by now, which a guest of this meeting could not know otherwise.
 //   /written         The record's `isReviewWritten`.
 //   ID/DATE/RANK...  The notes of release 0.5 (old-notes.ts).
 
@@ -24,7 +25,7 @@ import { fragment, writeRichText } from '../texts.ts';
 import { readUpdates, writeUpdates } from './updates.ts';
 
 export const REVIEW_WRITTEN = '/written';
-const SEEN = '/seen/';
+const [SEEN, SECRET] = ['/seen/', '/secret/'];
 
 export function reviewEntriesOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('review');
@@ -99,7 +100,24 @@ export function deleteNotesOn(doc: Y.Doc, tasks: readonly ActionId[]): void {
   if (remove.length > 0) writeUpdates(doc, { add: [], remove });
 }
 
-export function readFollowUp(doc: Y.Doc, { days }: Meeting): StoredFollowUp {
+function idsUnder(doc: Y.Doc, prefix: string): readonly string[] {
+  return [...reviewEntriesOf(doc).keys()]
+    .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
+    .filter(isEntityId)
+    .sort();
+}
+
+/** Stores which of the reviewed action items are confidential. */
+export function setWithheldTasks(doc: Y.Doc, tasks: readonly string[]): void {
+  const entries = reviewEntriesOf(doc);
+  for (const id of idsUnder(doc, SECRET)) if (!tasks.includes(id)) entries.delete(SECRET + id);
+  for (const id of tasks) if (!entries.has(SECRET + id)) entries.set(SECRET + id, true);
+}
+
+export function readFollowUp(
+  doc: Y.Doc,
+  { days }: Meeting,
+): StoredFollowUp & Pick<MeetingRecord, 'withheldTasks'> {
   const reviewNotes = agendaItems(days).flatMap(({ id: item }) => {
     const entity = entityOf(doc, 'items', item);
     return (entity ? noteFieldsOf(entity) : []).flatMap((field): readonly ReviewNote[] => {
@@ -109,14 +127,12 @@ export function readFollowUp(doc: Y.Doc, { days }: Meeting): StoredFollowUp {
     });
   });
   const [entries, updates] = [reviewEntriesOf(doc), readUpdates(doc)];
-  const seenUpdates = [...entries.keys()]
-    .flatMap((key) => (key.startsWith(SEEN) ? key.slice(SEEN.length) : []))
-    .filter(isEntityId)
-    .sort();
+  const [seenUpdates, secretTasks] = [idsUnder(doc, SEEN), idsUnder(doc, SECRET)];
   return {
     ...(updates.length > 0 && { updates }),
     ...(reviewNotes.length > 0 && { reviewNotes }),
     ...(seenUpdates.length > 0 && { seenUpdates }),
+    ...(secretTasks.length > 0 && { withheldTasks: secretTasks }),
     ...(entries.has(REVIEW_WRITTEN) && { isReviewWritten: true }),
   };
 }
@@ -128,6 +144,7 @@ export function writeFollowUp(doc: Y.Doc, record: MeetingRecord): void {
     reviewEntriesOf(doc).set(id, { meeting, status });
   if (isReviewWritten) reviewEntriesOf(doc).set(REVIEW_WRITTEN, true);
   recordReview(doc, [], seenUpdates);
+  setWithheldTasks(doc, record.withheldTasks ?? []);
   writeUpdates(doc, { add: updates });
   writeCarriedUpdates(doc, record);
   for (const { item, task, text } of reviewNotes) {

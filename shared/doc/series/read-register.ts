@@ -97,6 +97,7 @@ export function readRegister(
     review: readReview(doc),
     ...facts,
     ...(updates.length > 0 && { updates }),
+    ...(record.withheldTasks && { withheldTasks: record.withheldTasks }),
     ...(record.seenUpdates && { seenUpdates: record.seenUpdates }),
     ...(record.meta.kind === 'series' && checkVersion(doc) === 'older' && { hasOlderSchema: true }),
     ...(record.meta.kind === 'series' && { layout: readLayout(doc) }),

@@ -67,11 +67,16 @@ export function minutesToApprove(own: MeetingRegister, { all }: Series): readonl
 }
 
 /** The tasks that a version of `record` reviews and that are confidential today, or whose item is, deleted or not. */
-export function withheldTasks({ publications }: MeetingRecord, { all }: Series): readonly string[] {
+export function withheldTasks(
+  { publications, withheldTasks: stored }: MeetingRecord,
+  { all }: Series,
+): readonly string[] {
   const reviewed = publications.flatMap((each) => thaw(each) ?? []).flatMap(reviewedIn);
   const secret = reviewed.filter(({ id, meeting, item }) => {
     const origin = all.find((each) => each.meeting === meeting);
+    const isGone = !origin?.actions.some((task) => task.id === id);
     return (
+      (isGone && stored?.includes(id)) ||
       origin?.actions.some((task) => task.id === id && task.confidential) ||
       origin?.topics?.some(({ entity, confidential }) => entity === item && confidential)
     );

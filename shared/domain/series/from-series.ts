@@ -1,4 +1,4 @@
-// What an exported meeting holds of its series, so that the file stands alone (with-series.ts). No document stores it.
+// What an exported meeting holds of its series, so that the file stands alone (with-series.ts). Of this, a document stores only `withheldTasks`.
 
 import type { ActionStatus } from '../../text/rich-text.ts';
 import type { ActionUpdate, Details } from '../follow-up/updates.ts';

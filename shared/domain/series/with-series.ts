@@ -30,7 +30,7 @@ export function withSeries(
 ): MeetingRecord {
   if (record.meta.template) return record;
   const series = found ?? { id: own.meeting, document: null, plan: EMPTY_PLAN, all: [] };
-  const result = withMarks(record, lateMarks(own, series, today));
+  const { withheldTasks: _, ...result } = withMarks(record, lateMarks(own, series, today));
   const item = reviewItemOf(agendaItems(result.days));
   const { tasks, missing } = reviewOf(own, series);
   const schedule = scheduleOfSeries(own, series);

@@ -2,6 +2,7 @@ import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { applyChanges, inverseOf } from '../../../renderer/features/actions/model/change-action.ts';
+import { findMissing } from '../../../renderer/features/publish/find-missing.ts';
 import { removeEntity } from '../../../shared/doc/change.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { removeAction } from '../../../shared/doc/commands/rewrite-action.ts';
@@ -187,6 +188,20 @@ test('the passcode of an invitation in a note is left out, also where it is repe
   ]);
   ann.editNote(2, 'call', () => ['Try x7Kp2q again']);
   expect([true, false].map((dialIn) => ann.printed(2, { dialIn }).includes('x7Kp2q'))).toEqual([true, false]);
+});
+
+test('a guest is warned of publishing without the review, and a member can then publish the whole', () => {
+  const [ann, guest] = [followed(), new Device('Gus', [2])];
+  guest.sync(ann);
+  expect(findMissing(guest.exported(2), 'minutes')[0]?.text).toMatch(/^The review lacks 3 action items/);
+  for (const publisher of [guest, ann]) {
+    publisher.publish(2);
+    guest.sync(ann);
+    expect([guest, ann].map((each) => latestPublished(each.exported(2))?.isAmended)).toEqual([
+      false,
+      publisher === guest,
+    ]);
+  }
 });
 
 test('a note is withheld where its action item is missing, and a file keeps it as confidential', async () => {

@@ -8,6 +8,8 @@ import { updateMemory } from '../../../../renderer/session/library/rooms/shared-
 import { seedStored } from '../../../../renderer/session/library/seed-stored.ts';
 import { homeOfUpdates, keepUpdates, upgradeSeries } from '../../../../renderer/session/series/follow-up.ts';
 import { leaveSeries, setRepeat } from '../../../../renderer/session/series/repeat.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
+import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
 import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { openReviewNote, reviewEntriesOf } from '../../../../shared/doc/follow-up/review.ts';
 import { writeUpdates } from '../../../../shared/doc/follow-up/updates.ts';
@@ -19,6 +21,12 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { REVIEW_ID } from '../../../../shared/domain/series/standing.ts';
+import { withSeries } from '../../../../shared/domain/series/with-series.ts';
+import { versionsOf } from '../../../../shared/domain/versions/versions.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { renderMarkdown } from '../../../../shared/publish/render-markdown.ts';
+import { freezeVersion } from '../../../../shared/publish/versions/freeze-version.ts';
+import { openVersion } from '../../../../shared/publish/versions/open-version.ts';
 import { newId, present } from '../../../shared/doc/peers.ts';
 import { action, doc, para } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, startDesk, weekly } from './desk.ts';
@@ -134,4 +142,36 @@ test('an update upgrades a series document of an older release', async () => {
   expect((await desk.series(series)).document?.hasOlderSchema).toBe(true);
   await upgradeSeries(desk.services, FIRST);
   expect((await desk.series(series)).document?.hasOlderSchema).toBeUndefined();
+});
+
+test('minutes that are published while the timer runs keep their updates, and a later mark reaches their guests', async () => {
+  const { desk, series, open, add } = await secondWeek();
+  const [today, options] = [date('2026-11-03'), defaultPublishOptions('minutes', desk.services.now())];
+  desk.start(open);
+  await desk.edit(
+    await homeOfUpdates(desk.services, FIRST),
+    add({ id: 'note', field: 'note', to: 'ZZhush' }),
+  );
+  await expect
+    .poll(() =>
+      registerStoreOf(desk.library)
+        .getState()
+        .all?.registers.some(({ updates }) => updates),
+    )
+    .toBe(true);
+  const own = readRegister(open.id, open.doc);
+  const record = withSeries(readRecord(open.doc), own, await desk.series(series), today);
+  publishMinutes(open.doc, newId, freezeVersion(record, { by: '', options }));
+  expect(readRecord(open.doc).seenUpdates).toEqual(['note']);
+  await open.dispose();
+  const first = await desk.open(FIRST);
+  const printedByGuest = async () => {
+    const alone = withSeries(await desk.library.read(open.id), own, null, today);
+    const version = openVersion(alone, present(versionsOf(alone.publications)[0]));
+    return version.ok && renderMarkdown(version.value.record, options).match(/ZZhush/g);
+  };
+  for (const confidential of [true, false]) {
+    editItem(first.doc, NEWS, { confidential });
+    await expect.poll(printedByGuest).toEqual(confidential ? null : ['ZZhush']);
+  }
 });
