@@ -2,14 +2,19 @@ import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
+import { withheldLines } from './moved-lines.ts';
 import { entityOf, textFieldsOf } from './schema.ts';
 import { fragment } from './texts.ts';
 
-/** How many unresolved conflicts an item's notes and minutes have. */
+/** How many unresolved conflicts an item's notes and minutes have. A withheld line counts as one. */
 export function countConflicts(doc: Y.Doc, item: ItemId): number {
   const entity = entityOf(doc, 'items', item);
   const texts = entity ? textFieldsOf('items', entity).map((field) => fragment(entity.get(field))) : [];
   return texts
-    .flatMap((text) => (text?.length ? layoutOf(text).lines : []))
-    .flatMap((line) => conflictsIn(doc, line)).length;
+    .flatMap((text) => {
+      if (!text?.length) return [];
+      const withheld = withheldLines(text);
+      return layoutOf(text).lines.map((line, i) => conflictsIn(doc, line).length || Number(withheld.has(i)));
+    })
+    .reduce((sum, count) => sum + count, 0);
 }

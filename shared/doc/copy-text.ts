@@ -6,6 +6,7 @@ import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { replaceText } from '../text/crdt/write/write-rich-text.ts';
 import { withNewIds } from '../text/new-ids.ts';
 import type { RichBlock, RichDoc } from '../text/rich-text.ts';
+import { readOwnLines } from './read-minutes.ts';
 import { metaOf } from './schema.ts';
 
 /** Puts a copy of one text into another, in place of what is there. Its decisions, actions and remarks get ids of their own. */
@@ -38,7 +39,7 @@ function addBlocks(blocks: readonly RichBlock[], to: SharedText, newId: NewId): 
 /** A conflict stays with its text, so a copy says in words what is disputed. */
 function copyOf(text: SharedText): readonly RichBlock[] {
   const language = text.doc && metaOf(text.doc).get('language');
-  return labelText(readRichText(text).doc, isLanguage(language) ? language : 'en').content;
+  return labelText(readOwnLines(text), isLanguage(language) ? language : 'en').content;
 }
 
 function copied(content: readonly RichBlock[], newId: NewId): RichDoc {

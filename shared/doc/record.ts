@@ -16,6 +16,7 @@ import { readFollowUp, writeFollowUp } from './follow-up/review.ts';
 import { keysFor } from './order-key.ts';
 import { IMPORTED } from './origins.ts';
 import { readMeeting } from './read-meeting.ts';
+import { readMinutes } from './read-minutes.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
 import { itemText, proposalNotes, writeRichText } from './texts.ts';
@@ -23,13 +24,14 @@ import { withSettledVersions } from './versions/later-changes.ts';
 
 export function readRecord(doc: Y.Doc): MeetingRecord {
   const meeting = readMeeting(doc);
+  const { minutesOf, attachments } = readMinutes(doc, meeting);
   const textOf = (text: Y.XmlFragment | null): RichDoc =>
     text?.length ? readRichText(text).doc : EMPTY_RICH_DOC;
   const withTexts = (item: AgendaItem): RecordItem => ({
     ...item,
     slots: item.slots.map(withTexts),
     prep: textOf(itemText(doc, item.id, 'prep')),
-    minutes: textOf(itemText(doc, item.id, 'minutes')),
+    minutes: minutesOf(item.id),
   });
   const withNotes = (proposal: Proposal): RecordProposal => ({
     ...proposal,
@@ -44,6 +46,7 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     withLaterNotes(doc, {
       ...meeting,
       days,
+      attachments,
       proposals,
       comments,
       ...readNumbers(doc),

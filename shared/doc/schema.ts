@@ -92,6 +92,11 @@ export function updatesOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('updates');
 }
 
+/** By segment id, where a line of the minutes was moved to (moved-lines.ts). */
+export function movedLinesOf(doc: Y.Doc): Y.Map<unknown> {
+  return doc.getMap('movedLines');
+}
+
 export function rootOf(doc: Y.Doc, root: EntityRoot): Y.Map<unknown> {
   return doc.getMap(root);
 }

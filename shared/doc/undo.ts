@@ -8,7 +8,16 @@ import { registerUndo, undoInsertion } from '../text/crdt/write/undo.ts';
 import { LOCAL } from './origins.ts';
 import { endUndoAtPurge } from './purge.ts';
 import { isEdited, markTakenBack, renewMark } from './removal.ts';
-import { ENTITY_ROOTS, type Entity, metaOf, REMOVED, rootOf, runOf, updatesOf } from './schema.ts';
+import {
+  ENTITY_ROOTS,
+  type Entity,
+  metaOf,
+  movedLinesOf,
+  REMOVED,
+  rootOf,
+  runOf,
+  updatesOf,
+} from './schema.ts';
 import { hasSources, ITEM_TEXTS } from './slot-sources.ts';
 
 /**
@@ -22,7 +31,7 @@ export function createUndoManager(
   const run = runOf(doc);
   const roots = ENTITY_ROOTS.map((root) => rootOf(doc, root));
   let steps: Y.UndoManager['undoStack'] = [];
-  const undo = new Y.UndoManager([metaOf(doc), run, updatesOf(doc), ...roots], {
+  const undo = new Y.UndoManager([metaOf(doc), run, updatesOf(doc), movedLinesOf(doc), ...roots], {
     trackedOrigins: new Set([LOCAL]),
     captureTimeout: 0,
     deleteFilter: (item) => {

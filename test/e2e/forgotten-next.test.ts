@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
+import { toggleOffline } from './support/apart.ts';
 import { startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { inviteLink, minutesOf, openView } from './support/meeting.ts';
@@ -68,7 +69,8 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   await shows(/late fees/);
 });
 
-test('an attendee moves only the lines, and the host stays on the live item', async () => {
+/** The host has started the meeting and written two lines. */
+async function startTogether(): Promise<{ readonly host: Page; readonly guest: Page }> {
   const app = await startApp();
   onTestFinished(() => app.close());
   const other = await startApp({ served: { url: app.url, close: async () => {} } });
@@ -83,7 +85,53 @@ test('an attendee moves only the lines, and the host stays on the live item', as
   const guest = await other.open(new URL(await inviteLink(host)).hash);
   await join(guest, 'Zeno');
   await openView(guest, 'Run');
+  return { host, guest };
+}
 
+async function moveLastLine(host: Page): Promise<void> {
+  await minutesOf(host).getByText('North has').click();
+  await runCommand(host, TITLE);
+  await button(host, 'Move lines').click();
+  await host.getByRole('heading', { level: 1, name: /^News/ }).waitFor();
+}
+
+test('a colleague’s caret follows its line into the new item', async () => {
+  const { host, guest } = await startTogether();
+  await minutesOf(guest).getByText('North has a new roof').click();
+  await guest.keyboard.press('End');
+  await guest.keyboard.type('\nSouth');
+  await guest.keyboard.press('ArrowUp');
+  await guest.keyboard.press('End');
+  await guest.keyboard.type(' for');
+  await minutesOf(host).getByText('roof for').waitFor();
+  await moveLastLine(host);
+  await guest.getByRole('heading', { level: 1, name: /^News/ }).waitFor();
+  await guest.keyboard.type(' 900 euros.');
+  await expect
+    .poll(() => minutesOf(host).textContent())
+    .toMatch(/^North has a new roof for 900 euros\.South/);
+});
+
+test('a line that was written offline below lines that became confidential is moved from the margin', async () => {
+  const { host, guest } = await startTogether();
+  await minutesOf(guest).getByText('North has a new roof').waitFor();
+  await toggleOffline(guest);
+  await minutesOf(guest).getByText('North has').click();
+  await guest.keyboard.press('End');
+  await guest.keyboard.type('\nIt leaks');
+  await moveLastLine(host);
+  await runCommand(host, 'Mark this item as confidential');
+  await toggleOffline(guest);
+  await host
+    .getByRole('navigation', { name: 'Agenda' })
+    .getByRole('link', { name: /Welcome/ })
+    .click();
+  await button(host, 'Move there').click();
+  await expect.poll(() => minutesOf(host).textContent()).toMatch(/^North has a new roof.*It leaks$/s);
+});
+
+test('an attendee moves only the lines, and the host stays on the live item', async () => {
+  const { host, guest } = await startTogether();
   await minutesOf(guest).getByText('North has a new roof').click();
   await button(guest, 'Line options').click();
   await guest.getByRole('menuitem', { name: TITLE }).click();

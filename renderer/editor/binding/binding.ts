@@ -8,6 +8,7 @@ import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts'
 import { markAsTyping } from '../../../shared/text/crdt/write/context.ts';
 import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
 import { undoManagerOf } from '../undo.ts';
+import { followMovedLine } from './follow-line.ts';
 import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
@@ -23,6 +24,7 @@ type Confirmed = Pick<EditorView, 'state' | 'dispatch'>;
 export class Binding {
   readonly #text: SharedText;
   readonly #view: Confirmed;
+  readonly #field: Element;
   readonly #writer: EditWriter;
   readonly #undo: Y.UndoManager;
   readonly #listening = new AbortController();
@@ -35,6 +37,7 @@ export class Binding {
   constructor(text: SharedText, view: EditorView, confirmed: Confirmed) {
     this.#text = text;
     this.#view = confirmed;
+    this.#field = view.dom;
     this.#writer = new EditWriter(text);
     this.#undo = undoManagerOf(text);
     this.#shown = { layout: layoutOf(text), doc: view.state.doc };
@@ -100,6 +103,8 @@ export class Binding {
 
   readonly #onChange = (): void => {
     if (this.#isWriting || layoutOf(this.#text) === this.#shown.layout) return;
+    if (document.activeElement === this.#field)
+      followMovedLine(this.#text, this.#shown, this.#view.state.selection.head);
     // A merge may hide the typist's own letters for a moment. The caret returns to them.
     const { last } = this.#writer;
     this.#show(

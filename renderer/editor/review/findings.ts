@@ -1,6 +1,10 @@
 // What a merge left for people to decide, in words, each with its choices.
 
 import { namesOf } from '../../../shared/doc/changes-between.ts';
+import { moveMinutes, moveObstacle } from '../../../shared/doc/commands/move-minutes.ts';
+import { placeOfText } from '../../../shared/doc/comments/anchors.ts';
+import { readItemFate } from '../../../shared/doc/item-fate.ts';
+import { keepLineHere, withheldLines } from '../../../shared/doc/moved-lines.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { isRemoved } from '../../../shared/doc/removal.ts';
 import { allTexts } from '../../../shared/doc/texts.ts';
@@ -41,6 +45,8 @@ export interface Choice {
   readonly label: string;
   /** To be called in a transaction, on a finding made just now. */
   readonly apply: () => void;
+  /** It makes its own transaction, which the meeting's undo takes back. */
+  readonly isCommand?: boolean;
 }
 
 export interface Version {
@@ -101,11 +107,37 @@ export function findFindings(text: SharedText): Finding[] {
   );
   return [
     ...conflicts,
+    ...ofWithheld(text).filter(({ line }) => !conflicts.some((conflict) => conflict.line === line)),
     ...duplicates.map((found) => ({
       ...ofDuplicate(found, nameOf),
       line: lines.indexOf(found.lines[1].line),
     })),
   ];
+}
+
+function ofWithheld(text: SharedText): Finding[] {
+  const index = indexOf(text);
+  const [{ doc }, { lines }] = [index, index.layout()];
+  const [withheld, place] = [withheldLines(text), placeOfText(text)];
+  if (!place) return [];
+  return [...withheld].map(([line, to]) => {
+    const from = { item: place.item, segment: lines[line]?.segments[0]?.id ?? '' };
+    const item = readItemFate(doc, to)?.title || t('common.untitledItem');
+    // A move takes along all lines below.
+    const canMove =
+      !moveObstacle(doc, from, to) &&
+      lines.every(({ spans }, i) => i < line || spans.length === 0 || withheld.get(i) === to);
+    const move = { label: t('editor.review.withheldMove'), apply: () => moveMinutes(doc, from, to, 'below') };
+    const keep = { label: t('editor.review.withheldKeep'), apply: () => keepLineHere(text, line) };
+    return {
+      key: `withheld ${from.segment} ${canMove}`,
+      title: t('editor.review.withheld', { item }),
+      isConflict: true,
+      line,
+      versions: [],
+      choices: (canMove ? [move, keep] : [keep]).map((choice) => ({ ...choice, isCommand: true })),
+    };
+  });
 }
 
 function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: NameOf): Omit<Finding, 'line'> {

@@ -38,7 +38,8 @@ export function Review(props: {
   const choose = (finding: Finding, choice: Choice | undefined): void => {
     if (!choice) return;
     showLine(finding);
-    asOneStep(editor.state, () => text.doc?.transact(choice.apply, syncKey));
+    if (choice.isCommand) choice.apply();
+    else asOneStep(editor.state, () => text.doc?.transact(choice.apply, syncKey));
     announce(t('editor.review.resolved'));
   };
   const shown = (): Shown => ({ layout: layoutOf(text), doc: editor.state.doc });

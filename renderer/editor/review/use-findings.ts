@@ -1,7 +1,8 @@
 import type { Editor, EditorEvents } from '@tiptap/core';
 import { useEffect, useState } from 'react';
+import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
-import { writersOf } from '../../../shared/doc/schema.ts';
+import { movedLinesOf, writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
@@ -41,12 +42,19 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
     const noteCut = ({ transaction }: EditorEvents['transaction']): void => {
       wasCut ||= transaction.getMeta('uiEvent') === 'cut';
     };
-    const watched = [text, writersOf(indexOf(text).doc)];
+    const { doc } = indexOf(text);
+    const watched = [text, writersOf(doc), movedLinesOf(doc)];
+    // Which lines are withheld depends on which items are confidential.
+    const onItems = ({ changed }: Y.Transaction): void => {
+      if ([...changed.values()].some((keys) => keys.has('confidential'))) soon();
+    };
+    doc.on('afterTransaction', onItems);
     for (const type of watched) type.observeDeep(soon);
     editor.on('transaction', noteCut);
     look();
     return () => {
       for (const type of watched) type.unobserveDeep(soon);
+      doc.off('afterTransaction', onItems);
       editor.off('transaction', noteCut);
       soon.cancel();
     };

@@ -4,7 +4,7 @@ import type * as Y from 'yjs';
 import type { ItemId } from '../../domain/ids.ts';
 import { findItem } from '../../domain/plan/find-item.ts';
 import { conflictsIn } from '../../text/crdt/conflicts.ts';
-import type { Line } from '../../text/crdt/model.ts';
+import type { Line, SharedText } from '../../text/crdt/model.ts';
 import type { LineRange } from '../../text/crdt/passages.ts';
 import { layoutOf } from '../../text/crdt/read/text-index.ts';
 import { moveTail, tailStart } from '../../text/crdt/write/move-tail.ts';
@@ -12,6 +12,7 @@ import { addAnchor } from '../comments/anchors.ts';
 import { readThreads } from '../comments/read-threads.ts';
 import { findSecrets } from '../confidential.ts';
 import { command } from '../entity.ts';
+import { noteDestination, withheldLines } from '../moved-lines.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { readRows } from '../rows.ts';
 import { entityOf } from '../schema.ts';
@@ -25,7 +26,7 @@ export interface MinutesLine {
   readonly segment: string;
 }
 
-/** `disputed`: a cut would decide a conflict, and discard somebody's edit. `newer`: a text needs a newer app. */
+/** `disputed`: a cut would decide a conflict, and discard somebody's edit or disclose a withheld line. `newer`: a text needs a newer app. */
 export type MoveObstacle = 'gone' | 'disputed' | 'newer';
 
 /** The lines that would move; none if the first of them was deleted. */
@@ -45,6 +46,10 @@ export function moveObstacle(doc: Y.Doc, from: MinutesLine, to: ItemId): MoveObs
   const lines = linesFrom(doc, from);
   if (texts.length < 2 || lines.length === 0) return 'gone';
   if (texts.some((text) => layoutOf(text).unknown.length > 0)) return 'newer';
+  const [source] = texts as [SharedText];
+  const first = layoutOf(source).lines.length - lines.length;
+  if ([...withheldLines(source)].some(([line, item]) => line >= first && isDisclosure(doc, item, to)))
+    return 'disputed';
   return lines.some((line) => conflictsIn(doc, line).length > 0) ? 'disputed' : null;
 }
 
@@ -64,8 +69,16 @@ export function moveMinutes(doc: Y.Doc, from: MinutesLine, to: ItemId, side: 'ab
   const pictures = readMeeting(doc).attachments.filter(
     ({ id, item }) => item === from.item && lines.findIndex(({ fields }) => fields.file === id) >= first,
   );
+  const withheld = withheldLines(source);
+  const old = layoutOf(target).lineOf;
   command(doc, () => {
     const shift = moveTail(source, first, target, side) - first;
+    const copies = layoutOf(target).lines;
+    for (const [i, line] of lines.entries()) {
+      const copy = copies[i + shift]?.segments[0]?.id ?? '';
+      if (i >= first) noteDestination(doc, line, { item: to, segment: old.has(copy) ? '' : copy });
+      else if (!withheld.has(i)) noteDestination(doc, line, null);
+    }
     for (const { id, passage } of threads) {
       const comment = entityOf(doc, 'comments', id);
       if (!comment || passage?.item !== from.item || passage.field !== 'minutes') continue;

@@ -4,9 +4,10 @@ import type { MinutesLine } from '../../../../shared/doc/commands/move-minutes.t
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { NextItemContext } from '../../../editor/next-item-context.ts';
+import { NextItemContext, SHOW_ITEM } from '../../../editor/next-item-context.ts';
 import { ToolbarSlot } from '../../../editor/toolbar-slot.ts';
 import { useServices } from '../../../session/services.tsx';
+import { useListen } from '../../../stores/listen.ts';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
@@ -27,7 +28,8 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { focusMinutes, isReading, stopReading, days, readOnly } = useRun();
+  const { focusMinutes, isReading, stopReading, days, readOnly, show } = useRun();
+  useListen(window, { [SHOW_ITEM]: ({ detail }) => flushSync(() => show(detail)) });
   const [splitAt, setSplitAt] = useState<MinutesLine | null>(null);
   if (splitAt && readOnly) setSplitAt(null);
   const [chosen, setLayout] = useState<Layout>('item');

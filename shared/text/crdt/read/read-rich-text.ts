@@ -33,7 +33,7 @@ function isDisputedWhole(segment: Segment, i: number): boolean {
   );
 }
 
-function toNode({ type, attrs, children, line }: Layout['tree'], layout: Layout): object {
+export function toNode({ type, attrs, children, line }: Layout['tree'], layout: Layout): object {
   const own = line && layout.lines[line.index];
   const content = own ? inlineOf(own) : children.map((child) => toNode(child, layout));
   const node: { type: string; attrs?: Fields; content?: readonly object[] } = { type };

@@ -1,0 +1,50 @@
+// The minutes as a record has them: a withheld line (moved-lines.ts) counts as part of its confidential item.
+
+import type * as Y from 'yjs';
+import type { ItemId } from '../domain/ids.ts';
+import type { Meeting } from '../domain/meeting.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import { buildTree } from '../text/build-tree.ts';
+import type { SharedText } from '../text/crdt/model.ts';
+import { readRichText, toNode } from '../text/crdt/read/read-rich-text.ts';
+import { layoutOf } from '../text/crdt/read/text-index.ts';
+import { shownDrafts } from '../text/crdt/write/edit-lines.ts';
+import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
+import { withheldLines } from './moved-lines.ts';
+import { itemText } from './texts.ts';
+
+/** A text without its withheld lines. */
+export function readOwnLines(text: SharedText): RichDoc {
+  const withheld = withheldLines(text);
+  return withheld.size === 0 ? readRichText(text).doc : readLines(text, (line) => !withheld.has(line));
+}
+
+export function readMinutes(
+  doc: Y.Doc,
+  { days, attachments }: Meeting,
+): Pick<Meeting, 'attachments'> & { readonly minutesOf: (item: ItemId) => RichDoc } {
+  const added = new Map<ItemId, readonly RichBlock[]>();
+  const pictures = new Set<unknown>();
+  for (const text of agendaItems(days).flatMap(({ id }) => itemText(doc, id, 'minutes') ?? [])) {
+    const withheld = withheldLines(text);
+    for (const line of withheld.keys()) pictures.add(layoutOf(text).lines[line]?.fields.file);
+    for (const item of new Set(withheld.values())) {
+      const { content } = readLines(text, (line) => withheld.get(line) === item);
+      added.set(item, [...(added.get(item) ?? []), ...content]);
+    }
+  }
+  return {
+    attachments: attachments.map((file) => (pictures.has(file.id) ? { ...file, confidential: true } : file)),
+    minutesOf: (item) => {
+      const [text, more] = [itemText(doc, item, 'minutes'), added.get(item)];
+      const own = text?.length ? readOwnLines(text) : EMPTY_RICH_DOC;
+      return more ? { ...own, content: [...own.content, ...more] } : own;
+    },
+  };
+}
+
+function readLines(text: SharedText, isWanted: (line: number) => boolean): RichDoc {
+  const lines = shownDrafts(text).flatMap(({ fields }, index) => (isWanted(index) ? { fields, index } : []));
+  const tree = buildTree(lines, (fields) => ({ fields, index: -1 }));
+  return toNode(tree, layoutOf(text)) as RichDoc;
+}
