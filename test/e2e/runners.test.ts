@@ -1,6 +1,7 @@
 // A host and an attendee who clicks around, in one meeting from before its start until after its end.
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { toggleOffline } from './support/apart.ts';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
 import { inviteLink, minutesOf, openView } from './support/meeting.ts';
@@ -110,7 +111,21 @@ test('the host undoes somebody else’s reset, also after a reload', async () =>
   await host.reload();
   await more(host, 'Timer history…');
   await button(host, 'Undo: Zeno: Timer reset').click();
+  await host
+    .getByRole('dialog')
+    .getByText(/Undone: Timer reset/)
+    .waitFor();
+  await host.keyboard.press('Escape');
   expect(await button(guest, /^Next: /).textContent()).toBe(next);
+});
+
+test('the host is told of an End that was pressed offline long ago, and undoes it', async () => {
+  await toggleOffline(guest);
+  await more(guest, 'End day');
+  for (const page of [host, guest]) await page.clock.fastForward(5 * 60_000);
+  await toggleOffline(guest);
+  await undoMessage('Zeno: Ended');
+  await button(guest, /^Next: /).waitFor();
 });
 
 test('reopening an ended day asks first, and can be undone', async () => {
@@ -121,4 +136,10 @@ test('reopening an ended day asks first, and can be undone', async () => {
   await button(guest, 'Reopen').click();
   await undoMessage('Zeno: Started');
   await button(guest, /^Start: /).waitFor();
+});
+
+test('an attendee whose take-over is undone is told so', async () => {
+  await more(host, 'Timer history…');
+  await button(host, 'Undo: Zeno took over the timer').click();
+  await messages(guest).getByText('Your take-over was undone.').waitFor();
 });

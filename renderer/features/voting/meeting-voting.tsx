@@ -11,6 +11,7 @@ import {
 } from '../../../shared/doc/commands/voting.ts';
 import { readFloor } from '../../../shared/doc/read-floor.ts';
 import { metaOf } from '../../../shared/doc/schema.ts';
+import { wasStarted } from '../../../shared/domain/run/run-log.ts';
 import type { VotingRules } from '../../../shared/domain/voting/rules.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { setVotingRules } from '../../session/series/edit-series.ts';
@@ -27,7 +28,7 @@ export function MeetingVoting({ children }: { readonly children: ReactNode }): R
   const { id, doc, meeting, sync } = useOpenMeeting();
   const readOnly = useLocked();
   const { seriesId, template, membersPresent = null, proxies = null } = useMeeting(({ meta }) => meta);
-  const hasBegun = useMeeting(({ run, publications }) => run.length + publications.length > 0);
+  const hasBegun = useMeeting(({ run, publications }) => wasStarted(run) || publications.length > 0);
   const found = useSeriesOf(id, seriesId);
   const series = template || !found?.document ? null : found;
   const editable = useEditableDocument(series);

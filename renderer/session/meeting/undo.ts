@@ -4,6 +4,8 @@
 import * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
+import { takeOversOf } from '../../../shared/doc/runners.ts';
+import { runOf } from '../../../shared/doc/schema.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import { isNextInText, takeStep } from '../../../shared/text/crdt/write/undo.ts';
@@ -54,6 +56,8 @@ const THEN = 'then';
 const LOCKED = 'locked';
 /** The function that takes a step in another document. */
 const ELSEWHERE = 'elsewhere';
+/** The user who took this step of the timer after a take-over. It is theirs to undo only while that stands. */
+const TAKEN_OVER = 'takenOver';
 
 type Outcome = 'done' | 'nothing' | 'refused';
 
@@ -92,6 +96,11 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
   const take = (way: 'undo' | 'redo', step: UndoStep): Outcome => {
     if (!manager[`${way}Stack`].includes(step)) return 'nothing';
     if (isLocked(doc) && !step.meta.get(LOCKED)) return 'refused';
+    if (step.meta.has(TAKEN_OVER) && !takeOversOf(doc).has(step.meta.get(TAKEN_OVER))) {
+      manager[`${way}Stack`] = manager[`${way}Stack`].filter((other) => other !== step);
+      tell();
+      return 'refused';
+    }
     pressed = 'nothing';
     const isDone = step.meta.has(ELSEWHERE) ? takeElsewhere(way, step) : takeStep(manager, way, step);
     tell();
@@ -115,6 +124,12 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
   manager.on('stack-item-added', ({ stackItem }) =>
     stackItem.meta.set(TYPED, typed).set(LOCKED, isLocked(doc)),
   );
+  manager.on('stack-item-added', ({ stackItem, changedParentTypes }) => {
+    const run = runOf(doc);
+    if (!changedParentTypes.has(run as never)) return;
+    const { user } = Object(run.get(run.length - 1));
+    if (takeOversOf(doc).has(user)) stackItem.meta.set(TAKEN_OVER, user);
+  });
   manager.on('stack-item-added', tell);
   manager.on('stack-item-popped', tell);
   manager.on('stack-cleared', tell);

@@ -13,6 +13,7 @@ import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { wasStarted } from '../../../shared/domain/run/run-log.ts';
 import { parseRecurrence, type Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
@@ -57,7 +58,8 @@ export async function placeOf(
   // A meeting may be made to repeat after its date, or get its date last.
   const isNew = services.now() - (series.document.createdAt ?? 0) < DAY_MINUTES * MINUTE;
   const isUnderWay =
-    run.length + publications.length > 0 ||
+    wasStarted(run) ||
+    publications.length > 0 ||
     (date < today && !isNew) ||
     series.all.some(
       (each) =>

@@ -15,6 +15,7 @@ import {
 } from '../../../shared/doc/series/plan-rows.ts';
 import type { AgendaItem, Meeting, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { wasStarted } from '../../../shared/domain/run/run-log.ts';
 import { standingItems } from '../../../shared/domain/series/inbox.ts';
 import { movedRules, regularDates } from '../../../shared/domain/series/series-plan.ts';
 import { mapItems } from '../../../shared/domain/versions/said.ts';
@@ -113,7 +114,7 @@ function combine({ services }: Editing, place: Place, steps: readonly PlanChange
   const change = withoutMarks(step);
   const to = firstDate(after) ?? place.date;
   // The date of a meeting that has taken place is a correction.
-  const isMoved = to !== firstDate(change.before) && to >= place.today && state.run.length === 0;
+  const isMoved = to !== firstDate(change.before) && to >= place.today && !wasStarted(state.run);
   const rules = isMoved ? movedRules(place.series.plan, place.date, to) : null;
   return { step, change, to, rules, parts: changedParts(change) };
 }

@@ -40,6 +40,11 @@ export function standingActs(events: readonly RunEvent[]): readonly Act[] {
   return acts.filter((act) => !cleared.has(act.id) || spared.has(act));
 }
 
+/** A start that was taken back or reset does not count. */
+export function wasStarted(events: readonly RunEvent[]): boolean {
+  return standingActs(events).some(({ type }) => type === 'start');
+}
+
 /** The standing presses at the times they count from. Of those that begin or end a turn, only the ones that count. */
 export function timeline(events: readonly RunEvent[]): readonly Act[] {
   const counting: Act[] = [];

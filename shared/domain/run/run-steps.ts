@@ -45,6 +45,15 @@ export function standingSteps(steps: readonly RunStep[]): readonly RunStep[] {
   return steps.filter(({ presses }) => presses.some(({ id }) => standing.has(id)));
 }
 
+/** Whether the run would read differently without this step. */
+export function hasEffect(events: readonly RunEvent[], { presses }: RunStep): boolean {
+  const read = (log: readonly RunEvent[]): string =>
+    JSON.stringify(deriveRun(log), (_, value) =>
+      value instanceof Map || value instanceof Set ? [...value] : value,
+    );
+  return read(events) !== read(events.filter(({ id }) => !presses.some((press) => press.id === id)));
+}
+
 /**
  * The presses to append so that the run reads as if `step` had never been taken. Where the meeting went on from a wrong item,
  * that item's time goes to the one before it. `null` if the step is taken back already, or later steps depend on it.

@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useLocation } from 'wouter';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { wasStarted } from '../../../../shared/domain/run/run-log.ts';
 import type { Recurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { nextDates, type Series } from '../../../../shared/domain/series/series-registers.ts';
 import { isOptional, reviewItemOf } from '../../../../shared/domain/series/standing.ts';
@@ -47,7 +48,7 @@ export function RepeatForm(props: {
   const { field, rule } = useRuleField(calendar(date), current);
   const { offer, bring } = useBringAlong();
   const own = series?.all.find(({ meeting }) => meeting === open.id);
-  const hasStarted = useMeeting(({ run }) => run.length > 0);
+  const hasStarted = useMeeting(({ run }) => wasStarted(run));
   const regular = useMeeting(({ meta }) => meta.occurrence) ?? own?.occurrence ?? date;
   const from = [addDays(date, 1), addDays(regular, 1), todayIn(services, timeZone)].sort()[2] ?? date;
   const skipped = series?.plan.skipped ?? [];

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -19,11 +19,13 @@ import styles from './history-dialog.module.css';
 /** Everybody's steps, newest first, each with its Undo. */
 export function HistoryDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const open = useOpenMeeting();
-  const { times, state, shown, show } = useRun();
+  const { times, state, shown, show, canControl } = useRun();
   const entries = useRunnerValue(readTimerHistory);
   const takeBack = useTakeBack(useUndoToast(open.undo));
+  const list = useRef<HTMLUListElement>(null);
   const undo = (entry: TimerEntry): void => {
-    onClose();
+    // The pressed button goes with its row.
+    list.current?.closest<HTMLElement>('[role="dialog"]')?.focus();
     takeBack(entry);
     const { item } = deriveRun(open.meeting.getState().run);
     if (item && item !== state.item && item !== shown?.item.id) show(item);
@@ -31,7 +33,7 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }): Re
   return (
     <Dialog title={t('run.history.title')} onClose={onClose}>
       <p className={styles.hint}>{t(entries.length > 0 ? 'run.history.hint' : 'run.history.empty')}</p>
-      <ul className={styles.list}>
+      <ul ref={list} className={styles.list}>
         {entries.toReversed().map((entry) => {
           const event = entryWords(open, entry);
           return (
@@ -40,7 +42,12 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }): Re
                 {event}
                 <small className={styles.hint}>{times.moment(entry.at)}</small>
               </span>
-              <Button size="sm" aria-label={t('run.history.undo', { event })} onPress={() => undo(entry)}>
+              <Button
+                size="sm"
+                isDisabled={!canControl}
+                aria-label={t('run.history.undo', { event })}
+                onPress={() => undo(entry)}
+              >
                 {t('common.undo')}
               </Button>
             </li>

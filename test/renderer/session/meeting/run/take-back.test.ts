@@ -14,10 +14,12 @@ import { postponeItem } from '../../../../../shared/doc/commands/postpone.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../../../shared/doc/record.ts';
-import { readRunSteps, takeOver } from '../../../../../shared/doc/runners.ts';
+import { readRunSteps, takeOver, undoTakeOver } from '../../../../../shared/doc/runners.ts';
 import { runOf } from '../../../../../shared/doc/schema.ts';
 import type { EventId } from '../../../../../shared/domain/ids.ts';
+import { wasStarted } from '../../../../../shared/domain/run/run-log.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
+import { hasEffect } from '../../../../../shared/domain/run/run-steps.ts';
 import type { CalendarDate, Instant } from '../../../../../shared/domain/time.ts';
 import { whatIsSaid } from '../../../../../shared/domain/versions/said.ts';
 import { createScene, fork, meet, newId, outline, present } from '../../../../shared/doc/peers.ts';
@@ -91,6 +93,44 @@ describe('undo takes back what was done last', () => {
     expect(run().extended.get(B)).toBe(10);
     expect(outline(doc)).toEqual(['Morning: A, B']);
   });
+});
+
+test('a start that was undone does not count as one', () => {
+  const { A, mara } = scene();
+  mara.press({ type: 'start', item: A });
+  expect(wasStarted(readMeeting(mara.doc).run)).toBe(true);
+  mara.undo.undo();
+  expect(wasStarted(readMeeting(mara.doc).run)).toBe(false);
+});
+
+test('an End that arrives late has an effect, and taking it back restores the meeting that went on', () => {
+  const { A, B, mara, ben } = scene();
+  mara.press({ type: 'start', item: A });
+  meet(mara.doc, ben.doc);
+  const end = ben.press({ type: 'end', from: A }, 20);
+  const next = mara.press({ type: 'next', from: A, to: B }, 5);
+  const before = mara.run();
+  meet(mara.doc, ben.doc);
+  const counting = readRunSteps(mara.doc).filter((step) => hasEffect(readMeeting(mara.doc).run, step));
+  expect([end, next].map((press) => counting.some(({ id }) => id === press))).toEqual([true, false]);
+  mara.takeBack(end);
+  expect(mara.run()).toEqual(before);
+});
+
+test('somebody whose take-over was undone can undo their edits, but neither undo nor redo their presses', () => {
+  const { A, B, C, mara, ben } = scene();
+  mara.press({ type: 'start', item: A });
+  meet(mara.doc, ben.doc);
+  takeOver(ben.doc, { user: 'Ben', name: 'Ben' }, 0 as Instant);
+  editItem(ben.doc, A, { title: 'New' });
+  ben.press({ type: 'next', from: A, to: B });
+  ben.press({ type: 'next', from: B, to: C });
+  expect(ben.undo.undo()).toBe(true);
+  meet(mara.doc, ben.doc);
+  undoTakeOver(mara.doc, 'Ben');
+  meet(mara.doc, ben.doc);
+  expect([ben.undo.redo(), ben.undo.undo(), ben.undo.undo()]).toEqual([false, false, true]);
+  expect([ben.run().item, outline(ben.doc)]).toEqual([B, ['Morning: A, B, C']]);
 });
 
 describe('a press that others went on from', () => {
