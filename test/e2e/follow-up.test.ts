@@ -19,7 +19,11 @@ const note = (page: Page, row: number) =>
     .nth(row)
     .getByRole('textbox', { name: /^Note on/ });
 const tick = (page: Page, row: number) => rows(page).nth(row).getByRole('checkbox');
-const pdfOf = async (page: Page) => pdfText(await exportAs(page, 'PDF')).replace(/\s+/g, ' ');
+/** The text of the draft, without the time of its export. */
+const pdfOf = async (page: Page) =>
+  pdfText(await exportAs(page, 'PDF'))
+    .replace(/\s+/g, ' ')
+    .replace(/Draft minutes, [^:]+:\d\d/g, '');
 const notesIn = (text: string) => text.match(/Zz\w+/g)?.sort() ?? [];
 
 async function write(page: Page, row: number, words: string): Promise<void> {

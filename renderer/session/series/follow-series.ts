@@ -124,7 +124,7 @@ export function followSeries(
   const stageOf = ({ run, publications }: Meeting): string => {
     const { phase } = deriveRun(run);
     if (phase === 'before') return publications.length > 0 ? 'published' : '';
-    return phase === 'ended' ? phase : publications.length > 0 ? 'published live' : 'live';
+    return phase === 'ended' ? phase : publications.length > 0 ? 'published-live' : 'live';
   };
   let stage = stageOf(meeting.getState());
   // Whoever starts, ends or first publishes the meeting records its review. A guest who does so may
