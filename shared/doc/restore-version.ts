@@ -9,12 +9,14 @@ import type { MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { collectRegisters } from '../domain/registers/registers.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
+import { reviewItemOf } from '../domain/series/standing.ts';
 import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC } from '../text/rich-text.ts';
 import { restoreAnchors } from './comments/restore-anchors.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
+import { readUpdates, writeUpdates } from './follow-up/updates.ts';
 import { findItem, itemsOf } from './locate.ts';
 import { readClaims } from './people/read-claims.ts';
 import { readMeeting } from './read-meeting.ts';
@@ -30,6 +32,7 @@ import {
   rootOf,
   SET_FIELDS,
   textFieldsOf,
+  updatesOf,
   VALUE_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
@@ -55,6 +58,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
   const clocks = clocksOf(doc);
   keepingConfidential(doc, () => {
     restoreValues(metaOf(doc), metaOf(version), META);
+    restoreReview(doc, version);
     const texts = roots.flatMap((root) => {
       for (const id of rootOf(doc, root).keys()) {
         const entity = entityOf(version, root, id) ? null : entityOf(doc, root, id);
@@ -81,12 +85,20 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
   });
 }
 
+/** The review's ticks, dates and assignees are part of the minutes. Updates from between meetings are not. */
+function restoreReview(doc: Y.Doc, version: Y.Doc): void {
+  const onlyIn = (one: Y.Doc, other: Y.Doc) =>
+    readUpdates(one).filter(({ id, inReview }) => inReview && !updatesOf(other).has(id));
+  writeUpdates(doc, { add: onlyIn(version, doc), remove: onlyIn(doc, version) });
+}
+
 /** One item with the slots it had, where it stands now. `false` where the version does not have it. */
 export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: NewId): boolean {
   const found = findItem(readMeeting(version), item);
   if (!found) return false;
   const clocks = clocksOf(doc);
   keepingConfidential(doc, () => {
+    if (reviewItemOf(itemsOf(readMeeting(version)))?.id === item) restoreReview(doc, version);
     const texts = [found, ...found.slots].flatMap(({ id }) => {
       const source = entityOf(version, 'items', id);
       return source ? restoreEntity(doc, 'items', id, source, PLACE) : [];

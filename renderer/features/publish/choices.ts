@@ -1,5 +1,6 @@
 // What was chosen in Publish, and the export options that follow from it.
 
+import { hasReviewWork } from '../../../shared/domain/follow-up/notes.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
@@ -25,8 +26,11 @@ export interface Choices {
 }
 
 export function hasBegun(record: MeetingRecord): boolean {
-  const hasNotes = record.review?.tasks.some(({ notes }) => notes) === true;
-  return record.run.length > 0 || hasNotes || agendaItems(record.days).some(isMinuted);
+  // A note from between meetings is there before this one begins.
+  const hasNotes = record.review?.tasks.some(({ notes }) => notes?.some(({ from }) => from !== 'list'));
+  return (
+    record.run.length > 0 || hasNotes || hasReviewWork(record) || agendaItems(record.days).some(isMinuted)
+  );
 }
 
 export const partsKey = (what: PublishWhat): 'minutes' | 'agenda' =>

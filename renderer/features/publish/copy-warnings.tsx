@@ -29,6 +29,13 @@ export function CopyWarnings(props: {
   // A viewer cannot store the numbers that they hand on.
   const areNumbersLoose = useReadOnly() && outgoing.numbered.some(hasLooseNumbers);
   const confidential = isRedacted(format) ? countConfidential(record) > 0 : holdsConfidential(record);
+  const hasLaterNotes =
+    record.laterNotes !== undefined ||
+    record.followUp?.tasks.some(({ id, notes }) =>
+      format === 'json'
+        ? notes.length > 0
+        : record.followUp?.updates.some(({ task, field }) => task === id && field === 'note'),
+    );
   const unended = unendedItem(record, options.what);
   return (
     <>
@@ -44,7 +51,8 @@ export function CopyWarnings(props: {
         ))
       ) : (
         <Warning>
-          {t('publish.completeFile', { confidential })} {format === 'quorum' && t('publish.completeBundle')}
+          {t('publish.completeFile', { confidential })} {format === 'quorum' && t('publish.completeBundle')}{' '}
+          {hasLaterNotes && t('publish.laterNotes')}
         </Warning>
       )}
       {isRedacted(format) && <OldLines outgoing={outgoing} options={options} />}

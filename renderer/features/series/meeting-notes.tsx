@@ -2,12 +2,16 @@ import { Lock } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useState } from 'react';
 import { whenSettled } from '../../../shared/base/disposer.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
+import { hasReviewWork } from '../../../shared/domain/follow-up/notes.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
+import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { listedDates, listedDay } from '../../session/library/meeting-times.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/display/chip.tsx';
@@ -62,10 +66,14 @@ export function MeetingNotes({ meeting }: { readonly meeting: MeetingSummary }):
 
 const Minutes = memo(function Minutes({ record }: { readonly record: MeetingRecord }): ReactNode {
   const hidden = confidentialItems(record.days);
+  const reviewItem =
+    hasReviewWork(record) && (record.reviewNotes?.[0]?.item ?? reviewItemOf(agendaItems(record.days))?.id);
   return agendaItems(record.days)
     .filter(
-      ({ minutes }) =>
-        plainText(minutes).trim() !== '' || minutes.content.some(({ type }) => type === 'image'),
+      ({ id, minutes }) =>
+        id === reviewItem ||
+        plainText(minutes).trim() !== '' ||
+        minutes.content.some(({ type }) => type === 'image'),
     )
     .map(({ id, title, minutes }) => (
       <div key={id}>
@@ -73,7 +81,36 @@ const Minutes = memo(function Minutes({ record }: { readonly record: MeetingReco
           <TicketText text={title || t('common.untitledItem')} />{' '}
           {hidden.has(id) && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
         </h5>
+        {id === reviewItem && <ReviewWork record={record} item={id} />}
         <RichTextView doc={minutes} people={record.people} />
       </div>
     ));
 });
+
+/** The action items that a review gave a status or a note. */
+function ReviewWork({ record, item }: { readonly record: MeetingRecord; readonly item: ItemId }): ReactNode {
+  const { id: series } = useSeriesPage();
+  const notes = new Map(
+    record.reviewNotes?.flatMap((note) => (note.item === item ? [[note.task, note.text]] : [])),
+  );
+  const statuses = new Map(
+    record.updates?.flatMap(({ task, field, to, inReview }) =>
+      inReview && field === 'status' ? [[task, to]] : [],
+    ),
+  );
+  const lines = (useRegisters()?.registers ?? []).flatMap(({ seriesId, actions }) =>
+    seriesId === series ? actions.filter(({ id }) => notes.has(id) || statuses.has(id)) : [],
+  );
+  return [...new Map(lines.map((line) => [line.id, line])).values()].map(({ id, text, confidential }) => {
+    const [note, status] = [notes.get(id), statuses.get(id)];
+    return (
+      <div key={id}>
+        <p dir="auto" className={styles.quiet}>
+          {text} {status && <Chip>{t(`common.status.${status}`)}</Chip>}{' '}
+          {confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+        </p>
+        {note && <RichTextView doc={note} people={record.people} />}
+      </div>
+    );
+  });
+}

@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
-import { reviewEntriesOf } from '../../../shared/doc/follow-up/review.ts';
+import { readFollowUp, reviewEntriesOf } from '../../../shared/doc/follow-up/review.ts';
 import { updatesOf } from '../../../shared/doc/schema.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { formerReviewItem } from '../../../shared/domain/follow-up/notes.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
@@ -14,6 +15,17 @@ import { useMeeting, useOpenMeeting } from './meeting-context.tsx';
 export interface OpenReview extends Review {
   readonly own: MeetingRegister;
   readonly series: Series;
+}
+
+/** Like `useIsReviewItem`, but also true for an item that keeps the work of a review which it no longer is. */
+export function useShowsReview(item: ItemId): boolean {
+  const { doc } = useOpenMeeting();
+  return useMeeting((meeting) => {
+    const { meta, days } = meeting;
+    const current = reviewItemOf(agendaItems(days));
+    const former = !current && meta.series ? formerReviewItem(days, readFollowUp(doc, meeting)) : undefined;
+    return (current ?? former)?.id === item;
+  });
 }
 
 export function useIsReviewItem(item: ItemId): boolean {

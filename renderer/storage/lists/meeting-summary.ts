@@ -2,6 +2,7 @@
 
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { isImportSource } from '../../../shared/domain/files/import-source.ts';
+import { hasReviewWork } from '../../../shared/domain/follow-up/notes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
@@ -122,7 +123,10 @@ function minutesState(record: MeetingRecord): MinutesState {
   const published = latestPublished(record);
   if (published?.approved) return published.approved.isAmended ? 'approvedAmended' : 'approved';
   if (published) return published.isAmended ? 'amended' : 'published';
-  return agendaItems(record.days).some((item) => plainText(item.minutes).trim() !== '') ? 'draft' : 'none';
+  return hasReviewWork(record) ||
+    agendaItems(record.days).some((item) => plainText(item.minutes).trim() !== '')
+    ? 'draft'
+    : 'none';
 }
 
 function isTopic({ kind, cancelled }: AgendaItem): boolean {

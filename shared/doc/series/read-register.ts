@@ -5,7 +5,7 @@ import { commentLines } from '../../domain/comments/notifications.ts';
 import { labelDisputes } from '../../domain/disputes.ts';
 import { sensitiveTranscripts } from '../../domain/files/confidential-quotes.ts';
 import { secretStretches } from '../../domain/files/quote-transcript.ts';
-import { listedUpdates } from '../../domain/follow-up/notes.ts';
+import { formerReviewItem, hasReviewWork, listedUpdates } from '../../domain/follow-up/notes.ts';
 import type { ReviewFacts } from '../../domain/follow-up/updates.ts';
 import type { MeetingId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
@@ -20,7 +20,7 @@ import { parseRecurrence } from '../../domain/series/recurrence.ts';
 import { readsAsReview } from '../../domain/series/review-title.ts';
 import type { SeriesFacts } from '../../domain/series/series-plan.ts';
 import { hoursOf, venueOf } from '../../domain/series/series-schedule.ts';
-import { hasSecretReview, isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/standing.ts';
+import { isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/standing.ts';
 import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
 import { isDerivedClient } from '../derived-writes.ts';
@@ -40,7 +40,8 @@ export function isUntouched(doc: Y.Doc): boolean {
   return [...doc.store.clients.keys()].every(isDerivedClient);
 }
 
-export function readSeriesFacts(id: MeetingId, doc: Y.Doc, { meta, days, run }: MeetingRecord): SeriesFacts {
+export function readSeriesFacts(id: MeetingId, doc: Y.Doc, record: MeetingRecord): SeriesFacts {
+  const { meta, days, run } = record;
   const { kind, seriesId, createdAt, template } = meta;
   // A series document that was restored as a copy is a template like any other.
   if (kind === 'series' && seriesId === id) return { kind, seriesId, createdAt, plan: readPlan(doc) };
@@ -51,7 +52,7 @@ export function readSeriesFacts(id: MeetingId, doc: Y.Doc, { meta, days, run }: 
     createdAt,
     ...(seriesId && { seriesId }),
     ...(occurrence && { occurrence }),
-    isHeld: deriveRun(run).phase !== 'before' || agendaItems(days).some(hasMinutes),
+    isHeld: deriveRun(run).phase !== 'before' || agendaItems(days).some(hasMinutes) || hasReviewWork(record),
     isUntouched: metaOf(doc).has('standing') && isUntouched(doc),
   };
 }
@@ -108,7 +109,8 @@ export function readRegister(
 
 function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
   const { meta, days, run } = record;
-  const item = reviewItemOf(agendaItems(days));
+  const current = reviewItemOf(agendaItems(days));
+  const item = current ?? formerReviewItem(days, record);
   const entity = item && entityOf(doc, 'items', item.id);
   if (!item || !entity) return {};
   // Releases up to 0.4 did not record an import. Its sign is a meeting that was added after its date, and not by its series.
@@ -131,9 +133,9 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
     ...(oldNotes.length > 0 && { oldNotes }),
     ...([...rootOf(doc, 'items').keys()].some(wasSecretReview) && { hadSecretReview: true }),
     ...(deriveRun(run).phase !== 'before' && { isTimed: true }),
-    ...(hasSecretReview(days) && { hasSecretReview: true }),
+    ...(confidentialItems(days).has(item.id) && { hasSecretReview: true }),
     ...(wasUnmarked(entity) && { isReviewUnmarked: true }),
-    ...((record.isReviewWritten || isOldImport()) && { isReviewWritten: true }),
+    ...((record.isReviewWritten || !current || isOldImport()) && { isReviewWritten: true }),
   };
 }
 

@@ -45,8 +45,8 @@ function reviewFinder(
   open: MeetingRegister | undefined,
 ): (update: ListedUpdate, after: string) => string {
   const reviews = series
-    .filter((of) => !of.kind && of.reviewItem && !of.isReviewWritten)
-    .filter((of) => of === open || (!of.isSkipped && (of.isHeld || of.isFinal || of.updates)))
+    .filter((of) => !of.kind && of.reviewItem && (!of.isReviewWritten || of.seenUpdates))
+    .filter((of) => of === open || (!of.isSkipped && (of.isHeld || of.isFinal)))
     .map((of) => ({ of, rank: rankOf(of) }))
     .sort((a, b) => compare(a.rank, b.rank));
   const firstSeen = new Map<string, number>();

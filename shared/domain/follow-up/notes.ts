@@ -4,13 +4,15 @@ import type { RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { statedWords, struckIn } from '../../text/struck.ts';
 import type { ActionId, MeetingId } from '../ids.ts';
 import type { Language } from '../language.ts';
-import type { MeetingRecord } from '../meeting.ts';
+import type { AgendaItem, Meeting, MeetingRecord } from '../meeting.ts';
 import { confidentialItems } from '../plan/confidential.ts';
+import { agendaItems } from '../plan/find-item.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { plainText } from '../registers/registers.ts';
 import { datesOfItems } from '../run/held-dates.ts';
+import { reviewItemOf } from '../series/standing.ts';
 import type { Instant } from '../time.ts';
-import type { ListedUpdate, ReviewNote } from './updates.ts';
+import type { ListedUpdate, ReviewNote, StoredFollowUp } from './updates.ts';
 
 /** One line for each that has words. A numbered line keeps its number, and a link its address. */
 export function noteText({ content }: RichDoc, language: Language = 'en'): string {
@@ -90,5 +92,19 @@ export function notesOnDeleted(
       );
       return tasks.length > 0 ? [[holder, tasks] as const] : [];
     }),
+  );
+}
+
+export function hasReviewWork({ reviewNotes, updates = [] }: StoredFollowUp): boolean {
+  return reviewNotes !== undefined || updates.some(({ inReview }) => inReview);
+}
+
+/** A review item that was cancelled or renamed still shows and prints what was done in it. */
+export function formerReviewItem(days: Meeting['days'], stored: StoredFollowUp): AgendaItem | undefined {
+  if (!hasReviewWork(stored)) return undefined;
+  const items = agendaItems(days);
+  return (
+    items.find(({ id }) => id === stored.reviewNotes?.[0]?.item) ??
+    reviewItemOf(items.map((item) => ({ ...item, cancelled: null })))
   );
 }

@@ -96,7 +96,9 @@ export interface ReviewEntry {
 export type ListedUpdate = ActionUpdate & { readonly item?: ItemId; readonly confidential?: true };
 
 /** What a register says of follow-up. */
-export interface ReviewFacts extends Pick<StoredFollowUp, 'seenUpdates' | 'isReviewWritten'> {
+export interface ReviewFacts extends Pick<StoredFollowUp, 'seenUpdates'> {
+  /** The review lists only what it has recorded: the minutes were imported, or its item was cancelled or renamed. */
+  readonly isReviewWritten?: true;
   readonly updates?: readonly ListedUpdate[];
   /** The reviewed action items by id. */
   readonly review?: Readonly<Record<string, ReviewEntry>>;

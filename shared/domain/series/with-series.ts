@@ -16,7 +16,6 @@ import { type ReviewedTask, reviewOf } from './review.ts';
 import { currentRule, EMPTY_PLAN } from './series-plan.ts';
 import type { Series } from './series-registers.ts';
 import { scheduleOfSeries } from './series-schedule.ts';
-import { reviewItemOf } from './standing.ts';
 
 /**
  * `own` is the register of `record`. The meeting's texts and numbers stay as they are.
@@ -31,7 +30,7 @@ export function withSeries(
   if (record.meta.template) return record;
   const series = found ?? { id: own.meeting, document: null, plan: EMPTY_PLAN, all: [] };
   const { withheldTasks: _, ...result } = withMarks(record, lateMarks(own, series, today));
-  const item = reviewItemOf(agendaItems(result.days));
+  const item = own.reviewItem;
   const { tasks, missing } = reviewOf(own, series);
   const schedule = scheduleOfSeries(own, series);
   const repeat = repeatOf(series, schedule?.meetings.find(({ isOwn }) => isOwn)?.date ?? own.occurrence);
@@ -49,8 +48,7 @@ export function withSeries(
       ...(repeat && { repeat }),
       ...(tracker !== undefined && { tracker }),
     },
-    ...(item &&
-      tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(reviewed), missing } }),
+    ...(item && tasks.length + missing > 0 && { review: { item, tasks: tasks.map(reviewed), missing } }),
     ...(followUp && { followUp }),
     ...(laterNotes.length > 0 && { laterNotes }),
     ...(schedule && { schedule }),

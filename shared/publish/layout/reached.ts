@@ -20,7 +20,9 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
     approvedNotes(item.id, context).length > 0 ||
     (item.id === record.review?.item &&
       !predates(3, options) &&
-      record.review.tasks.some((task) => isClosed(task) || task.notes)) ||
+      record.review.tasks.some(
+        (task) => (isClosed(task) && !task.closedOn) || task.notes?.some(({ from }) => from !== 'list'),
+      )) ||
     item.slots.some(wasReached);
   const untimed = (items: readonly RecordItem[]): readonly RecordItem[] =>
     items.flatMap((item) => (run.done.has(item.id) ? [] : [item, ...untimed(item.slots)]));

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { applyChanges, inverseOf } from '../../../renderer/features/actions/model/change-action.ts';
 import { findMissing } from '../../../renderer/features/publish/find-missing.ts';
-import { removeEntity } from '../../../shared/doc/change.ts';
+import { buildFacts } from '../../../renderer/storage/lists/meeting-summary.ts';
+import { editEntity, removeEntity } from '../../../shared/doc/change.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { removeAction } from '../../../shared/doc/commands/rewrite-action.ts';
 import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
@@ -202,6 +203,32 @@ test('a guest is warned of publishing without the review, and a member can then 
       publisher === guest,
     ]);
   }
+});
+
+test('a cancelled review prints what was done in it, and nothing else', async () => {
+  const ann = new Device('Ann');
+  ann.change(2, 'pay', DONE);
+  editEntity(ann.doc(2), 'items', REVIEW_ID, { cancelled: '' });
+  expect(ann.exported(2).review?.tasks).toMatchObject([{ id: 'pay', status: 'done' }]);
+  ann.editNote(2, 'call', () => ['ZZleft a message']);
+  for (const format of ['md', 'readable'] as const)
+    expect(new Set((await exportedText(format, ann.exported(2))).match(/Task \w+|ZZ\w+/g))).toEqual(
+      new Set(['Task pay', 'Task call', 'ZZleft']),
+    );
+});
+
+test('a meeting with nothing but a tick in its review counts as held, until an earlier version is restored', () => {
+  const ann = new Device('Ann');
+  const version = decode(Y.encodeStateAsUpdate(ann.doc(2)));
+  const state = () => [
+    ann.register(2).isHeld,
+    buildFacts('week-2' as never, readRecord(ann.doc(2)), ann.now).minutes !== 'none',
+    ann.task('pay').status,
+  ];
+  ann.change(2, 'pay', DONE);
+  expect(state()).toEqual([true, true, 'done']);
+  restoreVersion(ann.doc(2), version, newId);
+  expect(state()).toEqual([false, false, 'open']);
 });
 
 test('a note is withheld where its action item is missing, and a file keeps it as confidential', async () => {
