@@ -114,7 +114,7 @@ test('questions and parked topics are listed until they are settled', async () =
   expect(await axeFinds()).toEqual([]);
 });
 
-test('the task report shows what is mine, and edits the minutes of a closed meeting', async () => {
+test('the task report shows what is mine, and its tick shows beside the line in a meeting of a series', async () => {
   await page.getByRole('link', { name: 'All meetings' }).click();
   await page.getByRole('heading', { level: 1, name: 'All action items' }).waitFor();
   const mine = page.getByRole('checkbox', { name: /^Done: / });
@@ -131,8 +131,10 @@ test('the task report shows what is mine, and edits the minutes of a closed meet
   await page.getByRole('radio', { name: /^Done/ }).click();
   await row(words).getByRole('link').first().click();
   await page
-    .getByRole('group', { name: /^Action item, Yael Adler.*done/ })
+    .getByRole('group', { name: /^Action item, Yael Adler/ })
     .filter({ hasText: words })
+    .filter({ has: page.getByRole('checkbox', { checked: true }) })
+    .getByRole('button', { name: /^Done / })
     .waitFor();
   expect(app.problems).toEqual([]);
 });

@@ -8,7 +8,7 @@ import type { ActionId, ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
 import { CommentsContext } from '../../../editor/comments-slot.tsx';
-import { focusText } from '../../../editor/focus-text.ts';
+import { focusNote } from '../../../editor/focus-text.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -50,7 +50,7 @@ export function ReviewNote(props: {
 
   const isLive = !readOnly && text !== null && (isNear || hasFocus);
   const enter = (): void => {
-    if (document.activeElement === box.current) focusText(box.current);
+    if (document.activeElement === box.current) focusNote(box.current);
   };
   const goOn = (step: 1 | -1): boolean => {
     const notes = [

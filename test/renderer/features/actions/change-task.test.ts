@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
+import { routeChange } from '../../../../renderer/features/actions/follow-up/route-change.ts';
 import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/model/action-entry.ts';
 import {
   type ActionChange,
@@ -21,7 +22,7 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action } from '../../../shared/publish/sample-record.ts';
-import { date, person, register } from './action-rows.ts';
+import { date, line, person, register } from './action-rows.ts';
 
 const today = date('2026-03-10');
 const LINK = 'https://example.org/invoice';
@@ -118,6 +119,15 @@ describe('a task outside its minutes', () => {
     restoreAction(doc, TASKS, removed);
     expect(said()).toEqual(before);
   });
+});
+
+test.each([
+  ['', undefined],
+  ['Leads', 'series'],
+])('a list ticks an action item in its line only without a series (series: "%s")', (series, storedIn) => {
+  const entry = present(actionEntries([register('March', { series, actions: [line('pay')] })])[0]);
+  const writing = { by: '', today, at: 0 as Instant, newId: () => 'new', open: undefined, registers: [] };
+  expect(routeChange(toStatus(entry, 'done'), writing).storedIn).toBe(storedIn);
 });
 
 test('the people to choose from are those of the series and of its recent meetings, each once', () => {
