@@ -128,7 +128,7 @@ test('each PDF says what happened in its own meeting, through a drop', { timeout
   await ann.getByRole('checkbox', { name: /^Also in the other meetings/ }).waitFor();
   // Nothing was deleted, so no passage of the version is offered.
   expect(await ann.getByRole('alertdialog').getByRole('checkbox').count()).toBe(1);
-  await button(ann, 'Cancel').click();
+  await ann.getByRole('alertdialog').getByRole('button', { name: 'Cancel' }).click();
 
   await openReview(ann, `${second}/plan`);
   expect(await pdfOf(ann)).toBe(reviewed);
