@@ -60,7 +60,7 @@ test.for([
   }
   await setOffline(false);
   if (order === 'returns') {
-    await guest.getByText('Update Quorum to edit it.').waitFor();
+    await guest.getByText('Update to edit it.').waitFor();
     await openMeeting(host, first);
     await minutesOf(host).getByText('Keep the chimney').waitFor();
     await reload(guest);
