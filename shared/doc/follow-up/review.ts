@@ -55,7 +55,7 @@ export function recordReview(
   const entries = reviewEntriesOf(doc);
   command(doc, () => {
     for (const { id, of, reviewed } of tasks) {
-      const [known, { status }] = [readEntry(entries.get(id)), reviewed.found];
+      const [known, status] = [readEntry(entries.get(id)), reviewed.lineStatus];
       if (!known?.isEdited && known?.status !== status)
         entries.set(id, { meeting: of.meeting, status } satisfies ReviewEntry);
     }

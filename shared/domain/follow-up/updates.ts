@@ -86,7 +86,7 @@ export interface LaterNote {
 export interface ReviewEntry {
   /** The meeting or list that had the action item's line. */
   readonly meeting: MeetingId;
-  /** The status without this review's updates. */
+  /** The status of its line then. */
   readonly status: ActionStatus;
   /** A release up to 0.5 set that status in this review, so ending the meeting leaves the entry as it is. */
   readonly isEdited?: boolean;

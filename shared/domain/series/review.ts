@@ -19,6 +19,8 @@ import { inOrder, type Series } from './series-registers.ts';
 
 /** What one meeting made of an action item. */
 export interface Reviewed {
+  /** The status without any update, which is what a review records. */
+  readonly lineStatus: Details['status'];
   /** The values without the updates that were made in this review. */
   readonly found: Details;
   /** The values as this meeting left them. */
@@ -82,12 +84,16 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
     const old = asReviewedIn(own, agreed, all);
     const stateAfter = (some: readonly PlacedUpdate[]): Details => {
       const state = fold(detailsOf({ ...agreed, ...old }), of, some);
-      const isSetHere = some.some((each) => each.rank === rank && each.update.field === 'status');
-      return isFinal && entry && !isSetHere ? { ...state, status: entry.status } : state;
+      // The recorded status stands in for the line's, which may change later.
+      const isUpdated = some.some(
+        (each) => each.update.field === 'status' && (each.rank === rank || !entry?.isEdited),
+      );
+      return isFinal && entry && !isUpdated ? { ...state, status: entry.status } : state;
     };
     const reviewed = {
       found: stateAfter(known.filter((each) => each.of !== own || !each.update.inReview)),
       left: stateAfter(known),
+      lineStatus: stateAfter([]).status,
       conflicts: conflictsIn(known).filter(([first]) => first?.rank === rank),
       ...{ updates, old },
     };

@@ -53,8 +53,6 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
   const received = new Map(all.map((each) => [each, new Set<Act>()]));
   const known = (device: Device) => present(received.get(device));
   const acts: Act[] = [];
-  const knownAtEnd = new Map<number, ReadonlySet<Act>>();
-  const uncertain = new Set<string>();
   const secret = new Set<string | number>();
   const ofGuest = new Set<string>();
   const agreed = readRecord(guest.doc(1)).days[0]?.blocks[0]?.items.map(({ minutes }) => minutes);
@@ -146,16 +144,10 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
     play(week, false);
     const chair = oneOf(random, editors);
     chair.press(week, 'start');
-    const atStart = new Set(known(chair));
     for (const each of known(chair)) each.week = Math.min(each.week, week);
     play(week, true);
     chair.press(week, 'end');
     for (const each of known(chair)) if (each.at <= timeOf(week)) each.week = Math.min(each.week, week);
-    // A tick that is dated after the meeting counts only if the chair has learnt that an earlier week printed it.
-    for (const each of known(chair))
-      if (each.stored <= 1 && !atStart.has(each) && each.at > timeOf(week) && each.week < week)
-        uncertain.add(`${each.kind} ${each.task} ${week}`);
-    knownAtEnd.set(week, new Set(known(chair)));
   }
   for (const one of all) for (const other of all) sync(one, other, [LIST, 1, ...WEEKS]);
 
@@ -165,17 +157,14 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
     for (const each of editors) expect(each.exported(week).review).toEqual(record.review);
     for (const id of TASKS) {
       const until = acts.filter((each) => each.task === id && each.week <= week);
-      // A tick that reached the chair only afterwards leaves these minutes as they were.
-      const isDone = until.some(
-        (each) => each.kind === 'done' && (each.week === week || knownAtEnd.get(week)?.has(each)),
-      );
+      const isDone = until.some(({ kind }) => kind === 'done');
       const task = record.review?.tasks.find((each) => each.id === id);
       if (!task) {
         expect([isDone, until.filter((each) => each.week === week && each.value)]).toEqual([true, []]);
         continue;
       }
-      if (!uncertain.has(`done ${id} ${week}`))
-        expect(task.status, `${id} in week ${week}`).toBe(isDone ? 'done' : 'open');
+
+      expect(task.status, `${id} in week ${week}`).toBe(isDone ? 'done' : 'open');
       expect(dueAfter(until), `${id} in week ${week}`).toContain(task.due);
       const assigned = until.flatMap(({ kind, value }) => (kind === 'assign' ? value : []));
       expect(task.assignees.map(({ name }) => name).sort()).toEqual(['Marco', ...assigned].sort());

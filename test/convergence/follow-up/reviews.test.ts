@@ -231,6 +231,15 @@ test('a meeting with nothing but a tick in its review counts as held, until an e
   expect(state()).toEqual([false, false, 'open']);
 });
 
+test('a colleague who missed last week’s tick does not reopen the action item by changing its date', () => {
+  const [ann, ben] = two();
+  ann.change(2, 'pay', DONE);
+  ann.hold(3);
+  ben.change(3, 'pay', due('2026-04-01'));
+  ann.sync(ben);
+  expect(reviewed(ann, 3)).toMatchObject({ status: 'done', due: '2026-04-01' });
+});
+
 test('a note is withheld where its action item is missing, and a file keeps it as confidential', async () => {
   const guest = new Device('Gus', [2]);
   guest.sync(followed());

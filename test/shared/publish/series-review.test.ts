@@ -133,9 +133,7 @@ test('the summary lists what was still open then, and a copy says what it lacks'
   recordReview(
     second,
     tasks().map((task) =>
-      task.id === 'call'
-        ? { ...task, reviewed: { ...task.reviewed, found: { ...task, status: 'done' } } }
-        : task,
+      task.id === 'call' ? { ...task, reviewed: { ...task.reviewed, lineStatus: 'done' } } : task,
     ),
   );
   publish();
