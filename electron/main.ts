@@ -199,7 +199,11 @@ async function boot(): Promise<void> {
           report: log.writeError,
         }),
       }),
-      ...networkHandlers(relays, lan),
+      ...networkHandlers(
+        relays,
+        lan,
+        createNetGet(net, () => session.fromPartition('probes')),
+      ),
       ...startCalendar(
         HERE,
         { settings, onStatus: (status) => window.tell('calendar:changed', status) },

@@ -1,15 +1,33 @@
+import { ok } from '../../shared/base/result.ts';
 import { isPeerAddress } from '../../shared/invite/peer-address.ts';
+import {
+  healthAddressOf,
+  PROBE_HEADERS,
+  PROBE_TIMEOUT_MS,
+  type ProbeAnswer,
+  readProbe,
+} from '../../shared/relay/probe.ts';
 import type { RelayGate } from '../security/requests.ts';
+import type { HttpGet } from '../services/download.ts';
 import type { HostingService } from '../services/start-hosting.ts';
 import type { Handlers } from './handle.ts';
 
-type NetworkChannels = 'relay:allow' | 'lan:start' | 'lan:stop' | 'lan:state' | 'lan:peers';
+type NetworkChannels = 'relay:allow' | 'relay:probe' | 'lan:start' | 'lan:stop' | 'lan:state' | 'lan:peers';
 
-export function networkHandlers(relays: RelayGate, hosting: HostingService): Pick<Handlers, NetworkChannels> {
+export function networkHandlers(
+  relays: RelayGate,
+  hosting: HostingService,
+  get: HttpGet,
+): Pick<Handlers, NetworkChannels> {
   return {
     'relay:allow': async (addresses) => {
       if (addresses.some(isPeerAddress)) await hosting.offerPeerNetwork();
       return relays.allow(addresses);
+    },
+    'relay:probe': async (address) => {
+      if (isPeerAddress(address) || !relays.isAllowed(address)) return ok('none');
+      const asking = get(healthAddressOf(address), PROBE_HEADERS, AbortSignal.timeout(PROBE_TIMEOUT_MS));
+      return ok(await asking.then(readProbe, (): ProbeAnswer => 'none'));
     },
     'lan:start': () => hosting.set({ hostsLan: true }),
     'lan:stop': () => hosting.set({ hostsLan: false }),

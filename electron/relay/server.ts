@@ -60,6 +60,8 @@ export interface Relay {
 }
 
 const NO_ICE: IceOptions = { stun: [], turn: [], turnSecret: null, turnTtl: 3_600 };
+/** Longer than a client waits between attempts. */
+const LIMITED_S = 30;
 const CLOSE_MS = 2_000;
 /** TCP connections beside the WebSockets: guests who load the app. */
 const HTTP_CONNECTIONS = 1_000;
@@ -139,7 +141,11 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
       else socket.once('close', entry.leave);
     });
   }
+  let limitedAt = Number.NEGATIVE_INFINITY;
   server.on('request', (request, response) => {
+    // A browser cannot see the 429 of a WebSocket, and would blame its own network.
+    if (request.url === '/health' && performance.now() - limitedAt < LIMITED_S * 1_000)
+      response.setHeader('Retry-After', LIMITED_S);
     // A body is for nobody here; unread, it would hold up the connection.
     request.resume();
     answers.answer(request, response).catch((error: unknown) => {
@@ -159,7 +165,10 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
     if (!route) return turnAway(socket, '404 Not Found');
     const address = addressOf(request);
     const entry = route.limiter.enter(address);
-    if (entry === null) return turnAway(socket, '429 Too Many Requests');
+    if (entry === null) {
+      limitedAt = performance.now();
+      return turnAway(socket, '429 Too Many Requests');
+    }
     socket.once('close', entry.leave);
     sockets.handleUpgrade(request, socket, head, (client) => {
       client.on('error', noteNothing);

@@ -8,6 +8,7 @@ import { openThroughBrowser, saveThroughBrowser } from './browser-files.ts';
 import { createScreenLock } from './browser-screen-lock.ts';
 import { type Host, HostError } from './host.ts';
 import { windowAddress } from './offline/keep-app.ts';
+import { probeOwnRelay } from './probe-relay.ts';
 
 const TIMER_FEATURES = 'popup,width=960,height=600';
 
@@ -62,6 +63,7 @@ export function createBrowserHost(): Host {
     },
     // The content policy that the page came with lets it reach any relay.
     allowRelays: async () => {},
+    probeRelay: probeOwnRelay,
     lan: null,
   };
 }

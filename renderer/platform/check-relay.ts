@@ -1,5 +1,8 @@
 // Asks whether a relay is where an address says: connects, and has one message answered. Joins no room and tells nothing.
 
+import { t } from '../../shared/i18n/translate.ts';
+import type { ProxyProblem } from '../../shared/relay/probe.ts';
+import type { Host } from './host.ts';
 import { maySleep, WAKE_MS } from './relay-places.ts';
 
 export type RelayCheck =
@@ -8,7 +11,7 @@ export type RelayCheck =
    * `no-word`: it lets in only addresses that end with its `?token=`, which this one does not. `blocked`: a page over https
    * may not open plain `ws:` addresses.
    */
-  | { readonly state: 'unreachable' | 'silent' | 'no-word' | 'blocked' };
+  | { readonly state: 'unreachable' | 'silent' | 'no-word' | 'blocked' | ProxyProblem };
 
 const PATIENCE = 5_000;
 
@@ -21,15 +24,38 @@ export interface Wait {
 }
 
 /** Checks again and again while the server may be waking up. */
-export async function awaitRelay(url: string, { signal, onWaiting }: Wait): Promise<RelayCheck> {
+export async function awaitRelay(
+  url: string,
+  { signal, onWaiting }: Wait,
+  probe?: Host['probeRelay'],
+): Promise<RelayCheck> {
   const end = performance.now() + (maySleep(url) ? WAKE_MS : 0);
-  let check = await checkRelay(url, signal);
+  let check = await diagnoseRelay(url, signal, probe);
   while (check.state === 'unreachable' && !signal.aborted && performance.now() < end) {
     onWaiting();
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-    if (!signal.aborted) check = await checkRelay(url, signal);
+    if (!signal.aborted) check = await diagnoseRelay(url, signal, probe);
   }
   return check;
+}
+
+/** Checks once, and names a proxy that is in the way. */
+export async function diagnoseRelay(
+  url: string,
+  signal: AbortSignal,
+  probe: Host['probeRelay'],
+): Promise<RelayCheck> {
+  const check = await checkRelay(url, signal);
+  if (check.state !== 'unreachable' || signal.aborted) return check;
+  const answer = await probe?.(url);
+  if (answer !== 'relay') return answer === 'sign-in' ? { state: answer } : check;
+  // The relay may have started only just now.
+  const again = await checkRelay(url, signal);
+  return again.state === 'unreachable' ? { state: 'no-websocket' } : again;
+}
+
+export function proxyWords(problem: ProxyProblem): string {
+  return `${t(`share.unreachable.${problem}`)} ${t(`share.nextStep.${problem}`)}`;
 }
 
 export function checkRelay(url: string, signal?: AbortSignal): Promise<RelayCheck> {

@@ -63,6 +63,11 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       };
     },
     allowRelays: async (relays) => void unwrap(await desktop.allowRelays(relays)),
+    probeRelay: (relay) =>
+      desktop
+        .probeRelay(relay)
+        .then(unwrap)
+        .catch(() => 'none'),
     backupFolder: {
       settings: async (payload) => unwrap(await desktop.backupSettings(payload)),
       choose: async (payload) => unwrap(await desktop.chooseBackupFolder(payload)),

@@ -25,6 +25,7 @@ import type {
 } from '../../shared/ipc/shell.ts';
 import type { Trackers } from '../../shared/ipc/tickets.ts';
 import type { TimerWindow } from '../../shared/ipc/timer-window.ts';
+import type { ProbeAnswer } from '../../shared/relay/probe.ts';
 
 /** Bytes may be a Blob: of any size, and never in memory whole. */
 export type SavedFile = Omit<FileToSave, 'bytes'> & { readonly bytes: Uint8Array | Blob };
@@ -63,6 +64,8 @@ export interface Host {
   onResumed(listener: () => void): Dispose;
   /** Lets the page reach these relays, before the first connection to them. Rejects when one is no relay's address. */
   allowRelays(relays: readonly string[]): Promise<void>;
+  /** Asks over HTTP who answers at the address of an allowed relay. Never rejects. */
+  readonly probeRelay?: (relay: string) => Promise<ProbeAnswer>;
   /** The relay on this computer's own network; `null`: a browser cannot run one. */
   readonly lan: LanHost | null;
   /** Only the desktop app has one. */

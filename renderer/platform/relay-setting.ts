@@ -3,7 +3,8 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { isRelayAddress } from '../../shared/invite/relay-address.ts';
-import { awaitRelay, type Wait } from './check-relay.ts';
+import { isProxyProblem } from '../../shared/relay/probe.ts';
+import { awaitRelay, proxyWords, type Wait } from './check-relay.ts';
 import type { Host } from './host.ts';
 
 export const EXAMPLE_ADDRESS = 'quorum.example.org';
@@ -52,7 +53,7 @@ const PROBLEMS = {
 
 /** The relay's address, once it has answered and accepted the token. Rejects with a HostError. */
 export async function verifyServer(
-  host: Pick<Host, 'allowRelays'>,
+  host: Pick<Host, 'allowRelays' | 'probeRelay'>,
   text: string,
   token: string,
   wait: Wait,
@@ -60,8 +61,9 @@ export async function verifyServer(
   const read = readRelaySetting(text, token);
   if (!read.ok) return fail({ problem: read.problem });
   await host.allowRelays([read.relay]);
-  const { state } = await awaitRelay(read.relay, wait);
+  const { state } = await awaitRelay(read.relay, wait, host.probeRelay);
   if (state === 'answers') return ok(read.relay);
+  if (isProxyProblem(state)) return fail({ problem: proxyWords(state) });
   const needsToken = state === 'no-word';
   const isWrong = needsToken && splitToken(read.relay).token !== '';
   return fail({ problem: t(isWrong ? 'settings.server.wrongToken' : PROBLEMS[state]), needsToken });

@@ -7,6 +7,7 @@ import type { ItemId } from '../../shared/domain/ids.ts';
 import type { PeerColour } from '../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
+import type { ProxyProblem } from '../../shared/relay/probe.ts';
 import type { Room } from '../../shared/settings/sharing.ts';
 import type { PeerProblem } from '../platform/peer-problem.ts';
 import type { Member } from '../sync/relay/records.ts';
@@ -49,6 +50,7 @@ export type SyncHint =
   | 'server-quota'
   | 'server-full'
   | 'server-unavailable'
+  | 'changes-missing'
   | 'peer-dropped'
   | 'other-version'
   | 'copies-differ';
@@ -68,7 +70,7 @@ export interface SyncStatus {
   /** A relay is connected. */
   readonly relayUp: boolean;
   /** What does not answer although this computer has a network and tries to connect; `either`: the invite does not tell. */
-  readonly unreachable: 'host' | 'server' | 'either' | PeerProblem | null;
+  readonly unreachable: 'host' | 'server' | 'either' | PeerProblem | ProxyProblem | null;
   /** A relay says that this computer is the only one in the room: looking is over until somebody comes. */
   readonly nobodyElse: boolean;
   /** Waiting for the first copy of a meeting that was joined: there is nothing to show yet. */

@@ -69,7 +69,13 @@ export const SERVER: Hello = {
 };
 
 /** Why changes are not being stored on a relay that is reachable. */
-export type StoreProblem = 'server-quota' | 'server-full' | 'relay-refused' | 'wrong-token' | 'doc-too-big';
+export type StoreProblem =
+  | 'server-quota'
+  | 'server-full'
+  | 'server-unavailable'
+  | 'relay-refused'
+  | 'wrong-token'
+  | 'doc-too-big';
 
 /** `refused`: the relay answered, but does not let us in (limits, version). */
 export type SignallingState = 'up' | 'trying' | 'down' | 'refused' | 'wrong-token';

@@ -42,6 +42,7 @@ export function createDesktopApi(
     showProgress: send('window:show-progress'),
     openTimer: send('timer:open'),
     allowRelays: send('relay:allow'),
+    probeRelay: send('relay:probe'),
     startLan: get('lan:start'),
     stopLan: get('lan:stop'),
     lanState: get('lan:state'),

@@ -78,6 +78,7 @@ export const PAYLOAD_CHECKS = {
   }),
   /** WebSocket addresses of relays that the page was invited to: it reaches no others. */
   'relay:allow': v.pipe(v.array(relay), v.minLength(1), v.maxLength(MAX_RELAYS), v.readonly()),
+  'relay:probe': relay,
   'lan:start': nothing,
   'lan:stop': nothing,
   'lan:state': nothing,

@@ -13,6 +13,7 @@ import {
   MEMBER,
   normalizeMemory,
   PERSONAL_ROOM,
+  REFUSED_CHANGES,
   ROOM_MEMORY,
   type RoomMemory,
 } from './sharing.ts';
@@ -31,6 +32,8 @@ const MEETING = {
   ),
   /** A time, and the state vector then: the deletions that it covers are the next to be purged. */
   'purge.*': or(v.tuple([v.number(), v.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array)]), null),
+  /** Other people's changes that a relay refused, and when this device heard of them. */
+  'refused:*': REFUSED_CHANGES,
   'publish.meeting.*': or(MEETING_CHOICES, null),
   'publish.single.*': LAYOUT,
   'calendar.links': recordOf(EVENT_LINK),

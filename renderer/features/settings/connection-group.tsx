@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
-import { awaitRelay, type RelayCheck } from '../../platform/check-relay.ts';
+import { awaitRelay, proxyWords, type RelayCheck } from '../../platform/check-relay.ts';
 import { isLoopback, pageWantsToken, relayName, relayOfPage } from '../../platform/relay-places.ts';
 import { EXAMPLE_ADDRESS, readRelaySetting, splitToken } from '../../platform/relay-setting.ts';
 import { useLan } from '../../session/access/use-lan.ts';
@@ -63,7 +63,11 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
     const signal = restart();
     try {
       await host.allowRelays([read.relay]);
-      const answer = await awaitRelay(read.relay, { signal, onWaiting: () => setAsked('waking') });
+      const answer = await awaitRelay(
+        read.relay,
+        { signal, onWaiting: () => setAsked('waking') },
+        host.probeRelay,
+      );
       if (!signal.aborted) setAsked(answer.state === 'answers' ? answer.ms : answer.state);
     } catch {
       // The shell takes no such address, which the browser's own answer says as well.
@@ -129,6 +133,9 @@ function answerWords(asked: Asked, relay: string): string {
       return t('settings.server.silent', { server: relayName(relay) });
     case 'no-word':
       return t(splitToken(relay).token ? 'settings.server.wrongToken' : 'share.move.needsToken');
+    case 'sign-in':
+    case 'no-websocket':
+      return proxyWords(asked);
     case 'blocked':
       return t('settings.server.blocked');
     default:

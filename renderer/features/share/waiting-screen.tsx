@@ -9,7 +9,8 @@ import type { Room, SyncStatus } from '../../session/sync-types.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { relayState } from './network/relay-words.ts';
-import { hintWords, isPeerProblem, nextStep } from './status/sync-words.ts';
+import { SignInLink } from './network/sign-in-link.tsx';
+import { hasKnownCause, hintWords, nextStep } from './status/sync-words.ts';
 import { useSyncDetails } from './status/use-sync-facts.ts';
 import styles from './waiting-screen.module.css';
 
@@ -34,7 +35,9 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
         <p className={styles.what} role="status">
           {what}
         </p>
-        <p className={styles.advice}>{advice}</p>
+        <p className={styles.advice}>
+          {advice} {status.unreachable === 'sign-in' && <SignInLink />}
+        </p>
         {hint && (
           <Strip boxed tone="warn">
             <strong>{hint.title}</strong> {hint.text}
@@ -74,7 +77,7 @@ function waitingWords(
   if (room?.offline) return { what: t('share.waiting.offline'), advice: t('share.waiting.offlineHint') };
   const stays = t('share.waiting.background');
   const { unreachable } = status;
-  if (isPeerProblem(unreachable))
+  if (hasKnownCause(unreachable))
     return { what: t(`share.unreachable.${unreachable}`), advice: `${nextStep(unreachable)} ${stays}` };
   if (status.state === 'offline' && unreachable && room?.invite.relays.some(maySleep))
     return { what: t('share.waiting.noServer'), advice: `${t('share.server.waking')} ${stays}` };

@@ -23,6 +23,7 @@ import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
 import { deliverRotations } from './deliver-rotations.ts';
 import { applyRoomEnd, followMembership } from './membership.ts';
 import { keepCopies, savedElsewhere } from './receipts.ts';
+import { announceRefusals, hearRefusals, loadRefusals } from './refused-changes.ts';
 import { isRetired, retireRoom } from './stand-ins/retire-keys.ts';
 import { pendingRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
@@ -61,6 +62,7 @@ export async function openReplica(
   const [kept, isOtherDisk] = await Promise.all([
     loadCheckpoint(library, room, relay),
     hub.isOtherDisk(relay),
+    loadRefusals(library.settings, id, doc),
   ]);
   await stored.catchUp();
   const coverage = kept && restoreCoverage(kept.coverage, doc);
@@ -87,6 +89,8 @@ export async function openReplica(
   const isUrgent = session?.isUrgent ?? (() => true);
   const writer =
     keys.canWrite && !options.quarantined ? writeLog(log, reader, { doc, sender: me, isUrgent }) : null;
+  const announceRefused = writer && announceRefusals(doc, log, reader, writer);
+  hearRefusals(library.settings, id, doc, log);
   const serverId = `server-${relay.info.storeId}`;
   const blobs = openBlobStore(log, {
     server: { ...SERVER, session: serverId, device: isOtherDisk ? serverId : `${NO_COPY}${serverId}` },
@@ -178,6 +182,7 @@ export async function openReplica(
   });
   const timer = setInterval(() => {
     blobs.poll();
+    announceRefused?.();
     membership.register(me());
     if (ticking) return;
     ticking = tick()
@@ -203,6 +208,7 @@ export async function openReplica(
     close: () => {
       clearInterval(timer);
       offMemory();
+      announceRefused?.();
       const saving = save().catch(console.warn);
       writer?.dispose();
       log.close();
@@ -216,5 +222,6 @@ function problemOf(refusal: Refusal | 'offline' | null): StoreProblem | null {
   if (refusal === 'token') return 'wrong-token';
   if (refusal === 'room-quota') return 'server-quota';
   if (refusal === 'storage-full') return 'server-full';
+  if (refusal === 'unavailable') return 'server-unavailable';
   return refusal === 'too-large' ? 'doc-too-big' : 'relay-refused';
 }

@@ -42,7 +42,7 @@ export function createCoverage(): Coverage {
   };
 }
 
-function changesOf(doc: Y.Doc): Changes {
+export function changesOf(doc: Y.Doc): Changes {
   const { sv, ds } = Y.snapshot(doc);
   return {
     runs: [...sv].map(([client, to]) => ({ client, from: 0, to })),

@@ -97,6 +97,9 @@ export const ROTATION = struct({
 /** As many as fit into one message. */
 export const MAX_ANNOUNCED_FILES = 1_000;
 
+export const MAX_REFUSED_RUNS = 100;
+const RUNS = list(struct({ client: uint, from: uint, to: uint }), MAX_REFUSED_RUNS);
+
 /** Forwarded by the relay and never stored. */
 export const EPHEMERAL = union({
   heartbeat: {
@@ -116,6 +119,8 @@ export const EPHEMERAL = union({
   receiptRequest: {},
   /** In a roster: this device uses this relay. `replaces` is its stand-in if nobody here needs that too, or else ''. */
   present: { device: id, replaces: text(MAX_RELAY_LENGTH) },
+  /** The sender holds these changes, which the relay has refused to store. */
+  refused: { runs: RUNS, deletes: RUNS },
 });
 export type Ephemeral = Decoded<typeof EPHEMERAL>;
 

@@ -85,7 +85,7 @@ export function createRelayTransport(
   }
 
   function describe({ hello, lastHeard, savedSeq, state, activeAt, files }: Subscriber): RemotePeer {
-    const equal = savedSeq >= sentSeq;
+    const equal = savedSeq >= sentSeq && replica.problem() === null;
     return {
       hello,
       lastHeard,

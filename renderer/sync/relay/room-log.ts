@@ -4,7 +4,7 @@ import { fail } from '../../../shared/base/result.ts';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import type { RelayClient, Reply, Subscription } from '../../../shared/relay/client-types.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
-import type { Cursor, Policy, Refusal, SignedRecord } from '../../../shared/relay/protocol.ts';
+import type { Cursor, Policy, Refusal, Role, SignedRecord } from '../../../shared/relay/protocol.ts';
 import { decrypt, encrypt } from './cipher.ts';
 import { type DeviceKey, keysOf, type RelayKeys } from './keys.ts';
 import { EPHEMERAL, type Ephemeral } from './payloads.ts';
@@ -42,7 +42,7 @@ export interface RoomListener {
   onRotated?(rotation: Policy): void;
   /** For `rotated`, after the room's last entry. */
   onEnd?(end: RoomEnd): void;
-  onEphemeral?(message: Ephemeral, peer: string): void;
+  onEphemeral?(message: Ephemeral, peer: string, role: Role): void;
   onPeerLeft?(peer: string): void;
 }
 
@@ -156,10 +156,10 @@ export function openRoomLog(
           : emit(true, (listener) => listener.onLive?.(state.cursor, state.sinceSnapshot)),
       onOffline: () => emit(false, (listener) => listener.onInterrupted?.('offline')),
       onRefused: (reason) => emit(false, (listener) => listener.onInterrupted?.(reason)),
-      onEphemeral: (body, { peer }) => {
+      onEphemeral: (body, { peer, role }) => {
         const plain = decrypt(keys.contentKey, 'ephemeral', body);
         const message = plain && decode(EPHEMERAL, plain);
-        if (message) for (const listener of listeners) listener.onEphemeral?.(message, peer);
+        if (message) for (const listener of listeners) listener.onEphemeral?.(message, peer, role);
       },
       onPeerLeft: (peer) => {
         for (const listener of listeners) listener.onPeerLeft?.(peer);

@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type BrowserContext, chromium, type Page } from 'playwright-core';
+import { type BrowserContext, type ConsoleMessage, chromium, type Page } from 'playwright-core';
 import { type ServedApp, serveApp } from '../../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
 import { watchContext } from '../../support/page-evidence.ts';
@@ -11,6 +11,10 @@ import { withoutOfflineDownloads } from './no-offline-downloads.ts';
 
 /** Playwright injects its init scripts into every frame, and sandboxed previews rightly refuse them. */
 const BLOCKED_INIT_SCRIPT = /^Blocked script execution in 'about:srcdoc'/;
+
+/** After a WebSocket has failed, which is reported by itself, the page asks the server why. Chromium logs that failure too. */
+export const isFailedProbe = (message: ConsoleMessage): boolean =>
+  message.text().startsWith('Failed to load resource') && message.location().url.endsWith('/health');
 
 /** Set for most slow tests: each frame of an animation is drawn in software, and each click waits for its end. */
 export const REDUCED_MOTION = process.env.QUORUM_LEAN_BROWSER ? 'reduce' : 'no-preference';
@@ -63,7 +67,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));
   context.on('console', (message) => {
-    if (message.type() === 'error' && !BLOCKED_INIT_SCRIPT.test(message.text()))
+    if (message.type() === 'error' && !BLOCKED_INIT_SCRIPT.test(message.text()) && !isFailedProbe(message))
       problems.push(message.text());
   });
   return {

@@ -6,6 +6,7 @@ import { ROOT } from '../../../build/scripts/project.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
 import { startRelay } from '../../../electron/relay/server.ts';
 import { watchContext } from '../../support/page-evidence.ts';
+import { isFailedProbe } from '../support/app.ts';
 import { blockTransport } from '../support/block-transport.ts';
 import { showPlan } from '../support/import-page.ts';
 import { minutesOf, openDetails, openView } from '../support/meeting.ts';
@@ -77,7 +78,7 @@ export async function openRoom(): Promise<Room> {
       problems.push(`Uncaught error for ${who}: ${error.error().stack || error.error()}`),
     );
     context.on('console', (message) => {
-      if (message.type() === 'error' && !EXPECTED.test(message.text()))
+      if (message.type() === 'error' && !EXPECTED.test(message.text()) && !isFailedProbe(message))
         problems.push(`Logged error for ${who}: ${message.text()}`);
     });
     const page = await context.newPage();

@@ -62,6 +62,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'link:open': TEXT,
   'link:read-title': TEXT,
   'relay:allow': ['ws://127.0.0.1/signal'],
+  'relay:probe': 'ws://127.0.0.1/signal',
   'shell:language': 'de',
   'shell:report': {
     commands: ['home'],

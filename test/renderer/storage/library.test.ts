@@ -258,7 +258,7 @@ describe('the library', () => {
     const { library, db } = await openTestLibrary();
     const id = await library.create(initMeeting('One'));
     const prefixes =
-      'room: checkpoints: purge. publish.meeting. publish.single. publish.seriesId. calendar.sent. fetch-tickets/';
+      'room: checkpoints: refused: purge. publish.meeting. publish.single. publish.seriesId. calendar.sent. fetch-tickets/';
     const rowsOf = (...ids: string[]) => [
       ...prefixes.split(' ').flatMap((prefix) => ids.map((each) => ({ key: prefix + each, value: 1 }))),
       ...['calendar.links', 'hosting.restored'].map((key) => ({

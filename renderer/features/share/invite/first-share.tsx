@@ -3,10 +3,13 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { isProxyProblem } from '../../../../shared/relay/probe.ts';
+import { proxyWords } from '../../../platform/check-relay.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { ConnectWays, type RelayPreference } from '../network/connect-ways.tsx';
+import { SignInLink } from '../network/sign-in-link.tsx';
 import type { MeetingPoint } from '../network/use-own-server.ts';
 import styles from './share-dialog.module.css';
 
@@ -54,6 +57,22 @@ export function FirstShare(props: RelayPreference & { readonly point: MeetingPoi
       <p className={styles.making} role="status">
         {t('share.first.creating')}
       </p>
+    );
+  }
+  if (isProxyProblem(point.ownState)) {
+    return (
+      <Strip
+        boxed
+        tone="warn"
+        role="status"
+        actions={
+          <Button size="sm" onPress={point.askAgain}>
+            {t('common.tryAgain')}
+          </Button>
+        }
+      >
+        {proxyWords(point.ownState)} {point.ownState === 'sign-in' && <SignInLink />}
+      </Strip>
     );
   }
   return (

@@ -2,11 +2,13 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { fixedRelays } from '../../../../shared/invite/stand-in.ts';
+import { isProxyProblem } from '../../../../shared/relay/probe.ts';
 import { ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
 import { useSyncStatus } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
+import { SignInLink } from '../network/sign-in-link.tsx';
 import { TrialLink } from '../network/trial-link.tsx';
 import { nextStep } from '../status/sync-words.ts';
 
@@ -14,7 +16,7 @@ import { nextStep } from '../status/sync-words.ts';
 export function LinkWarning({ relays }: { readonly relays: readonly string[] }): ReactNode {
   const { unreachable } = useSyncStatus();
   const own = ownPeerProblem(relays, useLan().state, navigator.onLine);
-  const problem = own ?? (unreachable === 'no-route' ? unreachable : null);
+  const problem = own ?? (unreachable === 'no-route' || isProxyProblem(unreachable) ? unreachable : null);
   const isInMemory = useIsInMemory(relays);
   if (!problem)
     return (
@@ -28,6 +30,7 @@ export function LinkWarning({ relays }: { readonly relays: readonly string[] }):
     <Strip boxed tone="warn" role="status">
       <strong>{t(`share.unreachable.${problem}`)}</strong> {nextStep(problem)}{' '}
       {(problem === 'blocked' || problem === 'no-route') && <TrialLink />}
+      {problem === 'sign-in' && <SignInLink />}
     </Strip>
   );
 }

@@ -8,6 +8,7 @@ import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Notice } from '../../../ui/notices/notice.tsx';
+import { SignInLink } from '../network/sign-in-link.tsx';
 import { type SyncStrip, stripWords } from './strip-words.ts';
 import styles from './sync-strips.module.css';
 import { useSyncStrip } from './use-sync-strip.ts';
@@ -46,7 +47,8 @@ function OneStrip(props: SyncStripsProps & { readonly strip: SyncStrip; readonly
   const Icon = hasConflicts ? TriangleAlert : ICONS[strip.kind];
   return (
     <Strip tone={hasConflicts ? 'warn' : TONES[strip.kind]} icon={<Icon />} actions={<Acts {...props} />}>
-      {lead && <strong>{lead}</strong>} {text}
+      {lead && <strong>{lead}</strong>} {text}{' '}
+      {strip.kind === 'offline' && strip.unreachable === 'sign-in' && <SignInLink />}
     </Strip>
   );
 }

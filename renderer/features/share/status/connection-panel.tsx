@@ -14,6 +14,7 @@ import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Switch } from '../../../ui/controls/switch.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
+import { SignInLink } from '../network/sign-in-link.tsx';
 import { SidePanel } from '../side-panel.tsx';
 import { ConnectionDetails } from './connection-details.tsx';
 import styles from './connection-panel.module.css';
@@ -35,7 +36,9 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
   const needsAct = status.hint !== null && asksForAct(status.hint);
   return (
     <SidePanel title={t('share.panel.title')} onClose={props.onClose}>
-      <p className={styles.sentence}>{stateSentence(status, facts)}</p>
+      <p className={styles.sentence}>
+        {stateSentence(status, facts)} {status.unreachable === 'sign-in' && <SignInLink />}
+      </p>
       {hint && (
         <Strip boxed tone={needsAct ? 'warn' : 'neutral'} className={styles.hint}>
           <strong>{hint.title}</strong> {hint.text}

@@ -3,6 +3,8 @@
 import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { isProxyProblem, type ProxyProblem } from '../../../../shared/relay/probe.ts';
+import { proxyWords } from '../../../platform/check-relay.ts';
 import type { PeerProblem } from '../../../platform/peer-problem.ts';
 import { doubtWords } from '../../../session/meeting/people/people-words.ts';
 import type { PersonHere, Room, SyncHint, SyncStatus } from '../../../session/sync-types.ts';
@@ -47,22 +49,22 @@ export function chipWords(
     main: t('share.status.alone'),
     rest: pending || (status.lastConfirmedAt === null ? '' : t('share.status.synced')),
   };
+  const alert =
+    hint && asksForAct(hint) ? ({ shape: 'alert', rest: t(`share.hint.${hint}.short`) } as const) : null;
   switch (state) {
     case 'alone':
       return shared ? nobodyElse : { shape: 'ring', main: t('share.status.local'), rest: '' };
     case 'offline':
       return { shape: 'dashed', main: offlineLabel(status), rest: pending };
     case 'looking': {
-      if (status.nobodyElse) return nobodyElse;
+      if (status.nobodyElse) return { ...nobodyElse, ...alert };
       return { shape: 'half', main: t('share.status.looking'), rest: '' };
     }
     case 'connecting':
       return { shape: 'half', main: t('share.status.connecting'), rest: '' };
     case 'live':
       return {
-        ...(hint && asksForAct(hint)
-          ? { shape: 'alert', rest: t(`share.hint.${hint}.short`) }
-          : { shape: 'full', rest: onTheWay === null ? '' : deliveryWords(onTheWay, pending) }),
+        ...(alert ?? { shape: 'full', rest: onTheWay === null ? '' : deliveryWords(onTheWay, pending) }),
         main: t('share.status.online', { count: peers + 1 }),
       };
     case 'degraded':
@@ -80,13 +82,13 @@ const WITHOUT = {
   either: 'share.state.withoutEither',
 } as const;
 
-export function isPeerProblem(reason: SyncStatus['unreachable']): reason is PeerProblem {
+export function hasKnownCause(reason: SyncStatus['unreachable']): reason is PeerProblem | ProxyProblem {
   return reason !== null && !(reason in WITHOUT);
 }
 
 /** The one thing to do about a lost connection. */
 export function nextStep(reason: SyncStatus['unreachable']): string {
-  return t(isPeerProblem(reason) ? `share.nextStep.${reason}` : 'share.notice.offlineHint');
+  return t(hasKnownCause(reason) ? `share.nextStep.${reason}` : 'share.notice.offlineHint');
 }
 
 function offlineLabel({ unreachable }: SyncStatus): string {
@@ -128,7 +130,9 @@ export function stateSentence(
     case 'live': {
       const online = t('share.state.live', { count: status.peers });
       if (status.relayUp) return online;
-      return `${online} ${t(WITHOUT[isPeerProblem(status.unreachable) ? 'host' : (status.unreachable ?? 'server')])}`;
+      if (isProxyProblem(status.unreachable))
+        return `${online} ${t(WITHOUT.server)} ${proxyWords(status.unreachable)}`;
+      return `${online} ${t(WITHOUT[hasKnownCause(status.unreachable) ? 'host' : (status.unreachable ?? 'server')])}`;
     }
     case 'degraded':
       return t('share.state.degraded');

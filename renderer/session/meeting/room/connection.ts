@@ -7,6 +7,7 @@ import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import { createExchange } from '../../../sync/blobs/exchange.ts';
 import { PROTOCOL } from '../../../sync/direct/messages.ts';
 import type { RemotePeer } from '../../../sync/transport.ts';
+import { lacksRefusedChanges } from '../../access/refused-changes.ts';
 import type { ReplicaOptions } from '../../access/replica.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
 import type { FollowedFiles } from '../../library/files/files.ts';
@@ -23,6 +24,8 @@ export interface Connection extends Transports {
   readonly presence: Presence;
   /** The sessions of other computers. */
   sessions(): readonly SessionHere[];
+  /** Somebody has changes that a relay refused, and they are not here yet. */
+  lacksChanges(): boolean;
   /** Of the whole document, about. */
   readonly docBytes: number;
   /** Says goodbye before it returns. */
@@ -115,6 +118,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
         .getState()
         .peers.filter(({ hello }) => hello.device !== device)
         .map((peer) => ({ peer, ...presenceOf(peer) })),
+    lacksChanges: () => lacksRefusedChanges(doc),
     get docBytes() {
       return size.bytes;
     },

@@ -5,6 +5,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
+import { isProxyProblem } from '../../../../shared/relay/probe.ts';
 import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
 import type { Host } from '../../../platform/host.ts';
 import { SERVER, type TransportState } from '../../../sync/transport.ts';
@@ -14,6 +15,7 @@ import type { People, SyncDetails, SyncStatus } from '../../sync-types.ts';
 import type { Connection } from './connection.ts';
 import { isCutOffFrom, type Reach } from './people.ts';
 import { type Apart, followPeople, samePeople } from './people-here.ts';
+import { watchProxy } from './proxy-watch.ts';
 import type { RoomClock } from './room-clock.ts';
 import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts';
 import { detailsOf } from './sync-details.ts';
@@ -43,7 +45,7 @@ export interface StatusMonitor {
 }
 
 export interface StatusMonitorOptions extends UnsentKeeperOptions {
-  readonly host: Pick<Host, 'lan'>;
+  readonly host: Pick<Host, 'lan' | 'probeRelay'>;
   readonly me: Me;
   readonly clock: RoomClock;
   readonly log: SyncLog;
@@ -78,6 +80,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   let seenKeptAt = now();
   const people = followPeople(memory.room ? memory.people : [], now());
   const status = createStore<SyncStatus>(() => state.status);
+  const proxy = watchProxy(options.host, () => connection?.retryNow());
   const unsent = createUnsentKeeper(options, changed);
 
   /** To the minute is told; more often than every few seconds, it would only make screens render. */
@@ -100,6 +103,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       paused,
       online,
       hosted,
+      proxy: proxy.problem(),
+      lacksChanges: connection?.lacksChanges(),
       user: me.user,
       device: me.device,
       schema: SCHEMA_VERSION,
@@ -111,6 +116,13 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       at,
       now: now(),
     });
+    const { unreachable } = state.status;
+    const isFailing =
+      unreachable === 'server' ||
+      unreachable === 'host' ||
+      unreachable === 'either' ||
+      isProxyProblem(unreachable);
+    void proxy.look(current && isFailing ? current.invite.relays : null, at);
     if (current) lookAround(at, mesh?.forwarded);
     if (reach.hearing) heardAt = at;
     const isApart = heardAt === null ? state.status.state === 'offline' : at - heardAt >= APART_AFTER;

@@ -3,6 +3,7 @@
 
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
+import type { ProxyProblem } from '../../../../shared/relay/probe.ts';
 import { type PeerProblem, peerProblem } from '../../../platform/peer-problem.ts';
 import { isSameHost, relayKind } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
@@ -19,6 +20,9 @@ export interface StatusFacts {
   readonly online: boolean;
   /** What the desktop app hosts and reaches. */
   readonly hosted?: LanState | null;
+  readonly proxy?: ProxyProblem | null;
+  /** Somebody has changes that a relay refused, and they have not come another way. */
+  readonly lacksChanges?: boolean | undefined;
   readonly user: string;
   readonly device: string;
   readonly schema: number;
@@ -82,7 +86,8 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
   const others = (mesh?.peers ?? []).filter(({ hello }) => hello.device !== facts.device);
   const exchanged = keepExchanged(before.exchanged, others);
   const reached = others.filter((peer) => isHeard(peer, at));
-  const live = reached.filter(({ hello }) => exchanged.has(hello.session));
+  // Nobody becomes equal through a relay that refuses changes.
+  const live = reached.filter(({ hello }) => mesh?.problem || exchanged.has(hello.session));
   const triedSince = mesh ? (before.triedSince ?? at) : null;
   const members = othersInRoom(mesh, facts.device);
   // Who is not listened to is in the room as well.
@@ -154,17 +159,21 @@ function judge(
   // i18n-ignore: a code
   if (isUnreached && !mesh.forwarded)
     return { state: 'degraded', hint: room && requiresKeyCheck(room) ? 'server-unavailable' : 'needs-turn' };
-  return { state: others.length > 0 || (around ?? 0) > 0 ? 'connecting' : 'looking', hint: null };
+  return {
+    state: others.length > 0 || (around ?? 0) > 0 ? 'connecting' : 'looking',
+    hint: hint === 'changes-missing' ? hint : null,
+  };
 }
 
 /** What is wrong although somebody may be reached. */
 function troubles(
-  { schema, docBytes }: StatusFacts,
+  { schema, docBytes, lacksChanges }: StatusFacts,
   { dropped, problem, forwarded }: TransportState,
   { reached, around, isUnreached }: Pick<Around, 'reached' | 'around'> & { readonly isUnreached: boolean },
 ): SyncHint | null {
   if (problem) return problem;
   if (dropped.length > 0) return 'peer-dropped';
+  if (lacksChanges) return 'changes-missing';
   if (reached.some(({ hello }) => hello.schema !== schema)) return 'other-version';
   if (reached.some(({ differs }) => differs)) return 'copies-differ';
   if (isUnreached) return 'some-unreached';
@@ -194,9 +203,12 @@ function whyNobody(room: Room, { mesh, hosted = null, online, paused }: StatusFa
   return peerProblem(knownRelays(room), up, hosted, online);
 }
 
-function whoIsUnreachable(room: Room, { mesh, online, paused }: StatusFacts): SyncStatus['unreachable'] {
+function whoIsUnreachable(
+  room: Room,
+  { mesh, online, paused, proxy }: StatusFacts,
+): SyncStatus['unreachable'] {
   if (!mesh || relayUp(mesh) || !online || paused || room.offline || room.ended) return null;
-  return room.guest ? relayKind(room.invite.relays) : 'server';
+  return proxy ?? (room.guest ? relayKind(room.invite.relays) : 'server');
 }
 
 /** Not counting the windows of this computer. */

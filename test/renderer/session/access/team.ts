@@ -8,6 +8,7 @@ import { expect, onTestFinished } from 'vitest';
 import { type RelayOptions, startRelay } from '../../../../electron/relay/server.ts';
 import { openSqliteStore } from '../../../../electron/relay/store/sqlite.ts';
 import type { LanHost } from '../../../../renderer/platform/host.ts';
+import { probeRelay } from '../../../../renderer/platform/probe-relay.ts';
 import { createRelayService } from '../../../../renderer/session/access/relay-service.ts';
 import { startBackgroundSync } from '../../../../renderer/session/access/start-background.ts';
 import { createSyncHub } from '../../../../renderer/session/access/sync-hub.ts';
@@ -25,6 +26,7 @@ import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { decodeInvite } from '../../../../shared/invite/find-invite.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import { encodeInvite } from '../../../../shared/invite/invite-code.ts';
+import type { ProbeAnswer } from '../../../../shared/relay/probe.ts';
 import { newPlace } from '../../storage/test-db.ts';
 import { newId, testHost } from '../test-session.ts';
 
@@ -79,6 +81,8 @@ export async function startDevice(
   const host = {
     ...testHost(),
     lan: desktop?.lan ?? null,
+    probeRelay: async (relay: string): Promise<ProbeAnswer> =>
+      network.isUp && relay.includes(REMOTE) ? probeRelay(relay.replace(REMOTE, '127.0.0.1')) : 'none',
     setUnsent: (warnsOnQuit: boolean) => Object.assign(seen, { warnsOnQuit }),
   };
   const network = { isUp: true, sockets: [] as WebSocket[] };

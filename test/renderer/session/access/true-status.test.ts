@@ -1,0 +1,68 @@
+import { beforeEach, expect, test } from 'vitest';
+import { chipWords } from '../../../../renderer/features/share/status/sync-words.ts';
+import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
+import { startProxy } from '../../../support/company-proxy.ts';
+import { testPage } from '../test-session.ts';
+import { eventually, remoteAddress, startDevice, startServer, startTeam } from './team.ts';
+
+beforeEach(() => void testPage());
+
+const chip =
+  ({ sync }: OpenMeeting) =>
+  (): string => {
+    const status = sync.status.getState();
+    const { main, rest } = chipWords(status, { shared: true, onTheWay: status.unsent });
+    return `${main}, ${rest}`;
+  };
+const upToDate =
+  ({ sync }: OpenMeeting) =>
+  (): boolean[] =>
+    sync.people.getState().people.map((person) => person.upToDate);
+
+test('a guest is neither synced nor up to date until the words that a full server refused arrive', async () => {
+  const { server, ana, ben, id, open, invite } = await startTeam({ quotas: { totalBytes: 50_000 } });
+  await ben.join(invite);
+  const guest = await ben.open(id);
+  await eventually(chip(guest)).toBe('2 online, Synced');
+  await eventually(upToDate(open)).toEqual([true]);
+  open.doc.getText('large').insert(0, 'x'.repeat(100_000));
+  await eventually(chip(open)).toBe('2 online, sync server is full');
+  expect(upToDate(open)()).toEqual([false]);
+  await eventually(chip(guest)).toBe('2 online, changes missing');
+
+  await ana.quit();
+  await ben.quit();
+  const restarted = await (await startDevice('Ben', undefined, ben.place)).open(id);
+  await eventually(chip(restarted)).toBe('Nobody else here, changes missing');
+  await server.restart();
+  ana.launch();
+  await eventually(chip(restarted)).toBe('Nobody else here, Synced');
+  expect(restarted.doc.getText('large').length).toBe(100_000);
+});
+
+test('a viewer who comes after a full server refused a deletion is told of it', async () => {
+  const { server, ana, ben, id, open } = await startTeam();
+  open.doc.getText('note').insert(0, 'wrong');
+  await eventually(() => open.sync.status.getState().unsent).toBe(0);
+  await server.restart(undefined, { quotas: { totalBytes: 1 } });
+  open.doc.getText('note').delete(0, 5);
+  await eventually(chip(open)).toBe('Not syncing, sync server is full');
+  await ben.join(await open.sync.inviteFor({ role: 'view', scope: 'meeting' }));
+  await eventually(chip(await ben.open(id))).toBe('2 online, changes missing');
+  await eventually(chip(open)).toBe('2 online, sync server is full');
+  expect(upToDate(open)()).toEqual([false]);
+  expect(ana.seen.warnsOnQuit).toBe(true);
+});
+
+test('when a proxy’s login expires the status asks to sign in, and syncing resumes afterwards', async () => {
+  const proxy = await startProxy(Number(new URL((await startServer()).address).port));
+  const ana = await startDevice('Ana');
+  const open = await ana.open(await ana.create());
+  await open.sync.share([remoteAddress(proxy.port)]);
+  await ana.synced(open.id);
+  proxy.set('sign-in');
+  open.doc.getText('note').insert(0, 'meanwhile');
+  await eventually(chip(open)).toMatch(/^Sign-in needed, 1 /);
+  proxy.set('open');
+  await eventually(chip(open)).toBe('Nobody else here, Synced');
+});
