@@ -6,7 +6,7 @@ import { DELETION } from '../text/crdt/model.ts';
 import { purgeText } from '../text/crdt/purge.ts';
 import { EXPIRED, PURGE } from './origins.ts';
 import { isRemoved } from './removal.ts';
-import { erasuresOf } from './schema.ts';
+import { erasuresOf, largeDeletionsOf } from './schema.ts';
 import { allTexts } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
 import { settleVersions } from './versions/later-changes.ts';
@@ -20,6 +20,8 @@ export function purgeDeletedText(
   if (checkVersion(doc) !== 'current') return;
   doc.transact(() => {
     settleVersions(doc);
+    const notes = largeDeletionsOf(doc);
+    for (const [key, { id }] of notes._map) if (isDue(id)) notes.delete(key);
     for (const { entity, text } of allTexts(doc))
       purgeText(text, { isDue, isRemoved: isRemoved(entity), inConflicts });
   }, PURGE);

@@ -17,6 +17,7 @@ import { restoreAnchors } from './comments/restore-anchors.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
 import { readUpdates, writeUpdates } from './follow-up/updates.ts';
+import { dropSettledNotes, noteRemoval, notingDeletion } from './large-deletions/note.ts';
 import { findItem, itemsOf } from './locate.ts';
 import { readClaims } from './people/read-claims.ts';
 import { readMeeting } from './read-meeting.ts';
@@ -62,7 +63,9 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
     const texts = roots.flatMap((root) => {
       for (const id of rootOf(doc, root).keys()) {
         const entity = entityOf(version, root, id) ? null : entityOf(doc, root, id);
-        if (entity && !isRemoved(entity) && !stays.has(id) && root !== 'attachments') markRemoved(entity);
+        if (!entity || isRemoved(entity) || stays.has(id) || root === 'attachments') continue;
+        markRemoved(entity);
+        if (root === 'items') noteRemoval(doc, id);
       }
       return [...rootOf(version, root).keys()].flatMap((id) => {
         const source = entityOf(version, root, id);
@@ -82,6 +85,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
     });
     renewIds(doc, texts, newId);
     restoreAnchors(doc, version, texts, clocks);
+    dropSettledNotes(doc);
   });
 }
 
@@ -105,6 +109,7 @@ export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: N
     });
     renewIds(doc, texts, newId);
     restoreAnchors(doc, version, texts, clocks);
+    dropSettledNotes(doc);
   });
   return true;
 }
@@ -158,7 +163,7 @@ function restoreEntity(
   }
   const texts = textFieldsOf(root, entity).flatMap((field) => {
     const [text, then] = [fragment(entity.get(field)), fragment(source.get(field))];
-    if (text && then) writeRichText(text, readRichText(then).doc);
+    if (text && then) notingDeletion(text, () => writeRichText(text, readRichText(then).doc));
     else if (text && field.startsWith(NOTE_FIELD)) writeRichText(text, EMPTY_RICH_DOC);
     return text ?? [];
   });

@@ -97,6 +97,11 @@ export function movedLinesOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('movedLines');
 }
 
+/** The notes of who deleted much (large-deletions/read.ts). */
+export function largeDeletionsOf(doc: Y.Doc): Y.Map<unknown> {
+  return doc.getMap('largeDeletions');
+}
+
 export function rootOf(doc: Y.Doc, root: EntityRoot): Y.Map<unknown> {
   return doc.getMap(root);
 }

@@ -11,6 +11,7 @@ import { isEdited, markTakenBack, renewMark } from './removal.ts';
 import {
   ENTITY_ROOTS,
   type Entity,
+  largeDeletionsOf,
   metaOf,
   movedLinesOf,
   REMOVED,
@@ -54,6 +55,7 @@ export function createUndoManager(
       return mayDelete;
     },
   });
+  undo.addToScope(largeDeletionsOf(doc));
   const onStart = (transaction: Y.Transaction): void => {
     if (transaction.origin === undo) steps = [...(undo.undoing ? undo.undoStack : undo.redoStack)];
   };

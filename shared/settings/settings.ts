@@ -34,6 +34,8 @@ const MEETING = {
   'purge.*': or(v.tuple([v.number(), v.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array)]), null),
   /** Other people's changes that a relay refused, and when this device heard of them. */
   'refused:*': REFUSED_CHANGES,
+  /** The large deletions whose notice the user has dismissed. */
+  'deletions.dismissed.*': STRINGS,
   'publish.meeting.*': or(MEETING_CHOICES, null),
   'publish.single.*': LAYOUT,
   'calendar.links': recordOf(EVENT_LINK),

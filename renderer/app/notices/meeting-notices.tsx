@@ -13,6 +13,7 @@ import { NoticeArea } from '../../ui/notices/notice.tsx';
 import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { historyPath, type MeetingPlace } from '../routes/paths.ts';
+import { DeletionNotice } from './deletion-notice.tsx';
 import { RoundNotices } from './round-notices.tsx';
 import { SeriesNotices } from './series-notices.tsx';
 import { StateNotices } from './state-notices.tsx';
@@ -45,6 +46,7 @@ export function MeetingNotices(props: {
       {approved && ['plan', 'run', 'history'].includes(place.view) && (
         <LazyView code={APPROVED} props={{}} waiting={null} />
       )}
+      {place.view !== 'history' && <DeletionNotice />}
       <WhoAreYou />
       <RoundNotices />
       <SeriesNotices />

@@ -1,6 +1,6 @@
 // Keeps one editor view and one shared text in step, in both directions.
 
-import type { EditorState, Transaction } from '@tiptap/pm/state';
+import { type EditorState, NodeSelection, type Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
 import type { Layout, SharedText } from '../../../shared/text/crdt/model.ts';
@@ -8,6 +8,7 @@ import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts'
 import { markAsTyping } from '../../../shared/text/crdt/write/context.ts';
 import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
 import { undoManagerOf } from '../undo.ts';
+import { DeletionTracker } from './deletion-tracker.ts';
 import { followMovedLine } from './follow-line.ts';
 import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
@@ -26,6 +27,7 @@ export class Binding {
   readonly #view: Confirmed;
   readonly #field: Element;
   readonly #writer: EditWriter;
+  readonly #deletions: DeletionTracker;
   readonly #undo: Y.UndoManager;
   readonly #listening = new AbortController();
   #shown: Shown;
@@ -39,6 +41,7 @@ export class Binding {
     this.#view = confirmed;
     this.#field = view.dom;
     this.#writer = new EditWriter(text);
+    this.#deletions = new DeletionTracker(text);
     this.#undo = undoManagerOf(text);
     this.#shown = { layout: layoutOf(text), doc: view.state.doc };
     text.observeDeep(this.#onChange);
@@ -69,10 +72,14 @@ export class Binding {
     const isStill = state.selection.eq(before.selection);
     if (edits.length === 0 ? !sync?.source && !isStill : isStill && state.doc.nodeSize < before.doc.nodeSize)
       this.#writer.endTyping();
+    if (edits.length === 0 && !sync?.source && !isStill && !(state.selection instanceof NodeSelection))
+      this.#deletions.end();
     if (edits.length === 0) return;
 
     const shown = this.#shown;
-    const { isAsTyped, caret } = this.#write(() => this.#writer.write(shown, state.doc, edits));
+    const { isAsTyped, caret } = this.#write(() =>
+      this.#deletions.track(edits, () => this.#writer.write(shown, state.doc, edits)),
+    );
     const step = this.#undo.undoStack.at(-1);
     if (step && !step.meta.has(SELECTION) && before.doc === shown.doc)
       step.meta.set(SELECTION, saveSelection(shown, before.selection));
@@ -84,6 +91,7 @@ export class Binding {
 
   take(way: 'undo' | 'redo'): boolean {
     this.#writer.endTyping();
+    this.#deletions.end();
     const now = saveSelection(this.#shown, this.#view.state.selection);
     const last = (which: typeof way) => this.#undo[`${which}Stack`].at(-1);
     // A conflict in a line without words shows only in the margin.

@@ -4,6 +4,7 @@
 import type { Fragment, Node } from '@tiptap/pm/model';
 import type { Transaction } from '@tiptap/pm/state';
 import { Mapping, ReplaceStep } from '@tiptap/pm/transform';
+import { spareDeletedLines } from '../../../shared/doc/large-deletions/note.ts';
 import { charsOf, type Line } from '../../../shared/text/crdt/model.ts';
 import { type Draft, keptDraft, newDraft } from '../../../shared/text/crdt/write/draft.ts';
 import { findRemoved, matchRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
@@ -85,6 +86,7 @@ export function toDrafts(
     matchRemoved(findRemoved(lines, drafts), drafts, !isDrop);
   matchByPlace(lines, drafts);
   for (const [i, { kept }] of drafts.entries()) if (kept) keepPairsWhole(kept, texts[i] ?? '');
+  spareDeletedLines(before.layout, drafts);
   return drafts;
 }
 

@@ -11,9 +11,11 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useLargeDeletions } from '../../session/meeting/text/use-large-deletions.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
+import { DeletionStrip } from './deletion-strip.tsx';
 import styles from './history-view.module.css';
 import { NameDialog } from './name-dialog.tsx';
 import { publishedVersions } from './published-versions.ts';
@@ -47,6 +49,7 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   const written = useMemo(() => ({ clocks: clocksOf(doc), writers: readWriters(doc) }), [doc, record]);
   const selection = readSelection(shown);
   const times = useTimeFormat();
+  const deletions = useLargeDeletions();
   const erasure = lastErasure(doc);
   return (
     <div className={styles.view}>
@@ -58,6 +61,9 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
           </Button>
         </div>
         <div className={styles.scroll}>
+          {deletions.map((deletion) => (
+            <DeletionStrip key={deletion.id} deletion={deletion} />
+          ))}
           {versions ? (
             <VersionList
               versions={versions}

@@ -10,6 +10,7 @@ export const NOTICE_ORDER = [
   ...URGENT,
   ...PASSING,
   // These stay until somebody acts.
+  'large-deletion',
   'approved',
   'who-are-you',
   'repeat-change',

@@ -7,6 +7,7 @@ import { addedNow } from '../../domain/plan/unplanned.ts';
 import { change } from '../change.ts';
 import { keepingConfidential } from '../confidential.ts';
 import { addEntity, command, patchEntity, replaceFields, setMembers } from '../entity.ts';
+import { noteRemoval } from '../large-deletions/note.ts';
 import { findEntity, findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { readRun } from '../read-run.ts';
@@ -122,5 +123,6 @@ export function markItemRemoved(doc: Y.Doc, item: AgendaItem): void {
   for (const { id } of [...item.slots, item]) {
     const entity = entityOf(doc, 'items', id);
     if (entity) markRemoved(entity);
+    noteRemoval(doc, id);
   }
 }
