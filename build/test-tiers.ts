@@ -24,6 +24,7 @@ export const SIMULATION_TESTS: readonly string[] = [
   'test/renderer/editor/{corrections/rule,merge/pairs,merge/random,typists/random}.test.ts',
   'test/renderer/session/access/{access,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward,whoever-drops}.test.ts',
+  'test/renderer/session/meeting/room/crowd.test.ts',
   'test/renderer/session/series/weeks.test.ts',
   'test/shared/{doc/hostile,doc/restore-version,doc/texts,import/hostile-pages}.test.ts',
 ];
@@ -39,6 +40,7 @@ export const SHELL_TESTS: readonly string[] = ['test/electron/*.test.ts'];
 
 /** `npm run test:release`: proxies, PostgreSQL, packages, the last release and the network lab. */
 export const RELEASE_TESTS: readonly string[] = [
+  'test/e2e/crowd/hundred.test.ts',
   'test/e2e/last-release*.test.ts',
   'test/electron/{proxy,radicale}.test.ts',
   'test/electron/relay/{caddy,pgbouncer,postgres}.test.ts',

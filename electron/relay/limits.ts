@@ -3,7 +3,7 @@ export const LIMITS = {
   /** Bytes of one message, encrypted session descriptions are up to 10 KB. */
   messageBytes: 64 * 1024,
   topicsPerConnection: 8,
-  membersPerTopic: 64,
+  membersPerTopic: 256,
   connections: 5_000,
   connectionsPerAddress: 256,
   /** New connections of one address: at once, and per second for long. */

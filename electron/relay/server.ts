@@ -65,8 +65,8 @@ const LIMITED_S = 30;
 const CLOSE_MS = 2_000;
 /** TCP connections beside the WebSockets: guests who load the app. */
 const HTTP_CONNECTIONS = 1_000;
-/** Of those, what one address may hold, and open in a second: half a hundred browsers. */
-const VISITS_PER_ADDRESS = 300;
+/** Of those, what one address may hold, and open in a second: a hundred browsers. */
+const VISITS_PER_ADDRESS = 600;
 
 /** Rejects with the system's error when the port is taken. */
 export async function startRelay(options: RelayOptions): Promise<Relay> {

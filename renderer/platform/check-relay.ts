@@ -48,7 +48,7 @@ export async function diagnoseRelay(
   const check = await checkRelay(url, signal);
   if (check.state !== 'unreachable' || signal.aborted) return check;
   const answer = await probe?.(url);
-  if (answer !== 'relay') return answer === 'sign-in' ? { state: answer } : check;
+  if (answer !== 'relay') return answer === 'sign-in' || answer === 'crowded' ? { state: answer } : check;
   // The relay may have started only just now.
   const again = await checkRelay(url, signal);
   return again.state === 'unreachable' ? { state: 'no-websocket' } : again;

@@ -45,6 +45,7 @@ export type SyncHint =
   | 'some-unreached'
   | 'use-team-server'
   | 'doc-too-big'
+  | 'meeting-full'
   | 'relay-refused'
   | 'wrong-token'
   | 'server-quota'
@@ -107,10 +108,12 @@ export interface PersonHere {
   readonly item: ItemId | null;
   readonly caret: Caret | null;
   readonly typing: boolean;
+  /** Has edited in the last minutes. */
+  readonly isWriter?: boolean | undefined;
   readonly path: 'direct' | 'relayed' | 'through-peer' | 'server' | 'unknown';
   readonly rttMs: number | null;
-  /** Has everything that is here. */
-  readonly upToDate: boolean;
+  /** Has everything that is here; `null` for a reader in a large meeting, who does not say. */
+  readonly upToDate: boolean | null;
   /** Their app is older (can only read) or newer (we can only read). */
   readonly version: 'same' | 'older' | 'newer';
 }

@@ -54,6 +54,9 @@ export interface FileChannel {
 /** A peer that is silent for this long has left. */
 export const GONE_MS = 15_000;
 
+/** Up to this many sessions, all link to each other and send heartbeats. See crowd.ts for more. */
+export const SMALL_MEETING = 8;
+
 /** `local`: on this computer. `relayed`: through a TURN server. */
 export type LinkPath = 'direct' | 'relayed' | 'unknown';
 
@@ -73,6 +76,7 @@ export type StoreProblem =
   | 'server-quota'
   | 'server-full'
   | 'server-unavailable'
+  | 'meeting-full'
   | 'relay-refused'
   | 'wrong-token'
   | 'doc-too-big';
@@ -97,6 +101,10 @@ export interface RemotePeer {
   readonly presence?: { readonly state: unknown; readonly activeAt: number } | undefined;
   /** The attachments that it has, as told through a relay. The mesh tells this on the file channel instead. */
   readonly files?: readonly string[] | undefined;
+  /** Its id in y-webrtc, as told through a relay. Viewers and apps before 0.6.0 tell none. */
+  readonly peerId?: string | undefined;
+  /** A reader in a large meeting. It is present until the relay says otherwise, and seldom says what it has. */
+  readonly isQuiet?: boolean;
   /** `performance.now()` when it was last known to be alive, heard directly or through neighbours. */
   readonly lastHeard: number;
   readonly rttMs: number | null;

@@ -123,8 +123,11 @@ export function connect(
     else if (message === null || greeted === (message.type === 'hello')) drop('malformed');
     // Backoff ends only when a connection has lasted: a relay whose database is down greets and then hangs up.
     else if (message.type === 'heartbeat') failures = 0;
-    else if (message.type !== 'hello') events.onMessage(message);
-    else if (message.version !== PROTOCOL_VERSION) drop('version');
+    else if (message.type !== 'hello') {
+      // Among others who send heartbeats, the relay seldom adds its own.
+      if (message.type === 'ephemeral') failures = 0;
+      events.onMessage(message);
+    } else if (message.version !== PROTOCOL_VERSION) drop('version');
     else {
       greeted = true;
       heartbeatMs = Math.min(Math.max(message.heartbeatMs, TICK_MS), 60_000);

@@ -1,8 +1,8 @@
 // A browser does not say why a WebSocket failed. What answers the relay's `/health` over HTTP tells the causes apart.
 
-/** `sign-in`: a proxy answers in the relay's place. `none`: no answer, or one that explains nothing. */
-export type ProbeAnswer = 'relay' | 'sign-in' | 'none';
-export type ProxyProblem = 'sign-in' | 'no-websocket';
+/** `sign-in`: a proxy answers in the relay's place. `crowded`: the relay turns connections away. `none`: no answer, or one that explains nothing. */
+export type ProbeAnswer = 'relay' | 'sign-in' | 'crowded' | 'none';
+export type ProxyProblem = 'sign-in' | 'no-websocket' | 'crowded';
 
 export const PROBE_TIMEOUT_MS = 5_000;
 export const PROBE_HEADERS: Readonly<Record<string, string>> = { accept: 'application/json' };
@@ -11,7 +11,7 @@ export const PROBE_HEADERS: Readonly<Record<string, string>> = { accept: 'applic
 const SIGN_IN_STATUSES: readonly number[] = [0, 302, 303, 307, 401, 407, 511];
 
 export function isProxyProblem(reason: unknown): reason is ProxyProblem {
-  return reason === 'sign-in' || reason === 'no-websocket';
+  return reason === 'sign-in' || reason === 'no-websocket' || reason === 'crowded';
 }
 
 /** The address has no token, which `/health` does not need. */
@@ -27,6 +27,6 @@ export function readProbe(response: {
   const type = headers.get('content-type') ?? '';
   if (SIGN_IN_STATUSES.includes(status)) return 'sign-in';
   if ((status === 200 || status === 403) && /html/i.test(type)) return 'sign-in';
-  // With Retry-After, the relay itself is turning connections away.
-  return status === 200 && /json/i.test(type) && !headers.get('retry-after') ? 'relay' : 'none';
+  if (status !== 200 || !/json/i.test(type)) return 'none';
+  return headers.get('retry-after') ? 'crowded' : 'relay';
 }

@@ -64,6 +64,16 @@ export interface SignedRecord {
   readonly signature: Uint8Array;
 }
 
+/**
+ * Starts the body of a snapshot that only repeats the records which it covers. It is part of the nonce, because older
+ * relays and apps refuse a record with a further field.
+ */
+export const REPEAT_MARK: Uint8Array = Uint8Array.of(0x51, 0x72, 0x65, 0x70, 0x65, 0x61, 0x74, 0x31);
+
+export function isRepeat({ kind, body }: SignedRecord): boolean {
+  return kind === 'snapshot' && REPEAT_MARK.every((byte, at) => body[at] === byte);
+}
+
 /** The wire format numbers these by position: add new codes at the end. */
 export const REFUSALS = [
   // The whole connection:

@@ -1,7 +1,14 @@
 // The relay's side of one subscription: sends a room's log from the client's cursor, without gaps and in order.
 // Events are only hints. Whenever one does not continue the cursor exactly, the feed reads the database.
 
-import type { Cursor, Refusal, Role, RoomId } from '../../../shared/relay/protocol.ts';
+import {
+  type Cursor,
+  isRepeat,
+  type Refusal,
+  type Role,
+  type RoomId,
+  type SignedRecord,
+} from '../../../shared/relay/protocol.ts';
 import { roleOf } from '../../../shared/relay/signing.ts';
 import type { RoomEvent } from '../store/events.ts';
 import { readPage } from '../store/log.ts';
@@ -43,7 +50,16 @@ export function createFeed(options: FeedOptions): Feed {
   let stale = false;
   let reading = false;
   let stopped = false;
+  /** The client has been at the head of the log, and has been sent every record since. */
+  let isCurrent = false;
   const flushCallbacks: (() => void)[] = [];
+
+  const sendRecords = (all: readonly SignedRecord[], through: Cursor): void => {
+    isCurrent &&= through.seq === (cursor?.seq ?? 0) + all.length;
+    cursor = through;
+    const records = isCurrent ? all.filter((record) => !isRepeat(record)) : all;
+    if (all.length > 0) transport.send({ type: 'records', channel, records, cursor });
+  };
 
   /** True if it has reached the head of the log. */
   const sendPage = async (): Promise<boolean> => {
@@ -77,14 +93,21 @@ export function createFeed(options: FeedOptions): Feed {
     if (liveRole === null) sendPolicy();
     if (page.reset) {
       liveRole = null;
+      isCurrent = false;
       transport.send({ type: 'reset', channel });
     }
-    cursor = page.cursor;
-    if (page.records.length > 0) transport.send({ type: 'records', channel, records: page.records, cursor });
-    if (cursor.seq < row.seq) return false;
+    sendRecords(page.records, page.cursor);
+    if (page.cursor.seq < row.seq) return false;
+    isCurrent = true;
     sendPolicy();
     if (liveRole === null)
-      transport.send({ type: 'live', channel, role, cursor, sinceSnapshot: row.seq - row.covered });
+      transport.send({
+        type: 'live',
+        channel,
+        role,
+        cursor: page.cursor,
+        sinceSnapshot: row.seq - row.covered,
+      });
     liveRole = role;
     return true;
   };
@@ -113,10 +136,9 @@ export function createFeed(options: FeedOptions): Feed {
       const ready = liveRole !== null && !transport.congested;
       switch (event.type) {
         case 'appended':
-          if (ready && !reading && event.previous === cursor?.hash && event.policyVersion === policyVersion) {
-            cursor = event.cursor;
-            transport.send({ type: 'records', channel, records: [event.record], cursor });
-          } else void catchUp();
+          if (ready && !reading && event.previous === cursor?.hash && event.policyVersion === policyVersion)
+            sendRecords([event.record], event.cursor);
+          else void catchUp();
           break;
         case 'changed':
           void catchUp();

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import type { ClientMessage, RequestMessage } from '../../../shared/relay/messages.ts';
-import { ALERT_HEARTBEAT_MS, PROTOCOL_VERSION, type Refusal } from '../../../shared/relay/protocol.ts';
+import { PROTOCOL_VERSION, type Refusal } from '../../../shared/relay/protocol.ts';
 import { roleOf, verifyPolicy } from '../../../shared/relay/signing.ts';
 import type { Limits } from '../limits.ts';
 import type { RoomEvent } from '../store/events.ts';
@@ -38,7 +38,6 @@ export function startSession(socket: WebSocket, host: SessionHost, admission: Ad
   const feeds = new Map<number, Feed>();
   /** Channels that have sent an ephemeral message. Only their departure is announced. */
   const visible = new Set<number>();
-  let alertTimer: NodeJS.Timeout | undefined;
   let lastRead: Promise<unknown> = Promise.resolve();
 
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
@@ -120,13 +119,8 @@ export function startSession(socket: WebSocket, host: SessionHost, admission: Ad
     else transport.send(reply);
   };
 
-  const setAlert = (alert: boolean): void => {
-    clearInterval(alertTimer);
-    if (alert) alertTimer = setInterval(() => transport.send({ type: 'heartbeat' }), ALERT_HEARTBEAT_MS);
-  };
-
   const onMessage = async (message: ClientMessage): Promise<void> => {
-    if (message.type === 'setAlert') return setAlert(message.alert && transport.open);
+    if (message.type === 'setAlert') return transport.setAlert(message.alert);
     if (message.type === 'keepOnly') return admission.keepOnly(message.rooms);
     if (message.type === 'subscribe') return subscribe(message);
     if (message.type === 'unsubscribe') return unsubscribe(message.channel);
@@ -146,7 +140,6 @@ export function startSession(socket: WebSocket, host: SessionHost, admission: Ad
 
   const transport = createTransport(socket, limits, { onMessage, onHeld: host.onHeld });
   socket.on('close', () => {
-    setAlert(false);
     for (const channel of feeds.keys()) unsubscribe(channel);
   });
   transport.send({

@@ -12,7 +12,7 @@ import {
   SERVER_MESSAGE,
   type ServerMessage,
 } from '../../../shared/relay/messages.ts';
-import type { Refusal } from '../../../shared/relay/protocol.ts';
+import { ALERT_HEARTBEAT_MS, type Refusal } from '../../../shared/relay/protocol.ts';
 import type { Limits } from '../limits.ts';
 
 const HIGH_WATER_BYTES = 256 * 1024;
@@ -32,6 +32,8 @@ export interface Transport {
   /** Resolves when the socket is no longer congested, or closed. */
   drained(): Promise<void>;
   heartbeat(): void;
+  /** While set, a heartbeat follows each second in which nothing else was sent. */
+  setAlert(alert: boolean): void;
   goodbye(reason: Refusal): void;
   terminate(): void;
 }
@@ -55,6 +57,7 @@ export function createTransport(socket: WebSocket, limits: Limits, events: Trans
   let partialBytes = 0;
   let bytesSincePing = 0;
   let silentBeats = 0;
+  let alertTimer: NodeJS.Timeout | undefined;
 
   const wake = (): void => {
     if (waiting.length > 0 && !transport.congested) for (const resolve of waiting.splice(0)) resolve();
@@ -96,7 +99,10 @@ export function createTransport(socket: WebSocket, limits: Limits, events: Trans
   socket.on('ping', (data) => {
     if (!transport.congested && rate.take()) socket.pong(data);
   });
-  socket.on('close', wake);
+  socket.on('close', () => {
+    transport.setAlert(false);
+    wake();
+  });
 
   const ping = (): void => {
     bytesSincePing = 0;
@@ -115,6 +121,7 @@ export function createTransport(socket: WebSocket, limits: Limits, events: Trans
     },
     send(message) {
       if (!transport.open) return;
+      alertTimer?.refresh();
       const encoded = encode(SERVER_MESSAGE, message);
       for (const frame of toFrames(encoded)) {
         socket.send(frame, wake);
@@ -132,6 +139,11 @@ export function createTransport(socket: WebSocket, limits: Limits, events: Trans
       if (silentBeats > MAX_SILENT_BEATS) return socket.terminate();
       transport.send({ type: 'heartbeat' });
       ping();
+    },
+    setAlert(alert) {
+      clearInterval(alertTimer);
+      const beat = (): void => transport.send({ type: 'heartbeat' });
+      alertTimer = alert && transport.open ? setInterval(beat, ALERT_HEARTBEAT_MS) : undefined;
     },
     goodbye: (reason) => sayGoodbye(socket, reason),
     terminate: () => socket.terminate(),

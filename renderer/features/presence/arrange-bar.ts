@@ -10,7 +10,7 @@ export interface BarPeople {
   readonly rest: readonly PersonHere[];
 }
 
-/** People present, in their steady order: nobody changes place because somebody types. */
+/** People present, in the order given. */
 export function arrangeBar(people: readonly PersonHere[]): BarPeople {
   const here = people.filter(({ liveness }) => liveness !== 'away');
   const shown = here.length > SEATS ? SEATS - 1 : here.length;

@@ -13,14 +13,18 @@ import { changeWords, type Names } from './change-words.ts';
 /** Joined to one sentence; who comes back within it was not away. Milliseconds. */
 const WITHIN = 3000;
 const TYPING_FOR = 3000;
+/** While people keep coming, the sentence waits for them up to this long. */
+const CROWD_FOR = 30_000;
 
 export function useAnnounced(): void {
   const { people, status } = useSync();
   useEffect(() => {
     let told = namesOf(people.getState().people);
     let typedAt = Number.NEGATIVE_INFINITY;
+    let [firstAt, cameAt] = [0, 0];
     const tell = throttle(() => {
-      const left = typedAt + TYPING_FOR - performance.now();
+      const left =
+        Math.max(typedAt + TYPING_FOR, Math.min(cameAt + WITHIN, firstAt + CROWD_FOR)) - performance.now();
       if (left > 0) return tell.after(left);
       const now = namesOf(people.getState().people);
       // That this computer is cut off is said by the strip.
@@ -29,7 +33,11 @@ export function useAnnounced(): void {
       if (words) announce(words);
     }, WITHIN);
     const off = people.subscribe((next, was) => {
-      if (next.people !== was.people) tell();
+      if (next.people === was.people) return;
+      if (!tell.isPending()) firstAt = performance.now();
+      if (next.people.filter(isPresent).length > was.people.filter(isPresent).length)
+        cameAt = performance.now();
+      tell();
     });
     const onTyping = () => {
       typedAt = performance.now();

@@ -134,6 +134,7 @@ function answerWords(asked: Asked, relay: string): string {
     case 'no-word':
       return t(splitToken(relay).token ? 'settings.server.wrongToken' : 'share.move.needsToken');
     case 'sign-in':
+    case 'crowded':
     case 'no-websocket':
       return proxyWords(asked);
     case 'blocked':

@@ -4,8 +4,8 @@
 
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { LanHost } from '../../platform/host.ts';
+import { goneAfter, readHeartbeat } from '../../sync/relay/heartbeat.ts';
 import type { Ephemeral } from '../../sync/relay/payloads.ts';
-import { GONE_MS } from '../../sync/transport.ts';
 
 /** `peer` is a connection to the relay with this `storeId`. It can be in several meetings. */
 export interface Sender {
@@ -42,14 +42,14 @@ export function watchGuests(lan: Pick<LanHost, 'state' | 'onChange' | 'setGuests
     if (guests.delete(peer) && guests.size === 0) lan?.setGuests(false);
   }
 
-  function renew(peer: string): void {
+  function renew(peer: string, forMs: number): void {
     if (guests.size === 0) lan?.setGuests(true);
     if (!guests.has(peer) && guests.size < MAX_GUESTS)
       guests.set(
         peer,
-        debounce(() => remove(peer), GONE_MS),
+        debounce(() => remove(peer)),
       );
-    guests.get(peer)?.();
+    guests.get(peer)?.after(forMs);
   }
 
   function left({ storeId, meeting, peer }: Sender): void {
@@ -61,7 +61,7 @@ export function watchGuests(lan: Pick<LanHost, 'state' | 'onChange' | 'setGuests
     hear: (message, from, self) => {
       if (message.type === 'goodbye') left(from);
       else if (from.storeId === ownStore && message.type === 'heartbeat' && message.hello.device !== self)
-        renew(`${from.meeting} ${from.peer}`);
+        renew(`${from.meeting} ${from.peer}`, goneAfter(readHeartbeat(message.presence)));
     },
   };
 }

@@ -41,7 +41,11 @@ export interface ReplicaOptions {
   readonly meeting: StoreApi<Meeting>;
   readonly me: () => Me;
   /** The open session, which counts its unsent changes itself. */
-  readonly session?: { readonly id: string; readonly isUrgent: () => boolean };
+  readonly session?: {
+    readonly id: string;
+    readonly isUrgent: () => boolean;
+    readonly batchMs: () => number;
+  };
   /** Only receives: the local document must not be passed on. */
   readonly quarantined?: boolean;
 }
@@ -77,6 +81,7 @@ export async function openReplica(
       device,
       rotation: pendingRotation(room),
       isRetired: () => isRetired(hub, room),
+      batchMs: session?.batchMs,
     },
     cursor,
   );
@@ -219,6 +224,7 @@ export async function openReplica(
 
 function problemOf(refusal: Refusal | 'offline' | null): StoreProblem | null {
   if (refusal === null || refusal === 'offline') return null;
+  if (refusal === 'busy') return 'meeting-full';
   if (refusal === 'token') return 'wrong-token';
   if (refusal === 'room-quota') return 'server-quota';
   if (refusal === 'storage-full') return 'server-full';

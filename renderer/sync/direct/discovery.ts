@@ -10,25 +10,29 @@ import type { SimplePeer, WebsocketClient } from './y-webrtc-adapters.ts';
 export interface Discovery {
   /** Asks everyone in the room who has no link to us for an offer. */
   announce(): void;
+  /** Known a moment after the start. */
+  peerId(): string | undefined;
   receive(message: SignalingMessage): void;
   close(): void;
 }
 
 /** As many as a relay admits to a topic. */
-const MAX_PEERS = 64;
+const MAX_PEERS = 256;
 
 export function startDiscovery(
   publish: (message: SignalingMessage) => void,
-  onPeer: (peer: SimplePeer) => void,
+  onPeer: (peer: SimplePeer, peerId: string) => void,
 ): Discovery {
   // y-webrtc shares rooms and sockets by name, also between windows. A random name keeps each of ours apart.
   const name = uuidv4();
   const doc = new Y.Doc();
+  /** y-webrtc creates a peer while it handles that peer's message. */
+  let sender = '';
   const provider = new WebrtcProvider(name, doc, {
     signaling: [name],
     maxConns: MAX_PEERS,
     filterBcConns: false,
-    peerOpts: { onCreate: onPeer },
+    peerOpts: { onCreate: (peer: SimplePeer) => onPeer(peer, sender) },
   });
   const socket: WebsocketClient = provider.signalingConns[0];
   socket.on('send', ({ data }) => publish(data));
@@ -42,7 +46,11 @@ export function startDiscovery(
     announce: () => {
       if (provider.room) publish({ type: 'announce', from: provider.room.peerId });
     },
-    receive: (data) => socket.emit('message', [{ type: 'publish', topic: name, data }]),
+    peerId: () => provider.room?.peerId,
+    receive: (data) => {
+      sender = data.from;
+      socket.emit('message', [{ type: 'publish', topic: name, data }]);
+    },
     close: () => {
       provider.disconnect();
       doc.destroy();

@@ -18,6 +18,8 @@ export interface Link {
 export interface LinkOptions extends Credentials {
   /** Read for each connection, because TURN credentials expire. */
   readonly iceServers: () => readonly RTCIceServer[];
+  /** Both ends have agreed to send only a rare keepalive. */
+  readonly isQuiet: () => boolean;
   readonly onSignal: (signal: Signal) => void;
   /** Called again for each replacement. Messages on the previous connection may have been lost. */
   readonly onOpen: (peer: Hello, connection: Connection) => void;
@@ -32,6 +34,7 @@ interface Attempt {
 }
 
 const REPLACE_AFTER_MS = 5_000;
+export const KEEPALIVE_MS = 30_000;
 /** A connection that is being set up is given up after this long without progress. */
 const ATTEMPT_MS = 10_000;
 /** How long a link may take to open, and how long an open one may be silent. */
@@ -45,6 +48,8 @@ export function createLink(options: LinkOptions): Link {
   let pending: Attempt | null = null;
   let lastGeneration = 0;
   let isClosed = false;
+  /** Silence up to this time was agreed. */
+  let quietUntil = 0;
 
   const polite = (): boolean => remoteId !== undefined && isPolite(id, remoteId);
 
@@ -106,7 +111,9 @@ export function createLink(options: LinkOptions): Link {
       return;
     }
     dropPending();
-    const silentMs = now - (active?.connection.lastHeard ?? createdAt);
+    const heardAt = active?.connection.lastHeard ?? createdAt;
+    if (options.isQuiet()) quietUntil = Math.min(now, heardAt + KEEPALIVE_MS);
+    const silentMs = now - Math.max(heardAt, quietUntil);
     if (silentMs > GIVE_UP_MS[active ? 'silent' : 'connecting']) close('unreachable');
     else if (!active || active.connection.isClosed || silentMs > REPLACE_AFTER_MS)
       connect(lastGeneration + 1, null);

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { throttle } from '../../../shared/base/debounce.ts';
 import type { DatagramListener, FileListener, Transport, TransportState } from '../transport.ts';
 import { createBanList } from '../validation/ban-list.ts';
-import { type LinksOptions, openLinks } from './links.ts';
+import { type Links, type LinksOptions, openLinks } from './links.ts';
 import { type Counters, createProtocol, type ProtocolOptions } from './protocol.ts';
 
 export interface MeshOptions extends ProtocolOptions, LinksOptions {
@@ -12,7 +12,7 @@ export interface MeshOptions extends ProtocolOptions, LinksOptions {
   readonly onRotation?: ((rotation: Uint8Array) => boolean) | undefined;
 }
 
-export interface Mesh extends Transport {
+export interface Mesh extends Transport, Pick<Links, 'peerId' | 'receiveSignal'> {
   counters(): Counters & { readonly refused: Readonly<Record<string, number>> };
   /** The network may have changed: reconnects without waiting for timeouts. */
   retryNow(): void;
@@ -58,6 +58,7 @@ export function joinMesh(options: MeshOptions): Mesh {
     onDatagram: ({ hello }, bytes) => {
       for (const listener of datagramListeners) listener(hello.session, bytes);
     },
+    onQuiet: protocol.setQuiet,
     onClose: (peer) => {
       protocol.remove(peer);
       for (const listener of fileListeners) listener.onClose(peer.hello);
@@ -96,6 +97,8 @@ export function joinMesh(options: MeshOptions): Mesh {
 
   return {
     state,
+    peerId: () => (hasLeft ? undefined : links.peerId()),
+    receiveSignal: (data) => hasLeft || links.receiveSignal(data),
     sendDatagram: (session, bytes) => protocol.peers.get(session)?.connection.sendDatagram(bytes) ?? false,
     onDatagram: (listener) => {
       datagramListeners.add(listener);

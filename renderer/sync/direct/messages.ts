@@ -62,8 +62,8 @@ const float64 = bigEndian('Float64', 8);
 const body = bytes(0, MAX_MESSAGE_BYTES);
 const name = text(MAX_NAME);
 
-/** `rotation`: the owner's signed end of the room. */
-const kind = oneOf(['frame', 'heartbeat', 'file', 'rotation']);
+/** `rotation`: the owner's signed end of the room. Apps before 0.6.0 close a link on `standby`. */
+const kind = oneOf(['frame', 'heartbeat', 'file', 'rotation', 'standby']);
 export type MessageKind = Decoded<typeof kind>;
 
 /** One message of a data channel. */
@@ -115,6 +115,10 @@ export function decodeFrame(source: Uint8Array): Frame | null {
 const PRESENCE_ENTRY = struct({ client: uint, clock: uint, state: text(4_096) });
 export type PresenceEntry = Decoded<typeof PRESENCE_ENTRY>;
 export const PRESENCE = list(PRESENCE_ENTRY, MAX_PRESENCE_ENTRIES);
+
+/** `isServed`: the sender meets the receiver on a relay. `isQuiet`: it needs nothing on this link now. `isNeeded`: it wants to keep the link. */
+export const STANDBY = struct({ isServed: bool, isQuiet: bool, isNeeded: bool });
+export type Standby = Decoded<typeof STANDBY>;
 
 export const HEARTBEAT = struct({
   sentAt: float64,

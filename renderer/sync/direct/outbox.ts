@@ -79,12 +79,13 @@ export function createOutbox(options: OutboxOptions): Outbox {
   }
 
   function onUpdate(update: Uint8Array, origin: unknown): void {
-    // Peers get it from the relay too. One that cannot reach the relay sees our digest differ, and resyncs.
-    if (origin instanceof RelayChange) return;
     const source = origin instanceof PeerChange ? peers.get(origin.from.session) : undefined;
     // What another window has stored is sent, but counted there.
     if (!(origin instanceof PeerChange) && origin !== LOADED) version += 1;
-    const targets = [...peers.values()].filter((peer) => !source || needsForwarding(source, peer));
+    // A peer that lacks the relay without our knowing sees our digest differ, and resyncs.
+    const targets = [...peers.values()].filter((peer) =>
+      origin instanceof RelayChange ? peer.lacksRelay : !source || needsForwarding(source, peer),
+    );
     if (targets.length === 0) return;
     for (const { outbox } of targets) outbox.push(update);
     const waitMs =

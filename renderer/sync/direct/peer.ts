@@ -33,6 +33,10 @@ export interface Peer {
   readonly requests: TokenBucket;
   /** Updates that wait for the next frame. */
   readonly outbox: Uint8Array[];
+  /** A spare link of a large meeting. We send no update, presence or heartbeat on it. */
+  isQuiet: boolean;
+  /** In a large meeting: it depends on us for what a relay brings. */
+  lacksRelay: boolean;
   /** Its last heartbeat. */
   heartbeat: (Heartbeat & { readonly receivedAt: number }) | null;
   rttMs: number | null;
@@ -59,6 +63,8 @@ export function createPeer(hello: Hello, connection: Connection, epoch: number, 
     acks: createAcks(epoch),
     requests: new TokenBucket(REQUESTS.burst, REQUESTS.perSecond, () => performance.now()),
     outbox: [],
+    isQuiet: false,
+    lacksRelay: false,
     heartbeat: null,
     rttMs: null,
     neighbours: new Map(),

@@ -6,6 +6,7 @@ import * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { decode } from '../../../shared/relay/codec.ts';
 import { createCatchUps } from '../catch-up.ts';
+import type { Crowd } from '../crowd.ts';
 import { orNull } from '../relay/cipher.ts';
 import type { Hello, Transport, TransportState } from '../transport.ts';
 import type { BanList, Fault } from '../validation/ban-list.ts';
@@ -24,6 +25,7 @@ export interface ProtocolOptions {
   readonly doc: Y.Doc;
   readonly awareness: Awareness;
   readonly hello: Hello;
+  readonly crowd?: Crowd | undefined;
   /** Own changes that nobody had when the last session ended. */
   readonly unsent: number;
   /** Resolves once the document as it is now is on disk; `null` if it already is. Peers are acknowledged only then. */
@@ -43,7 +45,9 @@ export type Counters = Record<
 >;
 
 export interface Protocol extends Pick<Transport, 'onCatchUp'> {
+  /** The quiet ones too. */
   readonly peers: Peers;
+  setQuiet(peer: Peer, isQuiet: boolean): void;
   /** Takes the place of the session's previous connection. */
   add(hello: Hello, connection: Connection): Peer;
   remove(peer: Peer): void;
@@ -57,8 +61,10 @@ export interface Protocol extends Pick<Transport, 'onCatchUp'> {
 }
 
 export function createProtocol(options: ProtocolOptions, banList: BanList, onChange: () => void): Protocol {
-  const { doc, hello: self } = options;
+  const { doc, hello: self, crowd } = options;
   const now = (): number => performance.now();
+  const linked = new Map<string, Peer>();
+  /** Those that are not quiet. */
   const peers = new Map<string, Peer>();
   const counts = {
     framesSent: 0,
@@ -105,7 +111,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
 
   function onUpdate(): void {
     resync.noteChange();
-    onChange();
+    if (peers.size > 0 || !crowd?.isLarge()) onChange();
   }
 
   /** Heartbeats go first: a peer ignores the presence of someone who has not been introduced. */
@@ -179,19 +185,42 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
     return null;
   }
 
+  function setQuiet(peer: Peer, isQuiet: boolean): void {
+    if (peer.isQuiet === isQuiet) return;
+    outbox.flush();
+    peer.isQuiet = isQuiet;
+    peer.acks.markIncomplete();
+    peer.heartbeat = null;
+    if (isQuiet) {
+      release(peer);
+      peers.delete(peer.hello.session);
+      peers.forEach(sendHeartbeat);
+    } else {
+      // Its neighbours stay known, because it introduces each only once. Their links may have ended.
+      peer.neighbours = new Map([...peer.neighbours].map(([id, each]) => [id, { ...each, isOpen: false }]));
+      peers.set(peer.hello.session, peer);
+      resync.restart(peer);
+      tick();
+    }
+  }
+
   doc.on('update', onUpdate);
   return {
-    peers,
+    peers: linked,
+    setQuiet,
     add: (hello, connection) => {
-      const previous = peers.get(hello.session);
+      const previous = linked.get(hello.session);
       const peer = createPeer(hello, connection, ++lastEpoch, previous);
       if (previous) release(previous);
       peers.set(hello.session, peer);
-      catchUps.opened(peer.origin);
+      linked.set(hello.session, peer);
+      // Nobody was apart from a peer whom a relay serves.
+      if (!crowd?.isLarge() || !crowd.served().has(hello.session)) catchUps.opened(peer.origin);
       tick();
       return peer;
     },
     remove: (peer) => {
+      linked.delete(peer.hello.session);
       release(peer);
       peers.delete(peer.hello.session);
       peers.forEach(sendHeartbeat);
@@ -212,7 +241,8 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
       outbox.dispose();
       digest.dispose();
       doc.off('update', onUpdate);
-      peers.forEach(release);
+      linked.forEach(release);
+      linked.clear();
       peers.clear();
     },
   };

@@ -24,6 +24,8 @@ export interface Resync {
   /** The answer to a request, or another large message, is on its way. */
   isReceiving(peer: Peer): boolean;
   answered(peer: Peer): void;
+  /** Requests the peer's state at the next tick, as on a new connection. */
+  restart(peer: Peer): void;
   noteChange(): void;
   /** Sends the requests that are due. */
   tick(): void;
@@ -134,6 +136,7 @@ export function createResync({ doc, digest, peers, validator, banList, request }
     answered: (peer) => {
       progressOf(peer).isAnswered = true;
     },
+    restart: (peer) => void progress.delete(peer),
     noteChange: () => {
       changedAt = performance.now();
     },

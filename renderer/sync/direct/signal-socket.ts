@@ -23,6 +23,8 @@ export interface SignalSocketEvents {
   onData(data: string): void;
   /** `view` has changed. `isBack`: to `up`. */
   onChange(isBack: boolean): void;
+  /** A relay's log carries the signals, and watches the line. */
+  isSpare(): boolean;
 }
 
 const MAX_MESSAGE_LENGTH = 128 * 1024;
@@ -30,6 +32,8 @@ const MAX_ICE_SERVERS = 8;
 const TICK_MS = 1_000;
 const PING_AFTER_MS = 2_000;
 const TIMEOUT_MS = 5_000;
+/** Added to both while the socket is spare. */
+const SPARE_MS = 18_000;
 /** After many failures Chromium delays each new WebSocket by up to five seconds. */
 const THROTTLED = { failures: 24, timeoutMs: 15_000 } as const;
 const RETRY_MS = { first: 300, max: 3_000, refused: 15_000 } as const;
@@ -82,8 +86,9 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
   /** Counts ticks and not time, so that a page which was frozen does not blame the line. */
   function tick(): void {
     silentMs += TICK_MS;
-    if (silentMs === PING_AFTER_MS) send({ type: 'ping' });
-    if (silentMs < timeoutMs()) tickLater();
+    const spareMs = view.state === 'up' && events.isSpare() ? SPARE_MS : 0;
+    if (silentMs === PING_AFTER_MS + spareMs) send({ type: 'ping' });
+    if (silentMs < timeoutMs() + spareMs) tickLater();
     else drop();
   }
 

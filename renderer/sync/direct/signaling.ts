@@ -21,13 +21,17 @@ export interface Signaling {
   iceServers(): readonly RTCIceServer[];
   /** Through every relay, because the receiver may have lost one. */
   publish(message: SignalingMessage): void;
+  /** What has come through a relay's log. */
+  receive(data: string): void;
   retryNow(): void;
   close(): void;
 }
 
-export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange'> {
+export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange' | 'isSpare'> {
   readonly relays: readonly string[];
   readonly keys: Pick<RoomKeys, 'topic' | 'signalKey'>;
+  /** Returns whether it has sent the data to that peer alone. */
+  readonly sendTo: (peerId: string, data: string) => boolean;
   readonly onMessage: (message: SignalingMessage) => void;
 }
 
@@ -38,7 +42,14 @@ const REMEMBERED_NONCES = 8_192;
 /** Messages that are decrypted for one relay. A dozen peers that all connect at once send 200. */
 const RATE = { burst: 500, perSecond: 100 } as const;
 
-export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOptions): Signaling {
+export function openSignaling({
+  relays,
+  keys,
+  sendTo,
+  isSpare,
+  onMessage,
+  onChange,
+}: SignalingOptions): Signaling {
   const { topic, signalKey } = keys;
   const nonces = new Set<string>();
 
@@ -54,18 +65,22 @@ export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOp
     if (message) onMessage(message);
   }
 
-  const sockets = relays.map((url) => {
+  function limited(): (data: string) => void {
     const limit = new TokenBucket(RATE.burst, RATE.perSecond, () => performance.now());
-    return openSignalSocket(url, topic, { onData: (data) => limit.take() && receive(data), onChange });
-  });
+    return (data) => limit.take() && receive(data);
+  }
+
+  const sockets = relays.map((url) => openSignalSocket(url, topic, { onData: limited(), onChange, isSpare }));
 
   return {
     relays: () => sockets.map(({ view }) => view),
     iceServers: () => sockets.flatMap(({ iceServers }) => iceServers),
     publish: (message) => {
       const data = toBase64Url(encrypt(signalKey, topic, utf8ToBytes(JSON.stringify(message))));
+      if (message.type === 'signal' && sendTo(message.to, data)) return;
       for (const socket of sockets) socket.publish(data);
     },
+    receive: limited(),
     retryNow: () => {
       for (const socket of sockets) socket.retryNow();
     },

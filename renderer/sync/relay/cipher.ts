@@ -7,9 +7,10 @@ const NONCE_BYTES = 24;
 /** The nonce and the tag. */
 export const CIPHER_OVERHEAD = NONCE_BYTES + 16;
 
-/** `context` is authenticated too, so that a ciphertext made for one purpose is useless for another. */
-export function encrypt(key: Uint8Array, context: string, plain: Uint8Array): Uint8Array {
+/** `context` is authenticated too, so that a ciphertext made for one purpose is useless for another. `mark` starts the nonce. */
+export function encrypt(key: Uint8Array, context: string, plain: Uint8Array, mark?: Uint8Array): Uint8Array {
   const nonce = randomBytes(NONCE_BYTES);
+  if (mark) nonce.set(mark);
   return concatBytes(nonce, xchacha20poly1305(key, nonce, utf8ToBytes(context)).encrypt(plain));
 }
 

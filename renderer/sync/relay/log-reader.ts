@@ -1,6 +1,6 @@
 // Applies a relay's log to the document, through the same validation as updates from a peer, and tracks what the log holds.
 
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor } from '../../../shared/relay/protocol.ts';
 import { createCatchUps } from '../catch-up.ts';
@@ -76,6 +76,26 @@ export function readLog(
     if (!applied) log.readHistory();
   }
 
+  /** Live edits that arrive together are stored and shown together. */
+  function takeAll(entries: readonly LogEntry[]): void {
+    const isBatch = log.live && entries.length > 1 && entries.every(({ type }) => type !== 'state');
+    if (!isBatch) return void entries.forEach(take);
+    let isTaken = false;
+    const run = (): void => {
+      entries.forEach(take);
+      isTaken = true;
+    };
+    try {
+      Y.transact(doc, run, origin, false);
+    } catch (error) {
+      if (!isTaken) throw error;
+      // Whoever watches the document failed, which must not end the subscription.
+      queueMicrotask(() => {
+        throw error;
+      });
+    }
+  }
+
   catchUps.opened(origin);
   log.listen({
     onReset: () => {
@@ -84,7 +104,9 @@ export function readLog(
       reader.erasures = 0;
     },
     onEntries: (entries, cursor) => {
-      entries.forEach(take);
+      // The relay has left out a snapshot that holds nothing new.
+      if (cursor.seq > (reader.cursor?.seq ?? 0) + entries.length) reader.sinceSnapshot = 0;
+      takeAll(entries);
       if (!reader.overflowed) reader.cursor = cursor;
     },
     onLive: (cursor, sinceSnapshot) => {

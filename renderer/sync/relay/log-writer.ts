@@ -56,10 +56,11 @@ export function writeLog(
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
   const flushLater = debounce(flush);
-  const compactInPause = debounce(
-    () => reader.sinceSnapshot >= SNAPSHOT_AFTER && snapshot(),
-    SNAPSHOT_PAUSE_MS,
-  );
+  const compactInPause = debounce(() => {
+    // One that held anything new would go to everybody. Where typing never pauses, it is sent all the same.
+    if (reader.sinceSnapshot < SNAPSHOT_AFTER) return;
+    if (isInLog() || reader.sinceSnapshot >= 4 * SNAPSHOT_AFTER) void snapshot();
+  }, SNAPSHOT_PAUSE_MS);
 
   function schedule(delay: number): void {
     const at = performance.now() + delay;
@@ -81,6 +82,11 @@ export function writeLog(
     return !facts || !reader.coverage.has(facts);
   }
 
+  /** A snapshot would bring nobody a change, or word of an erasure. */
+  function isInLog(): boolean {
+    return readErasures(doc).length <= reader.erasures && reader.coverage.missing(doc) === null;
+  }
+
   async function append(
     update: Uint8Array,
     isState: boolean,
@@ -91,7 +97,7 @@ export function writeLog(
       isState || update.length > MAX_UPDATE
         ? { ...sender(), type: 'state' as const }
         : { type: 'update' as const };
-    const reply = await log.append(writeRecord(log.keys, { ...kind, update }, covers));
+    const reply = await log.append(writeRecord(log.keys, { ...kind, update }, covers, covers && isInLog()));
     return reply.ok ? null : reply.error;
   }
 

@@ -121,6 +121,8 @@ export const EPHEMERAL = union({
   present: { device: id, replaces: text(MAX_RELAY_LENGTH) },
   /** The sender holds these changes, which the relay has refused to store. */
   refused: { runs: RUNS, deletes: RUNS },
+  /** A WebRTC signal for one peer, encrypted as for the `/signal` route, which would send it to everybody. */
+  signal: { data: text(30_000) },
 });
 export type Ephemeral = Decoded<typeof EPHEMERAL>;
 

@@ -5,7 +5,13 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberRole, RoomAccess } from '../../../shared/invite/invite.ts';
 import { type Decoded, decode, encode } from '../../../shared/relay/codec.ts';
-import type { Cursor, Policy, RecordKind, SignedRecord } from '../../../shared/relay/protocol.ts';
+import {
+  type Cursor,
+  type Policy,
+  REPEAT_MARK,
+  type RecordKind,
+  type SignedRecord,
+} from '../../../shared/relay/protocol.ts';
 import {
   digestOf,
   mayAppend,
@@ -38,8 +44,19 @@ export type LogEntry = { readonly kind: RecordKind } & (
   | { readonly type: 'invalid' }
 );
 
-export function writeRecord(keys: RelayKeys, payload: Payload, covers?: Cursor): SignedRecord {
-  const body = encrypt(keys.contentKey, 'record', encode(PAYLOAD, payload));
+/** With `covers` it is a snapshot, and with `isRepeat` one that current subscribers do not need. */
+export function writeRecord(
+  keys: RelayKeys,
+  payload: Payload,
+  covers?: Cursor,
+  isRepeat = false,
+): SignedRecord {
+  const body = encrypt(
+    keys.contentKey,
+    'record',
+    encode(PAYLOAD, payload),
+    isRepeat ? REPEAT_MARK : undefined,
+  );
   return signRecord(
     keys.signer,
     keys.room,
@@ -103,17 +120,21 @@ export async function readRecord(keys: RelayKeys, record: SignedRecord): Promise
   const plain = decrypt(keys.contentKey, kind === 'member' ? 'member' : 'record', record.body);
   if (!plain) return readGrant(keys, record) ?? readSuccession(keys, record) ?? invalid;
   if (kind !== 'member') return { kind, ...(decode(PAYLOAD, plain) ?? invalid) };
-  const member = readMember(keys, record.author, plain);
+  const member = await readMember(keys, record.author, plain);
   return member ? { kind, type: 'member', member } : invalid;
 }
 
-function readMember(keys: RelayKeys, author: Uint8Array, plain: Uint8Array): Member | null {
+async function readMember(keys: RelayKeys, author: Uint8Array, plain: Uint8Array): Promise<Member | null> {
   const signed = decode(SIGNED_MEMBER, plain);
   if (!signed) return null;
   const { member, signature } = signed;
   if (member.role === 'edit' && roleOf(keys.policy, author) !== 'writer') return null;
   const signer = equalBytes(author, keys.policy.owner) ? author : member.key;
-  if (!ed25519.verify(signature, memberStatement(keys, member), signer, { zip215: false })) return null;
+  const [key, statement] = [await importKey(signer), memberStatement(keys, member)];
+  const isSigned = key
+    ? await crypto.subtle.verify('Ed25519', key, signature.slice(), statement.slice())
+    : ed25519.verify(signature, statement, signer, { zip215: false });
+  if (!isSigned) return null;
   return { ...member, key: bytesToHex(member.key), ...(equalBytes(signer, member.key) && { hasKeys: true }) };
 }
 
@@ -135,15 +156,17 @@ export function mergeMembers(members: readonly Member[]): readonly Member[] {
 /** By the policy's own copy of each key, so that a room imports at most three. */
 const importedKeys = new WeakMap<Uint8Array, Promise<CryptoKey | null>>();
 
+async function importKey(raw: Uint8Array): Promise<CryptoKey | null> {
+  return crypto.subtle?.importKey('raw', raw.slice(), 'Ed25519', false, ['verify']).catch(() => null) ?? null;
+}
+
 function importAuthor(
   { owner, writers, readers }: Policy,
   author: Uint8Array,
 ): Promise<CryptoKey | null> | null {
   const raw = [...writers, ...readers, owner].find((key) => equalBytes(key, author));
   if (!raw || !crypto.subtle) return null;
-  const key =
-    importedKeys.get(raw) ??
-    crypto.subtle.importKey('raw', raw.slice(), 'Ed25519', false, ['verify']).catch(() => null);
+  const key = importedKeys.get(raw) ?? importKey(raw);
   importedKeys.set(raw, key);
   return key;
 }

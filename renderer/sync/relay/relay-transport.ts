@@ -6,16 +6,24 @@ import { createStore } from 'zustand/vanilla';
 import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { readFileMessage } from '../blobs/file-message.ts';
-import {
-  type DatagramListener,
-  GONE_MS,
-  type Hello,
-  type RemotePeer,
-  type StoreProblem,
-  type Transport,
-  type TransportState,
+import type { Crowd, CrowdRelay } from '../crowd.ts';
+import type { Mesh } from '../direct/mesh.ts';
+import type {
+  DatagramListener,
+  Hello,
+  RemotePeer,
+  StoreProblem,
+  Transport,
+  TransportState,
 } from '../transport.ts';
-import { orNull } from './cipher.ts';
+import {
+  goneAfter,
+  type HeartbeatBody,
+  isQuiet,
+  QUIET_MS,
+  readHeartbeat,
+  writeHeartbeat,
+} from './heartbeat.ts';
 import type { Ephemeral } from './payloads.ts';
 import { MAX_ANNOUNCED_FILES } from './payloads.ts';
 import type { RoomLog } from './room-log.ts';
@@ -38,6 +46,9 @@ export interface Replica extends Pick<Transport, 'files' | 'onCatchUp'> {
 export interface RelayTransportOptions {
   readonly hello: Hello;
   readonly awareness: Awareness;
+  readonly crowd: Pick<Crowd, 'isLarge' | 'isWriting'>;
+  /** `null` without direct links. */
+  readonly mesh: Pick<Mesh, 'peerId' | 'receiveSignal'> | null;
   /** Someone depends on the relay for our presence, so changes do not wait for the next heartbeat. */
   readonly isUrgent: () => boolean;
   /** The relay is this computer's own stand-in, and nobody is known to use it. It then counts as no connection. */
@@ -45,30 +56,37 @@ export interface RelayTransportOptions {
 }
 
 type Heartbeat = Extract<Ephemeral, { type: 'heartbeat' }>;
-type Subscriber = Heartbeat & {
-  readonly lastHeard: number;
-  readonly activeAt: number;
-  readonly state: unknown;
-  readonly files?: readonly string[];
-};
+type Subscriber = Heartbeat &
+  HeartbeatBody & {
+    readonly lastHeard: number;
+    readonly activeAt: number;
+    readonly files?: readonly string[];
+  };
 
 const TICK_MS = 500;
 const PUBLISH_MS = 100;
 /** Every heartbeat goes to everyone, so large meetings send fewer. */
 const HEARTBEAT_MS = { small: 900, large: 2_400 } as const;
+/** Apps before 0.6.0 expect the slower heartbeat only among more peers than this. */
 const LARGE = 12;
+/** A quiet reader waits this long for each peer, so that all together send no more in a larger meeting. */
+const RENEW_MS = 3_000;
+const ASK_MS = 900;
 const OVERDUE_MS = 2_000;
-const MAX_PEERS = 500;
+const MAX_PEERS = 1_000;
 
 export function createRelayTransport(
   replica: Replica,
-  { hello, awareness, isUrgent, isUnvisited }: RelayTransportOptions,
-): Transport & { readonly dispose: Dispose } {
+  { hello, awareness, crowd, mesh, isUrgent, isUnvisited }: RelayTransportOptions,
+): Transport & CrowdRelay & { readonly dispose: Dispose } {
   const { log } = replica;
   /** By the relay's connection id. */
   const peers = new Map<string, Subscriber>();
   const datagramListeners = new Set<DatagramListener>();
-  let sentAt = 0;
+  let [sentAt, remindedAt, askedAt] = [0, 0, 0];
+  /** What the last heartbeat to everybody promised. */
+  let nextMs: number = HEARTBEAT_MS.small;
+  let hasNews = false;
   let liveAt = Number.POSITIVE_INFINITY;
   let ownFiles: readonly string[] = [];
   /** As of the last time that nothing was unsent, so that peers do not appear to fall behind with every key. */
@@ -80,17 +98,32 @@ export function createRelayTransport(
     return HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small'];
   }
 
+  function onlyReads(): boolean {
+    return crowd.isLarge() && !crowd.isWriting();
+  }
+
+  function pace(): number {
+    if (!onlyReads()) return crowd.isLarge() ? HEARTBEAT_MS.large : interval();
+    // At random, or those who joined together would renew together.
+    return Math.min(QUIET_MS.max, Math.round(QUIET_MS.min + peers.size * RENEW_MS * (0.5 + Math.random())));
+  }
+
   function isUnused(): boolean {
     return peers.size === 0 && isUnvisited?.() === true;
   }
 
-  function describe({ hello, lastHeard, savedSeq, state, activeAt, files }: Subscriber): RemotePeer {
+  function describe(peer: Subscriber): RemotePeer {
+    const { hello, savedSeq, state, activeAt, files, peerId } = peer;
+    const now = performance.now();
+    const lastHeard = isQuiet(peer) && log.live ? now : peer.lastHeard;
     const equal = savedSeq >= sentSeq && replica.problem() === null;
     return {
       hello,
       lastHeard,
       equal,
-      link: performance.now() - lastHeard > interval() + OVERDUE_MS ? 'suspect' : 'open',
+      peerId,
+      isQuiet: isQuiet(peer),
+      link: now - lastHeard > (peer.nextMs ?? interval()) + OVERDUE_MS ? 'suspect' : 'open',
       path: 'server',
       files,
       presence: { state, activeAt },
@@ -121,8 +154,13 @@ export function createRelayTransport(
   }
 
   function sendHeartbeat(to?: string): void {
-    if (to === undefined) sentAt = performance.now();
-    const presence = JSON.stringify(awareness.getLocalState());
+    if (to === undefined) [sentAt, nextMs, hasNews] = [performance.now(), pace(), false];
+    const presence = writeHeartbeat({
+      state: awareness.getLocalState(),
+      nextMs,
+      peerId: mesh?.peerId(),
+      isReply: to !== undefined,
+    });
     log.send({ type: 'heartbeat', hello, presence, savedSeq: replica.savedSeq() }, to);
   }
 
@@ -144,7 +182,32 @@ export function createRelayTransport(
   }
 
   function sendIfDue(): void {
-    if (performance.now() - sentAt >= interval()) sendHeartbeat();
+    const now = performance.now();
+    if (now - sentAt >= nextMs || (isQuiet({ nextMs }) && !onlyReads())) sendHeartbeat();
+    if (nextMs <= interval() || now - Math.max(sentAt, remindedAt) < interval()) return;
+    remindedAt = now;
+    for (const [id, peer] of peers) if (peer.nextMs === undefined) sendHeartbeat(id);
+  }
+
+  /** A relay without a disk of its own confirms nothing, and quiet readers say what they have only when asked. */
+  function askForCopy(): void {
+    if (state.getState().unsent === 0 || replica.sentSeq() === null || performance.now() - askedAt < ASK_MS)
+      return;
+    askedAt = performance.now();
+    const readers = [...peers].filter(([, peer]) => isQuiet(peer) && peer.hello.device !== hello.device);
+    const [to] = readers[Math.floor(Math.random() * readers.length)] ?? [];
+    if (to !== undefined) log.send({ type: 'receiptRequest' }, to);
+  }
+
+  function sendTo(matches: (peer: Subscriber) => boolean, message: Ephemeral): boolean {
+    const [to] = [...peers].find(([, peer]) => matches(peer)) ?? [];
+    if (to !== undefined) log.send(message, to);
+    return to !== undefined;
+  }
+
+  function publishChange(): void {
+    // The next tick publishes what a crowd has changed meanwhile.
+    if (!crowd.isLarge()) publishSoon();
   }
 
   function receive(heartbeat: Heartbeat, from: string): void {
@@ -152,36 +215,39 @@ export function createRelayTransport(
     const { session } = heartbeat.hello;
     if (session === hello.session || (!known && peers.size >= MAX_PEERS)) return;
     const lastHeard = performance.now();
-    const changed = known?.presence !== heartbeat.presence;
+    const body = readHeartbeat(heartbeat.presence);
+    const changed = JSON.stringify(known?.state) !== JSON.stringify(body.state);
     if (!known) {
       // A session that reconnected replaces its old connection.
       for (const [id, other] of peers) if (other.hello.session === session) peers.delete(id);
-      sendHeartbeat(from);
+      if (!body.isReply) sendHeartbeat(from);
       if (ownFiles.length > 0) announceFiles(from);
     }
-    const { state, activeAt } =
-      known && !changed
-        ? known
-        : { state: orNull((): unknown => JSON.parse(heartbeat.presence)), activeAt: lastHeard };
-    peers.set(from, { ...known, ...heartbeat, lastHeard, state, activeAt });
-    if (changed) publishSoon();
+    const { state, activeAt } = known && !changed ? known : { state: body.state, activeAt: lastHeard };
+    peers.set(from, { ...known, ...heartbeat, ...body, lastHeard, state, activeAt });
+    if (changed) publishChange();
     // Browsers throttle the timers of hidden tabs, but not their messages.
     sendIfDue();
   }
 
   function remove(peer: string): void {
-    if (peers.delete(peer)) publishSoon();
+    if (peers.delete(peer)) publishChange();
   }
 
   function onAwareness({ updated }: { readonly updated: readonly number[] }): void {
-    if (updated.includes(awareness.clientID) && isUrgent()) sendHeartbeat();
+    if (!updated.includes(awareness.clientID)) return;
+    if (crowd.isLarge()) hasNews = true;
+    else if (isUrgent()) sendHeartbeat();
   }
 
   const timer = setInterval(() => {
-    for (const [id, { lastHeard }] of peers) if (performance.now() - lastHeard > GONE_MS) peers.delete(id);
+    for (const [id, peer] of peers)
+      if (performance.now() - peer.lastHeard > goneAfter(peer)) peers.delete(id);
     if (isUnused() && state.getState().relays.length === 0) return;
+    if (hasNews) sendHeartbeat();
     sendIfDue();
     state.setState(read());
+    askForCopy();
   }, TICK_MS);
   awareness.on('change', onAwareness);
   log.listen({
@@ -197,21 +263,25 @@ export function createRelayTransport(
       if (!peer) return;
       if (message.type === 'files')
         peers.set(from, { ...peer, files: message.hashes.map((hash) => bytesToHex(hash)) });
+      else if (message.type === 'receiptRequest') sendHeartbeat(from);
+      else if (message.type === 'signal') mesh?.receiveSignal(message.data);
       else if (message.type === 'datagram')
         for (const listener of datagramListeners) listener(peer.hello.session, message.bytes.slice());
     },
     onPeerLeft: remove,
+    // The relay does not report who leaves meanwhile. Those who stay answer the next heartbeat.
+    onInterrupted: () => {
+      for (const [id, peer] of peers) if (isQuiet(peer)) peers.delete(id);
+    },
   });
 
   return {
     state,
     files: { ...replica.files, send: sendFileMessage },
     onCatchUp: replica.onCatchUp,
-    sendDatagram: (session, bytes) => {
-      const [to] = [...peers].find(([, peer]) => peer.hello.session === session) ?? [];
-      if (to !== undefined) log.send({ type: 'datagram', bytes }, to);
-      return to !== undefined;
-    },
+    sendDatagram: (session, bytes) =>
+      sendTo(({ hello }) => hello.session === session, { type: 'datagram', bytes }),
+    sendSignal: (id, data) => log.live && sendTo(({ peerId }) => peerId === id, { type: 'signal', data }),
     onDatagram: (listener) => {
       datagramListeners.add(listener);
       return () => datagramListeners.delete(listener);

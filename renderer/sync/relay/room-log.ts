@@ -19,6 +19,8 @@ export interface RoomTarget {
   readonly rotation?: Policy | undefined;
   /** The keys are known to be outdated, whatever this relay says. The log is then only read. */
   readonly isRetired?: () => boolean;
+  /** The least time between two deliveries of live entries. */
+  readonly batchMs?: (() => number) | undefined;
 }
 
 export type RoomEnd =
@@ -74,7 +76,7 @@ export function endOf(rotation: Policy, device: DeviceKey): RoomEnd {
 }
 
 export function openRoomLog(
-  { client, keys, device, rotation, isRetired }: RoomTarget,
+  { client, keys, device, rotation, isRetired, batchMs }: RoomTarget,
   from: Cursor | null,
 ): RoomLog {
   const listeners = new Set<RoomListener>();
@@ -82,11 +84,15 @@ export function openRoomLog(
   let cursor = from;
   let live = false;
   let history = false;
+  /** The last task of the queue, while further records can join it. */
+  let batch: { readonly records: SignedRecord[]; through: Cursor } | null = null;
+  let batchAt = Number.NEGATIVE_INFINITY;
   const known = rotation && endOf(rotation, device);
   let rotated = known?.kind === 'rotated' ? known : null;
   let subscription = subscribe();
 
   function enqueue(task: () => void | Promise<void>): void {
+    batch = null;
     queue = queue.then(task).catch((error: unknown) => {
       // Going on would move the cursor past entries that were not applied.
       console.error(error);
@@ -117,6 +123,24 @@ export function openRoomLog(
     for (const listener of listeners) listener.onEntries?.(entries, through);
   }
 
+  function onRecords(records: readonly SignedRecord[], through: Cursor): void {
+    cursor = through;
+    if (batch) {
+      batch.records.push(...records);
+      batch.through = through;
+      return;
+    }
+    const next = { records: [...records], through };
+    enqueue(async () => {
+      const waitMs = live ? batchAt + (batchMs?.() ?? 0) - performance.now() : 0;
+      if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, waitMs));
+      if (batch === next) batch = null;
+      batchAt = performance.now();
+      await deliver(next.records, next.through);
+    });
+    if (live) batch = next;
+  }
+
   function end(how: RoomEnd): void {
     subscription.close();
     emit(false, (listener) => listener.onEnd?.(how));
@@ -124,6 +148,7 @@ export function openRoomLog(
 
   function resubscribe(): void {
     live = false;
+    batch = null;
     subscription.close();
     subscription = subscribe();
   }
@@ -146,10 +171,7 @@ export function openRoomLog(
       history,
       onPolicy,
       onReset: () => emit(false, (listener) => listener.onReset?.()),
-      onRecords: (records, through) => {
-        cursor = through;
-        enqueue(() => deliver(records, through));
-      },
+      onRecords,
       onLive: (state) =>
         rotated
           ? end(rotated)

@@ -23,7 +23,7 @@ test('a check of a relay names the proxy that is in the way', async () => {
 });
 
 test('a relay at its connection limit is not taken for a proxy that blocks WebSockets', async () => {
-  expect(await diagnose('open', { limits: { connectionsPerAddress: 0 } })).toBe('unreachable');
+  expect(await diagnose('open', { limits: { connectionsPerAddress: 0 } })).toBe('crowded');
 });
 
 test.each([

@@ -16,6 +16,9 @@ import { type Expected, partOf } from './expected-people.ts';
 import { PersonLine } from './person-line.tsx';
 import { useTitles } from './use-titles.ts';
 
+/** More are counted here, and listed in the top bar. */
+const LISTED = 8;
+
 export function HereNow(props: {
   readonly people: readonly PersonHere[];
   readonly expected: readonly Expected[];
@@ -28,6 +31,7 @@ export function HereNow(props: {
   const { user, keeps } = useStore(follow.state);
   const now = useSeconds(people.some(({ liveness }) => liveness === 'doubtful'));
   const here = shown?.item.id ?? null;
+  const listed = people.length > LISTED + 1 ? people.slice(0, LISTED) : people;
   return (
     <section aria-label={t('people.hereNow')} className={styles.section}>
       <div className={styles.sectionHead}>
@@ -35,7 +39,7 @@ export function HereNow(props: {
         <span>{people.length}</span>
       </div>
       <ul>
-        {people.map((person) => {
+        {listed.map((person) => {
           const followed = keeps && user === person.user;
           const elsewhere = person.view !== 'run' || itemOf(person) !== here;
           const doing = doubtWords(person, now, times) ?? doingWords(person, here, titleOf);
@@ -71,6 +75,9 @@ export function HereNow(props: {
           );
         })}
       </ul>
+      {listed !== people && (
+        <p className={styles.rest}>{t('people.andOthers', { count: people.length - LISTED })}</p>
+      )}
     </section>
   );
 }

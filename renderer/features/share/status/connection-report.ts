@@ -27,7 +27,7 @@ export function buildReport(facts: ReportFacts): string {
     `digest: ${details.digest.slice(0, 32)}`,
     ...facts.people.map(
       ({ liveness, path, rttMs, upToDate, version }, index) =>
-        `person ${index + 1}: ${liveness}, ${path}, ${rttMs === null ? 'no' : Math.round(rttMs)} ms, ${upToDate ? 'up to date' : 'behind'}, ${version} version`,
+        `person ${index + 1}: ${liveness}, ${path}, ${rttMs === null ? 'no' : Math.round(rttMs)} ms, ${upToDate === null ? 'quiet' : upToDate ? 'up to date' : 'behind'}, ${version} version`,
     ),
     ...details.relays.map(
       ({ url, state, members }) =>

@@ -158,7 +158,9 @@ export function personWords(person: PersonHere, now: Instant, times: TimeFormat,
     doubt === null
       ? [
           t(`share.path.${person.path}`),
-          person.upToDate ? t('share.person.upToDate') : t('share.person.behind'),
+          ...(person.upToDate === null
+            ? []
+            : [t(person.upToDate ? 'share.person.upToDate' : 'share.person.behind')]),
         ]
       : [doubt];
   if (person.version === 'older') parts.push(t('share.person.older'));

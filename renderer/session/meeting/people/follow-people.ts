@@ -6,6 +6,7 @@ import { watchMerges } from '../../../../shared/doc/people/watch-merges.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Question } from '../../../../shared/domain/people/candidates.ts';
 import type { Registers } from '../../../../shared/domain/series/series-registers.ts';
+import type { MemberRole } from '../../../../shared/invite/invite.ts';
 import { readRegisters } from '../../library/read-library.ts';
 import { registerStoreOf } from '../../library/register-store.ts';
 import type { SeriesServices } from '../../series/series-services.ts';
@@ -25,12 +26,23 @@ function isArriving({ state, nobodyElse, lastConfirmedAt }: SyncStatus): boolean
   return (state === 'looking' || state === 'connecting') && !nobodyElse && lastConfirmedAt === null;
 }
 
-function viewersIn({ sync }: OpenMeeting): readonly PersonHere[] {
-  const members = sync.room.getState().room?.members ?? [];
-  return sync.people.getState().people.filter(({ user, liveness }) => {
-    const roles = members.filter((member) => member.user === user).map(({ role }) => role);
-    return liveness !== 'away' && roles.length > 0 && roles.every((role) => role === 'view');
-  });
+/** Those present, by what their keys allow. */
+function presentIn({ sync }: OpenMeeting): Record<'editors' | 'viewers', readonly PersonHere[]> {
+  const roles = new Map<string, MemberRole>();
+  for (const { user, role } of sync.room.getState().room?.members ?? [])
+    if (roles.get(user) !== 'edit') roles.set(user, role);
+  const present = sync.people.getState().people.filter(({ liveness }) => liveness !== 'away');
+  return {
+    editors: present.filter(({ user, version }) => roles.get(user) === 'edit' && version === 'same'),
+    viewers: present.filter(({ user }) => roles.get(user) === 'view'),
+  };
+}
+
+/** So many editors' apps list other people. If all did, a large meeting would write each newcomer a hundred times. */
+const LISTERS = 3;
+
+function listsOthers({ me }: SeriesServices, open: OpenMeeting): boolean {
+  return presentIn(open).editors.filter(({ user }) => user < me.user).length < LISTERS;
 }
 
 function warn(error: unknown): void {
@@ -60,8 +72,9 @@ export function followPeople(
     if (!isOn || !all) return;
     if (open.access.getState().kind !== 'edit') return onQuestion(null);
     if (open.sync.room.getState().room?.guest && isArriving(open.sync.status.getState())) return;
-    listViewers(services, visitOf(open, all), viewersIn(open));
-    const question = await joinPeople(services, visitOf(open, all));
+    const isLister = listsOthers(services, open);
+    if (isLister) listViewers(services, visitOf(open, all), presentIn(open).viewers);
+    const question = await joinPeople(services, visitOf(open, all), isLister);
     if (isOn) onQuestion(question);
   }
   function check(): void {
@@ -71,7 +84,9 @@ export function followPeople(
   }
   function checkViewers(): void {
     const before = viewers;
-    viewers = JSON.stringify(viewersIn(open).map(({ user, name }) => [user, name]));
+    viewers = JSON.stringify(
+      listsOthers(services, open) && presentIn(open).viewers.map(({ user, name }) => [user, name]),
+    );
     if (viewers !== before) check();
   }
 

@@ -101,10 +101,14 @@ async function record(services: SeriesServices, visit: Visit, claim: Claim): Pro
 }
 
 /** Lists the user, and those who joined the series. Resolves with the question that the user still has to answer. */
-export async function joinPeople(services: SeriesServices, visit: Visit): Promise<Question | null> {
+export async function joinPeople(
+  services: SeriesServices,
+  visit: Visit,
+  listsOthers = true,
+): Promise<Question | null> {
   const me = userOf(services.me);
   const { rosters, document, repeats } = surveyOf(visit);
-  if (document && !isPast(services, visit.meeting))
+  if (listsOthers && document && !isPast(services, visit.meeting))
     for (const [user, claim] of Object.entries(document.claims ?? {})) {
       const listing = listingOf(rosters, user, claim);
       const isKnown = claimIn(rosters[0] ?? {}, user) !== null;

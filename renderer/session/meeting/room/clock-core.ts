@@ -11,12 +11,15 @@
 // C5  A sleep counts as time that has passed (steady-clock.ts). After it a member measures again before it counts.
 // C6  Until there are others room time is this computer's clock; again once that is set, unless the timer runs.
 // C7  While the timer runs, the clock that started it counts before all others; room time is never before its latest press.
+// C8  In a large room a member probes only those who may be the reference, and seldom. That one tells when its time jumps.
 
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { SMALL_MEETING } from '../../../sync/transport.ts';
 import {
   type ClockPeer,
   candidates,
   chooseReference,
+  chooseTargets,
   chooseWay,
   hopsThrough,
   isSettled,
@@ -71,6 +74,9 @@ const PATIENCE = 3_000;
 const LOOK_EVERY = 250;
 /** Ticks that stood still for longer were a sleep. */
 const FROZEN = 3 * PROBE_EVERY;
+/** In a large room: the time between probes for each member, and while looking for a clock that counts. */
+const PER_MEMBER = 4_000;
+const SEARCH_EVERY = 1_000;
 
 export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): ClockCore {
   const own = createSteadyClock(clocks);
@@ -88,6 +94,8 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
   let peersSince = mono();
   let tickedAt = mono();
   let jumps = 0;
+  /** What those who have probed this clock in a large room were last told. */
+  let told = '';
   const peers = new Map<string, Measured>();
 
   function now(): number {
@@ -199,6 +207,31 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
     if (through.word.source) own.markSource();
   }
 
+  function probe(peer: Measured, at: number): void {
+    noteProbe(peer, at);
+    send(peer.session, encodeClock({ kind: 'probe', word: word(), asked: at }));
+    const isFollowed = peer.session === following;
+    const isMeasuring = isFollowed && !isEnough(peer, at);
+    peer.nextAt = nextProbe(peer, !settled || isMeasuring, isFollowed && isYoung());
+    if (peers.size < SMALL_MEETING || (isFollowed && (!settled || isMeasuring || peer.burst > 0))) return;
+    const isSoon = !settled || !isSettled(peer) || (isFollowed && isYoung());
+    peer.nextAt = at + (isSoon ? SEARCH_EVERY * (settled ? 3 : 1) : peers.size * PER_MEMBER);
+  }
+
+  /** Those to probe when they are due. */
+  function targets(at: number): readonly Measured[] {
+    const linked = [...peers.values()].filter((peer) => peer.linked);
+    if (peers.size < SMALL_MEETING) return linked;
+    const news = `${epoch} ${own.isSource()}`;
+    if (word().settled && news !== told) {
+      told = news;
+      for (const peer of linked) if (peer.word) probe(peer, at);
+    }
+    // The clock that started the timer counts once it knows that no other does.
+    const rounds = own.isSource() ? peers.size : (at - peersSince) / SEARCH_EVERY;
+    return chooseTargets(name, linked, reference(), following, rounds);
+  }
+
   return {
     now: () => Math.round(now()) as Instant,
     setTimer: own.setTimer,
@@ -227,15 +260,10 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
       const at = mono();
       tickedAt = at;
       now();
-      let next = at + (settled ? PROBE_EVERY : LOOK_EVERY);
-      for (const peer of peers.values()) {
-        if (!peer.linked) continue;
-        if (at >= peer.nextAt) {
-          noteProbe(peer, at);
-          send(peer.session, encodeClock({ kind: 'probe', word: word(), asked: at }));
-          const urgent = !settled || (peer.session === following && !isEnough(peer, at));
-          peer.nextAt = nextProbe(peer, urgent, peer.session === following && isYoung());
-        }
+      const usual = peers.size < SMALL_MEETING ? PROBE_EVERY : SEARCH_EVERY;
+      let next = at + (settled ? usual : LOOK_EVERY);
+      for (const peer of targets(at)) {
+        if (at >= peer.nextAt) probe(peer, at);
         next = Math.min(next, peer.nextAt);
       }
       follow();

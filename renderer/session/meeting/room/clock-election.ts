@@ -69,6 +69,22 @@ export function maySettle(
   return (waited ? linked : peers).every(({ name }) => own < name);
 }
 
+/**
+ * Whom to probe in a large room. Without a reference the search widens with each of the `rounds`, and the first by name
+ * asks everybody, because it must know that nobody is settled before its own clock counts.
+ */
+export function chooseTargets<P extends HeardPeer>(
+  own: string,
+  linked: readonly P[],
+  reference: string | null,
+  following: string | null,
+  rounds: number,
+): readonly P[] {
+  const sorted = linked.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  if (reference === null) return own < (sorted[0]?.name ?? '') ? sorted : sorted.slice(0, 2 + rounds);
+  return sorted.filter(({ name, session }, at) => at < 2 || name === reference || session === following);
+}
+
 /** By how much those who follow `reference` may be off at most; `null` without any. */
 export function worstFollower(reference: string, peers: readonly HeardPeer[]): number | null {
   const followers = peers.filter((peer) => isSettled(peer) && peer.word?.reference === reference);

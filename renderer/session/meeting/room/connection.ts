@@ -11,6 +11,7 @@ import { lacksRefusedChanges } from '../../access/refused-changes.ts';
 import type { ReplicaOptions } from '../../access/replica.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
 import type { FollowedFiles } from '../../library/files/files.ts';
+import { isOwnEdit } from '../../library/rooms/unsent.ts';
 import type { Merge } from '../../sync-types.ts';
 import { withRelayedCopies } from './file-copies.ts';
 import { type MergeOptions, watchMerges } from './merges.ts';
@@ -109,6 +110,10 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     onMerge: options.onMerge,
   });
   const offHeard = transport.state.subscribe(({ peers }) => presence.setHeard(peers.length > 0));
+  const onUpdate = (_: Uint8Array, origin: unknown, __: Y.Doc, { local }: Y.Transaction): void => {
+    if (isOwnEdit(origin, local)) presence.noteEdit();
+  };
+  doc.on('update', onUpdate);
 
   return {
     ...transports,
@@ -123,6 +128,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       return size.bytes;
     },
     leave: () => {
+      doc.off('update', onUpdate);
       offHeard();
       offMerges();
       offFiles();
@@ -134,9 +140,14 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
   };
 }
 
+/** Each presence is validated once, however often the people are listed. */
+const validated = new WeakMap<object, SessionHere['state']>();
+
 /** Presence counts only for the user whom the transport names. */
 function presenceOf({ hello, presence }: RemotePeer): Omit<SessionHere, 'peer'> {
-  const state = readPresence(presence?.state);
+  const wire: object = Object(presence?.state);
+  const state = validated.get(wire) ?? readPresence(wire);
+  validated.set(wire, state);
   return presence && state?.user === hello.user
     ? { state, activeAt: presence.activeAt }
     : { state: null, activeAt: 0 };

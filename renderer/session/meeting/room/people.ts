@@ -116,9 +116,10 @@ function describe(
     item: state?.item ?? null,
     caret: liveness === 'live' ? (state?.caret ?? null) : null,
     typing: liveness === 'live' && (state?.typing ?? false),
+    isWriter: state?.isWriter,
     path,
     rttMs: steadyRtt(before?.rttMs ?? null, rttMs),
-    upToDate: sessions.some((session) => session.peer.equal),
+    upToDate: peer.isQuiet ? null : sessions.some((session) => session.peer.equal),
     version: low ? 'older' : high ? 'newer' : 'same',
   };
   return before && samePerson(before, next) ? before : next;
@@ -167,12 +168,15 @@ function steadyRtt(before: number | null, rtt: number | null): number | null {
 
 const RANK: Readonly<Record<Liveness, number>> = { live: 0, doubtful: 0, away: 1 };
 
-/** Those present by name, so that nobody moves when in doubt; then the last seen first. */
+const BY_NAME = new Intl.Collator();
+
+/** Those present, the writers first and then by name, so that nobody moves when in doubt; then the last seen first. */
 function byPresence(a: PersonHere, b: PersonHere): number {
   const rank = RANK[a.liveness] - RANK[b.liveness];
   if (rank !== 0) return rank;
   if (a.liveness === 'away') return b.lastSeen - a.lastSeen || (a.user < b.user ? -1 : 1);
-  return a.name.localeCompare(b.name) || (a.user < b.user ? -1 : 1);
+  if (a.isWriter !== b.isWriter) return a.isWriter ? -1 : 1;
+  return BY_NAME.compare(a.name, b.name) || (a.user < b.user ? -1 : 1);
 }
 
 function samePerson(a: PersonHere, b: PersonHere): boolean {

@@ -17,6 +17,8 @@ export interface PresenceState {
   readonly view: string;
   readonly item: ItemId | null;
   readonly typing: boolean;
+  /** Has edited in the last minutes. */
+  readonly isWriter?: boolean;
   readonly caret: Caret | null;
 }
 
@@ -29,6 +31,7 @@ export interface PresenceWire {
   readonly v?: string;
   readonly i?: string;
   readonly t?: 1;
+  readonly w?: 1;
   /** Item, 0 preparation or 1 minutes, anchor and head in base64url; the head only where it is elsewhere. */
   readonly c?: readonly [string, 0 | 1, string] | readonly [string, 0 | 1, string, string];
 }
@@ -46,6 +49,7 @@ export function writePresence(state: PresenceState): PresenceWire {
     ...(view && { v: view }),
     ...(item && { i: item }),
     ...(typing && { t: 1 as const }),
+    ...(state.isWriter && { w: 1 as const }),
     ...(caret && { c: writeCaret(caret) }),
   };
 }
@@ -59,7 +63,7 @@ function writeCaret({ item, field, anchor, head }: Caret): NonNullable<PresenceW
 /** `null` for what no Quorum says. A caret that cannot be read is left out, the rest counts. */
 export function readPresence(wire: unknown): PresenceState | null {
   if (typeof wire !== 'object' || wire === null) return null;
-  const { u, d, n, k, v, i, t, c }: Partial<Record<keyof PresenceWire, unknown>> = { ...wire };
+  const { u, d, n, k, v, i, t, w, c }: Partial<Record<keyof PresenceWire, unknown>> = { ...wire };
   if (!isId(u) || !isId(d) || typeof n !== 'string') return null;
   return {
     user: u,
@@ -69,6 +73,7 @@ export function readPresence(wire: unknown): PresenceState | null {
     view: typeof v === 'string' && /^[a-z-]{1,20}$/.test(v) ? v : '',
     item: isItem(i) ? i : null,
     typing: t === 1,
+    ...(w === 1 && { isWriter: true }),
     caret: readCaret(c),
   };
 }

@@ -21,6 +21,8 @@ export interface Presence {
   setPlace(place: Place): void;
   setCaret(caret: Caret | null): void;
   noteTyping(): void;
+  /** Any change that the user has made to the meeting. */
+  noteEdit(): void;
   /** Whether anybody is there. When somebody comes, all that was held back is said. */
   setHeard(heard: boolean): void;
   dispose(): void;
@@ -34,6 +36,7 @@ export interface PresenceOptions {
 
 const CARET_EVERY = 125;
 const TYPING_FOR = 3_000;
+const WRITER_FOR = 300_000;
 
 export function createPresence(
   awareness: Pick<Awareness, 'setLocalState'>,
@@ -44,6 +47,7 @@ export function createPresence(
   let saidAt = Number.NEGATIVE_INFINITY;
   const sayLater = throttle(say);
   const stopTyping = debounce(() => change({ typing: false }), TYPING_FOR);
+  const stopWriting = debounce(() => change({ isWriter: false }), WRITER_FOR);
 
   function say(): void {
     sayLater.cancel();
@@ -81,6 +85,10 @@ export function createPresence(
       stopTyping();
       if (!state.typing) change({ typing: true });
     },
+    noteEdit: () => {
+      stopWriting();
+      if (!state.isWriter) change({ isWriter: true });
+    },
     setHeard: (next) => {
       const come = next && !heard;
       heard = next;
@@ -89,6 +97,7 @@ export function createPresence(
     dispose: () => {
       sayLater.cancel();
       stopTyping.cancel();
+      stopWriting.cancel();
     },
   };
 }

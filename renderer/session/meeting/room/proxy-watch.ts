@@ -27,7 +27,9 @@ export function watchProxy(host: Pick<Host, 'probeRelay'>, reconnect: () => void
       const isUp = answers.includes('relay');
       // A relay that has only just come back gets one interval to accept a WebSocket.
       const isBlocked = isUp && current.answers?.includes('relay');
-      current.problem = isBlocked ? 'no-websocket' : answers.includes('sign-in') ? 'sign-in' : null;
+      current.problem = isBlocked
+        ? 'no-websocket'
+        : (answers.find((answer) => answer === 'sign-in' || answer === 'crowded') ?? null);
       current.answers = answers;
       if (isUp && !isBlocked) reconnect();
     },

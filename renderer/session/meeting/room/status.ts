@@ -188,7 +188,9 @@ export function isHeard({ link, lastHeard }: RemotePeer, at: number): boolean {
 }
 
 function keepExchanged(known: ReadonlySet<string>, others: readonly RemotePeer[]): ReadonlySet<string> {
-  const now = others.filter((peer) => peer.equal || peer.differs || known.has(peer.hello.session));
+  const now = others.filter(
+    (peer) => peer.equal || peer.differs || peer.isQuiet || known.has(peer.hello.session),
+  );
   if (now.length === known.size && now.every(({ hello }) => known.has(hello.session))) return known;
   return new Set(now.map(({ hello }) => hello.session));
 }

@@ -1,9 +1,11 @@
 // Opens the transports of an open meeting: direct links where this device can have them, and every relay that is online.
 
 import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import { deriveRoomKeys } from '../../../../shared/invite/room-keys.ts';
 import { encode } from '../../../../shared/relay/codec.ts';
 import { POLICY } from '../../../../shared/relay/messages.ts';
+import { createCrowd } from '../../../sync/crowd.ts';
 import { joinMesh, type Mesh, type MeshOptions } from '../../../sync/direct/mesh.ts';
 import { relayKeysOf } from '../../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../../sync/relay/relay-pool.ts';
@@ -12,6 +14,7 @@ import { readRotation } from '../../../sync/relay/rotation-policy.ts';
 import type { Transport } from '../../../sync/transport.ts';
 import { createTransportGroup } from '../../../sync/transport-group.ts';
 import { adoptRotation } from '../../access/membership.ts';
+import { lacksRefusedChanges } from '../../access/refused-changes.ts';
 import { openReplica, type ReplicaOptions } from '../../access/replica.ts';
 import { pendingRotation } from '../../access/stored-rotations.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
@@ -26,6 +29,9 @@ export interface Transports {
   leave(): Promise<void>;
 }
 
+/** A reader of a large meeting takes changes this often, because each delivery is laid out and painted. */
+const READER_BATCH_MS = 200;
+
 export function openTransports(
   hub: SyncHub | null,
   source: ReplicaOptions,
@@ -34,6 +40,7 @@ export function openTransports(
   const { stored, room } = source;
   const { secret, relays, writeKey } = room.invite;
   const group = createTransportGroup();
+  const crowd = createCrowd(self.awareness, () => lacksRefusedChanges(stored.doc));
   const canLink =
     !writeKey &&
     !pendingRotation(room) &&
@@ -42,6 +49,7 @@ export function openTransports(
   const mesh = canLink
     ? joinMesh({
         ...self,
+        crowd: hub ? crowd : undefined,
         doc: stored.doc,
         whenDurable: stored.whenDurable,
         keys: deriveRoomKeys(secret),
@@ -68,17 +76,22 @@ export function openTransports(
     hasLog = true;
     if (relays.includes(relay.address)) checked = { ...room, logRelay: relay.address };
     const isUnvisited = (): boolean => relay.address === via.routes.own && !via.routes.visited.has(stored.id);
+    // A desktop app sends each record to everybody over a home's uplink.
+    const isNarrow = (): boolean => crowd.isLarge() && relays.some(isPeerAddress);
+    const batchMs = (): number => (crowd.isLarge() && !crowd.isWriting() ? READER_BATCH_MS : 0);
     const isUrgent = (): boolean =>
-      !isUnvisited() && group.state.getState().peers.some(({ path }) => path === 'server');
+      !isUnvisited() && !isNarrow() && group.state.getState().peers.some(({ path }) => path === 'server');
     openReplica(via, relay, {
       ...source,
-      session: { id: self.hello.session, isUrgent },
+      session: { id: self.hello.session, isUrgent, batchMs },
     }).then((replica) => {
       if (stopped) return void replica.close();
-      const transport = createRelayTransport(replica, { ...self, isUrgent, isUnvisited });
+      const transport = createRelayTransport(replica, { ...self, crowd, mesh, isUrgent, isUnvisited });
+      const leaveCrowd = crowd.add(transport);
       const remove = group.add(transport);
       replica.log.listen({ onRotated: (rotation) => mesh?.leave(encode(POLICY, rotation)) });
       detach = () => {
+        leaveCrowd();
         remove();
         transport.dispose();
         closing = Promise.all([closing, replica.close()]);

@@ -234,4 +234,29 @@ describe('the clock of a room', () => {
       expect(room.spread()).toBeLessThan(15);
     }
   });
+
+  test.each([1, 2, 3])(
+    'is that of the running timer when a crowd arrives, and when its starter returns (C8), seed %i',
+    (seed) => {
+      const room = clockRoom(seed, FAR);
+      const first = room.add('m', { skew: 40_000 });
+      const zoe = room.add('zoe');
+      room.move(1, 'zoe');
+      room.run(1_000);
+      const crowd = [first];
+      for (let count = 0; count < 30; count += 1) {
+        crowd.push(room.add(`${room.random()}`, { skew: room.random() * 20_000 }));
+        room.run(room.random() * 100);
+      }
+      room.run(20_000);
+      for (const { off } of crowd) expect(Math.abs(off() - 40_000)).toBeLessThan(50);
+
+      const started = zoe.clock.now();
+      zoe.clock.setTimer(started, true);
+      for (const { clock } of crowd) clock.setTimer(started, false);
+      room.move(0, 'zoe');
+      room.run(30_000);
+      for (const { off } of [zoe, ...crowd]) expect(Math.abs(off())).toBeLessThan(50);
+    },
+  );
 });

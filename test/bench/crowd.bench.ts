@@ -1,0 +1,63 @@
+// Two and then 18 Chromium pages on one sync server, beside 0.5.0. All share this computer's cores.
+
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Bench, figure } from '../../build/scripts/bench-figure.ts';
+import { ROOT } from '../../build/scripts/project.ts';
+import { startCall } from '../e2e/crowd/call.ts';
+import { quantile } from '../net/app/key-times.ts';
+import { costOf, installProbe, startLines, typeKeys } from './crowd/measure.ts';
+import { releaseCheckout } from './release.ts';
+
+const PEOPLE = Number(process.env.QUORUM_BROWSERS ?? 18);
+/** A page that has joined goes on loading code for a while. */
+const SETTLE_MS = 15_000;
+
+export async function measure(checkout: string) {
+  const call = await startCall(checkout, installProbe);
+  try {
+    const joins = [0, await call.join()];
+    await startLines([call.chair]);
+    await delay(SETTLE_MS / 3);
+    const two = await typeKeys(call, [call.chair], 80);
+    while (joins.length < PEOPLE) joins.push(await call.join());
+    const typists = call.pages.slice(0, 3);
+    await startLines(typists);
+    await delay(SETTLE_MS);
+    const idle = await costOf(call, () => delay(15_000));
+    const one = await typeKeys(call, [call.chair], 40);
+    const three = await typeKeys(call, typists, 60);
+    return {
+      two: quantile(two.delays, 0.5),
+      delay: quantile(three.delays, 0.95),
+      key: three.cpuMs,
+      idle: idle.cpuMs / idle.seconds / 10,
+      join: joins.at(-1) ?? 0,
+      joinRatio: (joins.at(-1) ?? 0) / (joins[3] ?? 0),
+      idleMessages: idle.messages / idle.seconds,
+      keyMessages: one.messages,
+    };
+  } finally {
+    await call.close();
+  }
+}
+
+/** The goal is for the ratio to 0.5.0, or for the figure itself. */
+const ROWS = [
+  ['two', 'among two, a key until the other sees it, median', 'ms', 1.1, null],
+  ['delay', 'a key until a reader sees it, p95', 'ms', 0.05, null],
+  ['key', 'processor time for a key, for each person', 'ms', 0.3, null],
+  ['idle', 'each person while nobody types', '% of a core', 0.25, null],
+  ['join', 'the last one joins', 'ms', null, null],
+  ['joinRatio', 'the last one joins, against the fourth', 'x', null, 1.5],
+  ['idleMessages', 'to a reader in an idle second', 'messages', null, 3],
+  ['keyMessages', 'to a reader for each key of one typist', 'messages', null, 2.5],
+] as const;
+
+export const bench: Bench = async () => {
+  const [before, now] = [await measure(releaseCheckout('d4c33b5c')), await measure(ROOT)];
+  return ROWS.flatMap(([key, name, unit, ratio, goal]) => [
+    figure(`${name}, 0.5.0`, before[key], unit),
+    figure(name, now[key], unit, goal),
+    ...(ratio ? [figure(`${name}, ratio`, now[key] / before[key], 'x', ratio)] : []),
+  ]);
+};

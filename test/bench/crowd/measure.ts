@@ -1,0 +1,92 @@
+// Delays, processor time and messages of the pages in a call.
+
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import type { Call } from '../../e2e/crowd/call.ts';
+import { minutesOf } from '../../e2e/support/meeting.ts';
+import { write } from '../../e2e/support/team.ts';
+import { threadSecondsOf } from '../../net/lab/processes.ts';
+
+declare const probe: { messages: number; pressed: number[]; shown: number[][] };
+
+/** One for each typist. No page of the tests has them. */
+const MARKS = ['%', '^', '$'];
+const KEY_MS = 200;
+
+/** Runs in the page. */
+export function installProbe(): void {
+  Object.assign(window, { probe: { messages: 0, pressed: [], shown: [] } });
+  const counted = <T extends EventTarget>(source: T): T => {
+    source.addEventListener('message', () => probe.messages++);
+    return source;
+  };
+  window.WebSocket = new Proxy(WebSocket, { construct: (Socket, [url]) => counted(new Socket(url)) });
+  const { createDataChannel } = RTCPeerConnection.prototype;
+  RTCPeerConnection.prototype.createDataChannel = function (...values) {
+    return counted(createDataChannel.apply(this, values));
+  };
+  addEventListener(
+    'keydown',
+    ({ timeStamp }) => probe.pressed.push(performance.timeOrigin + timeStamp),
+    true,
+  );
+}
+
+/** Processor time of all of the browser's processes for each page, and the messages to the last page. */
+export async function costOf({ mark, pages }: Call, work: () => Promise<unknown>) {
+  const messages = async () => (await pages.at(-1)?.evaluate(() => probe.messages)) ?? 0;
+  const [received, start, before] = [await messages(), performance.now(), threadSecondsOf(mark)];
+  await work();
+  const used = [...threadSecondsOf(mark)].reduce(
+    (sum, [id, seconds]) => sum + seconds - (before.get(id) ?? 0),
+    0,
+  );
+  const seconds = (performance.now() - start) / 1_000;
+  return { cpuMs: (used * 1_000) / pages.length, seconds, messages: (await messages()) - received };
+}
+
+export async function startLines(typists: readonly Page[]): Promise<void> {
+  for (const [at, page] of typists.entries()) {
+    await write(page, `\nTypist ${at} says `);
+    await delay(2_000);
+  }
+}
+
+/** Each typist presses five keys a second. The last page reads. */
+export async function typeKeys(call: Call, typists: readonly Page[], keys: number) {
+  const reader = call.pages.at(-1) as Page;
+  for (const page of typists) await page.evaluate(() => probe.pressed.splice(0));
+  const watching = await minutesOf(reader).evaluateHandle(
+    (minutes, { marks, keys }) => {
+      const count = (mark: string) => minutes.textContent.split(mark).length;
+      const before = marks.map(count);
+      probe.shown = marks.map(() => []);
+      const done = new Promise<void>((resolve) =>
+        new MutationObserver((_, observer) => {
+          for (const [at, times] of probe.shown.entries())
+            while (times.length < count(marks[at] ?? '') - (before[at] ?? 0))
+              times.push(performance.timeOrigin + performance.now());
+          if (probe.shown.some(({ length }) => length < keys)) return;
+          observer.disconnect();
+          resolve();
+        }).observe(minutes, { subtree: true, childList: true, characterData: true }),
+      );
+      return { done };
+    },
+    { marks: MARKS.slice(0, typists.length), keys },
+  );
+  const type = async (page: Page, at: number) => {
+    await delay((at * KEY_MS) / typists.length);
+    for (let key = 0; key < keys; key += 1)
+      await Promise.all([page.keyboard.press(MARKS[at] ?? ''), delay(KEY_MS)]);
+  };
+  const cost = await costOf(call, () =>
+    Promise.all([...typists.map(type), watching.evaluate(({ done }) => done)]),
+  );
+  const shown = await reader.evaluate(() => probe.shown);
+  const pressed = await Promise.all(typists.map((page) => page.evaluate(() => probe.pressed)));
+  const delays = pressed.flatMap((times, at) =>
+    times.map((time, key) => (shown[at]?.[key] ?? Number.NaN) - time),
+  );
+  return { delays, cpuMs: cost.cpuMs / delays.length, messages: cost.messages / delays.length };
+}
