@@ -1,6 +1,7 @@
-import type { Plugin } from 'vite';
+import { hash } from 'node:crypto';
+import type { Plugin, Rolldown } from 'vite';
 import { type OfflineFiles, offlineFilesPath } from '../renderer/platform/offline/offline-files.ts';
-import { commonFontPaths } from './pdf-fonts.ts';
+import { commonFonts } from './pdf-fonts.ts';
 
 /** Code that only the desktop app runs, so that no browser downloads it. */
 export const DESKTOP_ASSET = /^assets\/markdown-folder-/;
@@ -20,13 +21,22 @@ export function offlineFiles(): Plugin {
         .map(({ path }) => path);
       const named = (pattern: RegExp): string =>
         outputs.find((path) => pattern.test(path)) ?? this.error(`The build has no file like ${pattern}`);
+      const pdfEngine = named(/^assets\/typst.*\.wasm$/);
+      const engine = bundle[pdfEngine] as Rolldown.OutputAsset;
+      const fonts = commonFonts();
       const files: OfflineFiles = {
         code: outputs.filter(
           (path) => /^assets\/.*\.(?:m?js|woff2|png)$/.test(path) && !DESKTOP_ASSET.test(path),
         ),
         sample: named(/^assets\/pdf-worker-.*\.js$/),
-        pdfEngine: named(/^assets\/typst.*\.wasm$/),
-        pdfFonts: commonFontPaths(),
+        pdfEngine,
+        pdfFonts: [...fonts.keys()],
+        integrity: Object.fromEntries(
+          [...fonts, [pdfEngine, engine.source] as const].map(([path, bytes]) => [
+            path,
+            `sha256-${hash('sha256', bytes, 'base64')}`,
+          ]),
+        ),
       };
       const entry = Object.values(bundle).find((file) => file.type === 'chunk' && file.isEntry);
       if (!entry) this.error('The build has no entry script');

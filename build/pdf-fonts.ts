@@ -25,13 +25,13 @@ function fontFolder(): string {
 }
 
 /** What a browser keeps for saving PDFs offline: the small families, and the index of every family. */
-export function commonFontPaths(): readonly string[] {
+export function commonFonts(): ReadonlyMap<string, Uint8Array> {
   const folder = fontFolder();
   const files = ALL_FONTS.flatMap((family) => [
     ...indexOf(family),
     ...(family.isLarge ? [] : faceFiles(family)),
   ]);
-  return files.map((path) => folder + path);
+  return new Map(files.map((path) => [folder + path, readFileSync(source(path))]));
 }
 
 /** Puts the fonts of exported PDFs beside the page. */

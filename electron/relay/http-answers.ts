@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { sep } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { repairRequest } from '../../shared/invite/encoded-link.ts';
 import { TOKEN_META } from '../../shared/invite/relay-address.ts';
 import { answerForApp, newNonce, refuse } from '../security/app-answer.ts';
 import { findAppFile, readAppFile } from '../security/app-files.ts';
@@ -61,6 +62,17 @@ export function createAnswerer(
           'Cache-Control': 'no-store',
         });
         response.end(`${JSON.stringify(report)}\n`);
+        return;
+      }
+      // Before anything that can fail, because an error's text may quote the address, and with it an invite's key.
+      const repaired = app && repairRequest(request.url ?? '');
+      if (repaired) {
+        response.writeHead(302, {
+          Location: repaired,
+          'Cache-Control': 'no-store',
+          'Referrer-Policy': 'no-referrer',
+        });
+        response.end();
         return;
       }
       const nonce = newNonce();

@@ -2,6 +2,7 @@
 // breaks, quote marks, brackets and encodings.
 
 import { fail, ok, type Result } from '../base/result.ts';
+import { decodePercents } from './encoded-link.ts';
 import type { Invite } from './invite.ts';
 import { decodeCode, encodeInvite } from './invite-code.ts';
 
@@ -44,11 +45,8 @@ export function decodeInvite(text: string): Result<Invite, InviteProblem> {
   return fail({ code });
 }
 
-/** Percent-encoding, once or twice over, and quoted-printable of mails. */
+/** Percent-encoding, however often repeated, and quoted-printable of mails. */
 function decodeEscapes(text: string): string {
   const letter = (_: string, hex: string) => String.fromCharCode(Number.parseInt(hex, 16));
-  return text
-    .replaceAll('%25', '%')
-    .replace(/%([0-7][0-9A-Fa-f])/g, letter)
-    .replace(/=([0-7][0-9A-F])/g, letter);
+  return decodePercents(text).replace(/=([0-7][0-9A-F])/g, letter);
 }

@@ -19,7 +19,12 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
     'platform/offline/keep-pdf-tools.ts',
     'platform/offline/service-worker.ts',
   ],
-  'crypto.subtle': ['storage/files/blobs.ts', 'storage/files/file-pieces.ts', 'sync/relay/records.ts'],
+  'crypto.subtle': [
+    'platform/offline/build-check.ts',
+    'storage/files/blobs.ts',
+    'storage/files/file-pieces.ts',
+    'sync/relay/records.ts',
+  ],
   'navigator.clipboard': ['platform/copy-text.ts'],
   'navigator.locks': [
     'platform/tone.ts',

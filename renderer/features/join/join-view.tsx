@@ -5,6 +5,7 @@ import { ChevronLeft, Link2 } from 'lucide-react';
 import { type FormEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { EXPOSED } from '../../../shared/invite/encoded-link.ts';
 import { type FoundCode, findCode } from '../../../shared/invite/personal-code.ts';
 import { readPlaceLink } from '../../../shared/invite/place-link.ts';
 import { joinByInvite, prefetchConnection } from '../../session/meeting/room/join-meeting.ts';
@@ -37,7 +38,9 @@ export function JoinView(props: JoinViewProps) {
   useEffect(prefetchConnection, []);
   const services = useServices();
   const { host, me } = services;
-  const [text, setText] = useState(props.given);
+  const isExposed = props.given.startsWith(EXPOSED);
+  const given = isExposed ? props.given.slice(EXPOSED.length) : props.given;
+  const [text, setText] = useState(given);
   const [name, setName] = useState(me.name);
   const [pressed, setPressed] = useState(false);
   const { busy, problem, submit } = useSubmit();
@@ -66,8 +69,8 @@ export function JoinView(props: JoinViewProps) {
     });
   };
 
-  const isJoinDue = useFirstForm(nameField, setName) && text === props.given && copy !== 'asking';
-  const joinNow = useEffectEvent(() => !pressed && PLAIN.has(copy) && enter());
+  const isJoinDue = useFirstForm(nameField, setName) && text === given && copy !== 'asking';
+  const joinNow = useEffectEvent(() => !pressed && !isExposed && PLAIN.has(copy) && enter());
   useEffect(() => {
     if (isJoinDue) void joinNow();
   }, [isJoinDue]);
@@ -110,6 +113,11 @@ export function JoinView(props: JoinViewProps) {
           autoFocus={Boolean(invite)}
           error={pressed && invite && noName ? t('share.join.nameRequired') : ''}
         />
+        {isExposed && text === given && (
+          <Strip boxed tone="warn" role="status">
+            {t('share.join.exposed')}
+          </Strip>
+        )}
         {problem && (
           <Strip boxed tone="warn" role="status">
             <strong>{t('share.join.failed')}</strong> {problem}

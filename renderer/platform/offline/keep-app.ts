@@ -4,6 +4,10 @@ import { download, drain, entryScript, isServed, pinnedPage, readOfflineFiles } 
 
 export type AppCache = 'service-worker' | 'http';
 
+async function isThisBuild(page?: Response): Promise<boolean> {
+  return page?.ok === true && (await page.clone().text()).includes(entryScript());
+}
+
 /**
  * Makes this build the one that opens offline. Until its own service worker has downloaded everything, the previous one
  * answers, and would open a release that cannot read what this one has written. So its copy of the page is replaced; the
@@ -11,13 +15,12 @@ export type AppCache = 'service-worker' | 'http';
  */
 export async function replaceOfflinePage(): Promise<void> {
   if (!isServed() || !('caches' in window)) return;
-  const isThisBuild = async (page?: Response) => (await page?.clone().text())?.includes(entryScript());
   for (const name of await caches.keys()) {
     if (!name.startsWith('workbox-precache')) continue;
     const cache = await caches.open(name);
     for (const key of await cache.keys('index.html', { ignoreSearch: true })) {
       if (await isThisBuild(await cache.match(key))) continue;
-      const page = await download(pinnedPage(), { cache: 'reload', redirect: 'error', priority: 'high' });
+      const page = await fetch(pinnedPage(), { cache: 'reload', redirect: 'error', priority: 'high' });
       // Otherwise this page is the outdated one.
       if (await isThisBuild(page)) await cache.put(key, page);
     }
@@ -52,7 +55,10 @@ async function install(): Promise<boolean> {
 /** Resolves when all code is cached. Rejects while the server is away. */
 export async function cacheCode(): Promise<AppCache> {
   if (await installServiceWorker()) return 'service-worker';
-  for (const path of [pinnedPage(), ...(await readOfflineFiles()).code]) await drain(await download(path));
+  const { code } = await readOfflineFiles();
+  if (!(await isThisBuild(await fetch(pinnedPage()))))
+    await drain(await fetch(pinnedPage(), { cache: 'reload' }));
+  for (const path of code) await drain(await download(path));
   return 'http';
 }
 

@@ -1,4 +1,6 @@
 // Downloads the PDF engine and the common fonts before they are needed, so that a PDF can be saved offline.
+
+import { isWebPage } from './fetch-asset.ts';
 import type { AppCache } from './keep-app.ts';
 import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
 import { download, drain, readOfflineFiles } from './this-build.ts';
@@ -8,18 +10,24 @@ const SAMPLE_MS = 2_000;
 
 interface FileCache {
   has(path: string): Promise<boolean>;
-  add(path: string): Promise<void>;
+  add(path: string, integrity?: string): Promise<void>;
 }
 
 const openCache = (path: string): Promise<Cache> => caches.open(ON_DEMAND_ASSET.exec(path)?.[0] ?? '');
 
+async function isStored(path: string): Promise<boolean> {
+  const kept = await (await openCache(path)).match(path);
+  return kept !== undefined && !isWebPage(kept);
+}
+
 const CACHES: Readonly<Record<AppCache, FileCache>> = {
   'service-worker': {
-    has: async (path) => (await (await openCache(path)).match(path)) !== undefined,
-    add: async (path) => {
+    has: isStored,
+    add: async (path, integrity = '') => {
       const cache = await openCache(path);
       // With `reload` the service worker leaves the request alone, and does not store a second copy.
-      if (!(await cache.match(path))) await cache.put(path, await download(path, { cache: 'reload' }));
+      if (!(await isStored(path)))
+        await cache.put(path, await download(path, { cache: 'reload', integrity }));
     },
   },
   http: {
@@ -58,10 +66,10 @@ async function isSlow(sample: string): Promise<boolean> {
 /** False if the connection is slow or metered and the user has not asked for them. Rejects when a download fails. */
 export async function cachePdfTools(kind: AppCache, isAskedFor: boolean): Promise<boolean> {
   const cache = CACHES[kind];
-  const { sample, pdfEngine, pdfFonts } = await readOfflineFiles();
+  const { sample, pdfEngine, pdfFonts, integrity } = await readOfflineFiles();
   const hasEngine = await cache.has(pdfEngine);
   if (!hasEngine && !isAskedFor && (isMetered() || (await isSlow(sample)))) return false;
-  for (const path of pdfFonts) await cache.add(path);
-  if (!hasEngine) await cache.add(pdfEngine);
+  for (const path of pdfFonts) await cache.add(path, integrity[path]);
+  if (!hasEngine) await cache.add(pdfEngine, integrity[pdfEngine]);
   return true;
 }

@@ -6,6 +6,8 @@ export interface OfflineFiles {
   readonly sample: string;
   readonly pdfEngine: string;
   readonly pdfFonts: readonly string[];
+  /** The subresource integrity of the engine and of each font. */
+  readonly integrity: Readonly<Record<string, string>>;
 }
 
 export const offlineFilesPath = (entryScript: string): string => entryScript.replace(/\.js$/, '.json');

@@ -1,8 +1,10 @@
 // Stands between a browser's pages and the server they came from, so that the app also opens while that is away. Built by
 // itself (build/vite.offline.config.ts); keep-app.ts puts it in its place.
 
-import { matchPrecache, type PrecacheEntry, precacheAndRoute } from 'workbox-precaching';
+import { addPlugins, matchPrecache, type PrecacheEntry, precacheAndRoute } from 'workbox-precaching';
 import { NavigationRoute, registerRoute } from 'workbox-routing';
+import { createBuildCheck } from './build-check.ts';
+import { fetchAsset, isWebPage } from './fetch-asset.ts';
 import { onNoticeClick } from './notice-click.ts';
 import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
 
@@ -11,6 +13,8 @@ declare const clients: { claim(): Promise<void> };
 
 /** Every file of this build, from the build. */
 const files: PrecacheEntry[] = import.meta.env.QUORUM_FILES;
+const build = createBuildCheck(import.meta.env.QUORUM_BUILD, new URL('.', location.href));
+const NETWORK_SIGN_IN = 511;
 const PAGE = 'index.html';
 const PATIENCE_MS = 3_000;
 
@@ -24,7 +28,7 @@ async function answerWithPage({ request }: { request: Request }): Promise<Respon
   });
   const answer = await Promise.race([fetch(request).catch(() => null), tooLong]);
   // A proxy whose server is away says so itself. What it asks for else, a login for instance, is for the user to see.
-  if (answer && answer.status < 500) return answer;
+  if (answer && (answer.status < 500 || answer.status === NETWORK_SIGN_IN)) return answer;
   return (await matchPrecache(PAGE)) ?? answer ?? Response.error();
 }
 
@@ -39,12 +43,39 @@ const onDemand: readonly string[] = import.meta.env.QUORUM_ON_DEMAND;
 async function cacheFirst({ request, event }: RouteRequest): Promise<Response> {
   const cache = await caches.open(ON_DEMAND_ASSET.exec(request.url)?.[0] ?? '');
   const kept = await cache.match(request);
-  if (kept) return kept;
-  const response = await fetch(request);
+  // A tab with an earlier release still stores whatever it gets.
+  if (kept && !isWebPage(kept)) return kept;
+  const response = await fetchAsset(request.url).catch(() => null);
+  if (!response) return Response.error();
+  const storing = build.verified(request.url, response.clone()).then((file) => cache.put(request, file));
   // A full disk must not fail the export.
-  if (response.ok) event.waitUntil(cache.put(request, response.clone()).catch(console.warn));
+  event.waitUntil(storing.catch(console.warn));
   return response;
 }
+
+/** Releases up to 0.5.0 stored files unchecked, and a cache passes from build to build while its name stays. */
+async function dropWrongFiles(): Promise<void> {
+  for (const name of onDemand) {
+    const cache = await caches.open(name);
+    for (const request of await cache.keys()) {
+      const kept = await cache.match(request);
+      if (kept && !(await build.matches(request.url, kept).catch(() => false))) await cache.delete(request);
+    }
+  }
+}
+
+// Installing checks both what it downloads and what it takes over from the previous build.
+addPlugins([
+  {
+    cachedResponseWillBeUsed: async ({ event, request, cachedResponse: kept }) =>
+      event.type !== 'install' || (kept && (await build.matches(request.url, kept).catch(() => false)))
+        ? kept
+        : null,
+    fetchDidSucceed: async ({ event, request, response }) =>
+      event.type === 'install' ? build.verified(request.url, response) : response,
+  },
+]);
+addEventListener('install', (event) => (event as Event & RouteRequest['event']).waitUntil(dropWrongFiles()));
 
 // A reload does not release the previous worker, so waiting for that would keep the old release for as long as a tab is open.
 addEventListener('install', () => void skipWaiting());

@@ -1,4 +1,6 @@
 // Which build this page is, and where its files are.
+
+import { fetchAsset } from './fetch-asset.ts';
 import { type OfflineFiles, offlineFilesPath } from './offline-files.ts';
 
 /** False in the desktop app, which has its files on disk, and in development. */
@@ -13,10 +15,8 @@ export function entryScript(): string {
 export const pinnedPage = (): string => `./?build=${entryScript()}`;
 
 /** Behind everything else on the connection. Rejects unless the server has the file. */
-export async function download(path: string, init?: RequestInit): Promise<Response> {
-  const response = await fetch(path, { priority: 'low', ...init });
-  if (!response.ok) throw new Error(`${path} answered ${response.status}`);
-  return response;
+export function download(path: string, init?: RequestInit): Promise<Response> {
+  return fetchAsset(path, { priority: 'low', ...init });
 }
 
 export async function readOfflineFiles(): Promise<OfflineFiles> {

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { commonFontPaths } from '../../../build/pdf-fonts.ts';
+import { commonFonts } from '../../../build/pdf-fonts.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import { createFontPicker } from '../../../shared/publish/pdf/fonts.ts';
 
@@ -16,7 +16,7 @@ async function print(text: string, has: (path: string) => boolean, isCode = fals
   return { text: runs.map((run) => run.text).join(''), warnings: fonts.warnings() };
 }
 
-const common = commonFontPaths();
+const common = [...commonFonts().keys()];
 const isCommon = (path: string) => common.some((each) => each.endsWith(`/${path}`));
 
 test.for([false, true])('the common fonts print names, symbols and alphabets (code: %s)', async (isCode) => {

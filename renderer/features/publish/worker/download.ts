@@ -1,3 +1,5 @@
+import { fetchAsset } from '../../../platform/offline/fetch-asset.ts';
+
 /** How long the server may take to begin its answer. A host that has left the network never refuses; it is just silent. */
 const TIMEOUT_MS = 20_000;
 /** After that, only long enough for what is cached: a document may ask for dozens of fonts, one after the other. */
@@ -13,8 +15,7 @@ export function createDownloader(): (url: string) => Promise<Response | null> {
       request.abort();
     }, timeout);
     try {
-      const response = await fetch(url, { signal: request.signal }).finally(() => clearTimeout(timer));
-      return response.ok ? response : null;
+      return await fetchAsset(url, { signal: request.signal }).finally(() => clearTimeout(timer));
     } catch {
       return null;
     }

@@ -2,7 +2,10 @@
 // so cancelling a running job ends the worker.
 
 import { debounce } from '../../../../shared/base/debounce.ts';
+import { message } from '../../../../shared/i18n/message.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
+import { probeRelay } from '../../../platform/probe-relay.ts';
+import { relayOfPage } from '../../../platform/relay-places.ts';
 import { NOT_LOADED, type Stage, type WorkerAnswer, type WorkerRequest } from './messages.ts';
 
 export interface Progress {
@@ -51,6 +54,10 @@ async function run(request: WorkerRequest, { signal, onStage }: Progress): Promi
     return result;
   } catch (error) {
     stop();
+    const relay =
+      error instanceof ExportError && error.reason.key === NOT_LOADED.key && relayOfPage(location);
+    if (relay && (await probeRelay(relay)) === 'sign-in')
+      throw new ExportError(message('publish.error.signIn'));
     throw error;
   }
 }

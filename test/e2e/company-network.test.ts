@@ -1,0 +1,114 @@
+// The app behind a proxy that wants a login or blocks WebSockets, and a link that a mail program has re-encoded.
+
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { serveApp } from '../../build/scripts/serve.ts';
+import { SIGN_IN_PAGE, startProxy } from '../support/company-proxy.ts';
+import { startApp } from './support/app.ts';
+import { appendToMinutes, exportAs, inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { saveData, startNow } from './support/offline.ts';
+import { pdfText } from './support/publish.ts';
+import { button, join } from './support/team.ts';
+
+async function startBehindProxy(keepsApp: boolean) {
+  const server = await serveApp(0);
+  onTestFinished(server.close);
+  const proxy = await startProxy(Number(new URL(server.url).port));
+  const served = { ...server, url: `http://127.0.0.1:${proxy.port}/` };
+  const app = await startApp({ served, keepsApp });
+  onTestFinished(async () => {
+    await app.context.close();
+    const unexpected = app.problems.filter((problem) => !/^WebSocket connection|net::ERR_/.test(problem));
+    app.problems.splice(0, Infinity, ...unexpected);
+    await app.close();
+  });
+  return { app, proxy, served };
+}
+
+const cachedSignInPages = (page: Page): Promise<string[]> =>
+  page.evaluate(async (html) => {
+    const found: string[] = [];
+    for (const name of await caches.keys()) {
+      const cache = await caches.open(name);
+      for (const request of await cache.keys()) {
+        const blob = await (await cache.match(request))?.blob();
+        if (blob?.size === html.length && (await blob.text()) === html) found.push(request.url);
+      }
+    }
+    return found;
+  }, SIGN_IN_PAGE);
+
+const install = (page: Page): Promise<string | undefined> =>
+  page.evaluate(async () => {
+    const { installing } = await navigator.serviceWorker.register('service-worker.js');
+    await new Promise((resolve) => installing?.addEventListener('statechange', resolve));
+    return installing?.state;
+  });
+
+test('a sign-in page is never cached, one that 0.5.0 cached is dropped, and the PDF is saved after signing in', async () => {
+  const { app, proxy } = await startBehindProxy(true);
+  await saveData(app.context);
+  proxy.set('sign-in', /login|export-worker/);
+  const page = await app.open('login');
+  expect(await install(page)).toBe('redundant');
+  expect(await cachedSignInPages(page)).toEqual([]);
+
+  await page.evaluate(async (html) => {
+    const entry = /assets\/index-[\w-]+/.exec(await (await fetch('./')).text());
+    const [font] = (await (await fetch(`${entry}.json`)).json()).pdfFonts;
+    await (await caches.open(font.split('/', 2).join('/'))).put(font, new Response(html));
+    await (await caches.open(`workbox-precache-v2-${location.origin}/`)).put(
+      `${entry}.js`,
+      new Response(html),
+    );
+  }, SIGN_IN_PAGE);
+  expect(await cachedSignInPages(page)).toHaveLength(2);
+  proxy.set('open');
+  expect(await install(page)).toBe('installed');
+  expect(await cachedSignInPages(page)).toEqual([]);
+
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await page.goto(app.url);
+  proxy.set('sign-in', /typst-fonts|health/);
+  await startNow(page);
+  await appendToMinutes(page, 'The budget stands');
+  await openView(page, 'Publish');
+  await page.getByText('Sign in to your network in a new tab').first().waitFor();
+  expect(await cachedSignInPages(page)).toEqual([]);
+  proxy.set('open');
+  expect(pdfText(await exportAs(page, 'PDF'))).toContain('The budget stands');
+});
+
+test('Share names blocked WebSockets, a re-encoded invite opens with a warning, and an expired login is named', async () => {
+  const { app, proxy, served } = await startBehindProxy(false);
+  const page = await app.open();
+  await startNow(page);
+  await appendToMinutes(page, 'The budget stands');
+  proxy.set('no-websocket');
+  await button(page, 'Share').click();
+  const blocked = page.getByText('allow WebSockets to this server');
+  await blocked.waitFor();
+  expect(await page.getByRole('link', { name: /trial/ }).count()).toBe(0);
+  proxy.set('open');
+  await button(page, 'Try again').click();
+  await blocked.waitFor({ state: 'detached' });
+  await page.keyboard.press('Escape');
+  const { hash } = new URL(await inviteLink(page));
+
+  const logs = (['log', 'warn', 'error'] as const).map((level) => vi.spyOn(console, level));
+  const other = await startApp({ served });
+  try {
+    const guest = await other.open(hash.replace('#', '%23'));
+    await guest.getByText('its key has reached the server').waitFor();
+    await join(guest, 'Ines');
+    await minutesOf(guest).getByText('The budget stands').waitFor();
+  } finally {
+    await other.close();
+  }
+  expect(logs.flatMap(({ mock }) => mock.calls).join()).not.toContain(hash.slice(10, 40));
+
+  proxy.set('sign-in', /health/);
+  await page.getByRole('button', { name: /Sign-in needed/ }).click();
+  const link = page.getByRole('link', { name: 'Open sign-in page' }).last();
+  expect(await link.getAttribute('href')).toBe(served.url);
+});
