@@ -16,7 +16,7 @@ export async function probeRelay(relay: string): Promise<ProbeAnswer> {
       signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
     });
     // A static host may answer every address with the app's own page.
-    return (await response.text()).includes('Quorum needs JavaScript') ? 'none' : readProbe(response);
+    return (await response.text()).includes('./browser-check.js') ? 'none' : readProbe(response);
   } catch {
     return 'none';
   }

@@ -4,7 +4,6 @@
 
 import type { InferOutput } from 'valibot';
 import type { Result } from '../base/result.ts';
-import type { ProbeAnswer } from '../relay/probe.ts';
 import type { BackupAnswers } from './backups.ts';
 import type { CalendarAnswers, CalendarStatus } from './calendar.ts';
 import type { IpcError } from './errors.ts';
@@ -27,7 +26,7 @@ interface Answers extends BackupAnswers, CalendarAnswers, FolderAnswers, ShellAn
   'link:read-title': string;
   /** Starts the relay on this computer's network, so that others on it can join without any server. */
   'lan:start': LanState;
-  'relay:probe': ProbeAnswer;
+  'relay:probe': 'relay' | 'sign-in' | 'none';
   'lan:stop': LanState;
   'lan:state': LanState;
   /** Joins or leaves the peer-to-peer network. The page has shown `desktop.peerNotice`. */

@@ -49,7 +49,23 @@ async function install(): Promise<boolean> {
     await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
     if (worker.state === 'redundant') throw new Error('The service worker could not be installed');
   }
+  const waiting = worker ?? registration.waiting;
+  if (waiting?.state === 'installed') await untilTakenOver(waiting);
   return true;
+}
+
+const TAKE_OVER_MS = { askAgain: 1_000, giveUp: 5_000 } as const;
+
+/**
+ * Chromium stops the old worker before the new one takes over. A request in that moment restarts the old one, and the new
+ * one is left waiting. So downloads hold back until then, and the new worker is asked again in case another request came.
+ */
+function untilTakenOver(worker: ServiceWorker): Promise<unknown> {
+  setTimeout(() => worker.state === 'installed' && worker.postMessage('skip-waiting'), TAKE_OVER_MS.askAgain);
+  return new Promise((resolve) => {
+    worker.addEventListener('statechange', resolve, { once: true });
+    setTimeout(resolve, TAKE_OVER_MS.giveUp);
+  });
 }
 
 /** Resolves when all code is cached. Rejects while the server is away. */

@@ -79,6 +79,7 @@ addEventListener('install', (event) => (event as Event & RouteRequest['event']).
 
 // A reload does not release the previous worker, so waiting for that would keep the old release for as long as a tab is open.
 addEventListener('install', () => void skipWaiting());
+addEventListener('message', ({ data }) => data === 'skip-waiting' && void skipWaiting());
 addEventListener('notificationclick', onNoticeClick);
 addEventListener('activate', async () => {
   await clients.claim();

@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { isProxyProblem } from '../../../../shared/relay/probe.ts';
 import { relayName } from '../../../platform/relay-places.ts';
 import type { DroppedPeer, RelayView, TransportState } from '../../../sync/transport.ts';
 import { cleanName } from '../../identity.ts';
@@ -45,6 +46,8 @@ export function statusWords(
     );
   if (after.state !== before.state && after.state === 'offline')
     lines.push(t(after.unreachable ? `share.unreachable.${after.unreachable}` : 'share.status.offline'));
+  else if (after.unreachable !== before.unreachable && isProxyProblem(after.unreachable))
+    lines.push(t(`share.unreachable.${after.unreachable}`));
   if (after.hint !== null && after.hint !== before.hint) lines.push(t(`share.hint.${after.hint}.title`));
   if (after.state === 'live' && after.hint === null && before.hint !== null)
     lines.push(t('share.log.resolved'));
