@@ -92,7 +92,7 @@ test('Share names blocked WebSockets, a re-encoded invite opens with a warning, 
   proxy.set('open');
   await button(page, 'Try again').click();
   await blocked.waitFor({ state: 'detached' });
-  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const { hash } = new URL(await inviteLink(page));
 
   const logs = (['log', 'warn', 'error'] as const).map((level) => vi.spyOn(console, level));

@@ -130,7 +130,7 @@ test('after an update, an offline reload never returns to the old release', asyn
   await server.serve(BUILD);
   await page.reload();
   await untilPdfEngine(page);
-  // The old worker may stay in charge until the browser stops it as idle. Until then, the HTTP cache has the scripts.
+  // Under Playwright, a reload hangs if the new worker takes over in the middle of it.
   const chrome = await app.context.newCDPSession(page);
   await chrome.send('ServiceWorker.enable');
   await chrome.send('ServiceWorker.stopAllWorkers');

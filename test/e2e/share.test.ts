@@ -12,6 +12,7 @@ import { type App, REDUCED_MOTION, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
+import { withoutOwnRelay } from './support/offline.ts';
 
 /** Half an hour into the live item of the page's meeting. */
 const NOW = '2026-03-11T18:29:24Z';
@@ -58,7 +59,7 @@ async function openMeeting(look: Look = {}): Promise<void> {
   });
   await page.clock.install({ time: NOW });
   await page.routeWebSocket(RELAY, (socket) => socket.onMessage(() => socket.send('{"type":"pong"}')));
-  if (look.ownRelay === false) await page.routeWebSocket(/signal/, (socket) => socket.close());
+  if (look.ownRelay === false) await withoutOwnRelay(page);
   await page.goto(`${bundled.url}${look.query ?? ''}`);
   await button('Share').waitFor();
 }

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { bundlePage } from '../support/bundled-page.ts';
+import { withoutOwnRelay } from '../support/offline.ts';
 import { byRole, checkScreen, LOCALE, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -97,7 +98,7 @@ test('hosting and connection states, with the others played by the test', async 
   const bundled = await bundlePage('test/renderer/features/share/page');
   onTestFinished(bundled.close);
   const page = await (await bundled.browser.newContext({ locale: LOCALE, viewport: DESKTOP })).newPage();
-  await page.routeWebSocket(/signal/, (socket) => socket.close());
+  await withoutOwnRelay(page);
   await page.goto(`${bundled.url}?lan&bare=${own('Review')}`);
   const chip = page.locator('[data-connection-chip]');
   await chip.click();

@@ -48,3 +48,9 @@ export function saveData(context: BrowserContext): Promise<unknown> {
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
   );
 }
+
+/** Makes the page's server one that only serves files. */
+export async function withoutOwnRelay(page: Page): Promise<void> {
+  await page.routeWebSocket(/signal/, (socket) => socket.close());
+  await page.route('**/health', (route) => route.fulfill({ status: 204 }));
+}
