@@ -3,6 +3,7 @@
 
 import type * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
+import { markOverruledEnds, type PressSource } from '../domain/run/overruled-ends.ts';
 import type { LengthChange, RunEvent } from '../domain/run/run-event.ts';
 import { instant } from './read-fields.ts';
 import { isEntityId } from './schema.ts';
@@ -15,6 +16,7 @@ const isInstant: Check = (value) => instant(value) !== null;
 /** Two months: more would not be a number of minutes that anybody pressed. */
 const isMinutes: Check = (value) => Number.isSafeInteger(value) && Math.abs(Number(value)) <= 100_000;
 
+const isFlag: Check = (value) => value === undefined || value === true;
 const isRole: Check = (value) => value === 'chair' || value === 'note-taker';
 const isReferenceOrNull: Check = (value) => value === null || isReference(value);
 const isReferenceOrNothing: Check = (value) => value === undefined || isReferenceOrNull(value);
@@ -34,7 +36,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   start: { item: isReference },
   pause: { from: isReferenceOrNothing },
   resume: { from: isReferenceOrNothing },
-  end: { from: isReferenceOrNothing },
+  end: { from: isReferenceOrNothing, overruled: isFlag },
   next: { from: isReference, to: isReference },
   back: { from: isReference, to: isReference },
   split: { from: isReference, to: isReference, since: isInstant },
@@ -44,16 +46,20 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   shift: { day: isReference, minutes: isMinutes },
   'hand-over': { role: isRole, person: isReference },
   backdate: { event: isReference, to: isInstant },
-  undo: { event: isReference, reset: (value) => value === undefined || value === true },
+  undo: { event: isReference, reset: isFlag },
 };
 
 export function readRun(run: Y.Array<unknown>): readonly RunEvent[] {
   const events = new Map<EventId, RunEvent>();
+  const sources = new Map<EventId, PressSource>();
   for (const entry of run.toArray()) {
     const event = readEvent(entry);
-    if (event && !events.has(event.id)) events.set(event.id, event);
+    if (!event || events.has(event.id)) continue;
+    events.set(event.id, event);
+    const { user, offline } = Object(entry);
+    if (isText(user)) sources.set(event.id, { user, wasOffline: offline === true });
   }
-  return [...events.values()];
+  return markOverruledEnds([...events.values()], sources);
 }
 
 function readEvent(entry: unknown): RunEvent | null {

@@ -42,10 +42,10 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
  * the confidential mark on items and proposals only. They know no review, stored numbers, moved agenda, tracker or threads.
  * Readers of version 2 take a rule that they do not know for damage, and a transcript in a document for a paper to publish.
  * Readers of version 3 drop the notes that were written in a review, or print them in the wrong minutes.
- * Readers of version 4 know no `split` in the run log.
+ * Readers of version 4 know no `split` and no overruled `end` in the run log.
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 | 3 | 4 | 5 {
-  if (record.run.some(({ type }) => type === 'split')) return 5;
+  if (record.run.some((press) => press.type === 'split' || 'overruled' in press)) return 5;
   // Readers of version 4 would print planned times that nobody planned.
   if (hasUnplannedFields(record.days)) return 5;
   // Readers of version 4 drop updates, and print an action item's current values as the agreed ones.

@@ -127,6 +127,7 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   person: 1,
   event: 1,
   reset: 1,
+  overruled: 1,
 };
 const NUMBER: FieldOrder<SentNumber> = { line: 1, number: 1, at: 1, day: 1 };
 const PUBLICATION: FieldOrder<Publication> = {

@@ -1,5 +1,6 @@
 import type * as Y from 'yjs';
 import type { RunEvent } from '../../domain/run/run-event.ts';
+import { isOutOfSight } from '../../text/crdt/write/context.ts';
 import { command } from '../entity.ts';
 import { readRun } from '../read-run.ts';
 import { runOf } from '../schema.ts';
@@ -22,7 +23,8 @@ export function appendRunEvents(doc: Y.Doc, events: readonly RunEvent[], user?: 
   command(doc, () =>
     doc.transact(({ meta }) => {
       if (!meta.has(STEP)) meta.set(STEP, first.id);
-      run.push(added.map((event) => ({ ...event, ...(user && { user, step: meta.get(STEP) }) })));
+      const source = user && { user, step: meta.get(STEP), ...(isOutOfSight(doc) && { offline: true }) };
+      run.push(added.map((event) => ({ ...event, ...source })));
     }),
   );
   return true;

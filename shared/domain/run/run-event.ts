@@ -21,7 +21,9 @@ export type RunEvent = {
 } & (
   | { readonly type: 'start'; readonly item: ItemId }
   /** `from` is what the presser saw live, as in `next`; presses of the first versions do not say. */
-  | { readonly type: 'pause' | 'resume' | 'end'; readonly from?: ItemId | null }
+  | { readonly type: 'pause' | 'resume'; readonly from?: ItemId | null }
+  /** `overruled` is set when a document is read, if the meeting went on regardless (overruled-ends.ts). */
+  | { readonly type: 'end'; readonly from?: ItemId | null; readonly overruled?: true }
   /** `from` is what the presser saw running: two chairs who press at once advance once. */
   | { readonly type: 'next'; readonly from: ItemId; readonly to: ItemId }
   /** Returns to an item that had time already; the one that is left waits for its turn again. */

@@ -110,7 +110,7 @@ function itemBegunBy(turn: Act | undefined): ItemId | null {
 /** What is live after a press (R2 to R4, R9). */
 function liveAfter(live: ItemId | null, act: Act): ItemId | null {
   if (act.type === 'start') return live ?? act.item;
-  if (act.type === 'end') return (act.from ?? live) === live ? null : live;
+  if (act.type === 'end') return !act.overruled && (act.from ?? live) === live ? null : live;
   const isMove = act.type === 'next' || act.type === 'back' || act.type === 'split';
   return isMove && act.from === live ? act.to : live;
 }

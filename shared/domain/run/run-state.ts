@@ -27,6 +27,7 @@
 // R17 `split` counts as a `next` that was made at `since`, if its `from` was live then. Where `to` came next anyway, that
 //     turn counts from `since` instead. Pauses stay where they were. Splitting the live item, or undoing that, voids no
 //     press that was made from either item.
+// R18 An `end` that is marked as `overruled` changes nothing: somebody who had not seen it went on with the meeting.
 
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';

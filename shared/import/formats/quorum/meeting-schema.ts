@@ -102,7 +102,13 @@ const minutes = v.pipe(v.number(), v.finite());
 const press = { id, at: whole, by: text };
 const runEvent = v.variant('type', [
   v.object({ ...press, type: v.literal('start'), item: id }),
-  v.object({ ...press, type: v.picklist(['pause', 'resume', 'end']), from: v.optional(v.nullable(id)) }),
+  v.object({ ...press, type: v.picklist(['pause', 'resume']), from: v.optional(v.nullable(id)) }),
+  v.object({
+    ...press,
+    type: v.literal('end'),
+    from: v.optional(v.nullable(id)),
+    overruled: v.optional(v.literal(true)),
+  }),
   v.object({ ...press, type: v.picklist(['next', 'back']), from: id, to: id }),
   v.object({ ...press, type: v.literal('skip'), item: id }),
   v.object({ ...press, type: v.literal('extend'), item: id, minutes }),

@@ -24,6 +24,10 @@ export function setOffline(doc: Y.Doc, isOffline: boolean): void {
   else if (offlineSince.get(doc)?.client !== doc.clientID) offlineSince.set(doc, nextId({ doc }));
 }
 
+export function isOutOfSight(doc: Y.Doc): boolean {
+  return offlineSince.has(doc);
+}
+
 /** Marks a transaction as a person's own editing, as opposed to a command. */
 export function markAsTyping({ meta }: Y.Transaction): void {
   meta.set(TYPING, true);

@@ -1,0 +1,78 @@
+// One person ends the meeting, and another, who cannot see that, moves on. Decides which of them was in the real meeting
+// (R18 of run-state.ts).
+
+import type { EventId } from '../ids.ts';
+import { MINUTE } from '../time.ts';
+import type { RunEvent } from './run-event.ts';
+import { type Act, standingActs } from './run-log.ts';
+import { deriveRun } from './run-state.ts';
+import { LONG_GAP } from './sittings.ts';
+
+export interface PressSource {
+  readonly user: string;
+  readonly wasOffline: boolean;
+}
+
+/** Presses from before 0.6.0 have no source. They overrule nothing, so that their minutes stay as they were published. */
+type Sources = ReadonlyMap<EventId, PressSource>;
+
+/** An item may well go on for this long after a mistaken End. */
+const SOON = 60 * MINUTE;
+/** Items that took less than this together were only clicked through. */
+const HELD = 5 * MINUTE;
+
+/** Marks each End that the meeting went on from. */
+export function markOverruledEnds(events: readonly RunEvent[], sources: Sources): readonly RunEvent[] {
+  if (sources.size === 0 || !events.some(({ type }) => type === 'end')) return events;
+  const acts = standingActs(events);
+  let log = events;
+  let ends: Act[] = [];
+  for (const act of acts) {
+    if (act.type === 'start') ends = [];
+    if (act.type === 'end' && !act.overruled) ends.push(act);
+    const [end] = ends;
+    if (!end || !sources.has(act.id)) continue;
+    if (act.type !== 'next' && act.type !== 'back' && !(act.type === 'split' && act.since > end.at)) continue;
+    const counted = deriveRun(log).stays.flatMap(
+      ({ endedBy }) => ends.find(({ id }) => id === endedBy) ?? [],
+    );
+    const marked = log.map(
+      (press): RunEvent =>
+        press.type === 'end' && ends.includes(press) ? { ...press, overruled: true } : press,
+    );
+    const restart = acts.find(({ type, at }) => type === 'start' && at > act.at);
+    const verdict = counted[0] ? wentOn(marked, { end: counted[0], move: act, restart }, sources) : false;
+    if (verdict) log = marked;
+    if (verdict !== null) ends = [];
+  }
+  return log;
+}
+
+/** In `log`, `end` does not count. `null` if `move` does not count even so. */
+function wentOn(
+  log: readonly RunEvent[],
+  { end, move, restart }: { readonly end: Act; readonly move: Act; readonly restart: Act | undefined },
+  sources: Sources,
+): boolean | null {
+  const { stays } = deriveRun(
+    log.filter(({ type, at }) => !restart || at < restart.at || type === 'undo' || type === 'backdate'),
+  );
+  const index = stays.findIndex(({ begunBy }) => begunBy === move.id);
+  const [left, first, last] = [stays[index - 1], stays[index], stays.at(-1)];
+  if (!left || !first || !last) return null;
+  const gap = first.start - end.at;
+  const swallowsStart = restart && last.end === null && restart.at - last.start > SOON;
+  if (gap > LONG_GAP || swallowsStart) return false;
+
+  const held = stays
+    .slice(index)
+    .map((stay) => (stay.end ?? stay.start) - stay.start)
+    .reduce((sum, length) => (length > LONG_GAP ? sum : sum + length), 0);
+  const [ender, mover, timekeeper] = [end.id, move.id, left.begunBy].map((id) => sources.get(id));
+  const keptTime = mover?.user === timekeeper?.user;
+  const isEnderOffline = ender?.wasOffline === true;
+  const isMoverLikelier = isEnderOffline === mover?.wasOffline ? keptTime : isEnderOffline;
+  return isMoverLikelier
+    ? gap <= SOON || held >= HELD || (keptTime && isEnderOffline && !mover?.wasOffline)
+    : held >= HELD && (gap <= SOON || held >= gap);
+}
