@@ -42,13 +42,14 @@ export async function convert(
   const opened = await importInput(name, input.value, { newId, now, timeZone, date, dateOrder }, onSkipped);
   if (!opened.ok) return { ok: false, error: `${command.input}: ${opened.error.message}` };
 
-  const { record, report, attachments, notice = '', source } = opened.value;
+  const { record, report, attachments, history, notice = '', source } = opened.value;
   const keepsSource = source !== undefined && command.format === 'quorum';
   if (!keepsSource && report.findings.some(({ reason }) => reason.key === 'import.finding.scan'))
     return fail(`${command.input}: ${SCAN}`);
   const meeting: OpenedMeeting = {
     record: command.zone === null ? record : { ...record, meta: { ...record.meta, timeZone: command.zone } },
     attachments,
+    history,
   };
   const warnings: string[] = [];
   const rendered = await renderOutput(

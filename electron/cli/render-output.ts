@@ -2,9 +2,11 @@
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { disputedTitles } from '../../shared/domain/disputes.ts';
+import type { BundleHistory } from '../../shared/domain/files/bundle-history.ts';
 import { confidentialQuotes } from '../../shared/domain/files/confidential-quotes.ts';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
+import { agendaItems } from '../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { readSensitiveCues } from '../../shared/import/read-transcript.ts';
 import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
@@ -29,6 +31,7 @@ import type { OutputArguments } from './output-arguments.ts';
 export interface OpenedMeeting {
   readonly record: MeetingRecord;
   readonly attachments: ReadonlyMap<string, Uint8Array>;
+  readonly history?: BundleHistory | undefined;
 }
 
 const COMPLETE_WRITERS: Readonly<Record<CompleteFormat, (meeting: OpenedMeeting) => Uint8Array>> = {
@@ -48,6 +51,7 @@ export async function renderOutput(
   if (!isRedacted(format)) {
     const record = inLanguage(completeRecord(meeting.record));
     warnOfDisputes(record, warn);
+    await warnOfWithheld(meeting, warn);
     const secrets = privateParts(record).join(', ');
     if (secrets) warn(`A .${format} file holds the whole meeting, including: ${secrets}.`);
     const left = record.attachments.filter(
@@ -62,6 +66,7 @@ export async function renderOutput(
     const version = chosenVersion(meeting.record, command);
     const record = inLanguage(version?.record ?? meeting.record);
     warnOfDisputes(record, warn);
+    if (!version) await warnOfWithheld(meeting, warn);
     const asked = await publishOptions(record, command, now);
     const given = Object.entries(asked).filter(([name]) => command.given?.includes(name));
     const options = version ? { ...version.options, ...Object.fromEntries(given) } : asked;
@@ -102,6 +107,19 @@ function warnOfDisputes(record: MeetingRecord, warn: (message: string) => void):
   if (disputed.length > 0)
     warn(
       `Conflicting edits are unresolved in ${disputed.join(', ')}. One edit is given, marked as disputed.`,
+    );
+}
+
+async function warnOfWithheld(
+  { record, history }: OpenedMeeting,
+  warn: (message: string) => void,
+): Promise<void> {
+  if (!history) return;
+  const { withWithheldLines } = await import('../../shared/doc/conflicts.ts');
+  const titles = withWithheldLines(history.state, agendaItems(record.days)).map(({ title }) => `'${title}'`);
+  if (titles.length > 0)
+    warn(
+      `Conflicting edits are unresolved in ${titles.join(', ')}. What was written among lines that moved to a confidential item counts as part of that item.`,
     );
 }
 

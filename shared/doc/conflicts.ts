@@ -1,10 +1,10 @@
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { withheldLines } from './moved-lines.ts';
 import { entityOf, textFieldsOf } from './schema.ts';
-import { fragment } from './texts.ts';
+import { fragment, itemText } from './texts.ts';
 
 /** How many unresolved conflicts an item's notes and minutes have. A withheld line counts as one. */
 export function countConflicts(doc: Y.Doc, item: ItemId): number {
@@ -17,4 +17,24 @@ export function countConflicts(doc: Y.Doc, item: ItemId): number {
       return layoutOf(text).lines.map((line, i) => conflictsIn(doc, line).length || Number(withheld.has(i)));
     })
     .reduce((sum, count) => sum + count, 0);
+}
+
+/** Those of `items` that have withheld lines in an encoded document. A record does not tell; nor does a damaged document. */
+export function withWithheldLines<T extends { readonly id: ItemId }>(
+  state: Uint8Array,
+  items: readonly T[],
+): readonly T[] {
+  const doc = new Y.Doc();
+  try {
+    Y.applyUpdate(doc, state);
+    return items.filter(({ id }) =>
+      [itemText(doc, id, 'prep'), itemText(doc, id, 'minutes')].some(
+        (text) => text && withheldLines(text).size > 0,
+      ),
+    );
+  } catch {
+    return [];
+  } finally {
+    doc.destroy();
+  }
 }

@@ -1,5 +1,6 @@
 // Where "Next item starts here" took each line. What a colleague wrote meanwhile in or below those lines stays in the old text
 // as a stray line. If the others went to a confidential item, a record has it there too, until somebody decides.
+// The strays of a cut and paste (cut-lines.ts) are treated the same.
 
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
@@ -9,9 +10,11 @@ import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
 import { isLeaf } from '../text/flatten.ts';
 import { placeOfText } from './comments/anchors.ts';
 import { findSecrets } from './confidential.ts';
+import { cutStrays } from './cut-lines.ts';
 import { command } from './entity.ts';
 import { readRows } from './rows.ts';
-import { entityOf, movedLinesOf } from './schema.ts';
+import { entityOf, movedLinesOf, rootOf } from './schema.ts';
+import { itemText } from './texts.ts';
 
 export interface Destination {
   readonly item: ItemId;
@@ -32,17 +35,37 @@ export function destinationOf(doc: Y.Doc, segment: string): Destination | null {
   return found;
 }
 
-/** With `null`, the line belongs where it is. To be called in a transaction. */
+/** Records that a line was moved to `to`, or, if `to` is `null`, that it stays in its text. To be called in a transaction. */
 export function noteDestination(doc: Y.Doc, { segments }: Line, to: Destination | null): void {
   for (const { id } of segments) if (movedLinesOf(doc).get(id) !== to) movedLinesOf(doc).set(id, to);
 }
 
 /** The stray lines of a public text that belong with a confidential item, by their index. */
 export function withheldLines(text: SharedText): ReadonlyMap<number, ItemId> {
-  const strays = new Map<number, ItemId>();
   const { doc } = text;
-  const place = doc && movedLinesOf(doc).size > 0 && text.length > 0 && placeOfText(text);
-  if (!doc || !place) return strays;
+  const place = doc && text.length > 0 && placeOfText(text);
+  if (!doc || !place) return new Map();
+  const strays = [
+    ...repairStrays(doc, text),
+    ...cutStrays(text).map(({ line, item }) => [line, item] as const),
+  ];
+  if (strays.length === 0) return new Map();
+  const { items } = findSecrets(readRows(doc));
+  return new Map(strays.filter(([, item]) => items.has(item) && !items.has(place.item)));
+}
+
+/** The texts whose lines a record has under `item`: its own, then those with lines that are withheld for it. */
+export function* textsListedUnder(doc: Y.Doc, item: ItemId): Generator<SharedText> {
+  const textsOf = (id: ItemId): SharedText[] =>
+    (['minutes', 'prep'] as const).flatMap((field) => itemText(doc, id, field) ?? []);
+  yield* textsOf(item);
+  for (const id of rootOf(doc, 'items').keys())
+    yield* textsOf(id as ItemId).filter((text) => [...withheldLines(text).values()].includes(item));
+}
+
+function repairStrays(doc: Y.Doc, text: SharedText): ReadonlyMap<number, ItemId> {
+  const strays = new Map<number, ItemId>();
+  if (movedLinesOf(doc).size === 0) return strays;
   const { lineOf } = layoutOf(text);
   let to: Destination | null = null;
   // A new line is stored directly after the one that its writer saw above it, and shares that one's destination.
@@ -51,18 +74,17 @@ export function withheldLines(text: SharedText): ReadonlyMap<number, ItemId> {
     const line = lineOf.get(id);
     if (to && line !== undefined && (!isEmpty || isLeaf(fields))) strays.set(line, to.item);
   }
-  if (strays.size === 0) return strays;
-  const { items } = findSecrets(readRows(doc));
-  return new Map([...strays].filter(([, item]) => items.has(item) && !items.has(place.item)));
+  return strays;
 }
 
 /** Makes one withheld line public. Those below it stay withheld. */
 export function keepLineHere(text: SharedText, kept: number): void {
   const { doc } = indexOf(text);
-  const withheld = withheldLines(text);
+  const strays = repairStrays(doc, text);
   command(doc, () => {
+    for (const { line, key } of cutStrays(text)) if (line === kept) movedLinesOf(doc).set(key, null);
     for (const [i, line] of layoutOf(text).lines.entries()) {
-      const item = withheld.get(i);
+      const item = strays.get(i);
       if (item) noteDestination(doc, line, i === kept ? null : { item, segment: '' });
     }
   });

@@ -1,4 +1,4 @@
-// The minutes as a record has them: a withheld line (moved-lines.ts) counts as part of its confidential item.
+// The items' texts as a record has them: a withheld line (moved-lines.ts) counts as part of its confidential item.
 
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
@@ -22,24 +22,29 @@ export function readOwnLines(text: SharedText): RichDoc {
 export function readMinutes(
   doc: Y.Doc,
   { days, attachments }: Meeting,
-): Pick<Meeting, 'attachments'> & { readonly minutesOf: (item: ItemId) => RichDoc } {
-  const added = new Map<ItemId, readonly RichBlock[]>();
+): Pick<Meeting, 'attachments'> & Readonly<Record<'prepOf' | 'minutesOf', (item: ItemId) => RichDoc>> {
   const pictures = new Set<unknown>();
-  for (const text of agendaItems(days).flatMap(({ id }) => itemText(doc, id, 'minutes') ?? [])) {
-    const withheld = withheldLines(text);
-    for (const line of withheld.keys()) pictures.add(layoutOf(text).lines[line]?.fields.file);
-    for (const item of new Set(withheld.values())) {
-      const { content } = readLines(text, (line) => withheld.get(line) === item);
-      added.set(item, [...(added.get(item) ?? []), ...content]);
+  const readerOf = (field: 'prep' | 'minutes'): ((item: ItemId) => RichDoc) => {
+    const added = new Map<ItemId, readonly RichBlock[]>();
+    for (const text of agendaItems(days).flatMap(({ id }) => itemText(doc, id, field) ?? [])) {
+      const withheld = withheldLines(text);
+      for (const line of withheld.keys()) pictures.add(layoutOf(text).lines[line]?.fields.file);
+      for (const item of new Set(withheld.values())) {
+        const { content } = readLines(text, (line) => withheld.get(line) === item);
+        added.set(item, [...(added.get(item) ?? []), ...content]);
+      }
     }
-  }
-  return {
-    attachments: attachments.map((file) => (pictures.has(file.id) ? { ...file, confidential: true } : file)),
-    minutesOf: (item) => {
-      const [text, more] = [itemText(doc, item, 'minutes'), added.get(item)];
+    return (item) => {
+      const [text, more] = [itemText(doc, item, field), added.get(item)];
       const own = text?.length ? readOwnLines(text) : EMPTY_RICH_DOC;
       return more ? { ...own, content: [...own.content, ...more] } : own;
-    },
+    };
+  };
+  const [prepOf, minutesOf] = [readerOf('prep'), readerOf('minutes')];
+  return {
+    attachments: attachments.map((file) => (pictures.has(file.id) ? { ...file, confidential: true } : file)),
+    prepOf,
+    minutesOf,
   };
 }
 

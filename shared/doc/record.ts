@@ -19,18 +19,18 @@ import { readMeeting } from './read-meeting.ts';
 import { readMinutes } from './read-minutes.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
-import { itemText, proposalNotes, writeRichText } from './texts.ts';
+import { proposalNotes, writeRichText } from './texts.ts';
 import { withSettledVersions } from './versions/later-changes.ts';
 
 export function readRecord(doc: Y.Doc): MeetingRecord {
   const meeting = readMeeting(doc);
-  const { minutesOf, attachments } = readMinutes(doc, meeting);
+  const { prepOf, minutesOf, attachments } = readMinutes(doc, meeting);
   const textOf = (text: Y.XmlFragment | null): RichDoc =>
     text?.length ? readRichText(text).doc : EMPTY_RICH_DOC;
   const withTexts = (item: AgendaItem): RecordItem => ({
     ...item,
     slots: item.slots.map(withTexts),
-    prep: textOf(itemText(doc, item.id, 'prep')),
+    prep: prepOf(item.id),
     minutes: minutesOf(item.id),
   });
   const withNotes = (proposal: Proposal): RecordProposal => ({

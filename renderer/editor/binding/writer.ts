@@ -4,11 +4,12 @@ import type { Node } from '@tiptap/pm/model';
 import type { Transaction } from '@tiptap/pm/state';
 import { ReplaceStep } from '@tiptap/pm/transform';
 import { followWords } from '../../../shared/doc/comments/follow-words.ts';
+import { type Gap, gapOf, noteCutPasted, noteCutsSeen } from '../../../shared/doc/cut-lines.ts';
 import { type CharId, keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import { type Char, charsOf, type Line, type SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, type TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
 import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
-import { notePaste } from '../../../shared/text/crdt/write/pasted-from.ts';
+import { isPasteOf, notePaste } from '../../../shared/text/crdt/write/pasted-from.ts';
 import { reconcile } from '../../../shared/text/crdt/write/reconcile.ts';
 import { storeGhosts } from '../../../shared/text/crdt/write/settle.ts';
 import { nextId } from '../../../shared/text/crdt/write/strands.ts';
@@ -28,6 +29,8 @@ const PAUSE = 10_000;
 const lastCut = new WeakMap<SharedText, readonly Removed[]>();
 /** By document: ties what was cut, and its comments, to the copy that is pasted into another text. */
 const afterPaste = new WeakMap<object, (into: TextIndex, since: CharId) => void>();
+/** By document: the last cut. It outlasts a paste, which may have gone to the wrong item. */
+const lastGap = new WeakMap<object, { text: SharedText; gap: Gap; removed: readonly Removed[] }>();
 
 /** Whether a transaction only replaces text within the caret's line. */
 export function isInline({ steps, docs }: Transaction): boolean {
@@ -68,6 +71,7 @@ export class EditWriter {
 
   write(shown: Shown, doc: Node, edits: readonly Transaction[]): Written {
     const index = indexOf(this.#text);
+    noteCutsSeen(this.#text);
     const isCut = edits.some((tr) => tr.getMeta('uiEvent') === 'cut');
     const isClipboard = isCut || edits.some((tr) => isPaste(tr) || tr.getMeta('uiEvent'));
     const [step, ...others] = edits.flatMap((tr) => tr.steps);
@@ -117,8 +121,20 @@ export class EditWriter {
     }
     this.#last = null;
     const since = nextId(index);
+    const { lines } = index.layout();
     reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
-    if (edits.some(isPaste)) afterPaste.get(index.doc)?.(index, since);
+    if (isCut)
+      lastGap.set(index.doc, {
+        text: this.#text,
+        gap: gapOf(this.#text, lines, drafts),
+        removed: lastCut.get(this.#text) ?? [],
+      });
+    if (edits.some(isPaste)) {
+      afterPaste.get(index.doc)?.(index, since);
+      const from = lastGap.get(index.doc);
+      if (from && from.text !== this.#text && isPasteOf(index, since, from.removed))
+        noteCutPasted(from.text, from.gap, this.#text);
+    }
     return { isAsTyped: false, caret: null };
   }
 

@@ -2,6 +2,7 @@ import type { Editor, EditorEvents } from '@tiptap/core';
 import { useEffect, useState } from 'react';
 import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
+import { cutsOf } from '../../../shared/doc/cut-lines.ts';
 import { movedLinesOf, writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
@@ -43,7 +44,7 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
       wasCut ||= transaction.getMeta('uiEvent') === 'cut';
     };
     const { doc } = indexOf(text);
-    const watched = [text, writersOf(doc), movedLinesOf(doc)];
+    const watched = [text, writersOf(doc), movedLinesOf(doc), cutsOf(doc)];
     // Which lines are withheld depends on which items are confidential.
     const onItems = ({ changed }: Y.Transaction): void => {
       if ([...changed.values()].some((keys) => keys.has('confidential'))) soon();

@@ -14,10 +14,11 @@ import type { Line } from '../../text/crdt/model.ts';
 import type { Fields } from '../../text/flatten.ts';
 import type { ActionItemNode, LineNode } from '../../text/rich-text.ts';
 import { textOf, toRuns } from '../../text/runs.ts';
+import { noteCutsSeen } from '../cut-lines.ts';
 import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
+import { textsListedUnder } from '../moved-lines.ts';
 import { overrideInherited } from '../series/old-copies.ts';
-import { itemText } from '../texts.ts';
 
 export type ActionPatch = Partial<
   Pick<ActionItemNode['attrs'], 'assignees' | 'helpers' | 'due' | 'status' | 'deferredTo'>
@@ -33,7 +34,10 @@ export function noteProgress(doc: Y.Doc, item: ItemId, action: ActionId, note: P
   const found = findLine(doc, item, 'actionItem', action);
   if (!found) return false;
   const { date, by, text } = note;
-  command(doc, () => addNote(found, { date, by }, toRuns([{ type: 'text', text }], false)));
+  command(doc, () => {
+    noteCutsSeen(found.text);
+    addNote(found, { date, by }, toRuns([{ type: 'text', text }], false));
+  });
   return true;
 }
 
@@ -77,7 +81,9 @@ function edit(doc: Y.Doc, line: TextLineRef | null, attrs: Fields): boolean {
 
 function findLine(doc: Y.Doc, item: ItemId, kind: LineNode['type'], id: string): TextLineRef | null {
   if (!findEntity(doc, 'items', item)) return null;
-  const texts = [itemText(doc, item, 'minutes'), itemText(doc, item, 'prep')];
-  const lines = texts.flatMap((text) => (text ? linesWithId(text) : []));
-  return lines.find((found) => found.id === id && found.line.fields.type === kind) ?? null;
+  for (const text of textsListedUnder(doc, item)) {
+    const found = linesWithId(text).find((each) => each.id === id && each.line.fields.type === kind);
+    if (found) return found;
+  }
+  return null;
 }

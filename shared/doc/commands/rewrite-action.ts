@@ -9,6 +9,8 @@ import { mapBlocks } from '../../text/map-blocks.ts';
 import type { ActionItemNode, RichInline, TextNode } from '../../text/rich-text.ts';
 import { joinTexts, orderMarks } from '../../text/rich-text-check.ts';
 import { isStruck, readStruck } from '../../text/struck.ts';
+import { noteCutsSeen } from '../cut-lines.ts';
+import { textsListedUnder } from '../moved-lines.ts';
 import { itemText, writeRichText } from '../texts.ts';
 
 /** Returns the words that it had, with their formatting; `null` where it is gone. Words that stay keep their formatting. */
@@ -18,8 +20,7 @@ export function rewordAction(
   id: ActionId,
   words: string | readonly RichInline[],
 ): readonly RichInline[] | null {
-  for (const text of [itemText(doc, item, 'minutes'), itemText(doc, item, 'prep')]) {
-    if (!text) continue;
+  for (const text of textsListedUnder(doc, item)) {
     let before: readonly RichInline[] | null = null;
     const next = mapBlocks(readRichText(text).doc, (block) => {
       if (block.type !== 'actionItem' || block.attrs.id !== id || before) return block;
@@ -28,6 +29,7 @@ export function rewordAction(
       return { ...block, content: [{ type: 'paragraph', content }, ...progressNotes(block)] };
     });
     if (!before) continue;
+    noteCutsSeen(text);
     writeRichText(text, next);
     return before;
   }

@@ -1,4 +1,8 @@
 import { expect, test } from 'vitest';
+import { encodeStateAsUpdate } from 'yjs';
+import { renderOutput } from '../../../electron/cli/render-output.ts';
+import type { ActionEntry } from '../../../renderer/features/actions/model/action-entry.ts';
+import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
 import { changesBetween } from '../../../shared/doc/changes-between.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { countConflicts } from '../../../shared/doc/conflicts.ts';
@@ -6,12 +10,14 @@ import { copyText } from '../../../shared/doc/copy-text.ts';
 import { keepLineHere } from '../../../shared/doc/moved-lines.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { conflictsIn, resolveConflict } from '../../../shared/text/crdt/conflicts.ts';
 import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { fork, meet, newId, present } from '../../shared/doc/peers.ts';
 import { action, para } from '../../shared/publish/sample-record.ts';
 import { append } from '../../shared/text/edit.ts';
-import { ITEMS, noteTaker } from './note-taker.ts';
+import { ITEMS, minute, noteTaker } from './note-taker.ts';
 
 const [A, B, C] = ITEMS;
 type Writer = ReturnType<typeof noteTaker>;
@@ -81,4 +87,40 @@ test('nothing is withheld while the repair is undone, or once its item is public
   expect(printed(ana)).toEqual(['Rota']);
   editItem(ana.doc, B, { confidential: false });
   expect(printed(ana)).toEqual(all);
+});
+
+test('undoing a repair does not disclose what a colleague typed in the confidential item', () => {
+  const ana = repairedDuring(() => {});
+  const ben = noteTaker(fork(ana.doc));
+  append(ben.text(B), 0, ' 900 euros');
+  meet(ana.doc, ben.doc);
+  ana.undo.undo();
+  expect([printed(ana), ana.words(B).join()]).toEqual([
+    ['Rota', 'Raise'],
+    expect.stringContaining('900 euros'),
+  ]);
+});
+
+test('a withheld action item can be reworded and ticked from Actions, and stays withheld', () => {
+  const ana = repairedDuring(addLines);
+  const listed = () => {
+    const of = readRegister('meeting' as MeetingId, ana.doc);
+    return { ...present(of.actions[0]), of } as unknown as ActionEntry;
+  };
+  const patch = { text: 'Later', status: 'done' } as const;
+  applyChanges(ana.doc, [{ entry: listed(), patch }]);
+  expect(listed()).toMatchObject({ ...patch, item: B });
+  expect(printed(ana)).toEqual(['Rota']);
+});
+
+test('the command line warns of withheld lines in a file with its history', async () => {
+  const { doc } = repairedDuring(addLines);
+  const history = { meeting: 'meeting' as MeetingId, state: encodeStateAsUpdate(doc) };
+  const meeting = { record: readRecord(doc), attachments: new Map(), history };
+  const command = { format: 'md', what: 'minutes', paper: 'A4', status: null, days: null } as never;
+  const warnings: string[] = [];
+  await renderOutput(meeting, command, minute(60), (warning) => warnings.push(warning));
+  expect(warnings).toEqual([
+    expect.stringMatching(/^Conflicting edits are unresolved in '[^']+'\. .*confidential/),
+  ]);
 });

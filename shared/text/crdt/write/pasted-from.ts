@@ -14,11 +14,7 @@ export function notePaste(
   source: SharedText,
   cut: readonly Removed[],
 ): void {
-  const hasInk = ({ text }: Char): boolean => text.trim() !== '';
-  const spans = index
-    .layout()
-    .lines.flatMap((line) => line.spans.filter(({ client }) => client === since.client));
-  const pasted = charsOf(spans).filter((char) => char.clock >= since.clock && hasInk(char));
+  const pasted = pastedChars(index, since);
   const said = textOf(pasted);
   const records = new Map<string, { into: string; place: unknown[]; from: CharId[]; to: CharId[] }>();
   let next = 0;
@@ -46,6 +42,23 @@ export function notePaste(
       toRanges(from),
       toRanges(to),
     ]);
+}
+
+/** Whether what was pasted from `since` on has the words of a line that was cut. The clipboard may have changed since. */
+export function isPasteOf(index: TextIndex, since: CharId, cut: readonly Removed[]): boolean {
+  const said = textOf(pastedChars(index, since));
+  return cut.some(({ chars }) => chars.some(hasInk) && said.includes(textOf(chars.filter(hasInk))));
+}
+
+function pastedChars(index: TextIndex, since: CharId): Char[] {
+  const spans = index
+    .layout()
+    .lines.flatMap((line) => line.spans.filter(({ client }) => client === since.client));
+  return charsOf(spans).filter((char) => char.clock >= since.clock && hasInk(char));
+}
+
+function hasInk({ text }: Char): boolean {
+  return text.trim() !== '';
 }
 
 /** Takes in a space that both have, so that a line is one range. */
