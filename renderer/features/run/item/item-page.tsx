@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
+import { itemSpans } from '../../../../shared/domain/run/item-spans.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -96,14 +97,15 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
   const slot = plans.get(day.id)?.slots.get(item.id);
   const asPlanned = plannedDay(times, day);
   const planned = slot && asPlanned.slot(slot.from, slot.to);
-  const run = state.done.get(item.id);
-  const isLive = state.item === item.id && state.startedAt !== null;
-  const started = run?.start ?? (isLive ? state.startedAt : null);
-  const held = runDay({ times, state, zone }, day, started);
-  const isOtherDate =
-    held.meetingDate !== day.date || (held.shownDate !== asPlanned.shownDate && !asPlanned.isForeignDate);
-  const start =
-    started === null ? null : (isOtherDate ? `${held.bare.date('short')}, ` : '') + held.time(started);
+  const spans = itemSpans({ ...item, slots: [] }, state).map((span) => {
+    const held = runDay({ times, state, zone }, day, span.start);
+    const isOtherDate =
+      held.meetingDate !== day.date || (held.shownDate !== asPlanned.shownDate && !asPlanned.isForeignDate);
+    const start = (isOtherDate ? `${held.bare.date('short')}, ` : '') + held.time(span.start);
+    return span.end === null
+      ? t('run.startedAt', { start })
+      : t('run.startedAndEnded', { start, end: held.time(span.end) });
+  });
   const presenters = item.presenters.flatMap((id) => people.find((person) => person.id === id) ?? []);
   return (
     <ul className={styles.facts}>
@@ -119,16 +121,10 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
           {item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled')}
         </Fact>
       )}
-      {planned && start === null && (
+      {planned && spans.length === 0 && (
         <Fact icon={<Clock />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
       )}
-      {start !== null && (
-        <Fact icon={<Play />}>
-          {run && !isLive
-            ? t('run.startedAndEnded', { start, end: held.time(run.end) })
-            : t('run.startedAt', { start })}
-        </Fact>
-      )}
+      {spans.length > 0 && <Fact icon={<Play />}>{spans.join(' · ')}</Fact>}
       {confidential.has(item.id) && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
       {[...new Set([...item.tickets, ...named])].map((ticket) => (

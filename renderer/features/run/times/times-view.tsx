@@ -16,7 +16,7 @@ import {
   reportRun,
 } from '../../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
-import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { datedName } from '../../../../shared/publish/dated-name.ts';
 import { redactReport } from '../../../../shared/publish/redact-rows.ts';
@@ -158,18 +158,14 @@ function Line(props: {
   readonly longest: number;
 }) {
   const { line, format, longest } = props;
-  const { day, moved } = props.report;
-  const { plannedStart, start, planned, isLive, spent } = line;
+  const { day } = props.report;
+  const { start, planned, isLive, spent } = line;
   const over = hasPlannedLength(day) ? line.over : null;
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
   const isOver = over !== null && over > 0;
   return (
     <tr className={cx(spent === null && styles.open)}>
-      <td>
-        {start === null
-          ? plannedStart && format.times.time((plannedStart + moved) as Instant)
-          : format.time(start)}
-      </td>
+      <td>{start !== null && format.time(start)}</td>
       <th scope="row">{itemTitle([day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
       <td>
