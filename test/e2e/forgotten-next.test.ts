@@ -130,6 +130,41 @@ test('a line that was written offline below lines that became confidential is mo
   await expect.poll(() => minutesOf(host).textContent()).toMatch(/^North has a new roof.*It leaks$/s);
 });
 
+test('Run says what Timer history restored, and shows only the times at which an item was held', async () => {
+  const { host, guest } = await startTogether();
+  const pass = async (): Promise<void> => {
+    for (const page of [host, guest]) await page.clock.fastForward(5 * 60_000);
+  };
+  await pass();
+  await moveLastLine(host);
+  await button(guest, /^Take over/).click();
+  await guest
+    .getByRole('alertdialog')
+    .or(guest.getByRole('dialog'))
+    .getByRole('button', { name: /^Take over/ })
+    .click();
+  await runCommand(guest, 'Timer history…');
+  await button(guest, /^Undo: .*News/).click();
+  await guest
+    .getByText(/Undone: .*News/)
+    .first()
+    .waitFor();
+  expect.soft(await guest.locator('body').textContent()).toContain('Only the time was restored.');
+
+  await button(host, /^Next: News/).click();
+  await pass();
+  await host
+    .getByRole('navigation', { name: 'Agenda' })
+    .getByRole('link', { name: /Welcome/ })
+    .click();
+  await button(host, 'Resume this item').click();
+  await pass();
+  expect.soft(await host.getByRole('article').textContent()).toMatch(/Started .+, ended .+ · Started /);
+  await runCommand(host, 'Planned vs. actual');
+  const row = host.getByRole('row', { name: /not started/ }).first();
+  expect(await row.getByRole('cell').first().textContent()).toBe('');
+});
+
 test('an attendee moves only the lines, and the host stays on the live item', async () => {
   const { host, guest } = await startTogether();
   await minutesOf(guest).getByText('North has a new roof').click();

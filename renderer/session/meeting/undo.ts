@@ -32,6 +32,8 @@ export interface Undo {
   last(): UndoStep | null;
   /** `then` follows once what was done last has been taken back, by whatever way: it leads to where that can be seen. */
   whenUndone(then: () => void): void;
+  /** Has `reverse`, which is one command, undo what was done last. If it returns false, the step is undone as usual. */
+  undoBy(reverse: () => boolean): void;
   /** Does more of `step`, so that both are taken back together, if nothing was done since. Returns what it is part of. */
   goOn(step: UndoStep | null, act: () => void): UndoStep | null;
   /** Takes `step` back as if it had never been made: redo does not offer it. */
@@ -56,6 +58,8 @@ const THEN = 'then';
 const LOCKED = 'locked';
 /** The function that takes a step in another document. */
 const ELSEWHERE = 'elsewhere';
+/** The command that undoes a step in place of Yjs. */
+const REVERSE = 'reverse';
 /** The user who took this step of the timer after a take-over. It is theirs to undo only while that stands. */
 const TAKEN_OVER = 'takenOver';
 
@@ -93,6 +97,19 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
     step.meta.set(TYPED, typed).get(ELSEWHERE)(way);
     return true;
   };
+  const takeHere = (way: 'undo' | 'redo', step: UndoStep): boolean => {
+    const reverse: (() => boolean) | undefined = step.meta.get(REVERSE);
+    const { length } = manager.undoStack;
+    if (way === 'undo' && reverse) {
+      // A command would clear the redo stack.
+      const redoable = manager.redoStack.splice(0);
+      const isReversed = reverse();
+      manager.redoStack.push(...redoable, ...manager.undoStack.splice(length));
+      if (isReversed) manager.undoStack = manager.undoStack.filter((other) => other !== step);
+      if (isReversed) return true;
+    }
+    return takeStep(manager, way, step);
+  };
   const take = (way: 'undo' | 'redo', step: UndoStep): Outcome => {
     if (!manager[`${way}Stack`].includes(step)) return 'nothing';
     if (isLocked(doc) && !step.meta.get(LOCKED)) return 'refused';
@@ -102,7 +119,11 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
       return 'refused';
     }
     pressed = 'nothing';
-    const isDone = step.meta.has(ELSEWHERE) ? takeElsewhere(way, step) : takeStep(manager, way, step);
+    const opposite = (): UndoStep | undefined => manager[way === 'undo' ? 'redoStack' : 'undoStack'].at(-1);
+    const before = opposite();
+    const isDone = step.meta.has(ELSEWHERE) ? takeElsewhere(way, step) : takeHere(way, step);
+    if (step.meta.has(REVERSE) && opposite() !== before)
+      opposite()?.meta.set(REVERSE, step.meta.get(REVERSE));
     tell();
     const outcome = isDone ? 'done' : pressed;
     if (outcome === 'done') step.meta.get(THEN)?.();
@@ -145,6 +166,7 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
     },
     last: () => manager.undoStack.at(-1) ?? null,
     whenUndone: (then) => manager.undoStack.at(-1)?.meta.set(THEN, then),
+    undoBy: (reverse) => manager.undoStack.at(-1)?.meta.set(REVERSE, reverse),
     discard: (step) => {
       const { length } = manager.redoStack;
       take('undo', step);

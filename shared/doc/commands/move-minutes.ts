@@ -11,6 +11,7 @@ import { moveTail, tailStart } from '../../text/crdt/write/move-tail.ts';
 import { addAnchor } from '../comments/anchors.ts';
 import { readThreads } from '../comments/read-threads.ts';
 import { findSecrets } from '../confidential.ts';
+import { noteCutsSeen } from '../cut-lines.ts';
 import { command } from '../entity.ts';
 import { noteDestination, withheldLines } from '../moved-lines.ts';
 import { readMeeting } from '../read-meeting.ts';
@@ -24,18 +25,20 @@ export interface MinutesLine {
   readonly item: ItemId;
   /** The id of its first segment, which survives colleagues' edits. '' is the only line of an empty text. */
   readonly segment: string;
+  /** How many lines move, if not all from this one on. */
+  readonly count?: number;
 }
 
 /** `disputed`: a cut would decide a conflict, and discard somebody's edit or disclose a withheld line. `newer`: a text needs a newer app. */
 export type MoveObstacle = 'gone' | 'disputed' | 'newer';
 
 /** The lines that would move; none if the first of them was deleted. */
-export function linesFrom(doc: Y.Doc, { item, segment }: MinutesLine): readonly Line[] {
+export function linesFrom(doc: Y.Doc, { item, segment, count }: MinutesLine): readonly Line[] {
   const text = itemText(doc, item, 'minutes');
   if (!text) return [];
   const { lines, lineOf } = layoutOf(text);
   const line = segment === '' ? 0 : lineOf.get(segment);
-  return line === undefined ? [] : lines.slice(tailStart(text, line));
+  return line === undefined ? [] : lines.slice(tailStart(text, line)).slice(0, count);
 }
 
 export function moveObstacle(doc: Y.Doc, from: MinutesLine, to: ItemId): MoveObstacle | null {
@@ -47,7 +50,7 @@ export function moveObstacle(doc: Y.Doc, from: MinutesLine, to: ItemId): MoveObs
   if (texts.length < 2 || lines.length === 0) return 'gone';
   if (texts.some((text) => layoutOf(text).unknown.length > 0)) return 'newer';
   const [source] = texts as [SharedText];
-  const first = layoutOf(source).lines.length - lines.length;
+  const first = layoutOf(source).lines.indexOf(lines[0] as Line);
   if ([...withheldLines(source)].some(([line, item]) => line >= first && isDisclosure(doc, item, to)))
     return 'disputed';
   return lines.some((line) => conflictsIn(doc, line).length > 0) ? 'disputed' : null;
@@ -64,26 +67,30 @@ export function moveMinutes(doc: Y.Doc, from: MinutesLine, to: ItemId, side: 'ab
   const [source, target] = [itemText(doc, from.item, 'minutes'), itemText(doc, to, 'minutes')];
   if (!source || !target || moveObstacle(doc, from, to)) return false;
   const { lines } = layoutOf(source);
-  const first = lines.length - linesFrom(doc, from).length;
+  const moving = linesFrom(doc, from);
+  const first = lines.indexOf(moving[0] as Line);
+  const end = first + moving.length;
+  const moves = (line: number): boolean => line >= first && line < end;
   const threads = isDisclosure(doc, from.item, to) ? [] : readThreads(doc);
   const pictures = readMeeting(doc).attachments.filter(
-    ({ id, item }) => item === from.item && lines.findIndex(({ fields }) => fields.file === id) >= first,
+    ({ id, item }) => item === from.item && moves(lines.findIndex(({ fields }) => fields.file === id)),
   );
   const withheld = withheldLines(source);
   const old = layoutOf(target).lineOf;
   command(doc, () => {
-    const shift = moveTail(source, first, target, side) - first;
+    noteCutsSeen(target);
+    const shift = moveTail(source, first, target, side, end) - first;
     const copies = layoutOf(target).lines;
     for (const [i, line] of lines.entries()) {
       const copy = copies[i + shift]?.segments[0]?.id ?? '';
-      if (i >= first) noteDestination(doc, line, { item: to, segment: old.has(copy) ? '' : copy });
+      if (moves(i)) noteDestination(doc, line, { item: to, segment: old.has(copy) ? '' : copy });
       else if (!withheld.has(i)) noteDestination(doc, line, null);
     }
     for (const { id, passage } of threads) {
       const comment = entityOf(doc, 'comments', id);
       if (!comment || passage?.item !== from.item || passage.field !== 'minutes') continue;
       // A comment that begins above the first moved line stays there.
-      if ((passage.ranges[0]?.[0] ?? -1) < first) continue;
+      if (!moves(passage.ranges[0]?.[0] ?? -1)) continue;
       const ranges = passage.ranges.map(([line, start, end]): LineRange => [line + shift, start, end]);
       addAnchor(doc, comment, { item: to, field: 'minutes', ranges });
     }

@@ -8,15 +8,19 @@ import type { AgendaItem } from '../../domain/meeting.ts';
 import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
 import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
 import { isBareLength } from '../../domain/versions/passages.ts';
+import type { CharId } from '../../text/crdt/char-ids.ts';
+import { layoutOf } from '../../text/crdt/read/text-index.ts';
+import { removeLines } from '../../text/crdt/write/edit-lines.ts';
+import { nextId } from '../../text/crdt/write/strands.ts';
 import { editEntity } from '../change.ts';
 import { addLines, addText } from '../copy-text.ts';
 import { command } from '../entity.ts';
-import { findDay, findItem } from '../locate.ts';
+import { findDay, findEntity, findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { itemText, proposalNotes } from '../texts.ts';
 import { addBlock } from './blocks.ts';
 import { editItem, moveItem, removeItem } from './items.ts';
-import { addProposal, type ProposalFields } from './proposals.ts';
+import { addProposal, type ProposalFields, removeProposal } from './proposals.ts';
 
 /** Moves the item to the end of another day, before its close; a pinned start was meant for the day it leaves. */
 export function postponeItem(doc: Y.Doc, newId: NewId, item: ItemId, to: DayId): boolean {
@@ -49,6 +53,7 @@ export function returnToProposals(doc: Y.Doc, newId: NewId, id: ItemId): Proposa
     if (item.slots.some(({ confidential }) => confidential))
       editEntity(doc, 'proposals', proposal, { confidential: true });
     const notes = proposalNotes(doc, proposal);
+    const old = new Set(notes ? layoutOf(notes).lineOf.keys() : []);
     const addTexts = (from: ItemId): void => {
       for (const text of [itemText(doc, from, 'prep'), itemText(doc, from, 'minutes')])
         if (text && notes) addText(text, notes, newId);
@@ -60,8 +65,43 @@ export function returnToProposals(doc: Y.Doc, newId: NewId, id: ItemId): Proposa
       addTexts(slot.id);
     }
     removeItem(doc, id);
+    const lines = notes ? [...layoutOf(notes).lineOf.keys()].filter((line) => !old.has(line)) : [];
+    returnsOf(doc).set(id, { proposal, isNew: !origin, lines, ...nextId({ doc }) });
     return proposal;
   });
+}
+
+/**
+ * Removes what `returnToProposals` made of an item that is back on the agenda: the new proposal, or the notes that an old
+ * one got. What somebody has worked on since stays.
+ */
+export function takeBackReturn(doc: Y.Doc, item: ItemId): void {
+  const { proposal, isNew, lines, client, clock } = Object(returnsOf(doc).get(item));
+  if (typeof proposal !== 'string' || !Array.isArray(lines)) return;
+  const id = proposal as ProposalId;
+  const [entity, notes] = [findEntity(doc, 'proposals', id), proposalNotes(doc, id)];
+  if (!entity || !notes) return;
+  const isAsMade = (part: CharId): boolean => part.client === client && part.clock < clock;
+  const shown = layoutOf(notes).lines;
+  const copied = shown.filter(({ spans }) => spans.every(isAsMade));
+  const meeting = readMeeting(doc);
+  const isUntouched =
+    copied.length === shown.length &&
+    [...entity._map.values()].every((field) => isAsMade(field.id)) &&
+    meeting.proposals.some((each) => each.id === id && each.state === 'open') &&
+    !meeting.comments.some((comment) => comment.proposal === id);
+  const added = copied.flatMap(({ segments: [first] }) =>
+    first && lines.includes(first.id) ? first.id : [],
+  );
+  command(doc, () => {
+    if (isNew && isUntouched) removeProposal(doc, id);
+    else if (!isNew && added.length > 0) removeLines(notes, new Set(added));
+  });
+}
+
+/** By item, what its last return to the proposals wrote, and the writer's client and clock after that. */
+function returnsOf(doc: Y.Doc): Y.Map<unknown> {
+  return doc.getMap('returns');
 }
 
 /** The texts in the item's fields that the proposal's fields lack. */

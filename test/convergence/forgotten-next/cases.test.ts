@@ -38,15 +38,21 @@ describe('beside a colleague', () => {
     expect(layoutOf(ana.text(B)).lines.flatMap((line) => conflictsIn(ana.doc, line))).toHaveLength(1);
   });
 
-  test('undoing a repair keeps what they typed in the moved lines', () => {
+  test('undoing a repair takes along what they typed in the moved lines, and so does redo', () => {
     const { ana, ben, repair } = forgetful();
+    const state = () => [ana.words(A), ana.words(B), ana.starts()];
+    ana.write(B, para('Early note'));
     repair();
     meet(ana.doc, ben.doc);
     append(ben.text(B), 0, ' euros');
     meet(ana.doc, ben.doc);
-    ana.undo.undo();
-    expect(ana.words(A)).toEqual(['Budget', 'Roof costs 40']);
-    expect(ana.words(B).join()).toContain('euros');
+    const repaired = state();
+    for (let round = 0; round < 2; round += 1) {
+      expect(ana.undo.undo()).toBe(true);
+      expect(state()).toEqual([['Budget', 'Roof costs 40 euros'], ['Early note'], ['a 0']]);
+      ana.undo.redo();
+      expect(state()).toEqual(repaired);
+    }
   });
 
   test('the same repair by both counts once', () => {
@@ -97,7 +103,7 @@ describe('beside a colleague', () => {
     const line = ana.find('Roof costs 40');
     ben.split('Roof costs 40', C);
     meet(ana.doc, ben.doc);
-    expect(splitItem(ana.open, ana.services, line, B, minute(10))).toBe('gone');
+    expect(splitItem({ ...ana.open, undo: ana.undo }, ana.services, line, B, minute(10))).toBe('gone');
     expect([ana.words(A), ana.starts()]).toEqual([['Budget'], ['a 0']]);
   });
 });

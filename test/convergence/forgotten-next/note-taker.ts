@@ -94,7 +94,7 @@ export function noteTaker(doc = createDoc()) {
     },
     comments: () => readThreads(doc).map(({ passage }) => `${passage?.item}: ${passage?.words}`),
     split: (said: string, to: ItemId, minutes: number | null = null) =>
-      splitItem(open, services, find(said), to, minutes === null ? null : minute(minutes)),
+      splitItem({ ...open, undo }, services, find(said), to, minutes === null ? null : minute(minutes)),
     starts: () => run().stays.map(({ item, start }) => `${item} ${(start - minute(0)) / MINUTE}`),
     print: (record = readRecord(doc)) => {
       const options = {

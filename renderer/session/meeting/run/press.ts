@@ -1,5 +1,6 @@
 import type * as Y from 'yjs';
 import { bringBackItem, moveItem, restoreItem } from '../../../../shared/doc/commands/items.ts';
+import { takeBackReturn } from '../../../../shared/doc/commands/postpone.ts';
 import { appendRunEvent, appendRunEvents } from '../../../../shared/doc/commands/run.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
@@ -109,7 +110,7 @@ export function takeBackStep({ doc, sync }: Pressed, { newId, me }: Presser, ste
 
 /** Returns an item that was dropped or postponed to its day. */
 function putBack(doc: Y.Doc, item: ItemId, after: ItemId): void {
-  bringBackItem(doc, item);
+  if (bringBackItem(doc, item)) takeBackReturn(doc, item);
   restoreItem(doc, item);
   const { days } = readMeeting(doc);
   const before = findItem(days, after);

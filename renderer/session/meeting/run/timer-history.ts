@@ -20,9 +20,12 @@ import { takeBackStep } from './press.ts';
 
 export type TimerEntry = RunStep | TakeOver;
 
-/** The steps and take-overs that stand, oldest first. */
+/** The steps and take-overs that stand, oldest first. An overruled End leaves nothing to undo. */
 export function readTimerHistory({ doc }: Pick<OpenMeeting, 'doc'>): readonly TimerEntry[] {
-  return [...standingSteps(readRunSteps(doc)), ...readTakeOvers(doc)].sort((a, b) => a.at - b.at);
+  const steps = standingSteps(readRunSteps(doc)).filter(
+    ({ presses }) => !presses.some((press) => 'overruled' in press),
+  );
+  return [...steps, ...readTakeOvers(doc)].sort((a, b) => a.at - b.at);
 }
 
 export function entryKey(entry: TimerEntry): string {
@@ -75,7 +78,10 @@ export function useTakeBack(
       if (!('presses' in entry)) {
         undoTakeOver(open.doc, entry.user);
         tell(t('common.undone'), { step: null });
-      } else if (takeBackStep(open, services, entry)) tell(t('common.undone'));
+      } else if (takeBackStep(open, services, entry))
+        tell(
+          t(entry.presses.some(({ type }) => type === 'split') ? 'run.history.timeOnly' : 'common.undone'),
+        );
       else tell(t('run.history.refused'), { step: null });
     },
     [open, services, tell],

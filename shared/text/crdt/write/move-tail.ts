@@ -26,19 +26,20 @@ export function tailStart(text: SharedText, line: number): number {
   return line;
 }
 
-/** Call it in a transaction. Returns the index that the first moved line has in `target`. */
+/** Call it in a transaction. The lines from `end` on stay. Returns the index that the first moved line has in `target`. */
 export function moveTail(
   source: SharedText,
   first: number,
   target: SharedText,
   side: 'above' | 'below',
+  end = Number.POSITIVE_INFINITY,
 ): number {
   const [from, into] = [indexOf(source), indexOf(target)];
-  const tail = standAlone(draftsOf(readRichText(source).doc.content).slice(first));
-  const kept = withoutGhosts(from, () => shownDrafts(source).slice(0, first));
+  const tail = standAlone(draftsOf(readRichText(source).doc.content).slice(first, end));
+  const kept = withoutGhosts(from, () => shownDrafts(source).filter((_, i) => i < first || i >= end));
   const cut = from
     .layout()
-    .lines.slice(first)
+    .lines.slice(first, end)
     .map((line) => ({ line, chars: charsOf(line.spans) }));
   if (source.length > 0) reconcile(from, kept, () => false, 'cut');
   if (tail.every(isBlank)) return 0;

@@ -8,14 +8,17 @@ import {
   takeBackStep,
 } from '../../../../../renderer/session/meeting/run/press.ts';
 import { openUndo } from '../../../../../renderer/session/meeting/undo.ts';
+import { editEntity } from '../../../../../shared/doc/change.ts';
 import { addDay } from '../../../../../shared/doc/commands/days.ts';
 import { cancelItem, editItem, removeItem } from '../../../../../shared/doc/commands/items.ts';
-import { postponeItem } from '../../../../../shared/doc/commands/postpone.ts';
+import { postponeItem, returnToProposals } from '../../../../../shared/doc/commands/postpone.ts';
+import { addProposal } from '../../../../../shared/doc/commands/proposals.ts';
 import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../../../shared/doc/record.ts';
 import { readRunSteps, takeOver, undoTakeOver } from '../../../../../shared/doc/runners.ts';
 import { runOf } from '../../../../../shared/doc/schema.ts';
+import { itemText, proposalNotes, writeRichText } from '../../../../../shared/doc/texts.ts';
 import type { EventId } from '../../../../../shared/domain/ids.ts';
 import { wasStarted } from '../../../../../shared/domain/run/run-log.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
@@ -23,6 +26,8 @@ import { hasEffect } from '../../../../../shared/domain/run/run-steps.ts';
 import type { CalendarDate, Instant } from '../../../../../shared/domain/time.ts';
 import { whatIsSaid } from '../../../../../shared/domain/versions/said.ts';
 import { createScene, fork, meet, newId, outline, present } from '../../../../shared/doc/peers.ts';
+import { append } from '../../../../shared/text/edit.ts';
+import { fromOutline } from '../../../../shared/text/outline.ts';
 
 /** Two people run one meeting; a minute passes before each press, or not. */
 function scene() {
@@ -103,12 +108,12 @@ test('a start that was undone does not count as one', () => {
   expect(wasStarted(readMeeting(mara.doc).run)).toBe(false);
 });
 
-test('an End that arrives late has an effect, and taking it back restores the meeting that went on', () => {
+test('an End stands against a single Next hours later, which counts once the End is taken back', () => {
   const { A, B, mara, ben } = scene();
   mara.press({ type: 'start', item: A });
   meet(mara.doc, ben.doc);
   const end = ben.press({ type: 'end', from: A }, 20);
-  const next = mara.press({ type: 'next', from: A, to: B }, 5);
+  const next = mara.press({ type: 'next', from: A, to: B }, 120);
   const before = mara.run();
   meet(mara.doc, ben.doc);
   const counting = readRunSteps(mara.doc).filter((step) => hasEffect(readMeeting(mara.doc).run, step));
@@ -249,6 +254,33 @@ describe('taking back somebody else’s step', () => {
       expect(readMeeting(mara.doc).days[0]).toEqual(before);
     },
   );
+
+  test.each([false, true])(
+    'the proposal that a new schedule made stays only if it was edited (%s)',
+    (isEdited) => {
+      const { A, B, mara, ben } = scene();
+      writeRichText(present(itemText(ben.doc, B, 'prep')), fromOutline(['Three offers']));
+      const proposal = present(returnToProposals(ben.doc, newId, B));
+      const step = ben.press({ type: 'replan', after: null, changes: [{ item: B, minutes: -10, after: A }] });
+      if (isEdited) append(present(proposalNotes(ben.doc, proposal)), 0, ' by May');
+      meet(mara.doc, ben.doc);
+      mara.takeBack(step);
+      expect(outline(mara.doc)).toEqual(['Morning: A, B, C']);
+      expect(readMeeting(mara.doc).proposals).toHaveLength(Number(isEdited));
+    },
+  );
+
+  test('a proposal that a new schedule reopened is scheduled again, with its own notes only', () => {
+    const { A, B, ben } = scene();
+    const proposal = addProposal(ben.doc, newId, { title: 'B' });
+    editEntity(ben.doc, 'proposals', proposal, { state: 'scheduled', item: B });
+    writeRichText(present(proposalNotes(ben.doc, proposal)), fromOutline(['Urgent']));
+    writeRichText(present(itemText(ben.doc, B, 'prep')), fromOutline(['Three offers']));
+    const before = readRecord(ben.doc).proposals;
+    expect(returnToProposals(ben.doc, newId, B)).toBe(proposal);
+    ben.takeBack(ben.press({ type: 'replan', after: null, changes: [{ item: B, minutes: -10, after: A }] }));
+    expect(readRecord(ben.doc).proposals).toEqual(before);
+  });
 
   test('minutes do not count as changed after a reopening that was taken back', () => {
     const { A, C, mara, ben } = afterAccident();
