@@ -67,6 +67,20 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   // The palette still finds the ordinary Next first.
   await runCommand(page, 'Next item');
   await shows(/late fees/);
+
+  // Only the times at which an item was held are shown.
+  await page.clock.fastForward(5 * 60_000);
+  await page
+    .getByRole('navigation', { name: 'Agenda' })
+    .getByRole('link', { name: /Welcome/ })
+    .click();
+  await button(page, 'Resume this item').click();
+  await expect
+    .poll(() => page.getByRole('article').textContent())
+    .toMatch(/Started 09:0\d, ended 09:0\d · Started 09:[12]\d/);
+  await runCommand(page, 'Planned vs. actual');
+  const row = page.getByRole('row', { name: /not started/ }).first();
+  expect(await row.getByRole('cell').first().textContent()).toBe('');
 });
 
 /** The host has started the meeting and written two lines. */
@@ -130,12 +144,8 @@ test('a line that was written offline below lines that became confidential is mo
   await expect.poll(() => minutesOf(host).textContent()).toMatch(/^North has a new roof.*It leaks$/s);
 });
 
-test('Run says what Timer history restored, and shows only the times at which an item was held', async () => {
+test('Timer history says that it restores only the time of a colleague’s repair', async () => {
   const { host, guest } = await startTogether();
-  const pass = async (): Promise<void> => {
-    for (const page of [host, guest]) await page.clock.fastForward(5 * 60_000);
-  };
-  await pass();
   await moveLastLine(host);
   await button(guest, /^Take over/).click();
   await guest
@@ -149,20 +159,7 @@ test('Run says what Timer history restored, and shows only the times at which an
     .getByText(/Undone: .*News/)
     .first()
     .waitFor();
-  expect.soft(await guest.locator('body').textContent()).toContain('Only the time was restored.');
-
-  await button(host, /^Next: News/).click();
-  await pass();
-  await host
-    .getByRole('navigation', { name: 'Agenda' })
-    .getByRole('link', { name: /Welcome/ })
-    .click();
-  await button(host, 'Resume this item').click();
-  await pass();
-  expect.soft(await host.getByRole('article').textContent()).toMatch(/Started .+, ended .+ · Started /);
-  await runCommand(host, 'Planned vs. actual');
-  const row = host.getByRole('row', { name: /not started/ }).first();
-  expect(await row.getByRole('cell').first().textContent()).toBe('');
+  expect(await guest.locator('body').textContent()).toContain('Only the time was restored.');
 });
 
 test('an attendee moves only the lines, and the host stays on the live item', async () => {
