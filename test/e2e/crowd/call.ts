@@ -63,6 +63,7 @@ export async function startCall(checkout: string, inPage: () => void = () => {})
     await button(chair, /^Start/)
       .first()
       .click();
+    await button(chair, 'Start today').click();
     await button(chair, /^Next/).first().waitFor();
     return { chair, link: await inviteLink(chair), item: chair.url().replace(/.*\//, '') };
   }

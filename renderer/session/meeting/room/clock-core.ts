@@ -95,7 +95,9 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
   let tickedAt = mono();
   let jumps = 0;
   /** What those who have probed this clock in a large room were last told. */
-  let told = '';
+  let [told, toldAt] = ['', 0];
+  /** Those who have not answered since. */
+  let untold = new Set<Measured>();
   const peers = new Map<string, Measured>();
 
   function now(): number {
@@ -169,6 +171,7 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
     noticeJump();
     if (peer.word && message.word.epoch !== peer.word.epoch) startBurst(peer);
     peer.word = message.word;
+    if (message.kind === 'answer' && message.asked >= toldAt) untold.delete(peer);
     if (message.kind === 'answer') takeAnswer(peer, message, mono());
     else {
       // Somebody is about to rely on it.
@@ -201,7 +204,7 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
       moveTo(best.base);
       takenAt = mono();
       // Who follows this clock starts to measure again.
-      if (settled) epoch += 1;
+      if (settled || !isNew) epoch += 1;
     }
     settled = true;
     if (through.word.source) own.markSource();
@@ -224,9 +227,10 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
     if (peers.size < SMALL_MEETING) return linked;
     const news = `${epoch} ${own.isSource()}`;
     if (word().settled && news !== told) {
-      told = news;
-      for (const peer of linked) if (peer.word) probe(peer, at);
+      [told, toldAt] = [news, at];
+      untold = new Set(linked.filter((peer) => peer.word));
     }
+    for (const peer of linked) if (untold.has(peer) && at - peer.lastAt >= SEARCH_EVERY) probe(peer, at);
     // The clock that started the timer counts once it knows that no other does.
     const rounds = own.isSource() ? peers.size : (at - peersSince) / SEARCH_EVERY;
     return chooseTargets(name, linked, reference(), following, rounds);

@@ -235,7 +235,7 @@ describe('the clock of a room', () => {
     }
   });
 
-  test.each([1, 2, 3])(
+  test.each([1, 2, 3, 4, 5, 6])(
     'is that of the running timer when a crowd arrives, and when its starter returns (C8), seed %i',
     (seed) => {
       const room = clockRoom(seed, FAR);
