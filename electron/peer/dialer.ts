@@ -6,10 +6,13 @@ import { exponentialBackoff } from '../../shared/base/backoff.ts';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { DialFailure } from '../../shared/ipc/contract.ts';
 import type { DhtNode } from './hyperdht.ts';
+import { PUNCH_DEFERRED } from './random-punches.ts';
 
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS: Record<DialFailure, number> = { absent: 3_000, 'no-route': 15_000 };
 const SEARCH_MS = { first: 2_000, max: 120_000 } as const;
+/** A deferred punch is asked for this often. It counts as failed only after a quarter of an hour without a turn. */
+const DEFERRED = { retryMs: 3_000, max: 300 } as const;
 /** The backoff and the failure outlast a client that hangs up and tries again. */
 const LINGER_MS = 5_000;
 /** hyperdht's codes for a handshake that nobody answered. Its other errors come from hole punching. */
@@ -34,11 +37,12 @@ interface Target {
 interface Backoff {
   readonly failure: DialFailure | null;
   readonly repeats: number;
+  readonly deferrals: number;
   readonly searches: number;
   readonly searchAt: number;
 }
 
-const FRESH: Backoff = { failure: null, repeats: 0, searches: 0, searchAt: 0 };
+const FRESH: Backoff = { failure: null, repeats: 0, deferrals: 0, searches: 0, searchAt: 0 };
 
 export function createDialer(onFailure: (key: string, failure: DialFailure | null) => void): Dialer {
   const targets = new Map<string, Target>();
@@ -50,6 +54,19 @@ export function createDialer(onFailure: (key: string, failure: DialFailure | nul
     const search = before.failure !== 'absent' || performance.now() >= before.searchAt;
     const stream = node.dial(Buffer.from(key, 'hex'), search);
     let failure: DialFailure = 'absent';
+    let isDeferred = false;
+    const retry = (next: Backoff, pauseMs: number): void => {
+      const timer = setTimeout(() => attempt(key, target, next), pauseMs);
+      target.cancel = () => clearTimeout(timer);
+    };
+    const deferred = (): void => {
+      // The computer has answered, so it is not absent. Punches that did fail still count.
+      if (before.failure === 'absent') onFailure(key, null);
+      retry(
+        { ...(before.failure === 'absent' ? FRESH : before), deferrals: before.deferrals + 1 },
+        DEFERRED.retryMs,
+      );
+    };
     const opened = (): void => {
       stream.off('close', failed);
       target.cancel = null;
@@ -60,6 +77,7 @@ export function createDialer(onFailure: (key: string, failure: DialFailure | nul
       if (target.waiting.length > 0) attempt(key, target, FRESH);
     };
     const failed = (): void => {
+      if (isDeferred && before.deferrals < DEFERRED.max) return void deferred();
       const repeats = failure === before.failure ? before.repeats + 1 : 0;
       // One failed hole punch is often bad luck.
       onFailure(key, failure === 'absent' || repeats > 0 ? failure : null);
@@ -69,14 +87,14 @@ export function createDialer(onFailure: (key: string, failure: DialFailure | nul
         ...before,
         failure,
         repeats,
+        deferrals: isDeferred ? before.deferrals : 0,
         ...(search && { searchAt, searches: before.searches + 1 }),
       };
-      const pauseMs = exponentialBackoff(repeats, FIRST_RETRY_MS, MAX_RETRY_MS[failure]);
-      const timer = setTimeout(() => attempt(key, target, next), pauseMs);
-      target.cancel = () => clearTimeout(timer);
+      retry(next, exponentialBackoff(repeats, FIRST_RETRY_MS, MAX_RETRY_MS[failure]));
     };
     stream.once('open', opened).once('close', failed);
     stream.on('error', ({ code }: NodeJS.ErrnoException) => {
+      isDeferred = code === PUNCH_DEFERRED;
       if (!UNANSWERED.includes(code)) failure = 'no-route';
     });
     target.cancel = () => void stream.off('open', opened).off('close', failed).destroy();

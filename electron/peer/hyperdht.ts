@@ -3,6 +3,7 @@
 import { type Duplex, Readable } from 'node:stream';
 // @ts-expect-error hyperdht has no type declarations.
 import HyperDht from 'hyperdht';
+import { reusingHoles } from './random-punches.ts';
 
 export interface KeyPair {
   readonly publicKey: Buffer;
@@ -32,7 +33,7 @@ export interface DhtNode {
   readonly bootstrapNodes: readonly Endpoint[];
   /** Without `search`, it asks only the node that the last search found closest to the key. One dial per key at a time. */
   dial(publicKey: Buffer, search: boolean): Duplex;
-  createServer(onConnection: (stream: Duplex) => void): DhtServer;
+  createServer(options: { reusableSocket: boolean }, onConnection: (stream: Duplex) => void): DhtServer;
   ping(node: Endpoint, options: { retry: boolean }): Promise<Pong>;
   toArray(options: { limit: number }): readonly Endpoint[];
   destroy(options: { force: boolean }): Promise<void>;
@@ -40,11 +41,11 @@ export interface DhtNode {
 
 export const keyPairOf: (seed: Buffer) => KeyPair = HyperDht.keyPair;
 
-/** `host:port` of each bootstrap node, or `null` for an invalid list. The public network has to be asked for by name. */
+/** `[ip@]host:port` of each bootstrap node, or `null` for an invalid list. The public network has to be asked for by name. */
 export function parseBootstrap(text: string): readonly string[] | 'public' | null {
   if (text === 'public') return text;
   const nodes = text.split(',');
-  return nodes.every((node) => /^[\w.-]+:\d{1,5}$/.test(node)) ? nodes : null;
+  return nodes.every((node) => /^([\d.]+@)?[\w.-]+:\d{1,5}$/.test(node)) ? nodes : null;
 }
 
 /** Ephemeral: it never stores or routes for strangers. */
@@ -59,11 +60,12 @@ export function joinNetwork(bootstrap: readonly string[] | 'public', nodes: read
     if (skipped.has(id)) return Readable.from([]);
     return searches.set(id, findPeer(hash, options)).get(id);
   };
+  const connect = reusingHoles(node);
   node.dial = (publicKey: Buffer, search: boolean): Duplex => {
     const id: string = HyperDht.hash(publicKey).toString('hex');
     const closest = search ? undefined : searches.get(id)?.closestNodes[0];
     skipped[closest ? 'add' : 'delete'](id);
-    return node.connect(publicKey, closest && { relayAddresses: [closest] });
+    return connect(publicKey, closest && { relayAddresses: [closest] });
   };
   return node;
 }

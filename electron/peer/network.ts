@@ -14,6 +14,8 @@ const SLEPT_MS = 30_000;
 /** How many rounds an announcement may take before the user is told. */
 const ANNOUNCE_ROUNDS = 5;
 
+const lookups = new Map<string, Promise<string>>();
+
 export interface NetworkOptions {
   join(known: readonly Endpoint[]): DhtNode;
   /** Returns `null` on a computer that only dials. */
@@ -76,13 +78,31 @@ export async function stayOnNetwork({ join, announce, onNode, onState }: Network
 }
 
 /** The first answer. It is awaited for one second, or for four with `retry`. */
-function pingAny(node: DhtNode, targets: readonly Endpoint[], retry: boolean): Promise<Pong | null> {
-  const pings = targets.map(async ({ host, port }) => {
-    // A bootstrap node is a name, an IP address, or `address@name`.
-    const { address } = await lookup(host.replace(/@.*/, ''), 4);
-    return node.ping({ host: address, port }, { retry });
-  });
+export function pingAny(
+  node: Pick<DhtNode, 'ping'>,
+  targets: readonly Endpoint[],
+  retry: boolean,
+): Promise<Pong | null> {
+  // A bootstrap node is a name, an IP address, or `address@name`, whose address may be outdated.
+  const pings = targets.flatMap(({ host, port }) =>
+    host.split('@').map(async (name) => {
+      const address = await Promise.race([resolveName(name), pause(retry ? 4_000 : 1_000)]);
+      if (!address) throw new Error(`${name} was not resolved in time.`);
+      return node.ping({ host: address, port }, { retry });
+    }),
+  );
   return Promise.any(pings).catch(() => null);
+}
+
+/** During an outage a lookup outlasts several rounds, which share it. */
+function resolveName(name: string): Promise<string> {
+  const pending =
+    lookups.get(name) ??
+    lookup(name, 4)
+      .then(({ address }) => address)
+      .finally(() => lookups.delete(name));
+  lookups.set(name, pending);
+  return pending;
 }
 
 /** Identifies the local network: silence where the peer-to-peer network has answered before is an outage, not a firewall. */

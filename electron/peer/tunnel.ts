@@ -85,7 +85,7 @@ export function exposeRelays(seed: Buffer, port: number, held: StandInRelay | nu
     });
   };
   const announce = (node: DhtNode): DhtServer => {
-    const server = node.createServer(accept);
+    const server = node.createServer({ reusableSocket: true }, accept);
     server.listen(keyPair).catch(console.error);
     return server;
   };

@@ -1,13 +1,16 @@
 // The tunnel comes back from every kind of outage, and says why where it cannot work. `npm run bench -- recovery` times it.
 import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect } from 'vitest';
+import { throughGateway } from '../../shared/invite/peer-address.ts';
+import type { PeerState } from '../../shared/ipc/contract.ts';
 import { releaseCheckout } from '../bench/release.ts';
 import { removeTemporaryDatabases } from '../relay/support/temporary.ts';
-import { HANG_MS, until } from './app/until.ts';
+import { HANG_MS, passTime, until } from './app/until.ts';
 import { labTest } from './lab/available.ts';
 import { type Computer, openLab } from './lab/lab.ts';
 import { MISHAPS } from './peer/mishaps.ts';
-import { openPair, ROLES, type Side } from './peer/pair.ts';
+import { follow, openPair, ROLES, type Side } from './peer/pair.ts';
+import { runOn, startTestnet } from './peer/programs.ts';
 
 afterAll(removeTemporaryDatabases);
 
@@ -45,6 +48,64 @@ describe.concurrent('sharing over the internet', () => {
     await pair.inStep();
     await reports(pair.guest, 'online');
   });
+
+  for (const role of ROLES) {
+    labTest(
+      `with the ${role} behind a symmetric NAT, sockets share a hole, also after restarts`,
+      600_000,
+      async ({ onTestFinished }) => {
+        const nats = { 1: 'cone', 2: 'cone', [role === 'host' ? 1 : 2]: 'symmetric' } as const;
+        const { lab, host, guest, inStep } = await openPair('internet', { nats });
+        onTestFinished(lab.close);
+        // Each restart comes soon after a punch, so the side that keeps running defers the next.
+        for (const restarted of [null, guest, host]) {
+          await restarted?.restart();
+          await inStep(3 * HANG_MS);
+          expect(guest.failures()).not.toContain('no-route');
+          // A new punch would need the network's nodes to pass on the handshake, which is larger than a ping.
+          await lab.router.set({ cuts: [{ from: 2, to: 0, carries: 'udp', overBytes: 150 }] });
+          const url = throughGateway(host.state()?.address ?? '', guest.state()?.gateway ?? '');
+          expect(await runOn(guest.computer, 'test/net/peer/visit.ts', url, 'once')).toEqual({
+            outcome: 'stored',
+          });
+          await lab.router.set({ cuts: [] });
+        }
+      },
+    );
+  }
+
+  labTest(
+    'a guest finds a host without a NAT again after her restart',
+    240_000,
+    async ({ onTestFinished }) => {
+      const pair = await openPair('internet', { nats: { 2: 'symmetric' } });
+      onTestFinished(pair.lab.close);
+      await pair.inStep();
+      await pair.host.restart();
+      expect(await pair.inStep(3 * HANG_MS)).toBe(true);
+    },
+  );
+
+  labTest(
+    'after a start while offline, a bootstrap node that has moved is found',
+    240_000,
+    async ({ expect, onTestFinished }) => {
+      const lab = await openLab(2);
+      onTestFinished(lab.close);
+      const [internet, home] = lab.computers as [Computer, Computer];
+      await lab.router.set({ down: [1] });
+      // The laboratory has no DNS, so the name is an address too.
+      const states = follow<PeerState>(
+        home,
+        'dist/electron/peer.js',
+        `10.77.9.9@${await startTestnet(internet)}`,
+      );
+      await expect.poll(() => states.at(-1)?.network).toBe('blocked');
+      await passTime(15_000);
+      await lab.router.set({ down: [] });
+      await expect.poll(() => states.at(-1)?.network).toBe('online');
+    },
+  );
 
   labTest('two symmetric NATs have no route', 240_000, async ({ onTestFinished }) => {
     const pair = await openPair('internet', { nats: { 1: 'symmetric', 2: 'symmetric' } });

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createDialer } from '../../../electron/peer/dialer.ts';
+import { PUNCH_DEFERRED } from '../../../electron/peer/random-punches.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -39,4 +40,27 @@ test('dialling ends when nobody waits', () => {
   for (const cancel of waitForAbsent().cancels) cancel();
   vi.advanceTimersByTime(10_000);
   expect(vi.getTimerCount()).toBe(0);
+});
+
+const deferrals = (count: number): string[] => Array(count).fill(PUNCH_DEFERRED);
+
+test.each([
+  ['a wait for a turn to punch', null, ['PEER_NOT_FOUND', ...deferrals(20)]],
+  ['one failed punch between waits', null, [...deferrals(3), 'HOLEPUNCH_ABORTED', ...deferrals(3)]],
+  ['a second failed punch', 'no-route', [1, 2].flatMap(() => ['HOLEPUNCH_ABORTED', ...deferrals(3)])],
+  ['a turn that never comes', 'no-route', deferrals(310)],
+])('after %s the reported failure is %s', (_, expected, codes) => {
+  const onFailure = vi.fn();
+  const dialer = createDialer(onFailure);
+  dialer.use({
+    dial() {
+      const [stream, code] = [new EventEmitter(), codes.shift()];
+      if (code) setTimeout(() => stream.emit('error', { code }) && stream.emit('close'));
+      return stream as Duplex;
+    },
+  });
+  dialer.request('ab', true, () => {});
+  vi.runAllTimers();
+  expect(codes).toEqual([]);
+  expect(onFailure).toHaveBeenLastCalledWith('ab', expected);
 });

@@ -17,8 +17,8 @@ import {
 import { commandLine, signalProcess } from './processes.ts';
 import { type Conditions, type Router, startRouter } from './router.ts';
 
-/** More than any scenario needs; two cores cannot carry more browsers. */
-const MOST_COMPUTERS = 12;
+/** More than any scenario needs. Two cores carry a browser on at most 12 of them. */
+const MOST_COMPUTERS = 20;
 
 /** Numbers the namespaces and devices of this process, so that it can have several laboratories at once. */
 let nextSlot = 0;

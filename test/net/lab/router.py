@@ -23,6 +23,8 @@ IFF_NO_PI = 0x1000
 PROTOCOLS = {"tcp": 6, "udp": 17}
 # What is on its way at most; more is lost, as in a real router whose buffers are full.
 MOST_QUEUED = 50_000
+# A limited uplink drops a packet that would have to wait longer than this.
+UPLINK_BUFFER_SECONDS = 0.25
 
 
 def open_device(name):
@@ -43,6 +45,10 @@ class Router:
         self.queue = []
         self.count = 0
         self.passed = [0] * len(names)
+        self.packets = [0] * len(names)
+        self.sent = [0] * len(names)
+        self.uplinks = {}
+        self.busy_until = [0.0] * len(names)
         self.lost = 0
 
     def command(self, line):
@@ -53,20 +59,34 @@ class Router:
         if "down" in wanted:
             self.down = set(wanted["down"])
         if "cuts" in wanted:
-            self.cuts = [(cut["from"], cut["to"], PROTOCOLS.get(cut["carries"])) for cut in wanted["cuts"]]
+            self.cuts = [
+                (cut["from"], cut["to"], PROTOCOLS.get(cut["carries"]), cut.get("overBytes", 0)) for cut in wanted["cuts"]
+            ]
         for address, node in wanted.get("addresses", {}).items():
             self.addresses[socket.inet_aton(address)] = node
         for node, kind in wanted.get("nats", {}).items():
             public = socket.inet_aton(f"203.0.113.{node}")
             self.nats[int(node)] = Nat(kind, public, self.random)
             self.addresses[public] = int(node)
-        return json.dumps({"bytesTo": self.passed, "lost": self.lost})
+        for node, rate in wanted.get("uplinks", {}).items():
+            self.uplinks[int(node)] = rate
+        return json.dumps({"bytesTo": self.passed, "packetsTo": self.packets, "bytesFrom": self.sent, "lost": self.lost})
 
-    def is_lost(self, source, target, protocol):
+    def uplink_wait(self, source, size):
+        """Seconds until a packet has left its computer's uplink, or None if that is full."""
+        if source not in self.uplinks:
+            return 0
+        now = time.monotonic()
+        if self.busy_until[source] - now > UPLINK_BUFFER_SECONDS:
+            return None
+        self.busy_until[source] = max(now, self.busy_until[source]) + 8 * size / self.uplinks[source]
+        return self.busy_until[source] - now
+
+    def is_lost(self, source, target, packet):
         if target is None or source in self.down or target in self.down:
             return True
-        for start, end, only in self.cuts:
-            if start == source and end == target and only in (None, protocol):
+        for start, end, only, over in self.cuts:
+            if start == source and end == target and only in (None, packet[9]) and len(packet) > over:
                 return True
         return self.loss > 0 and self.random.random() < self.loss
 
@@ -81,17 +101,22 @@ class Router:
                 return
             if packet[0] >> 4 != 4:
                 continue
+            wait = self.uplink_wait(source, len(packet))
+            if wait is None:
+                self.lost += 1
+                continue
+            self.sent[source] += len(packet)
             target = self.addresses.get(packet[16:20])
             if source in self.nats:
                 packet = self.nats[source].outbound(packet)
             if packet and target in self.nats:
                 packet = self.nats[target].inbound(packet)
-            if not packet or self.is_lost(source, target, packet[9]) or len(self.queue) >= MOST_QUEUED:
+            if not packet or self.is_lost(source, target, packet) or len(self.queue) >= MOST_QUEUED:
                 self.lost += 1
-            elif self.delay == 0 and self.jitter == 0:
+            elif wait == 0 and self.delay == 0 and self.jitter == 0:
                 self.give(target, packet)
             else:
-                due = time.monotonic() + self.delay + self.random.random() * self.jitter
+                due = time.monotonic() + wait + self.delay + self.random.random() * self.jitter
                 self.count += 1
                 heapq.heappush(self.queue, (due, self.count, target, packet))
 
@@ -102,6 +127,7 @@ class Router:
         try:
             os.write(self.devices[target], packet)
             self.passed[target] += len(packet)
+            self.packets[target] += 1
         except OSError:
             self.lost += 1
 
@@ -131,5 +157,5 @@ class Router:
 
 
 router = Router(int(sys.argv[1]), sys.argv[2:])
-print(json.dumps({"bytesTo": router.passed, "lost": 0}), flush=True)
+print(router.command("{}"), flush=True)
 router.run()

@@ -11,6 +11,8 @@ export interface Cut {
   readonly from: number;
   readonly to: number;
   readonly carries: 'udp' | 'tcp' | 'all';
+  /** Packets up to this size still pass. */
+  readonly overBytes?: number;
 }
 
 /** See nat.py. */
@@ -30,11 +32,16 @@ export interface Conditions {
   readonly addresses: Readonly<Record<string, number>>;
   /** Puts computers behind a NAT each, whose public address is 203.0.113.<number>. */
   readonly nats?: Readonly<Record<number, NatKind>>;
+  /** Limits what these computers send, in bits a second. */
+  readonly uplinks?: Readonly<Record<number, number>>;
 }
 
 /** Since the start. */
 export interface Traffic {
   readonly bytesTo: readonly number[];
+  readonly packetsTo: readonly number[];
+  /** What each computer has put on its uplink, with IP headers, whether or not it arrived. */
+  readonly bytesFrom: readonly number[];
   /** Packets, for whatever reason. */
   readonly lost: number;
 }

@@ -17,6 +17,8 @@ export type Role = (typeof ROLES)[number];
 export interface Side {
   readonly computer: Computer;
   state(): PeerState | null;
+  /** Every failure to dial that the tunnel has reported since its last start. */
+  failures(): readonly string[];
   /** Kills the tunnel's process, if it runs, and starts another. */
   restart(): Promise<void>;
 }
@@ -24,18 +26,18 @@ export interface Side {
 export interface Pair extends Record<Role, Side> {
   readonly lab: Lab;
   /** Resolves when each has a message that the other sent after this call. */
-  inStep(): Promise<unknown>;
+  inStep(withinMs?: number): Promise<unknown>;
 }
 
-/** Starts a program, and returns a function that gives its latest line of JSON. */
-function follow<T>(computer: Computer, file: string, ...args: string[]): () => T | null {
+/** Starts a program, and returns the growing list of its lines of JSON. */
+export function follow<T>(computer: Computer, file: string, ...args: string[]): readonly T[] {
   const child = computer.spawn(process.execPath, [resolve(ROOT, file), ...args]);
-  let latest: T | null = null;
+  const lines: T[] = [];
   child.stderr.on('data', (chunk) => console.error(String(chunk)));
   createInterface(child.stdout).on('line', (line) => {
-    latest = JSON.parse(line);
+    lines.push(JSON.parse(line));
   });
-  return () => latest;
+  return lines;
 }
 
 /** The host is computer 1 and the guest computer 2. `checkouts` runs a side's tunnel from another release. */
@@ -52,30 +54,38 @@ export async function openPair(
   const relay = way === 'server' ? internet : first;
   await runOn(relay, 'dist/electron/relay.js', '--host=0.0.0.0', '--database=:memory:', '--report');
   let address = `ws://${relay.address}:4718/signal`;
-  const heard: (() => number | null)[] = [];
+  const heard: (readonly number[])[] = [];
 
   const start = async (role: Role, computer: Computer, ...args: string[]): Promise<Side> => {
     const program = resolve(checkouts[role] ?? ROOT, 'dist/electron/peer.js');
     const gatewayFile = isTunnelled ? temporaryDatabase() : '';
-    let state: Side['state'] = () => null;
+    let states: readonly PeerState[] = [];
+    const state = (): PeerState | null => states.at(-1) ?? null;
     const restart = async (): Promise<void> => {
       computer.signal('SIGKILL', bootstrap);
-      state = follow(computer, program, bootstrap, ...args);
+      states = follow(computer, program, bootstrap, ...args);
       const started = await until('the tunnel starts', HANG_MS, async () => state());
       writeFileSync(gatewayFile, started.gateway);
       address = started.address ?? address;
     };
     if (isTunnelled) await restart();
     heard.push(follow(computer, 'test/net/peer/member.ts', address, gatewayFile));
-    return { computer, state: () => state(), restart };
+    return {
+      computer,
+      state,
+      restart,
+      failures: () => states.flatMap(({ failures = {} }) => Object.values(failures)),
+    };
   };
   return {
     lab,
     host: await start('host', first, temporaryDatabase(), '4718'),
     guest: await start('guest', second),
-    inStep: () => {
+    inStep: (withinMs = HANG_MS) => {
       const since = Date.now();
-      return until('both are in step', HANG_MS, async () => heard.every((last) => (last() ?? 0) > since));
+      return until('both are in step', withinMs, async () =>
+        heard.every((times) => (times.at(-1) ?? 0) > since),
+      );
     },
   };
 }
