@@ -22,7 +22,7 @@ export const CORE_TESTS: readonly string[] = [
 export const SIMULATION_TESTS: readonly string[] = [
   'test/convergence/leaks/leaks.test.ts',
   'test/renderer/editor/{corrections/rule,merge/pairs,merge/random,typists/random}.test.ts',
-  'test/renderer/session/access/{access,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
+  'test/renderer/session/access/{access,change-access,devices,erase,lifetime,many-desktops,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward,whoever-drops}.test.ts',
   'test/renderer/session/meeting/room/crowd.test.ts',
   'test/renderer/session/series/weeks.test.ts',
@@ -45,7 +45,7 @@ export const RELEASE_TESTS: readonly string[] = [
   'test/electron/{proxy,radicale}.test.ts',
   'test/electron/relay/{caddy,pgbouncer,postgres}.test.ts',
   'test/install/*.test.ts',
-  'test/net/{big,clock,computer,cuts,hosting,lab,line,main-job,peer-recovery,signalling,starts}.test.ts',
+  'test/net/{big,clock,computer,crowded-host,cuts,hosting,lab,line,main-job,peer-recovery,signalling,starts}.test.ts',
 ];
 
 /** Long screen tours and random runs. They run only when named, as in `npm test -- e2e/languages`, or in `npm run test:net`. */

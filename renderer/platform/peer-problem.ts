@@ -1,6 +1,7 @@
 // Why a meeting that is shared without a server reaches nobody, from what the desktop app reports. Pure.
 
 import { isPeerAddress, peerKeyOf } from '../../shared/invite/peer-address.ts';
+import { MAX_UNANSWERED } from '../../shared/invite/stand-in.ts';
 import type { LanState } from '../../shared/ipc/contract.ts';
 import { isLoopback, relayKind } from './relay-places.ts';
 
@@ -40,5 +41,5 @@ export function peerProblem(
   const failures = others.filter(isPeerAddress).map((relay) => hosted.peer?.failures?.[peerKeyOf(relay)]);
   if (own || failures.length === 0) return own;
   if (failures.includes('no-route')) return 'no-route';
-  return failures.includes(undefined) ? 'searching' : 'absent';
+  return failures.filter(Boolean).length < Math.min(failures.length, MAX_UNANSWERED) ? 'searching' : 'absent';
 }

@@ -6,6 +6,8 @@ import { MAX_RELAYS } from './invite-code.ts';
 import { isPeerAddress } from './peer-address.ts';
 
 export const STAND_IN_MARK = '00000000';
+/** How many stand-ins that do not answer a meeting keeps dialling at a time. */
+export const MAX_UNANSWERED = 20;
 
 export function isStandIn(url: string): boolean {
   return isPeerAddress(url) && url.includes(`:9/${STAND_IN_MARK}`);

@@ -2,7 +2,7 @@
 // earlier rooms are closed. Each list only grows within a room, so copies merge in any order.
 
 import { carriedMembers, membersToCarry, withCarried } from '../../../sync/relay/carried-members.ts';
-import { MAX_LISTED_ROTATIONS, type Payload } from '../../../sync/relay/payloads.ts';
+import { MAX_LISTED_ROTATIONS, MAX_STAND_INS, type Payload } from '../../../sync/relay/payloads.ts';
 import type { LogEntry, Member } from '../../../sync/relay/records.ts';
 import { cleanName } from '../../identity.ts';
 import type { Room } from '../../sync-types.ts';
@@ -35,10 +35,10 @@ export function addToRoster(roster: Roster, entry: LogEntry): Roster {
   return { ...roster, carriedRotations: [...roster.carriedRotations, ...entry.rotations.map(rotationText)] };
 }
 
-/** The records that add to `listed` what `known` has more. */
+/** The records that add to `listed` what `known` has more, as far as one record of each kind holds it. */
 export function missingFrom(listed: Roster, known: Roster): readonly Payload[] {
   const names = new Set(listed.standIns.map(nameOf));
-  const standIns = known.standIns.filter((standIn) => !names.has(nameOf(standIn)));
+  const standIns = known.standIns.filter((standIn) => !names.has(nameOf(standIn))).slice(0, MAX_STAND_INS);
   const rotations = rotationsOf(
     known.carriedRotations.filter((text) => !listed.carriedRotations.includes(text)),
   ).slice(0, MAX_LISTED_ROTATIONS);

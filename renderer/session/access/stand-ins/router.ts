@@ -11,8 +11,10 @@ import type { Room } from '../../sync-types.ts';
 import type { BackgroundContext } from '../background-pass.ts';
 import { roomOf } from '../series-keys.ts';
 import type { SyncHub } from '../sync-hub.ts';
+import { createDialQueue } from './dial-queue.ts';
 import { type RosterVisit, visitRoster } from './roster-visit.ts';
 import { keepRunning } from './routes.ts';
+import { isSmall } from './stand-in-list.ts';
 
 export interface Router {
   update(room: Room, isOpen: boolean): void;
@@ -35,6 +37,7 @@ export function routeMeeting(
   const visits = new Map<string, RosterVisit>();
   const off = createDisposer();
   const reviewSoon = throttle(review);
+  const queue = createDialQueue(reviewSoon);
   const connectTo = keepRunning((address) => pool.use([address], visit));
   const keepAlert = keepRunning((address) => pool.use([address], () => () => {}, true));
   let [hub, room, isOpen, isRunning] = [shared, first, false, false];
@@ -51,6 +54,7 @@ export function routeMeeting(
       room: () => room,
       device: me().device,
       own: own ? { key: hub.device.id, address: own } : undefined,
+      isHolder: address === own || [address, own ?? ''].every((each) => fixed.includes(each)),
       onUsable,
       onChange: reviewSoon,
     });
@@ -63,33 +67,51 @@ export function routeMeeting(
     };
   }
 
+  const devicesOn = (address: string): readonly string[] =>
+    visits
+      .get(address)
+      ?.others()
+      .map(({ device }) => device) ?? [];
+
+  /** The relays that this device needs, the fixed ones first. */
   function choose(): readonly string[] {
     const known = [...knownRelays(room), ...(own ? [own] : [])];
-    const chosen = new Set(fixed);
-    const isReplaced = (address: string): boolean =>
-      [...chosen].some((earlier) =>
-        visits
-          .get(earlier)
-          ?.others()
-          .some(({ replaces }) => replaces === address),
-      );
-    for (const address of known.sort()) if (address === own || !isReplaced(address)) chosen.add(address);
-    return [...chosen].filter((address) => !fixed.includes(address));
+    const [chosen, replaced] = [new Set<string>(), new Set<string>()];
+    for (const address of [...fixed, ...known.sort()]) {
+      if (replaced.has(address) && address !== own && !fixed.includes(address)) continue;
+      chosen.add(address);
+      for (const { replaces } of visits.get(address)?.others() ?? []) replaced.add(replaces);
+    }
+    return [...chosen];
+  }
+
+  /**
+   * Calls a relay's users to this stand-in if they miss somebody who is on it, or on an earlier relay. Whoever is only on a
+   * later one is left to its holder, or else everybody who went there would call all the others.
+   */
+  function announce(chosen: readonly string[]): void {
+    const expected = new Set(devicesOn(own ?? ''));
+    for (const address of chosen) {
+      const here = new Set(devicesOn(address));
+      for (const device of here) expected.add(device);
+      visits.get(address)?.update(address !== own && expected.size > here.size);
+    }
   }
 
   function review(): void {
     if (!isRunning) return;
     const chosen = choose();
-    connectTo(chosen);
-    keepAlert(isOpen ? chosen.filter((address) => address !== own) : []);
-    if (visits.get(own ?? '')?.others().length) routes.visited.add(invite.meeting);
+    const dialled = queue.select({
+      wanted: chosen.filter((address) => address !== own && !fixed.includes(address)),
+      answering: visits,
+      met: new Set(chosen.flatMap(devicesOn)).size,
+      isSmall: isSmall(room),
+    });
+    connectTo(own && !fixed.includes(own) ? [own, ...dialled] : dialled);
+    keepAlert(isOpen ? dialled : []);
+    if (devicesOn(own ?? '').length > 0) routes.visited.add(invite.meeting);
     else routes.visited.delete(invite.meeting);
-    const met = [...visits.values()].flatMap((roster) => roster.others());
-    for (const roster of visits.values()) {
-      // If somebody is missing on that relay, its users come to this stand-in too, and see that member there.
-      const hasAll = met.every(({ device }) => roster.others().some((other) => other.device === device));
-      roster.update((hasAll && own) || '');
-    }
+    announce(chosen);
   }
 
   const start = (withKey: SyncHub): void => {
@@ -101,11 +123,13 @@ export function routeMeeting(
 
   return {
     update: (next, isOpenNow) => {
+      if (isOpenNow && !isOpen) queue.retry();
       if (next !== room || isOpenNow !== isOpen) reviewSoon();
       [room, isOpen] = [next, isOpenNow];
     },
     stop: () => {
       isRunning = false;
+      queue.stop();
       off.dispose();
       connectTo([]);
       keepAlert([]);

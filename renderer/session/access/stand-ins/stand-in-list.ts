@@ -3,11 +3,19 @@
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import { isStandIn, usesStandIns } from '../../../../shared/invite/stand-in.ts';
 import type { Policy } from '../../../../shared/relay/protocol.ts';
-import { MAX_STAND_INS } from '../../../sync/relay/payloads.ts';
 import { isFinal, membersAfter } from '../../../sync/relay/rotation-policy.ts';
 import type { Room } from '../../sync-types.ts';
 
 export type StandIn = NonNullable<Room['standIns']>[number];
+
+/** A hundred people with two computers each. */
+const MAX_KNOWN = 200;
+const MAX_SMALL = 4;
+
+/** Whether so few have a stand-in that all may dial, and write to the roster, at once. */
+export function isSmall({ standIns = [] }: Room): boolean {
+  return standIns.length <= MAX_SMALL;
+}
 
 export function nameOf({ key, address }: StandIn): string {
   return `${key} ${address}`;
@@ -16,7 +24,7 @@ export function nameOf({ key, address }: StandIn): string {
 /** The valid ones, each once. Editors beyond the limit sync through the others' stand-ins. */
 export function mergeStandIns(all: readonly StandIn[]): readonly StandIn[] {
   const valid = all.filter(({ address }) => isPeerAddress(address));
-  return [...new Map(valid.map((standIn) => [nameOf(standIn), standIn])).values()].slice(0, MAX_STAND_INS);
+  return [...new Map(valid.map((standIn) => [nameOf(standIn), standIn])).values()].slice(0, MAX_KNOWN);
 }
 
 /** The room's members, stand-ins and relays without those whom a rotation leaves out. */

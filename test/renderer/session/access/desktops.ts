@@ -10,15 +10,18 @@ import { onTestFinished } from 'vitest';
 import { startRelay } from '../../../../electron/relay/server.ts';
 import { startStandIn } from '../../../../electron/relay/stand-in.ts';
 import { openSqliteStore } from '../../../../electron/relay/store/sqlite.ts';
+import type { LanHost } from '../../../../renderer/platform/host.ts';
 import { readMemories } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import type { LinkChoice } from '../../../../renderer/session/sync-types.ts';
 import { decrypt } from '../../../../renderer/sync/relay/cipher.ts';
-import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
+import { relayKeysOf, rosterKeysOf } from '../../../../renderer/sync/relay/keys.ts';
+import { PAYLOAD } from '../../../../renderer/sync/relay/payloads.ts';
 import { accessForMeeting } from '../../../../renderer/sync/relay/series-entry.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import type { RoomAccess } from '../../../../shared/invite/invite.ts';
+import type { Invite, RoomAccess } from '../../../../shared/invite/invite.ts';
 import { formatPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import { STAND_IN_MARK, servedAt, withSender } from '../../../../shared/invite/stand-in.ts';
+import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { decode } from '../../../../shared/relay/codec.ts';
 import { createReassembler } from '../../../../shared/relay/frames.ts';
 import { CLIENT_MESSAGE } from '../../../../shared/relay/messages.ts';
@@ -34,6 +37,18 @@ export interface Desktop {
   restart(wipes?: boolean): Promise<void>;
 }
 
+export function lanReporting(reported: LanState): LanHost {
+  const state = async () => reported;
+  return {
+    state,
+    start: state,
+    stop: state,
+    setPeerMode: state,
+    onChange: () => () => {},
+    setGuests: () => {},
+  };
+}
+
 export function createInternet() {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-desktops-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -42,6 +57,8 @@ export function createInternet() {
   const cuts = new Set<string>();
   const sockets = new Map<WebSocket, readonly [string, string]>();
   const records: Uint8Array[] = [];
+  const sentAway: Uint8Array[] = [];
+  const connections: string[] = [];
   const reaches = (a: string, b: string) =>
     a === b || ![a, b, `${a} ${b}`, `${b} ${a}`].some((cut) => cuts.has(cut));
   const retry = () => desktops.forEach(({ device }) => void device.hub.pool.retryNow());
@@ -55,8 +72,10 @@ export function createInternet() {
       const whole = reassemble(frame);
       const message = typeof whole === 'string' ? null : decode(CLIENT_MESSAGE, whole);
       if (message?.type === 'append') records.push(message.record.body);
+      if (message?.type === 'append' && from !== door.name) sentAway.push(message.record.body);
       send(frame);
     };
+    if (from !== door.name) connections.push(`${from} ${door.name}`);
     sockets.set(socket, [from, door.name]);
     socket.addEventListener('close', () => sockets.delete(socket));
     return socket;
@@ -78,15 +97,7 @@ export function createInternet() {
       url: (isHolder) => `ws://127.0.0.1:${relay.port}/sync?token=${isHolder ? relay.holderToken : ''}`,
     });
     const peer = { gateway: '', address, ...(standsIn && { standIn }) };
-    const state = async () => ({ running: false, addresses: [], storeId: store.id, peer });
-    const lan = {
-      state,
-      start: state,
-      stop: state,
-      setPeerMode: state,
-      onChange: () => () => {},
-      setGuests: () => {},
-    };
+    const lan = lanReporting({ running: false, addresses: [], storeId: store.id, peer });
     const launch = (place?: Device['place']) =>
       startDevice(name, undefined, place, { lan, dial: (url) => dial(name, url) });
     const desktop: Desktop = {
@@ -115,6 +126,15 @@ export function createInternet() {
   return {
     start,
     reaches,
+    /** The two names of each connection that was ever made between computers. */
+    connections,
+    /** How many records were written to the meeting's roster on another computer. */
+    rosterRecords: (invite: Invite) => {
+      const { contentKey } = rosterKeysOf(invite);
+      const plain = sentAway.flatMap((body) => decrypt(contentKey, 'record', body) ?? []);
+      return plain.filter((body) => ['members', 'standIns'].includes(decode(PAYLOAD, body)?.type ?? ''))
+        .length;
+    },
     /** Replaces the cuts. Each is a name, or two names with a space between. */
     cut: (...next: string[]) => {
       cuts.clear();
