@@ -33,7 +33,9 @@ export async function checkOutput(path: string, input: string): Promise<Result<n
   if (info && !info.isFile()) {
     return fail(`${path}: this is a pipe or a device, not a file. For standard output give - and --to.`);
   }
-  if (info && (await realpath(path)) === (await realpath(input))) {
+  // Some virtual drives on Windows cannot resolve a path.
+  const real = (file: string): Promise<string> => realpath(file).catch(() => resolve(file));
+  if (info && (await real(path)) === (await real(input))) {
     return fail(`${path}: input and output are the same file.`);
   }
   try {

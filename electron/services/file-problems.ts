@@ -35,5 +35,6 @@ export function fileProblem(error: unknown, path: string, act: Act): IpcError {
 
 export function systemCode(error: unknown): string | null {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return null;
-  return /^E[A-Z0-9]+$/.test(error.code) ? error.code : null;
+  // Node has no code for many of Windows' errors, such as those of a cloud drive.
+  return /^(?:E[A-Z0-9]+|UNKNOWN)$/.test(error.code) ? error.code : null;
 }

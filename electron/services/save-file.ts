@@ -2,7 +2,7 @@
 // A crash, a full disk or a pulled plug leaves what was there before.
 
 import { randomBytes } from 'node:crypto';
-import { open, realpath, rename, rm, stat } from 'node:fs/promises';
+import { lstat, open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
@@ -99,7 +99,8 @@ function isDenied(error: unknown): boolean {
 /** A link is followed and stays a link; a file that is replaced keeps its permissions. */
 async function targetOf(path: string): Promise<{ path: string; mode: number }> {
   try {
-    const real = await realpath(path);
+    // Some virtual drives on Windows cannot resolve a path, so only a link is resolved.
+    const real = (await lstat(path)).isSymbolicLink() ? await realpath(path) : path;
     return { path: real, mode: (await stat(real)).mode & 0o777 };
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') {

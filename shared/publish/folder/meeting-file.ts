@@ -78,7 +78,7 @@ export async function writeMeetingFile(
     `title: ${quoted(title)}`,
     date && `date: ${date}`,
     meta.series && `series: ${quoted(meta.series)}`,
-    `lang: ${copy.language}`,
+    `language: ${copy.language}`,
   ];
   return {
     stem: `${date ?? 'undated'}-${slug(title)}`,

@@ -3,9 +3,10 @@
 import { numericColumns } from '../layout/blocks.ts';
 import type { Block, Span, TableBlock } from '../layout/model.ts';
 import { inlineOfSpans, type MarkdownPlace, renderInlineMarkdown } from '../markdown/markdown-inline.ts';
-import { codeBlock, fieldText, prefixLines } from '../markdown/markdown-text.ts';
+import { fieldText, prefixLines } from '../markdown/markdown-text.ts';
 import { withFewerEscapes } from './fewer-escapes.ts';
 import { isChecked, plainBlocks, withTypedTicks } from './plain-blocks.ts';
+import { inertCodeBlock, withoutTemplates } from './template-syntax.ts';
 
 /** A box of the style `task` becomes an item of a task list. An image's `src` is written as it is. */
 export function blocksMarkdown(blocks: readonly Block[]): string {
@@ -13,7 +14,8 @@ export function blocksMarkdown(blocks: readonly Block[]): string {
 }
 
 function inline(parts: readonly Span[], place: MarkdownPlace): string {
-  return withFewerEscapes(renderInlineMarkdown(inlineOfSpans(withTypedTicks(parts)), place), place);
+  const markdown = renderInlineMarkdown(inlineOfSpans(withTypedTicks(parts)), place);
+  return withoutTemplates(withFewerEscapes(markdown, place), place);
 }
 
 function writeBlocks(blocks: readonly Block[], isItem = false): string {
@@ -53,11 +55,11 @@ function writeBlock(block: Block, delimiter = '.'): string {
     case 'box':
       return prefixLines(writeBlocks(block.blocks), '> ', '> ');
     case 'image':
-      return `![${withFewerEscapes(fieldText(block.alt), 'cell')}](${block.src})`;
+      return `![${withoutTemplates(withFewerEscapes(fieldText(block.alt), 'cell'), 'cell')}](${block.src})`;
     case 'table':
       return writeTable(block);
     case 'code':
-      return codeBlock(block.text, block.language);
+      return inertCodeBlock(block.text, block.language);
     case 'rule':
       // After a bullet, three hyphens would make the bullet a part of the rule.
       return '***';

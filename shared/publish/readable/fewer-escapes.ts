@@ -38,12 +38,14 @@ const shortenLinks = inWords(
   (found) => {
     const [words = '', target] = found.startsWith('[') ? found.slice(1, -1).split('](') : [found];
     const address = unescaped(words);
+    // A brace may need an entity, which an address between angle brackets cannot have.
+    if (address.includes('{')) return found;
     return (target ?? address) === address && address.startsWith('http') ? `<${address}>` : found;
   },
 );
 
 /** GitHub links a bare address up to the next space, and would take a backslash or a mark there for a part of it. */
-const BARE_ADDRESS = /(?::(?=\/\/)|(?<=www)\.)(?=[^\s<]{0,2000}?(?:[\\`*~[$]|_(?![\p{L}\p{N}])))/u;
+const BARE_ADDRESS = /(?::(?=\/\/)|(?<=www)\.)(?=[^\s<]{0,2000}?(?:[\\`*~[$]|\{[{%:.#]|_(?![\p{L}\p{N}])))/u;
 /** GitHub and Obsidian typeset what stands between two dollar signs. */
 const FORMULA = /\$(?=[^\s$][^$]*(?<! )\$(?!\d)|\$)/u;
 const addEscapes = inWords(
@@ -56,7 +58,8 @@ export function withFewerEscapes(markdown: string, place: MarkdownPlace): string
     shortenLinks,
     dropNeedless,
     ...(place === 'paragraph' ? [] : [dropLineStart]),
-    ...(place === 'cell' ? [] : [dropPipes]),
+    // Jekyll would take the pipe of a Liquid filter for a table.
+    ...(place === 'cell' || /\{[{%]/u.test(markdown) ? [] : [dropPipes]),
     ...(markdown.includes('~~') ? [] : [dropTildes]),
     addEscapes,
   ];

@@ -1,6 +1,7 @@
 // Decides when the Markdown folders are updated. A pass runs in a worker once typing and syncing have paused. A key ends it,
 // and so does a change, which may be a confidential mark. The next pass goes on where it stopped.
 
+import { exponentialBackoff } from '../../../../shared/base/backoff.ts';
 import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
@@ -20,7 +21,7 @@ const PAUSE_MS = 5_000;
 const RECHECK_MS = 5 * 60_000;
 const MOST_NAMED = 5;
 
-/** Resolves with the titles of unreadable meetings. */
+/** Resolves with the titles of unreadable meetings. A failed write ends no pass: it rejects once the other files are written. */
 function runWorker(
   job: FolderJob,
   write: (updates: FolderUpdate[]) => Promise<null>,
@@ -31,8 +32,13 @@ function runWorker(
   return new Promise<readonly string[]>((resolve, reject) => {
     signal.addEventListener('abort', reject);
     worker.onerror = () => reject(new Error(t('desktop.error.internal')));
+    const errors: unknown[] = [];
     worker.onmessage = ({ data }: MessageEvent<FolderMessage>) => {
-      if ('updates' in data) write(data.updates).then(() => worker.postMessage(null), reject);
+      if ('updates' in data)
+        void write(data.updates)
+          .catch((error: unknown) => errors.push(error))
+          .then(() => worker.postMessage(null));
+      else if (errors.length > 0) reject(errors[0]);
       else resolve(data.unreadable);
     };
     worker.postMessage({ ...job, database: libraryName() });
@@ -69,6 +75,7 @@ export function syncFolders(
   let pass: AbortController | null = null;
   let unwatch: Dispose | undefined;
   let [waiting, isStopped] = [0, false];
+  let retries = 0;
   let queue: Promise<unknown> = Promise.resolve();
 
   function postpone(): void {
@@ -77,6 +84,7 @@ export function syncFolders(
   }
   function onChange(): void {
     folderStatus.setState({ isBehind: true });
+    retries = 0;
     postpone();
   }
   function onKey(): void {
@@ -120,7 +128,10 @@ export function syncFolders(
         failures.set(folder, [t('desktop.folder.failed', { reason })]);
       }
     }
-    if (!signal.aborted) await list();
+    const folders = signal.aborted ? [] : await list();
+    // Most locks are brief, and the file may hold confidential text.
+    if (!signal.aborted && folders.some(({ problems }) => problems?.length))
+      later.after(exponentialBackoff(retries++, PAUSE_MS, RECHECK_MS));
     pass = null;
     folderStatus.setState({ isBehind: signal.aborted });
     return !signal.aborted;

@@ -33,6 +33,7 @@ import { defaultPublishOptions } from '../../../../shared/publish/publish-option
 import { freezeVersion } from '../../../../shared/publish/versions/freeze-version.ts';
 import type { RichBlock } from '../../../../shared/text/rich-text.ts';
 import { present } from '../../../shared/doc/peers.ts';
+import { importDocument, summaryOf } from '../../../shared/import/documents.ts';
 import { action, ids, para } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, retype, rewrite, weekly } from '../series/desk.ts';
 import { newId, testPage } from '../test-session.ts';
@@ -80,7 +81,7 @@ test('an unchanged meeting is not rendered again, keeps its bytes on any day, an
   const f = await start();
   expect(f.names()).toEqual([FILE, ACTIONS]);
   expect(f.read(FILE)).toMatch(
-    /^---\ntitle: "Weekly"\ndate: 2026-10-27\nlang: en\n---\n\n# Weekly\n.*The merger is on/s,
+    /^---\ntitle: "Weekly"\ndate: 2026-10-27\nlanguage: en\n---\n\n# Weekly\n.*The merger is on/s,
   );
   expect(f.read(ACTIONS)).toBe(
     '# Open action items\n\n## 2026-10-27 Weekly\n\n- [ ] **Marco:** Pay the lawyer\n',
@@ -91,6 +92,14 @@ test('an unchanged meeting is not rendered again, keeps its bytes on any day, an
   expect(await f.update()).toEqual({ rendered: [ACTIONS], saved: [] });
   expect(await f.update(true)).toEqual({ rendered: [FILE, ACTIONS], saved: [] });
   expect(await f.library.logEnd(f.id)).toBe(end);
+});
+
+test('a file is imported alike with `language` and with the `lang` that 0.5.0 wrote', async () => {
+  const text = (await start()).read(FILE);
+  const now = await importDocument(FILE, text);
+  const old = await importDocument(FILE, text.replace('language:', 'lang:'));
+  expect(summaryOf(now)).toEqual(summaryOf(old));
+  expect(JSON.stringify(old.record.days)).toContain('The merger is on');
 });
 
 test('a picture is added when it arrives, and goes with its confidential item', async () => {
@@ -183,7 +192,7 @@ test('no title leaves the folder, collides or breaks the front matter', async ()
   for (const name of names) {
     expect(name).toMatch(/^2026-10-27-[^<>:"/\\|?*. ]+\.md$/);
     expect(f.read(name)).toMatch(
-      /^---\ntitle: "(?:[^"\\\p{Cc}\u2028]|\\["\\])+"\ndate: 2026-10-27\nlang: en\n---\n/u,
+      /^---\ntitle: "(?:[^"\\\p{Cc}\u2028]|\\["\\])+"\ndate: 2026-10-27\nlanguage: en\n---\n/u,
     );
   }
   expect((await f.update(true)).saved).toEqual([]);
