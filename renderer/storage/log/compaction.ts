@@ -186,7 +186,8 @@ function settle(db: LibraryDb, meeting: MeetingId, id: number): Promise<Compacti
     const verified = newestFirst.filter(isVerified);
     const floor = verified.filter(({ kind }) => kind === 'rolling')[1]?.through ?? 0;
     await db.snapshots.update(id, { floor });
-    const kept = keptSnapshots(verified, verified[0]?.at ?? 0);
+    // Nothing goes for its age here: the newest row may have been written while the clock was ahead.
+    const kept = keptSnapshots(verified, Number.NEGATIVE_INFINITY);
     const gone = newestFirst.map((row) => row.id ?? 0).filter((key) => !kept.has(key));
     await remove(db, gone);
     await db.updates.where('[meeting+seq]').between([meeting, 0], [meeting, floor], true, true).delete();

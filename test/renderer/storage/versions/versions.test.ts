@@ -114,6 +114,7 @@ test('a compaction that is cut short twice, weeks apart, leaves the meeting whol
   const weeks = 60 * 24 * 40;
   await writeRows(db, ['c', 'd', 'e'], (index) => later(weeks + index * 20), doc);
   await expect(compact(db, MEETING, due)).rejects.toThrow('closed');
+  await thinVersions(db, MEETING, later(weeks + 40));
   expect(await said(db)).toEqual(['edited: abcd', 'edited: abc', 'day: ab']);
   expect(await storedText(db)).toBe('abcde');
 });
@@ -136,6 +137,13 @@ describe('what stays of them', () => {
     const steps = Array.from({ length: 12 }, (_, i) => row(i, i * 15 + 1, { kind: 'edited', good: 0 }));
     const left = (days: number) => keptSnapshots(steps.toReversed(), START + days * 24 * 60 * MINUTE).size;
     expect([left(0.5), left(2), left(31)]).toEqual([12, 3, 0]);
+  });
+
+  test('is not thinned by an edit that was made while the clock was a year ahead', async () => {
+    const db = await openTestDb();
+    await writeRows(db, [...'012345'], (index) => later(index < 5 ? index * 15 : 365 * 24 * 60));
+    await compact(db, MEETING, due);
+    expect(await listVersions(db, MEETING)).toHaveLength(5);
   });
 
   test('is let go at the next start, and the log is none the worse', async () => {
