@@ -61,9 +61,11 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
           </Button>
         </div>
         <div className={styles.scroll}>
-          {deletions.map((deletion) => (
-            <DeletionStrip key={deletion.id} deletion={deletion} />
-          ))}
+          <div className={styles.deletions}>
+            {deletions.map((deletion) => (
+              <DeletionStrip key={deletion.id} deletion={deletion} />
+            ))}
+          </div>
           {versions ? (
             <VersionList
               versions={versions}
