@@ -32,6 +32,7 @@ import { Help } from './help.tsx';
 import { useBeside } from './meeting/beside.ts';
 import { useFollowUp } from './meeting/use-follow-up.ts';
 import { useOpenTimer } from './meeting/use-open-timer.ts';
+import { useLimitNotice } from './notices/use-limit-notice.ts';
 import { PrepareForOffline } from './offline/prepare-for-offline.tsx';
 import {
   dayPath,
@@ -114,6 +115,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const isJoining = useIsJoining(path);
   useEffect(() => (isJoining ? undefined : whenIdle(preload)), [isJoining]);
   useAutomaticBackups();
+  useLimitNotice();
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);
   const [pdfWished, setPdfWished] = useState(false);

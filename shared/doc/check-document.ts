@@ -6,6 +6,7 @@ import * as Y from 'yjs';
 import type { FieldType } from '../domain/fields/field.ts';
 import { ALL_FIELDS, MEETING } from '../domain/fields/tables.ts';
 import { MAX_FROZEN } from '../domain/versions/frozen.ts';
+import { lettersOf, MAX_TEXT } from '../text/crdt/size.ts';
 import {
   ENTITY_ROOTS,
   type Entity,
@@ -34,8 +35,8 @@ export interface DocProblem {
 export const MAX_ENTRIES = 20_000;
 /** Letters of a field. */
 export const MAX_FIELD = 200_000;
-/** Letters of a text: a thousand pages. */
-export const MAX_TEXT = 2_000_000;
+/** Releases offered these at this path. */
+export { lettersOf, MAX_TEXT };
 
 export const META_FIELDS: readonly string[] = Object.keys(MEETING);
 
@@ -113,20 +114,6 @@ export function valueProblem(field: string, value: unknown): 'field' | 'too-long
   return typeof value === 'string' && value.length > (field === 'frozen' ? MAX_FROZEN : MAX_FIELD)
     ? 'too-long'
     : null;
-}
-
-/** Letters and parts of a text, up to a little over MAX_TEXT; without reading any. */
-export function lettersOf(text: Y.XmlFragment): number {
-  let letters = 0;
-  const stack: unknown[] = [text];
-  for (let part = stack.pop(); part && letters <= MAX_TEXT; part = stack.pop()) {
-    if (part instanceof Y.Text) letters += part.length + part._map.size;
-    else if (part instanceof Y.XmlFragment) {
-      letters += part.length;
-      if (letters <= MAX_TEXT) for (const child of part.toArray()) stack.push(child);
-    }
-  }
-  return letters;
 }
 
 const WORDS: Readonly<Record<DocProblem['kind'], string>> = {

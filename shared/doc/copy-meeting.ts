@@ -1,6 +1,7 @@
 import * as Y from 'yjs';
 import { UNPLANNED_FIELDS } from '../domain/plan/unplanned.ts';
 import type { Instant } from '../domain/time.ts';
+import { MAX_FIELD } from './check-document.ts';
 import { isNoteMark } from './follow-up/old-notes.ts';
 import { reviewEntriesOf } from './follow-up/review.ts';
 import { IMPORTED } from './origins.ts';
@@ -21,7 +22,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
   to.transact(() => {
     purgeDeletedText(to);
     const title = meta.get('title');
-    meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim());
+    meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim().slice(0, MAX_FIELD));
     meta.set('createdAt', createdAt);
     detachFromSeries(to);
     for (const key of reviewEntriesOf(to).keys()) if (!isNoteMark(key)) reviewEntriesOf(to).delete(key);

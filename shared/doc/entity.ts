@@ -2,7 +2,9 @@
 // that was only touched costs no update, no undo step and no win over a peer's change.
 
 import * as Y from 'yjs';
+import { LimitError } from '../base/limit-error.ts';
 import { compare } from '../base/sorted.ts';
+import { isFull, requireEntries, requireFields } from './limits.ts';
 import { keyBetween, keysFor } from './order-key.ts';
 import { LOCAL } from './origins.ts';
 import {
@@ -27,6 +29,8 @@ export function command<T>(doc: Y.Doc, run: () => T): T {
 
 /** Makes the entity with all its sets and texts, so that two peers never make one of them twice. */
 export function addEntity(doc: Y.Doc, root: EntityRoot, id: string, fields: object): Entity {
+  if (isFull(rootOf(doc, root))) throw new LimitError('entries');
+  requireFields(doc, fields);
   const entity: Entity = new Y.Map();
   rootOf(doc, root).set(id, entity);
   for (const [name, value] of Object.entries(fields)) if (value !== undefined) entity.set(name, value);
@@ -41,6 +45,7 @@ export function emptyText(): Y.XmlFragment {
 }
 
 export function patchEntity(entity: Entity, patch: object): void {
+  requireFields(entity.doc, patch);
   for (const [name, value] of Object.entries(patch)) {
     if (value !== undefined && entity.get(name) !== value) entity.set(name, value);
   }
@@ -50,6 +55,7 @@ export function patchEntity(entity: Entity, patch: object): void {
 export function replaceFields(entity: Entity, fields: object): void {
   const entries = Object.entries(fields);
   if (entries.every(([name, value]) => entity.get(name) === value)) return;
+  requireFields(entity.doc, fields);
   for (const [name, value] of entries) entity.set(name, value);
 }
 
@@ -72,6 +78,7 @@ export function setMembers(
   hidden: (id: string) => boolean = () => false,
 ): void {
   const wanted = [...new Set(members)];
+  requireEntries(wanted.length);
   const present = entity.get(field);
   const set: Y.Map<unknown> = present instanceof Y.Map ? present : entity.set(field, new Y.Map<unknown>());
   for (const id of set.keys()) if (!wanted.includes(id) && !hidden(id)) set.delete(id);

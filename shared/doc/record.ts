@@ -13,6 +13,7 @@ import { resolveAliases } from './duplicates/resolve-aliases.ts';
 import { addEntity, setMembers } from './entity.ts';
 import { copyNoteMarks, withLaterNotes } from './follow-up/old-notes.ts';
 import { readFollowUp, writeFollowUp } from './follow-up/review.ts';
+import { requireEntries, requireFields } from './limits.ts';
 import { keysFor } from './order-key.ts';
 import { IMPORTED } from './origins.ts';
 import { readMeeting } from './read-meeting.ts';
@@ -63,6 +64,8 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
 export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
   if (metaOf(doc).size > 0) throw new Error('writeRecord needs an empty document');
   const record = labelDisputes(source);
+  requireFields(doc, record.meta);
+  requireEntries(record.run.length);
   doc.transact(() => {
     const meta = metaOf(doc);
     for (const [name, value] of Object.entries({ schema: SCHEMA_VERSION, ...record.meta }))

@@ -3,6 +3,7 @@
 // It says what writers claim: nobody signs anything.
 
 import * as Y from 'yjs';
+import { isFull } from './limits.ts';
 import { WRITER } from './origins.ts';
 import { writersOf } from './schema.ts';
 import { checkVersion } from './upgrade.ts';
@@ -21,6 +22,7 @@ export function noteWriter(doc: Y.Doc, client: number, { user, name }: Writer): 
   const writer = { user: user.slice(0, MAX_LENGTH), name: name.slice(0, MAX_LENGTH) };
   const writers = writersOf(doc);
   const noted = asWriter(writers.get(String(client)));
+  if (!noted && isFull(writers)) return;
   if (noted && noted.user === writer.user && noted.name === writer.name) return;
   doc.transact(() => writers.set(String(client), writer), WRITER);
 }

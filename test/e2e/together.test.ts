@@ -187,3 +187,40 @@ async function placeCaret(page: Page, words: string): Promise<void> {
     throw new Error(`No “${words}” in the minutes`);
   }, words);
 }
+
+test('notes that a guest typed over are restored after a reload, and a huge paste is refused', async () => {
+  const [host, guest] = (await Promise.all(apps.map((app) => app.open('')))) as [Page, Page];
+  await guest.goto(await share(host));
+  await guest.getByRole('textbox', { name: 'Your name' }).fill('Ines Maur');
+  await guest.keyboard.press('Enter');
+  await guest.locator('[data-connection-chip]').waitFor();
+  await guest.goto(host.url());
+  await write(host, '\nOak\nElm\nAsh\nFir\nYew\nLarch');
+  await minutesOf(guest).getByText('Larch').click();
+  await guest.keyboard.press('ControlOrMeta+a');
+  await guest.keyboard.type('x');
+  const notice = host.getByText(/^Ines Maur deleted \d+ lines in /);
+  await notice.waitFor();
+  await guest.close();
+  await write(host, ' and since');
+  await host.reload();
+  await host.getByRole('button', { name: 'Dismiss' }).click();
+  await notice.waitFor({ state: 'detached' });
+  await host.goto(host.url().replace(/run.*$/, 'history'));
+  await host.getByRole('button', { name: 'Restore text' }).click();
+  await host.goBack();
+  await expect.poll(() => minutesOf(host).textContent()).toMatch(/^x and since.*OakElmAshFirYewLarch/);
+
+  await minutesOf(host).evaluate((field) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', 'word '.repeat(400_001));
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  });
+  await host.getByText('too much text for one item').first().waitFor();
+  expect(await minutesOf(host).textContent()).not.toContain('word word');
+  await host.goto(host.url().replace(/run.*$/, 'history'));
+  await host.getByRole('button', { name: 'Save version' }).click();
+  await host.getByRole('dialog').getByRole('textbox').focus();
+  await host.keyboard.insertText('x'.repeat(200_001));
+  await host.getByText('too long for this field').first().waitFor();
+});

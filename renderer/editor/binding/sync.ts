@@ -6,6 +6,7 @@ import { followInput, takeText } from '../input/text-input.ts';
 import { undoManagerOf } from '../undo.ts';
 import { Binding } from './binding.ts';
 import { ownLine } from './own-line.ts';
+import { sizeGuard } from './size-guard.ts';
 import { type SyncSource, type SyncState, syncKey } from './sync-state.ts';
 import { wordGap } from './word-gap.ts';
 
@@ -73,6 +74,6 @@ export function syncWith(text: SharedText): Extension {
       if (!text._item?.deleted) composition?.confirm();
     },
     addCommands: () => ({ undo: command('undo'), redo: command('redo') }),
-    addProseMirrorPlugins: () => [plugin, ownLine(), wordGap()],
+    addProseMirrorPlugins: () => [plugin, sizeGuard(text), ownLine(), wordGap()],
   });
 }

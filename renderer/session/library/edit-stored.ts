@@ -2,6 +2,7 @@
 // as long as it takes. Other windows in which it is open get the change from the disk, and send it on if they are in its room.
 
 import type * as Y from 'yjs';
+import { LimitError } from '../../../shared/base/limit-error.ts';
 import { fail, ok, type Result } from '../../../shared/base/result.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -89,6 +90,7 @@ async function openAndEdit(
     await stored.putDerived(derive(id, doc, services.now()));
     return ok({ shared: await noteUnsent(services, id, hasWork) });
   } catch (error) {
+    if (error instanceof LimitError) return fail(translate(error.reason));
     console.error(error);
     return fail(translate(storageError(error).reason));
   } finally {

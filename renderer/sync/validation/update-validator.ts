@@ -69,7 +69,8 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
 
   const apply = ({ change, update, asked, done }: Delivery, facts: UpdateFacts) => {
     if (isTooDeep(doc, facts)) return banList.strike(change.from, 'bad update');
-    if (!hasRoomFor(update.byteLength)) return banList.refuse('document full');
+    if (!hasRoomFor(update.byteLength) && !hasRoomFor(newBytes(doc, update)))
+      return banList.refuse('document full');
     onChange(change);
     const { store } = doc;
     const { pendingStructs, pendingDs } = store;
@@ -154,6 +155,15 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
       return suppressed;
     },
   };
+}
+
+/** A snapshot repeats most of the document, and only the rest of it needs room. */
+function newBytes(doc: Y.Doc, update: Uint8Array): number {
+  try {
+    return Y.diffUpdate(update, Y.encodeStateVector(doc)).byteLength;
+  } catch {
+    return update.byteLength;
+  }
 }
 
 function isPartlyHere({ store }: Y.Doc, { runs }: UpdateFacts): boolean {

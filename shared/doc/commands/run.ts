@@ -2,6 +2,7 @@ import type * as Y from 'yjs';
 import type { RunEvent } from '../../domain/run/run-event.ts';
 import { isOutOfSight } from '../../text/crdt/write/context.ts';
 import { command } from '../entity.ts';
+import { requireEntries } from '../limits.ts';
 import { readRun } from '../read-run.ts';
 import { runOf } from '../schema.ts';
 
@@ -20,6 +21,7 @@ export function appendRunEvents(doc: Y.Doc, events: readonly RunEvent[], user?: 
   const added = events.filter(({ id }) => !known.has(id));
   const [first] = added;
   if (!first) return false;
+  requireEntries(run.length + added.length);
   command(doc, () =>
     doc.transact(({ meta }) => {
       if (!meta.has(STEP)) meta.set(STEP, first.id);

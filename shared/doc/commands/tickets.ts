@@ -2,6 +2,7 @@
 
 import type * as Y from 'yjs';
 import type { TicketDetails } from '../../domain/tickets/ticket-details.ts';
+import { requireFields } from '../limits.ts';
 import { writeUnattended } from '../people/write-claims.ts';
 import { readMeta } from '../rows.ts';
 import { metaOf } from '../schema.ts';
@@ -9,6 +10,7 @@ import { updateTicketCache } from '../ticket-cache.ts';
 
 /** Copies the series' tracker into its meeting, for guests who have only that. */
 export function followTracker(doc: Y.Doc, line: string): void {
+  requireFields(doc, { tracker: line });
   if ((readMeta(doc).tracker ?? '') !== line) writeUnattended(doc, (to) => metaOf(to).set('tracker', line));
 }
 

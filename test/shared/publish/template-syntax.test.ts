@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeMeetingFile } from '../../../shared/publish/folder/meeting-file.ts';
+import { paragraph } from '../../../shared/publish/layout/blocks.ts';
 import type { Block } from '../../../shared/publish/layout/model.ts';
 import { blocksMarkdown } from '../../../shared/publish/readable/blocks-markdown.ts';
 import { weekly } from '../../renderer/session/series/desk.ts';
@@ -24,22 +25,17 @@ const SAMPLES = [
 ];
 
 function everywhere(text: string): Block[] {
-  const code: Block = { type: 'paragraph', spans: [{ text, code: true }] };
+  const code = paragraph([{ text, code: true }]);
   return [
     { type: 'heading', level: 2, spans: [{ text }] },
-    { type: 'paragraph', spans: [{ text, href: 'https://a.example/?{{%b' }] },
-    code,
+    ...paragraph([{ text, href: 'https://a.example/?{{%b' }]),
+    ...code,
     {
       type: 'list',
       start: null,
-      items: [
-        [
-          { type: 'paragraph', spans: [{ text }] },
-          { type: 'code', text },
-        ],
-      ],
+      items: [[...paragraph([{ text }]), { type: 'code', text }]],
     },
-    { type: 'table', style: 'grid', header: false, widths: [], rows: [{ cells: [[code], []] }] },
+    { type: 'table', style: 'grid', header: false, widths: [], rows: [{ cells: [code, []] }] },
     { type: 'code', text },
   ];
 }

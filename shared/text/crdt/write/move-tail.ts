@@ -10,6 +10,7 @@ import type { Draft } from './draft.ts';
 import { editLines, shownDrafts } from './edit-lines.ts';
 import { notePaste } from './pasted-from.ts';
 import { reconcile } from './reconcile.ts';
+import { requireRoom } from './room.ts';
 import { nextId } from './strands.ts';
 import { draftsOf, withoutGhosts } from './write-rich-text.ts';
 
@@ -37,6 +38,8 @@ export function moveTail(
   const [from, into] = [indexOf(source), indexOf(target)];
   const tail = standAlone(draftsOf(readRichText(source).doc.content).slice(first, end));
   const kept = withoutGhosts(from, () => shownDrafts(source).filter((_, i) => i < first || i >= end));
+  // Asking for twice the room makes sure that the paste is not refused after the cut.
+  requireRoom(into, [...tail, ...tail], into.layout().lines.length);
   const cut = from
     .layout()
     .lines.slice(first, end)

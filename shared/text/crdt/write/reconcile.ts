@@ -34,6 +34,7 @@ import { type Draft, rangesWhere } from './draft.ts';
 import { setFields, writeField, writeJoin } from './fields.ts';
 import { reorder, type Wanted } from './moves.ts';
 import { nameCells } from './name-cells.ts';
+import { requireRoom } from './room.ts';
 import { addStrand, nextId } from './strands.ts';
 import { type IsTypo, removeChars } from './typing.ts';
 import { writing } from './writing.ts';
@@ -57,6 +58,9 @@ export function reconcile(
   isTypo: IsTypo = () => false,
   intent: Intent = 'edit',
 ): void {
+  // The editor asks before it shows an edit.
+  if (!isTyping(index))
+    requireRoom(index, drafts, index.layout().lines.length - drafts.filter(({ origin }) => origin).length);
   writing(index, index.strands(), () => writeDrafts(index, drafts, isTypo, intent));
 }
 

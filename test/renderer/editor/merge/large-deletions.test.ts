@@ -115,9 +115,12 @@ describe('D171: restoring a large deletion', () => {
     const [guest, ann, ben] = meeting();
     const { state, view } = ann.editor;
     const count = { yes: 5, no: 2, abstain: 1 };
-    view.dispatch(recordResult(state.tr, present(motionsOf(state.doc)[0]).pos, { count }, UNKNOWN_FLOOR));
+    view.dispatch(
+      recordResult(state.tr, present(motionsOf(state.doc)[0]).motion.pos, { count }, UNKNOWN_FLOOR),
+    );
     ann.doc.transact(() => setLineAttrs(present(linesWithId(ann.text)[0]), { due: '2026-05-01' }));
     const { content } = ann.content;
+    expect(JSON.stringify(content)).toMatch(/2026-05-01.*"yes":5/);
     sync(guest, ann, ben);
     sync(wipe(guest), ann, ben);
     sync(guest, ann.after('x').press('Enter').type('Written since'), ben);
