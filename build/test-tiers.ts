@@ -22,7 +22,7 @@ export const CORE_TESTS: readonly string[] = [
 export const SIMULATION_TESTS: readonly string[] = [
   'test/convergence/leaks/leaks.test.ts',
   'test/renderer/editor/{corrections/rule,merge/pairs,merge/random,typists/random}.test.ts',
-  'test/renderer/session/access/{access,change-access,devices,erase,lifetime,many-desktops,namesakes,receipts,returning}.test.ts',
+  'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,many-desktops,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward,whoever-drops}.test.ts',
   'test/renderer/session/meeting/room/crowd.test.ts',
   'test/renderer/session/series/weeks.test.ts',
@@ -53,5 +53,6 @@ export const OPT_IN_TESTS: readonly string[] = [
   'test/cli/released-exports.test.ts',
   'test/e2e/languages/{attachments,editor,history,home,import-publish,import-review,plan,run,sharing,storage-errors}.test.ts',
   'test/e2e/zones-tour.test.ts',
+  'test/electron/full-disk.test.ts',
   'test/net/forks.test.ts',
 ];

@@ -63,7 +63,15 @@ async function start(root: Root): Promise<void> {
   const place = readMeetingPath(location.hash.slice(1));
   if (place) preloadMeeting(place);
   const name = host.backupFolder ? libraryName() : DATABASE_NAME;
-  const library = await openLibrary({ name, preload: place?.id, vault, newId, now });
+  const library = await openLibrary({
+    name,
+    preload: place?.id,
+    vault,
+    newId,
+    now,
+    backups: host.backupFolder,
+    freeBytes: host.shell?.freeBytes,
+  });
   guardWindow(host, library.failures);
   const put: typeof library.settings.put = (key, value) =>
     library.failures.attempt(() => library.settings.put(key, value));
@@ -82,6 +90,7 @@ async function start(root: Root): Promise<void> {
   });
   await switchLanguage(preferences.getState().language);
   const db = new LibraryDb({ name, vault });
+  db.beforeOpen = library.reconnect;
   if (vault)
     await unlockKeys(
       db,
@@ -129,7 +138,11 @@ start(root).catch(async (error: unknown) => {
   const backups = code === 'storage-broken' && backupsOf(new LibraryDb({ name, vault }));
   if (backups) {
     const { SafeMode } = await import('./app/errors/safe-mode.tsx');
-    const openRestored = (): void => {
+    const { mergeCopiesOf } = await import('./storage/safety/merge-copies.ts');
+    const openRestored = async (): Promise<void> => {
+      await mergeCopiesOf(libraryName(), new LibraryDb({ name, vault }), host.backupFolder).catch(
+        console.warn,
+      );
       setLibraryName(name);
       location.reload();
     };

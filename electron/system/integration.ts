@@ -1,4 +1,6 @@
 // Keeps the menu, the tray, the global shortcut, updates and the proxy login in step with the page and the user's preferences.
+
+import { statfs } from 'node:fs/promises';
 import { app, globalShortcut, Menu, Notification, safeStorage, session } from 'electron';
 import { ok } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
@@ -173,6 +175,10 @@ export function integrate(
       },
       'update:check': updates.check,
       'update:install': updates.install,
+      'shell:free-bytes': async () => {
+        const { blocks, bavail, bsize } = await statfs(app.getPath('userData'));
+        return ok(blocks > 0 ? bavail * bsize : null);
+      },
       'key:create': () => createKey(safeStorage).then(ok),
       'key:unwrap': (wrapped) => unwrapKey(safeStorage, wrapped).then(ok),
       'proxy:answer': async (answer) => {

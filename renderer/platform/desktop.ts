@@ -91,6 +91,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       toggleNarrow: async () => unwrap(await desktop.toggleNarrow()),
       checkForUpdate: async () => unwrap(await desktop.checkForUpdate()),
       installUpdate: async () => unwrap(await desktop.installUpdate()),
+      freeBytes: async () => unwrap(await desktop.freeBytes()),
       createKey: async () => unwrap(await desktop.createKey()),
       unwrapKey: async (payload) => unwrap(await desktop.unwrapKey(payload)),
       answerProxy: async (payload) => unwrap(await desktop.answerProxy(payload)),

@@ -82,6 +82,8 @@ export interface Host {
 
 /** The menu, the tray, updates, the keychain and the proxy (shared/ipc/shell.ts). All reject with a HostError. */
 export interface Shell extends Keychain {
+  /** The free space on the data folder's disk, if known. */
+  freeBytes(): Promise<number | null>;
   setLanguage(language: string): Promise<null>;
   report(state: PageState): Promise<null>;
   status(): Promise<ShellStatus>;

@@ -11,7 +11,7 @@ const ROWS = 72;
 /** Written together: the page stays quick between them. */
 const AT_ONCE = 8;
 
-/** To be called at each start, soon: until this is done, whatever was written since stands behind that half record. */
+/** To be called at each start and after a disk error: until this is done, whatever was written since stands behind that half record. */
 export async function leaveOldLog(): Promise<void> {
   if (!/Chrom/.test(navigator.userAgent)) return;
   const db = new Dexie('quorum-log', { chromeTransactionDurability: 'relaxed' });

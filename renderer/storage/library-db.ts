@@ -6,6 +6,7 @@ import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import type { Passage } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { GuardedDb } from './guarded-db.ts';
 import { NO_VAULT, type SettingsVault } from './keys/settings-vault.ts';
 import type { MeetingFacts } from './lists/meeting-summary.ts';
 import { singleWriter } from './single-writer.ts';
@@ -162,7 +163,7 @@ export const DATABASE_NAME = 'quorum';
 /** Goes up with each change of the tables below. What a version made stays readable: older ones are never edited. */
 const SCHEMA = 6;
 
-export class LibraryDb extends Dexie {
+export class LibraryDb extends GuardedDb {
   declare readonly meetings: Table<MeetingRow, MeetingId>;
   declare readonly summaries: Table<SummaryRow, MeetingId>;
   declare readonly registers: Table<RegisterRow, MeetingId>;

@@ -9,15 +9,14 @@ import { readRecord } from '../../shared/doc/record.ts';
 import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { cleanUp } from './clean-up.ts';
 import { type Deletions, deletionsIn } from './deletions.ts';
-import { dropOldPieces } from './files/file-pieces.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './files/meeting-files.ts';
-import { sweepBlobs } from './files/unused-blobs.ts';
 import { adoptSigningKeys, readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { derive, derivedTables, putDerived } from './lists/derived.ts';
 import { updateIndex } from './lists/indexer.ts';
-import { readLogEnd, watchMeetings } from './lists/meeting-index.ts';
+import { readLogEnd, refreshIndex, watchMeetings } from './lists/meeting-index.ts';
 import type { MeetingSummary } from './lists/meeting-summary.ts';
 import { type AllRegisters, watchRegisters } from './lists/registers.ts';
 import { crc32 } from './log/checksum.ts';
@@ -31,11 +30,14 @@ import { openStoredMeeting, type StoredMeeting } from './log/stored-meeting.ts';
 import { replayJournals } from './log/unload-journal.ts';
 import { withWhole } from './log/whole-meeting.ts';
 import { type Joining, joinMeeting, joinTables, purgeMeeting } from './meeting-rows.ts';
+import { type FreeBytes, guardConnection, requireSpace } from './reconnect.ts';
+import { keepMemoryCopy } from './safety/memory-copy.ts';
+import type { BackupReader } from './safety/merge-copies.ts';
 import { openSafetyCopies } from './safety/safety-copies.ts';
 import { createSearch, type Search } from './search/search.ts';
 import { askToPersist, createSettings, type Settings } from './settings.ts';
 import type { VersionFacts } from './versions/version-policy.ts';
-import { copyVersion, listVersions, readVersion, thinVersions, type Version } from './versions/versions.ts';
+import { copyVersion, listVersions, readVersion, type Version } from './versions/versions.ts';
 
 export interface Library extends Deletions {
   /** Calls with the list now and after each change, in every window. Latest change first; deleted ones are marked. */
@@ -74,6 +76,10 @@ export interface Library extends Deletions {
   adoptSigningKeys(current: string, others: readonly string[]): Promise<void>;
   readonly search: Search;
   readonly failures: SaveFailures;
+  /** Reopens the database if the browser has closed it. Rejects while that is not safe. */
+  reconnect(): Promise<void>;
+  /** After the database was cleared, stores what this window and the copies still have. Nothing is saved until then. */
+  storeAgain(): Promise<void>;
   /** Makes the list anew from the documents. */
   rebuildIndex(): Promise<void>;
   close(): void;
@@ -99,24 +105,51 @@ export interface LibraryOptions extends DatabaseOptions {
   readonly newId: NewId;
   readonly now: () => Instant;
   readonly storage?: StorageManager;
+  readonly backups?: BackupReader | undefined;
+  readonly freeBytes?: FreeBytes | undefined;
   readonly compactor?: Compactor;
   /** A meeting that is about to be opened. It is read at once, before any housekeeping. */
   readonly preload?: MeetingId | undefined;
 }
 
-/** How long a deleted meeting can be restored. */
-export const DELETED_KEPT = 30 * 24 * 60 * 60_000;
-
 export async function openLibrary(options: LibraryOptions): Promise<Library> {
-  const { newId, now, preload, storage = globalThis.navigator?.storage, ...place } = options;
+  const {
+    newId,
+    now,
+    preload,
+    backups,
+    freeBytes,
+    storage = globalThis.navigator?.storage,
+    ...place
+  } = options;
   const db = new LibraryDb(place);
-  await db.open();
-  const copies = await openSafetyCopies(db, storage);
-  await replayJournals(db, now()).catch(console.warn);
+  await db.open().catch(async (error: unknown) => {
+    await requireSpace(freeBytes);
+    throw error;
+  });
   const failures = createSaveFailures();
+  const writing = new Set<StoredMeeting>();
+  const reconnect = async (): Promise<void> => void (await db.open());
+  const onCleared = (): void => {
+    for (const meeting of writing) meeting.probe();
+    void failures.attempt(reconnect);
+  };
+  const [connection, copies] = await Promise.all([
+    guardConnection(db, { place, freeBytes, onCleared }),
+    openSafetyCopies(db, storage, now, backups),
+  ]);
+  await replayJournals(db, now()).catch(console.warn);
   // If this fails, `open` reads again and reports why.
   let preloaded = preload && loadMeeting(db, preload).catch(() => null);
-  const compactor = options.compactor ?? createCompactor(db);
+  const memory = keepMemoryCopy(db);
+  const runCompaction = options.compactor ?? createCompactor(db);
+  const compactor: Compactor = async (id, how) => {
+    // The worker's own connection has no guard.
+    if (!db.isOpen() && db.beforeOpen) await reconnect();
+    const outcome = await runCompaction(id, how);
+    if (how.erase) await copies.refresh();
+    return outcome;
+  };
   const settings = createSettings(db);
   const search = createSearch(db);
 
@@ -134,6 +167,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       const through = await db.updates.add({ meeting: id, at, bytes, crc: crc32(bytes) });
       await putDerived(db, id, through, derived);
     });
+    copies.note(id);
     // The meeting is there; without this version history only begins later. A worker takes too long to start.
     if (keep) await compact(db, id, { minRows: Number.POSITIVE_INFINITY, keep }).catch(console.warn);
     // Not waited for: some browsers ask the user, who may take their time.
@@ -162,6 +196,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       room: (kept, written) => room(kept, written || inMemory),
       now: now(),
     });
+    copies.note(id);
     askToPersist(db, storage).catch(console.warn);
   }
 
@@ -179,9 +214,11 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       const part = how === 'whole-copy' ? 'still' : how === 'follow' ? 'follow' : 'write';
       if (damage && part === 'write') await setAside(db, id, damage.unreadable, now());
       const doc = kept && !damage && part === 'write' ? reuseDocument(kept, loaded.doc) : loaded.doc;
-      const options = { now, compactor, part, onUnsaved: keepUnsaved } as const;
+      const onClosed = (closed: StoredMeeting): void => void writing.delete(closed);
+      const options = { now, compactor, part, onClosed, onUnsaved: keepUnsaved } as const;
       const meeting = openStoredMeeting(db, id, { ...loaded, doc }, options);
       failures.follow(meeting);
+      if (part === 'write') writing.add(meeting);
       return ok(meeting);
     } catch (error) {
       return fail(storageError(error));
@@ -193,16 +230,18 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   async function tidy(): Promise<void> {
     // The index worker would compete with the meeting's first render.
     if (preloaded) await preloaded.then(() => new Promise((resolve) => setTimeout(resolve, 1_000)));
-    const before = now() - DELETED_KEPT;
-    const expired = await db.meetings
-      .filter(({ deletedAt }) => deletedAt !== null && deletedAt < before)
-      .toArray();
-    for (const { id } of expired) await purge(id);
-    // An empty library need not download the worker.
-    if ((await db.meetings.count()) > 0) await updateIndex(db);
-    for (const id of await db.meetings.toCollection().primaryKeys()) await thinVersions(db, id, now());
-    await dropOldPieces(db, now());
-    await sweepBlobs(db, now(), DELETED_KEPT);
+    await cleanUp(db, now(), purge);
+  }
+
+  async function storeAgain(): Promise<void> {
+    await connection.adopt(async (target) => {
+      await copies.recover(target);
+      await memory.storeIn(target, [...writing], now());
+      // The worker's script may have been cleared too.
+      await refreshIndex(target);
+    });
+    await Promise.all(failures.store.getState().map(({ retry }) => retry()));
+    await copies.refresh();
   }
 
   tidy().catch((error: unknown) => {
@@ -235,8 +274,12 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     adoptSigningKeys: (current, others) => adoptSigningKeys(db, current, others),
     search,
     failures,
+    reconnect,
+    storeAgain,
     rebuildIndex: () => updateIndex(db, now()),
     close: () => {
+      connection.stop();
+      memory.stop();
       copies.stop();
       search.close();
       db.close();

@@ -1,7 +1,7 @@
 // A live query that reads only the rows that have changed. Dexie's own would read all of them again after every change, which
 // makes the download or key rotation of a long series quadratic.
 
-import { Dexie, type IntervalTree, type ObservabilitySet } from 'dexie';
+import { Dexie, type IntervalTree, type ObservabilitySet, RangeSet } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 
 export interface RowQuery<T> {
@@ -60,6 +60,11 @@ export function watchRows<T>(
     isOpen = false;
     Dexie.on.storagemutated.unsubscribe(onMutated);
   };
+}
+
+/** Makes every live query read again, Dexie's own included. */
+export function rereadAll(): void {
+  Dexie.on.storagemutated.fire({ all: new RangeSet(Number.NEGATIVE_INFINITY, [[]]) });
 }
 
 /** `null` for a range of keys. */

@@ -50,6 +50,7 @@ export const SHELL_CHECKS = {
   /** Brings the main window to the front, also from the tray. */
   'shell:show': v.null(),
   'shell:toggle-narrow': v.null(),
+  'shell:free-bytes': v.null(),
   'update:check': v.null(),
   'update:install': v.null(),
   'key:create': v.null(),
@@ -95,6 +96,8 @@ export interface ShellAnswers {
   'shell:status': ShellStatus;
   /** Makes the main window narrow and keeps it on top, or brings it back. */
   'shell:toggle-narrow': WindowStatus;
+  /** The free space on the data folder's disk; `null` for a drive that reports no size. */
+  'shell:free-bytes': number | null;
   /** A new data key, encrypted by the system's keychain; `null` without one. */
   'key:create': string | null;
   /** The data key in base64; `null` when the keychain is locked, missing or a different one. */

@@ -2,6 +2,7 @@
 // prefix. Releases have stored these keys, so none may be renamed.
 
 import * as v from 'valibot';
+import { CLOCK_LOG } from '../base/clock-jumps.ts';
 import type { MeetingId } from '../domain/ids.ts';
 import { EVENT_LINK, MEETING_CHOICES, PREFERENCES, SENT_EVENT, SERIES_CHOICES } from './choices.ts';
 import { FLAG, fields, ID, listOf, maybe, NAME, or, recordOf, type Schema, STRINGS } from './schemas.ts';
@@ -96,6 +97,10 @@ const DEVICE = {
   'blobs.damaged': STRINGS,
   /** Since when each attachment has been listed by no meeting, by hash. */
   'blobs.unused-since': recordOf(v.number()),
+  /** The jumps of this device's clock that clean-ups do not count yet. */
+  'clock.log': or(CLOCK_LOG, null),
+  /** A random id of this database, by which a window notices that it was replaced. */
+  'safety.database': TEXT,
   /** The state of each meeting in its safety copy. */
   'safety.copied': TEXTS,
   /** How many meetings came back from safety copies, until the user has read that. */

@@ -31,7 +31,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/import': ['shared/grammar', 'shared/domain', 'shared/text', 'shared/base'],
   'shared/ipc': ['shared/base'],
   'shared/ipc/calendar.ts': ['shared/base', 'shared/domain/time.ts'],
-  'shared/settings': ['shared/invite', 'shared/domain', 'shared/text'],
+  'shared/settings': ['shared/base', 'shared/invite', 'shared/domain', 'shared/text'],
   'shared/relay': ['shared/invite', 'shared/base'],
   'shared/invite': ['shared/domain', 'shared/text', 'shared/base'],
   electron: ['shared'],

@@ -26,13 +26,7 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
     'sync/relay/records.ts',
   ],
   'navigator.clipboard': ['platform/copy-text.ts'],
-  'navigator.locks': [
-    'platform/tone.ts',
-    'session/access/change-access.ts',
-    'storage/files/file-pieces.ts',
-    'storage/log/compaction.ts',
-    'storage/safety/copy-folder.ts',
-  ],
+  'navigator.locks': ['platform/tone.ts', 'storage/window-lock.ts'],
   'navigator.serviceWorker': [
     'features/join/first-form.ts',
     'platform/offline/keep-app.ts',
@@ -41,6 +35,7 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
   'navigator.storage': [
     'features/share/status/connection-panel.tsx',
     'storage/library.ts',
+    'storage/safety/merge-copies.ts',
     'storage/safety/safety-worker.ts',
   ],
   'navigator.wakeLock': ['platform/browser-screen-lock.ts'],

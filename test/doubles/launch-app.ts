@@ -26,6 +26,8 @@ export interface LaunchOptions {
   readonly args?: readonly string[];
   /** Kept by the caller when given, for a second start with the same data. */
   readonly userData?: string;
+  /** A program that starts the real Electron with its own arguments. */
+  readonly executable?: string;
   /** Gets the folder of the app before it starts. */
   readonly prepare?: (folder: string) => void;
 }
@@ -44,7 +46,7 @@ export async function launchApp(options: LaunchOptions): Promise<LaunchedApp> {
   const data = `--user-data-dir=${userData}`;
   const command = (args: readonly string[] = []) => ({ app, args: [data, ...args] });
   const started = await ('path' in electron
-    ? startOnElectron(electron.path, command(options.args))
+    ? startOnElectron(options.executable ?? electron.path, command(options.args))
     : startOnStandIn(command(options.args)));
   return {
     ...started,

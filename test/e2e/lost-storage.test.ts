@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
+import { appendToMinutes, inviteLink } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 /** Bytes of the safety copies. */
@@ -49,4 +50,28 @@ test('a meeting is there again after the browser has lost its database, and Home
   await home.keyboard.press(shortcut('plan'));
   await home.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
   expect(after.problems).toEqual([]);
+});
+
+test('clearing the site’s data under a shared meeting is reported at once, and Save again keeps its words and its link', async () => {
+  const app = await startApp();
+  onTestFinished(() => app.close());
+  const page = await app.open();
+  await page.getByRole('button', { name: 'Start now' }).click();
+  await appendToMinutes(page, 'Before.');
+  const link = await inviteLink(page);
+  const saved = page.getByText('Saved on this device');
+  await saved.first().waitFor();
+  const chrome = await app.context.newCDPSession(page);
+  await chrome.send('Storage.clearDataForOrigin', { origin: new URL(app.url).origin, storageTypes: 'all' });
+  await page.getByText('data on this device was cleared').waitFor();
+  await appendToMinutes(page, ' After.');
+  expect(await saved.count()).toBe(0);
+  await page.getByRole('button', { name: 'Save again' }).click();
+  await saved.first().waitFor();
+  // Refused writes of the room's settings are logged, but nothing may be thrown.
+  expect(await page.pageErrors()).toEqual([]);
+  app.problems.length = 0;
+  await page.reload();
+  await page.getByText('Before. After.').waitFor();
+  expect(await inviteLink(page)).toBe(link);
 });

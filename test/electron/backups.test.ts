@@ -147,3 +147,23 @@ test('a database that does not open leads to safe mode, which restores beside it
     'quorum',
   );
 });
+
+test('after the IndexedDB folder is lost, the words that were typed just before quitting are back', async () => {
+  const userData = temporaryFolder();
+  app = await launchApp({ renderer, userData });
+  const before = await app.page();
+  await answerQuestions(app, 1);
+  await press(before, 'Start now');
+  await appendToMinutes(before, 'The last words.');
+  const route = new URL(before.url()).hash;
+  await app.quit();
+  await app.dispose();
+  for (const name of globSync('**/IndexedDB', { cwd: userData }))
+    rmSync(join(userData, name), { recursive: true });
+  app = await launchApp({ renderer, userData });
+  const page = await app.page();
+  await go(page, '#/');
+  await page.getByText('Your meeting was recovered').waitFor();
+  await go(page, route);
+  await page.getByText('The last words.').waitFor();
+});

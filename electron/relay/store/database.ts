@@ -48,6 +48,7 @@ export function schemaSql(binary: 'BLOB' | 'BYTEA'): string {
   return `
     CREATE TABLE IF NOT EXISTS quorum_meta (id TEXT NOT NULL, version INTEGER NOT NULL);
     INSERT INTO quorum_meta SELECT '${randomId()}', ${SCHEMA_VERSION} WHERE NOT EXISTS (SELECT 1 FROM quorum_meta);
+    CREATE TABLE IF NOT EXISTS quorum_clock (id INTEGER PRIMARY KEY, log TEXT NOT NULL);
     CREATE TABLE IF NOT EXISTS quorum_rooms (
       room TEXT PRIMARY KEY, epoch TEXT NOT NULL, seq BIGINT NOT NULL, hash TEXT NOT NULL,
       covered BIGINT NOT NULL, members BIGINT NOT NULL, bytes BIGINT NOT NULL, history_bytes BIGINT NOT NULL,

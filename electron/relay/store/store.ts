@@ -8,6 +8,7 @@ import type { Database, Work } from './database.ts';
 import { ROOM_EVENT, type RoomEvent } from './events.ts';
 import { pruneHistory } from './log.ts';
 import { eraseRoom, findRoom, queryNumber, ROW_BYTES, type WriteContext, type Written } from './rooms.ts';
+import { trustedTime } from './trusted-time.ts';
 
 export interface Quotas {
   readonly roomBytes: number;
@@ -110,14 +111,17 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
         .write((tx) => tx.query('UPDATE quorum_rooms SET used_at = $2 WHERE room = $1', room, now()))
         .catch(refuse),
     async expire() {
-      const unusedSince = retentionDays === 0 ? 0 : now() - retentionDays * DAY_MS;
+      const time = await trustedTime(database, now()).then(ok, refuse);
+      if (!time.ok) return;
+      const unusedSince = retentionDays === 0 ? 0 : time.value - retentionDays * DAY_MS;
+      const replacedUntil = historyDays === 0 ? now() : time.value - historyDays * DAY_MS;
       const sql = 'SELECT room FROM quorum_rooms WHERE used_at < $1 OR history_bytes > 0';
       const found = await read((tx) => tx.query<{ readonly room: RoomId }>(sql, unusedSince));
       for (const { room } of found.ok ? found.value : []) {
         await write(room, async ({ tx }) => {
           const row = await findRoom(tx, room);
           if (row === null || row.used_at >= unusedSince) {
-            return ok({ growth: -(await pruneHistory(tx, room, now() - historyDays * DAY_MS)), event: null });
+            return ok({ growth: -(await pruneHistory(tx, room, replacedUntil)), event: null });
           }
           await eraseRoom(tx, room);
           return ok({ growth: -row.bytes - row.history_bytes, event: { type: 'changed', room } });

@@ -17,6 +17,10 @@ type Doc = NonNullable<SaveFailure['doc']>;
 export function OtherSaveFailures() {
   const failures = useStore(useServices().library.failures.store);
   const open = useCurrentMeeting();
+  // One notice stands for everything that a cleared database refuses.
+  const cleared = failures.filter(({ problem }) => problem.code === 'cleared');
+  const first = cleared.find(({ doc }) => doc === open?.doc) ?? cleared.find(({ doc }) => doc) ?? cleared[0];
+  if (first) return first.doc === open?.doc ? null : <SaveFailureStrip {...first} />;
   return failures
     .filter(({ doc }) => doc !== open?.doc)
     .map((failure) => (
@@ -41,9 +45,13 @@ export function SaveFailureStrip({ doc, problem, retry, name }: SaveFailure & { 
       actions={
         <>
           {doc && <ExportCopy doc={doc} />}
-          <Button size="sm" onPress={retry}>
-            {t('common.tryAgain')}
-          </Button>
+          {problem.code === 'cleared' ? (
+            <StoreAgain />
+          ) : (
+            <Button size="sm" onPress={retry}>
+              {t('common.tryAgain')}
+            </Button>
+          )}
         </>
       }
     >
@@ -52,8 +60,28 @@ export function SaveFailureStrip({ doc, problem, retry, name }: SaveFailure & { 
           <bdi>{name}</bdi> ·{' '}
         </>
       )}
-      <strong>{t(`app.save.problem.${problem.code}`)}</strong> {doc && t(`app.save.advice.${problem.code}`)}
+      <strong>{t(`app.save.problem.${problem.code}`)}</strong>{' '}
+      {(doc || problem.code === 'cleared') && t(`app.save.advice.${problem.code}`)}
     </Strip>
+  );
+}
+
+function StoreAgain() {
+  const { library } = useServices();
+  const [isBusy, setBusy] = useState(false);
+  const [failed, setFailed] = useState('');
+  const run = async (): Promise<void> => {
+    setBusy(true);
+    setFailed(await library.storeAgain().then(() => '', errorText));
+    setBusy(false);
+  };
+  return (
+    <>
+      {failed && <span>{failed}</span>}
+      <Button size="sm" isDisabled={isBusy} onPress={() => void run()}>
+        {t('app.save.again')}
+      </Button>
+    </>
   );
 }
 

@@ -4,6 +4,7 @@ import { equalBytes } from '@noble/ciphers/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import { SECRET_LENGTH } from '../../../shared/invite/invite.ts';
+import { withLock } from '../../storage/window-lock.ts';
 import { ownerSigner } from '../../sync/relay/keys.ts';
 import { RelayError } from '../../sync/relay/room-admin.ts';
 import type { Me } from '../services.tsx';
@@ -50,9 +51,8 @@ export function finishChange(hub: SyncHub, change: StoredChange, onProgress?: On
     await rotateKeys(own, change, (progress) => listeners.forEach((listener) => void listener(progress)));
     await forgetChange(settings, change);
   };
-  const locks: LockManager | undefined = navigator.locks;
-  const begin = (): Promise<void> => (locks ? locks.request(`quorum:rotation:${name}`, run) : run());
-  const done = attempts.get(name)?.done ?? begin().finally(() => attempts.delete(name));
+  const done =
+    attempts.get(name)?.done ?? withLock(`quorum:rotation:${name}`, run).finally(() => attempts.delete(name));
   attempts.set(name, { done, listeners });
   return done;
 }

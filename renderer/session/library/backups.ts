@@ -79,6 +79,8 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
       enqueue(async () => {
         try {
           const { backUpLibrary } = await import('../../storage/backups/back-up.ts');
+          // Dexie does not try again by itself after an opening has failed.
+          if (db.hasFailed()) await db.open();
           await backUpLibrary(db, folder, target, now());
           if (target === 'backups') status.setState({ doneAt: now(), problem: null });
         } catch (error) {

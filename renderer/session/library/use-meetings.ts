@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { DELETED_KEPT } from '../../storage/library.ts';
+import { DELETED_KEPT } from '../../storage/clean-up.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { useServices } from '../services.tsx';
 import { deletedWith } from './delete-meeting.ts';

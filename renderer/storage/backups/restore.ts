@@ -1,4 +1,6 @@
 // Adds a backup to the library. Never overwrites: a meeting that is already here comes back as an unshared copy.
+
+import type { Table } from 'dexie';
 import * as Y from 'yjs';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -39,6 +41,33 @@ export async function restoreMeeting(
 ): Promise<Restored> {
   const archive = decodeArchive(await read(`${time}.backup`));
   const id = (await db.meetings.get(original)) ? (copy.newId() as MeetingId) : original;
+  const lostFiles = await restoreFiles(db, read, archive, id, original);
+  const restoreSharing = await prepareSharing(db, id, id !== original, archive);
+  const renamed = id === original ? null : renameCopy(archive, copy);
+  const sharing = await db.transaction('rw', restoredTables(db), async () => {
+    await db.meetings.add({ ...archive.meeting, id, deletedAt: null } as MeetingRow);
+    await addHistory(db, id, archive);
+    if (renamed) {
+      const { bytes } = renamed;
+      await db.updates.add({ meeting: id, at: time as Instant, bytes, crc: crc32(bytes) });
+    }
+    return restoreSharing();
+  });
+  return { id, lostFiles, ...sharing, ...(renamed && { copyTitle: renamed.title }) };
+}
+
+export function restoredTables(db: LibraryDb): readonly Table[] {
+  return [db.meetings, db.updates, db.snapshots, db.snapshotBytes, db.kept, db.keptBytes, db.settings];
+}
+
+/** Returns how many attachments could not be restored. */
+export async function restoreFiles(
+  db: LibraryDb,
+  read: ReadBackup,
+  archive: Archive,
+  id: MeetingId,
+  original = id,
+): Promise<number> {
   let lostFiles = 0;
   for (const attachment of archive.attachments) {
     try {
@@ -53,27 +82,7 @@ export async function restoreMeeting(
       lostFiles += 1;
     }
   }
-  const restoreSharing = await prepareSharing(db, id, id !== original, archive);
-  const renamed = id === original ? null : renameCopy(archive, copy);
-  const tables = [
-    db.meetings,
-    db.updates,
-    db.snapshots,
-    db.snapshotBytes,
-    db.kept,
-    db.keptBytes,
-    db.settings,
-  ];
-  const sharing = await db.transaction('rw', tables, async () => {
-    await db.meetings.add({ ...archive.meeting, id, deletedAt: null } as MeetingRow);
-    await addHistory(db, id, archive);
-    if (renamed) {
-      const { bytes } = renamed;
-      await db.updates.add({ meeting: id, at: time as Instant, bytes, crc: crc32(bytes) });
-    }
-    return restoreSharing();
-  });
-  return { id, lostFiles, ...sharing, ...(renamed && { copyTitle: renamed.title }) };
+  return lostFiles;
 }
 
 /** The meeting's first day, for a backup whose label does not give it. */
@@ -110,7 +119,7 @@ function renameCopy(archive: Archive, copy: CopyNames): { title: string; bytes: 
 }
 
 /** Log positions are counted across the library, so the backup's are mapped, in order, onto fresh ones. */
-async function addHistory(db: LibraryDb, meeting: MeetingId, archive: Archive): Promise<void> {
+export async function addHistory(db: LibraryDb, meeting: MeetingId, archive: Archive): Promise<void> {
   const updates = new Map(archive.updates.map((row) => [row.seq, row]));
   const marks = archive.snapshots.flatMap(({ through, floor }) => [through, floor]);
   const positions = new Map<number, number>([[0, 0]]);

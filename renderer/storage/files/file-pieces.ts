@@ -7,6 +7,7 @@ import { type FileManifest, PIECE_SIZE } from '../../../shared/domain/files/file
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { LibraryDb } from '../library-db.ts';
+import { withLock } from '../window-lock.ts';
 import { keepBlob, sha256Of, writeBytes } from './blobs.ts';
 import { readKept } from './kept-files.ts';
 
@@ -56,21 +57,17 @@ export function createFilePieces(db: LibraryDb, meeting: MeetingId, now: () => I
       return keys.map(([, index, sha256]) => ({ file, index, sha256 }));
     },
     takeTurn: (file, begin) => {
-      const locks: LockManager | undefined = navigator.locks;
       const leaving = new AbortController();
       const left = new Promise((resolve) => leaving.signal.addEventListener('abort', resolve));
       const hold = () => {
         if (!leaving.signal.aborted) begin();
         return left;
       };
-      // A page that is no secure context has no locks: there two may fetch the same.
-      if (!locks) queueMicrotask(hold);
-      else
-        locks
-          .request(`quorum:fetch:${db.name}:${meeting}:${file}`, { signal: leaving.signal }, hold)
-          .catch((error: unknown) => {
-            if (!leaving.signal.aborted) throw error;
-          });
+      withLock(`quorum:fetch:${db.name}:${meeting}:${file}`, hold, { signal: leaving.signal }).catch(
+        (error: unknown) => {
+          if (!leaving.signal.aborted) throw error;
+        },
+      );
       return () => leaving.abort();
     },
     keep: async (name, bytes) => {
@@ -105,7 +102,7 @@ export function createFilePieces(db: LibraryDb, meeting: MeetingId, now: () => I
 }
 
 /** What nobody asked for any more. */
-export async function dropOldPieces(db: LibraryDb, now: Instant): Promise<void> {
+export async function dropOldPieces(db: LibraryDb, now: number): Promise<void> {
   await db.pieces
     .where('at')
     .below(now - PIECES_KEPT)

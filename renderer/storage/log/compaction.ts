@@ -14,6 +14,7 @@ import { type LibraryDb, type SnapshotRow, snapshotsFrom, type UpdateRow } from 
 import { filesOf } from '../lists/derived.ts';
 import { isGood } from '../versions/last-good.ts';
 import { EDITED_EVERY, isShown, keptSnapshots, type VersionFacts } from '../versions/version-policy.ts';
+import { withLock } from '../window-lock.ts';
 import { crc32 } from './checksum.ts';
 import { eraseStored } from './erase-stored.ts';
 import { isVerified, loadMeeting } from './load-meeting.ts';
@@ -56,23 +57,20 @@ export async function compact(
   meeting: MeetingId,
   options: CompactionOptions,
 ): Promise<CompactionOutcome> {
-  const locks: LockManager | undefined = navigator.locks;
-  const run = async (): Promise<CompactionOutcome> => {
-    const outcome = await compactLocked(db, meeting, options);
+  const run = async (stolen: AbortSignal): Promise<CompactionOutcome> => {
+    const outcome = await compactLocked(db, meeting, options, stolen);
     if (!options.erase) return outcome;
     return (await eraseStored(db, meeting)) ? 'compacted' : 'damaged';
   };
-  if (!locks) return run();
-  const ifAvailable = options.keep === undefined && !options.erase;
-  return locks.request(`quorum:compact:${db.name}:${meeting}`, { ifAvailable }, (lock) =>
-    lock ? run() : 'superseded',
-  );
+  const ifBusy = options.keep || options.erase ? undefined : (): CompactionOutcome => 'superseded';
+  return withLock(`quorum:compact:${db.name}:${meeting}`, run, { ifBusy });
 }
 
 async function compactLocked(
   db: LibraryDb,
   meeting: MeetingId,
   { minRows, keep }: CompactionOptions,
+  stolen: AbortSignal,
 ): Promise<CompactionOutcome> {
   const loaded = await loadMeeting(db, meeting);
   if (!loaded) return 'not-needed';
@@ -94,7 +92,7 @@ async function compactLocked(
     const last = rows[count - 1];
     const [through, at] = [last?.seq ?? base?.through ?? 0, last?.at ?? base?.at ?? rows[0]?.at];
     if (at === undefined) return 'not-needed';
-    const outcome = await keepSnapshot(db, { meeting, ...cut, through, at }, doc);
+    const outcome = await keepSnapshot(db, { meeting, ...cut, through, at }, doc, stolen);
     if (outcome !== 'compacted') return outcome;
   }
   return 'compacted';
@@ -150,6 +148,7 @@ async function keepSnapshot(
   db: LibraryDb,
   facts: Pick<SnapshotRow, 'meeting' | 'kind' | 'through' | 'at' | 'version'>,
   doc: Y.Doc,
+  stolen: AbortSignal,
 ): Promise<CompactionOutcome> {
   const bytes = Y.encodeStateAsUpdateV2(doc);
   const good = isGood(doc) ? 1 : 0;
@@ -162,10 +161,11 @@ async function keepSnapshot(
     return key;
   });
   const written = await db.snapshotBytes.get(id);
-  if (written && equalBytes(written.bytes, bytes) && saysTheSame(written.bytes, doc))
+  // The window that took over may have erased text that this document still has.
+  if (!stolen.aborted && written && equalBytes(written.bytes, bytes) && saysTheSame(written.bytes, doc))
     return settle(db, facts.meeting, id);
   await db.transaction('rw', db.snapshots, db.snapshotBytes, () => remove(db, [id]));
-  return 'unverified';
+  return stolen.aborted ? 'superseded' : 'unverified';
 }
 
 /** A document loaded from the bytes has come as far as `doc`, and says the same again. */

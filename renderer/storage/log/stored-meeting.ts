@@ -27,6 +27,8 @@ export interface StoredMeeting extends Omit<UpdateLog, 'append' | 'pending'> {
   readonly damage: Damage | null;
   /** Every log row up to this one is in the document. */
   through(): number;
+  /** The last log row that was read or written here. */
+  lastRow(): number;
   /**
    * Keeps the document as it is and its last good state, before a repair; `reason` is for people. Resolves with the
    * good state, for the caller to destroy, or `null`, when both are on the disk.
@@ -47,6 +49,8 @@ export interface StoredMeeting extends Omit<UpdateLog, 'append' | 'pending'> {
   hasGood(): Promise<boolean>;
   /** Keeps what lists, registers and search show of the meeting. */
   putDerived(derived: Derived): Promise<void>;
+  /** Writes an empty update, so that the status shows whether the disk still takes changes. */
+  probe(): void;
   /** Reads what other windows wrote. Happens by itself when they say so. */
   catchUp(): Promise<void>;
   /** Waits for the disk. What it refused stays in memory and is tried again; opening the meeting finds it there. */
@@ -64,6 +68,7 @@ export interface StoredMeetingOptions {
   readonly retryEvery?: number;
   /** Gets the meeting when it is closed with something unsaved. It goes on trying; close it again once saved. */
   readonly onUnsaved: (meeting: StoredMeeting) => void;
+  readonly onClosed?: (meeting: StoredMeeting) => void;
 }
 
 /** Rows over the last snapshot at which the log is compacted: in the next pause, as it takes a processor for seconds. */
@@ -78,7 +83,7 @@ export function openStoredMeeting(
   db: LibraryDb,
   id: MeetingId,
   loaded: LoadedMeeting,
-  { now, compactor, part = 'write', retryEvery, onUnsaved }: StoredMeetingOptions,
+  { now, compactor, part = 'write', retryEvery, onUnsaved, onClosed }: StoredMeetingOptions,
 ): StoredMeeting {
   const { doc } = loaded;
   const log = createUpdateLog({ write, now, ...(retryEvery === undefined ? {} : { retryEvery }) });
@@ -104,13 +109,19 @@ export function openStoredMeeting(
     const at = now();
     const put = (update: Uint8Array) =>
       db.updates.add({ meeting: id, at, bytes: update, crc: crc32(update) });
-    const seq = await db.transaction('rw', db.meetings, db.updates, async () => {
+    let cause: Promise<unknown> | undefined;
+    const writing = db.transaction('rw', db.meetings, db.updates, async ({ idbtrans }) => {
+      cause = new Promise((resolve) => idbtrans.addEventListener('abort', () => resolve(idbtrans.error)));
       // Side by side: the question costs no time of its own.
       const [known, key] = await Promise.all([db.meetings.get(id), put(bytes)]);
       if (known) return key;
-      // Deleted in another window, or by clearing the site's data: the rows before this one are gone with it.
+      // Deleted in another window: the rows before this one are gone with it.
       await db.meetings.add({ id, createdAt: at, deletedAt: null });
       return put(Y.encodeStateAsUpdate(doc));
+    });
+    // A request only says that it was aborted. Its transaction says why.
+    const seq = await writing.catch(async (error: Error) => {
+      throw (error.name === 'AbortError' && (await cause)) || error;
     });
     own.add(seq);
     sinceCompaction += 1;
@@ -196,7 +207,12 @@ export function openStoredMeeting(
     settled: log.settled,
     whenDurable: log.whenDurable,
     through: () => seen,
+    lastRow: () => Math.max(seen, ...own),
     catchUp,
+    probe: () => {
+      log.append(Y.encodeStateAsUpdate(new Y.Doc()));
+      log.retry();
+    },
     erased: erasing.done,
     keepVersions: async (reason) => {
       await log.settled();
@@ -226,7 +242,7 @@ export function openStoredMeeting(
       good?.doc.destroy();
       return good !== null;
     },
-    putDerived: (derived) => putDerived(db, id, Math.max(seen, ...own), derived),
+    putDerived: (derived) => putDerived(db, id, meeting.lastRow(), derived),
     close: async () => {
       const status = await log.settled();
       if (status.state === 'failed') {
@@ -236,6 +252,7 @@ export function openStoredMeeting(
       doc.off('update', onUpdate);
       erasing.stop();
       closed = true;
+      onClosed?.(meeting);
       compactInPause.cancel();
       channel.close();
       await Promise.allSettled([compacting, catching, erasing.done()]);

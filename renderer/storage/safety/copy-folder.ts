@@ -1,3 +1,4 @@
+import { withLock } from '../window-lock.ts';
 import { isWholeCopy } from './copy-format.ts';
 
 /** A folder of files outside the database. */
@@ -7,6 +8,8 @@ export interface CopyFolder {
   read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;
   /** All of it or nothing. Only in a worker. */
   write(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
+  /** Creates an empty file, unless there is one of that name. */
+  touch(name: string): Promise<void>;
   remove(name: string): Promise<void>;
 }
 
@@ -64,6 +67,7 @@ export async function openCopyFolder(
       }
       await removeSpare(name);
     },
+    touch: async (name) => void (await folder.getFileHandle(name, { create: true })),
     remove: async (name) => {
       await removeSpare(name);
       await ifThere(folder.removeEntry(name));
@@ -102,5 +106,5 @@ async function ifThere<T>(entry: Promise<T> | undefined): Promise<T | null> {
 
 /** One at a time in all windows: an older copy must not take the place of a newer one, nor outlive its meeting. */
 export function aloneWithCopies<T>(database: string, work: () => Promise<T>): Promise<T> {
-  return navigator.locks.request(`quorum:copy:${database}`, work);
+  return withLock(`quorum:copy:${database}`, work);
 }

@@ -11,6 +11,8 @@ export interface SafetyCopy {
   readonly settings: readonly SettingRow[];
   /** The last change in it. */
   readonly at: Instant;
+  /** Copies of releases before 0.6 do not say when they were made. */
+  readonly copiedAt?: number | undefined;
   /** `null`: nothing of it had come from the others. */
   readonly update: Uint8Array<ArrayBuffer> | null;
 }

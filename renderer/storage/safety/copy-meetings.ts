@@ -1,10 +1,12 @@
 // Keeps a copy of each meeting's document outside the database, where what befalls that does not reach it. Files that are
 // attached and the versions of history are in none.
 
+import { encodeAny } from 'lib0/buffer';
 import * as Y from 'yjs';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
+import { crc32 } from '../log/checksum.ts';
 import { loadMeeting } from '../log/load-meeting.ts';
 import { ROOMS, roomKey } from '../meeting-rows.ts';
 import { createSettings } from '../settings.ts';
@@ -15,21 +17,30 @@ import { encodeCopy } from './copy-format.ts';
 const OWN = 'safety.';
 
 /** Copies what changed since the last time, one meeting after the other. Rejects with the storage's error. */
-export async function copyMeetings(db: LibraryDb, folder: CopyFolder): Promise<void> {
+export async function copyMeetings(db: LibraryDb, folder: CopyFolder, now?: number): Promise<void> {
   const there = new Set(await folder.names());
   const before = await createSettings(db).get('safety.copied');
   const copied: Record<string, string> = {};
   for (const meeting of await db.meetings.toArray()) {
     const { id, deletedAt } = meeting;
-    const state = `${await lastChange(db, id)} ${deletedAt}`;
+    const { room } = Object((await db.settings.get(roomKey(id)))?.value);
+    // An encrypted invite changes with every write. The desktop app's backups follow its keys instead.
+    const keys = room ? ` ${crc32(encodeAny(room.invite ?? null))}` : '';
+    const state = `${await lastChange(db, id)} ${deletedAt}${keys}`;
     const isCopied = there.has(id) && before[id] === state;
-    if (isCopied || (await copyMeeting(db, folder, meeting))) copied[id] = state;
+    if (isCopied || (await copyMeeting(db, folder, meeting, now))) copied[id] = state;
   }
   await createSettings(db).put('safety.copied', copied);
 }
 
 /** False for a damaged meeting: its last copy may have more of it. */
-async function copyMeeting(db: LibraryDb, folder: CopyFolder, meeting: MeetingRow): Promise<boolean> {
+async function copyMeeting(
+  db: LibraryDb,
+  folder: CopyFolder,
+  meeting: MeetingRow,
+  copiedAt?: number,
+): Promise<boolean> {
+  const database = (await db.settings.get('safety.database'))?.value;
   const loaded = await loadMeeting(db, meeting.id);
   if (!loaded || loaded.damage) return false;
   const { doc, rows, base, through } = loaded;
@@ -42,7 +53,10 @@ async function copyMeeting(db: LibraryDb, folder: CopyFolder, meeting: MeetingRo
     .toArray();
   const update = through > 0 ? new Uint8Array(Y.encodeStateAsUpdate(doc)) : null;
   doc.destroy();
-  await folder.write(meeting.id, encodeCopy({ meeting, settings, at: at as Instant, update }));
+  await folder.write(meeting.id, encodeCopy({ meeting, settings, at: at as Instant, copiedAt, update }));
+  // If this window was frozen, another may have taken the lock and purged the meeting.
+  if (!(await db.meetings.get(meeting.id)) && (await db.settings.get('safety.database'))?.value === database)
+    await folder.remove(meeting.id);
   return true;
 }
 

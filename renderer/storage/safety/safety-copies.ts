@@ -1,53 +1,92 @@
 // What is outside the database for the day on which that is lost: a copy of each meeting, at most a minute old.
 
-import type { Dispose } from '../../../shared/base/disposer.ts';
+import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
+import { ROOMS } from '../meeting-rows.ts';
+import { watchRows } from '../watch-rows.ts';
 import { askWorker } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
-import { aloneWithCopies, openCopyFolder } from './copy-folder.ts';
+import { aloneWithCopies, type CopyFolder, openCopyFolder } from './copy-folder.ts';
+import { copyMeetings } from './copy-meetings.ts';
+import type { BackupReader } from './merge-copies.ts';
 
 export interface SafetyCopies {
   /** Lets go of the copy first, then of the meeting by `purge`: one that only its copy knows would come back. */
   forget(meeting: MeetingId, purge: () => Promise<void>): Promise<void>;
+  /** Lists a new meeting at once, so that it comes back from its backup even before it has a copy. */
+  note(meeting: MeetingId): void;
+  /** Copies what has changed, without waiting for the minute. */
+  refresh(): Promise<void>;
+  /** Brings back what `target` lacks. */
+  recover(target: LibraryDb): Promise<void>;
   readonly stop: Dispose;
 }
 
 const EVERY_MS = 60_000;
-const NONE: SafetyCopies = { forget: (_, purge) => purge(), stop: () => {} };
 
 /** Brings back what only the copies have, then keeps them. A page that may have none goes on without. */
 export async function openSafetyCopies(
   db: LibraryDb,
   storage: StorageManager | undefined,
+  now: () => number,
+  backups?: BackupReader,
 ): Promise<SafetyCopies> {
-  try {
-    const folder = await openCopyFolder(db.name, storage);
-    if (!folder) return NONE;
-    await bringBack(db, folder);
-    return {
-      forget: (meeting, purge) =>
-        aloneWithCopies(db.name, async () => {
-          await folder.remove(meeting);
-          await purge();
-        }),
-      stop: copyRegularly(db),
-    };
-  } catch (error) {
-    console.warn('There are no safety copies', error);
-    return NONE;
-  }
-}
+  let folder: CopyFolder | null = null;
+  let noting: Promise<unknown> = Promise.resolve();
+  /** Counts the writes to meetings' rows and rooms, which are in no log. */
+  let changes = 0;
+  let copied = '';
 
-function copyRegularly(db: LibraryDb): Dispose {
-  let copied: number | undefined;
-  const copy = async () => {
+  async function recover(target: LibraryDb): Promise<void> {
+    try {
+      folder = await openCopyFolder(db.name, storage);
+      if (folder) await bringBack(target, folder, backups);
+    } catch (error) {
+      // Copies that were not read must not be overwritten.
+      folder = null;
+      console.warn('There are no safety copies', error);
+    }
+  }
+
+  async function copy(): Promise<void> {
+    if (!folder || !db.isOpen()) return;
     const [last] = await db.updates.reverse().limit(1).primaryKeys();
-    if (last === copied) return;
-    const worker = new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
-    await askWorker(worker, { database: db.name }, 'Safety copies failed');
-    copied = last;
+    const state = `${last} ${changes}`;
+    if (last === undefined || state === copied) return;
+    const job = { database: db.name, now: now() };
+    // Node (the tests) has no workers of this kind.
+    if (typeof Worker === 'undefined') await copyMeetings(db, folder, job.now);
+    else {
+      const worker = new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
+      await askWorker(worker, job, 'Safety copies failed');
+    }
+    copied = state;
+  }
+
+  await recover(db);
+  const refresh = (): Promise<void> => copy().catch(console.warn);
+  const off = createDisposer();
+  if (folder) {
+    const timer = setInterval(refresh, EVERY_MS);
+    off.add(() => clearInterval(timer));
+    for (const rows of [{ tables: [db.meetings] }, { tables: [db.settings], prefix: ROOMS }])
+      off.add(watchRows(db, { ...rows, read: async () => {} }, () => changes++, console.warn));
+  }
+  return {
+    forget: (meeting, purge) =>
+      folder
+        ? aloneWithCopies(db.name, async () => {
+            await noting;
+            await folder?.remove(meeting);
+            await purge();
+          })
+        : purge(),
+    note: (meeting) => {
+      if (backups) noting = noting.then(() => folder?.touch(meeting)).catch(console.warn);
+    },
+    refresh,
+    recover,
+    stop: off.dispose,
   };
-  const timer = setInterval(() => copy().catch(console.warn), EVERY_MS);
-  return () => clearInterval(timer);
 }

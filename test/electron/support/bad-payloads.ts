@@ -46,6 +46,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'file:end': true,
   'file:mail': { ...file, bytes },
   'file:show': { ...file, bytes },
+  'shell:free-bytes': null,
   'key:create': null,
   'key:unwrap': 'AAAA',
   'proxy:answer': {

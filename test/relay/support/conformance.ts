@@ -16,6 +16,7 @@ interface World {
   readonly a: number;
   readonly b: number;
   passDays(days: number): Promise<void>;
+  moveClock(days: number): Promise<void>;
   rows(): Promise<number>;
 }
 
@@ -44,12 +45,16 @@ export function conformanceTests(open: () => Promise<readonly [Database, Databas
     const [store, second] = await open();
     const relay = await serve(store);
     const all = 'SELECT room FROM quorum_records UNION ALL SELECT room FROM quorum_blobs';
+    const moveClock = (days: number): Promise<void> => {
+      now += days * DAY_MS;
+      return relay.maintain();
+    };
     return {
       a: relay.port,
       b: (second ? await serve(second) : relay).port,
-      passDays(days) {
-        now += days * DAY_MS;
-        return relay.maintain();
+      moveClock,
+      async passDays(days) {
+        for (let day = 0; day < days; day += 1) await moveClock(1);
       },
       rows: async () => (await store.read((tx) => tx.query(all))).length,
     };
@@ -206,6 +211,19 @@ export function conformanceTests(open: () => Promise<readonly [Database, Databas
       texts: [],
       events: ['reset', 'writer'],
     });
+  });
+
+  test('erases nothing while its clock is years ahead, or after the correction', async () => {
+    const { a, passDays, moveClock, rows } = await start();
+    const member = await join(a, newRoom());
+    await member.write('kept');
+    member.subscription.close();
+    await join(member.client, newRoom());
+    await passDays(1);
+    await moveClock(3_650);
+    await passDays(20);
+    await moveClock(-3_650);
+    expect(await rows()).toBe(1);
   });
 
   test('over its quota a room refuses files first, then changes, and a snapshot frees it', async () => {

@@ -1,7 +1,9 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
 import { damageAdvice } from '../../../renderer/app/errors/damage-advice.ts';
-import { DELETED_KEPT, type Library, openLibrary } from '../../../renderer/storage/library.ts';
+import { DELETED_KEPT } from '../../../renderer/storage/clean-up.ts';
+import { doubtedTime } from '../../../renderer/storage/doubted-time.ts';
+import { type Library, openLibrary } from '../../../renderer/storage/library.ts';
 import { type DatabasePlace, LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { derive } from '../../../renderer/storage/lists/derived.ts';
 import type { MeetingSummary } from '../../../renderer/storage/lists/meeting-summary.ts';
@@ -246,7 +248,10 @@ describe('the library', () => {
       await library.create(initMeeting('Young')),
     ];
     await library.remove(old);
-    clock.advance(DELETED_KEPT);
+    for (let day = 0; day < 30; day += 1) {
+      clock.advance(DELETED_KEPT / 30);
+      await doubtedTime(library.settings, clock.now());
+    }
     await library.remove(young);
     clock.advance(1);
     const { library: later } = await openTestLibrary(place, clock.now);

@@ -5,6 +5,7 @@ import { EXPIRED } from '../../../../shared/doc/origins.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { readClocks } from '../../../../shared/doc/written-since.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { doubtedTime } from '../../../storage/doubted-time.ts';
 import type { Settings } from '../../../storage/settings.ts';
 
 const RETENTION = 30 * 24 * 60 * 60 * 1000;
@@ -16,8 +17,11 @@ export async function purgeExpired(
   now: number,
 ): Promise<void> {
   const key = `purge.${id}` as const;
-  const [at = -RETENTION, vector] = (await settings.get(key)) ?? [];
-  if (now - at < RETENTION || !mayEdit()) return;
+  const [at = 0, vector] = (await settings.get(key)) ?? [];
+  const age = now - at - (await doubtedTime(settings, now));
+  // A time that was noted while the clock was ahead would put the purge off until then.
+  if (vector && at > now) await settings.put(key, [now, vector]);
+  if ((vector && age < RETENTION) || !mayEdit()) return;
   if (vector) {
     const clocks = readClocks(vector);
     doc.transact(

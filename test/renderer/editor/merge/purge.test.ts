@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { purgeExpired } from '../../../../renderer/session/meeting/text/deleted-text.ts';
+import { doubtedTime } from '../../../../renderer/storage/doubted-time.ts';
 import { copyMeeting } from '../../../../shared/doc/copy-meeting.ts';
 import { eraseDeletedText, finishErasure } from '../../../../shared/doc/erase.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
@@ -48,12 +49,15 @@ test('a deletion is purged 30 days after this device noted it', async () => {
     put: async (key: string, value: unknown) => void kept.set(key, value),
   };
   const peer = new Peer(startWith(['first and second']), 1).select('first').press('Backspace');
-  const openOnDay = async (day: number) => {
+  let today = 0;
+  const openOnDay = async (day: number, isJump = false) => {
+    while (!isJump && today < day) await doubtedTime(settings, ++today * 86_400_000);
     await purgeExpired(settings, { id: 'm' as never, doc: peer.doc, mayEdit: () => true }, day * 86_400_000);
     return ['first', 'second'].filter((word) => holds(peer.doc, word));
   };
   await openOnDay(0);
   peer.select('second').press('Backspace');
+  expect(await openOnDay(400, true)).toEqual(['first', 'second']);
   expect([await openOnDay(29), await openOnDay(30), await openOnDay(60)]).toEqual([
     ['first', 'second'],
     ['second'],

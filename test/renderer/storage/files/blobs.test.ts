@@ -2,9 +2,10 @@
 
 import { IDBObjectStore } from 'fake-indexeddb';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { DELETED_KEPT } from '../../../../renderer/storage/clean-up.ts';
 import { MOST_PIECES } from '../../../../renderer/storage/files/file-pieces.ts';
 import { sweepBlobs } from '../../../../renderer/storage/files/unused-blobs.ts';
-import { DELETED_KEPT, type Library, openLibrary } from '../../../../renderer/storage/library.ts';
+import { type Library, openLibrary } from '../../../../renderer/storage/library.ts';
 import { LibraryDb } from '../../../../renderer/storage/library-db.ts';
 import { refreshIndex } from '../../../../renderer/storage/lists/meeting-index.ts';
 import { compact } from '../../../../renderer/storage/log/compaction.ts';

@@ -27,6 +27,7 @@ function memoryFolder(): MemoryFolder {
       written.push(name);
       files.set(name, bytes);
     },
+    touch: async (name) => void files.set(name, files.get(name) ?? new Uint8Array()),
     remove: async (name) => void files.delete(name),
   };
 }
