@@ -3,7 +3,7 @@
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium } from 'playwright-core';
+import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../build/scripts/tools.ts';
 import type { StorageHarness } from './storage-page/page.ts';
@@ -20,15 +20,17 @@ export async function bench(): Promise<readonly BenchResult[]> {
   const work = mkdtempSync(join(tmpdir(), 'quorum-history-bench-'));
   const served = await serveStoragePage(join(work, 'page'));
   const profile = join(work, 'profile');
-  const context = await chromium.launchPersistentContext(profile, {
-    executablePath,
-    args: [...CHROMIUM_FLAGS],
-    headless: true,
-  });
-  try {
+  const launch = (): Promise<BrowserContext> =>
+    chromium.launchPersistentContext(profile, { executablePath, args: [...CHROMIUM_FLAGS], headless: true });
+  let context = await launch();
+  const openPage = async (): Promise<Page> => {
     const page = await context.newPage();
     await page.goto(served.url);
     await page.waitForFunction(() => 'harness' in window);
+    return page;
+  };
+  try {
+    const page = await openPage();
     const versions: number[] = [];
     for (let week = 0; week < WEEKS; week += 1)
       versions.push(await page.evaluate((number) => window.harness.week(number), week));
@@ -36,7 +38,12 @@ export async function bench(): Promise<readonly BenchResult[]> {
       WEEKS,
       END_OF_YEAR,
     ] as const);
-    const estimate = await page.evaluate(async () => (await navigator.storage.estimate()).usage ?? 0);
+    // Chromium may keep the inputs of its last compaction, which double the folder, until the database is opened again.
+    await context.close();
+    context = await launch();
+    const restarted = await openPage();
+    await restarted.evaluate(() => window.harness.read('week-0'));
+    const estimate = await restarted.evaluate(async () => (await navigator.storage.estimate()).usage ?? 0);
     await context.close();
     const per = versions.reduce((sum, count) => sum + count, 0) / WEEKS;
     return [
