@@ -21,7 +21,11 @@ export function observeClock(before: ClockLog | null, now: number): { log: Clock
   if (!before) return { log: { seen: now, jumps: [] }, doubted: now };
   const step = Math.max(0, now - before.seen);
   const jumps = before.jumps
-    .map(({ from, to, left }) => ({ from, to: Math.min(to, now), left: Math.min(left, now - from) - Math.min(step, LONGEST_STEP) }))
+    .map(({ from, to, left }) => ({
+      from,
+      to: Math.min(to, now),
+      left: Math.min(left, now - from) - Math.min(step, LONGEST_STEP),
+    }))
     .filter(({ from, to, left }) => from < to && left > 0);
   if (step > DAY) jumps.push({ from: before.seen, to: now, left: Math.min(step, LONGEST_DOUBT) });
   return { log: { seen: now, jumps }, doubted: jumps.reduce((sum, { from, to }) => sum + to - from, 0) };
