@@ -26,9 +26,10 @@ export function withInvite(
     const relays = [...new Set([...invite.relays, ...room.invite.relays])].slice(0, MAX_RELAYS);
     const merged = { ...stronger(room.invite, invite), title: invite.title, relays };
     const isPromoted = room.invite.writeKey && !merged.writeKey;
+    const promotion = { newRole: 'edit', hasUnsendable: undefined } as const;
     return {
       ...memory,
-      room: { ...room, invite: withSeries(merged, series), ...(isPromoted && { newRole: 'edit' }) },
+      room: { ...room, invite: withSeries(merged, series), ...(isPromoted && promotion) },
     };
   }
   const sameOwner = room?.invite.owner && invite.owner && equalBytes(room.invite.owner, invite.owner);
