@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { installedElectron } from '../../build/scripts/electron-binary.ts';
-import { ROOT } from '../../build/scripts/project.ts';
 import { AS_USER } from '../../build/scripts/spare-electron.ts';
 import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { appendToMinutes, minutesOf } from '../e2e/support/meeting.ts';
@@ -37,20 +36,17 @@ test.runIf(SHELL_RUNS_ON === 'electron' && process.platform === 'linux').each(FI
   'a disk that is full for a moment is called full, and the database survives a restart (%i)',
   async (round) => {
     const { filler, ...disk } = await mountDisk();
-    const args = [join(ROOT, 'test/fixtures/released-4f8ff74/meeting.quorum')];
-    const { app, page } = await startDesktop({ ...disk, args });
-    await page.getByRole('button', { name: 'Import this meeting' }).click();
-    await page.waitForURL(/#\/m\//);
-    const route = new URL(page.url()).hash.replace(/(#\/m\/[^/]+).*/, '$1/run');
-    await page.evaluate((hash) => location.assign(hash), route);
-    await appendToMinutes(page, ' before');
+    const { app, page } = await startDesktop(disk);
+    await page.getByRole('button', { name: 'Start now' }).click();
+    await appendToMinutes(page, 'Before');
+    const route = new URL(page.url()).hash;
     await saved(page);
 
     expect(() => writeFileSync(filler, Buffer.alloc(DISK_BYTES))).toThrow('ENOSPC');
     // This is more than the last page of any file has room for.
     const during = ' during'.repeat(600 + 37 * round);
     await page.keyboard.insertText(during);
-    expect.soft(await page.getByText(/^Not saved:/).textContent()).toBe('Not saved: the disk is full.');
+    expect(await page.getByText(/^Not saved:/).textContent()).toBe('Not saved: the disk is full.');
     rmSync(filler);
     await page.keyboard.type(' after');
     await saved(page);
@@ -62,11 +58,11 @@ test.runIf(SHELL_RUNS_ON === 'electron' && process.platform === 'linux').each(FI
     const next = await startDesktop(disk);
     await next.page.evaluate(() => location.assign('#/'));
     await next.page
-      .getByRole('link', { name: /spring review/ })
+      .getByRole('link', { name: /Meeting on/ })
       .first()
       .waitFor();
     expect(await next.page.getByText('was recovered').count()).toBe(0);
     await next.page.evaluate((hash) => location.assign(hash), route);
-    expect(await minutesOf(next.page).textContent()).toContain(`before${during} after`);
+    expect(await minutesOf(next.page).textContent()).toContain(`Before${during} after`);
   },
 );
