@@ -32,6 +32,17 @@ async function mountDisk(): Promise<{ userData: string; executable: string; fill
 
 const saved = (page: Page): Promise<void> => page.getByText('Saved on this device').first().waitFor();
 
+/** A database that was rebuilt from copies has a new id. */
+const databaseId = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const result = <T>(request: IDBRequest<T>): Promise<T> =>
+      new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const db = await result(indexedDB.open('quorum'));
+    const row = await result(db.transaction('settings').objectStore('settings').get('safety.database'));
+    db.close();
+    return row.value;
+  });
+
 test.runIf(SHELL_RUNS_ON === 'electron' && process.platform === 'linux').each(FILLS)(
   'a disk that is full for a moment is called full, and the database survives a restart (%i)',
   async (round) => {
@@ -40,6 +51,7 @@ test.runIf(SHELL_RUNS_ON === 'electron' && process.platform === 'linux').each(FI
     await page.getByRole('button', { name: 'Start now' }).click();
     await appendToMinutes(page, 'Before');
     const route = new URL(page.url()).hash;
+    const database = await databaseId(page);
     await saved(page);
 
     expect(() => writeFileSync(filler, Buffer.alloc(DISK_BYTES))).toThrow('ENOSPC');
@@ -56,13 +68,8 @@ test.runIf(SHELL_RUNS_ON === 'electron' && process.platform === 'linux').each(FI
     await app.ended;
 
     const next = await startDesktop(disk);
-    await next.page.evaluate(() => location.assign('#/'));
-    await next.page
-      .getByRole('link', { name: /Meeting on/ })
-      .first()
-      .waitFor();
-    expect(await next.page.getByText('was recovered').count()).toBe(0);
     await next.page.evaluate((hash) => location.assign(hash), route);
     expect(await minutesOf(next.page).textContent()).toContain(`Before${during} after`);
+    expect(await databaseId(next.page)).toBe(database);
   },
 );
