@@ -16,7 +16,7 @@ const chip =
   };
 const upToDate =
   ({ sync }: OpenMeeting) =>
-  (): boolean[] =>
+  (): (boolean | null)[] =>
     sync.people.getState().people.map((person) => person.upToDate);
 
 test('a guest is neither synced nor up to date until the words that a full server refused arrive', async () => {
