@@ -70,6 +70,8 @@ export function fakeMesh(options: MeshOptions, files: FileChannel = NO_FILES): F
   let left = false;
   return {
     options,
+    peerId: () => undefined,
+    receiveSignal: () => {},
     state,
     get retries() {
       return retries;
