@@ -11,6 +11,7 @@ import { STAND_IN_MARK } from '../../shared/invite/stand-in.ts';
 import type { StandInRelay } from '../relay/stand-in.ts';
 import type { Dialer } from './dialer.ts';
 import { type DhtNode, type DhtServer, keyPairOf } from './hyperdht.ts';
+import { writeWithProgress } from './progress.ts';
 
 const TOKEN_BYTES = 16;
 const TOKEN_TIMEOUT_MS = 10_000;
@@ -40,13 +41,18 @@ export interface HostedRelays {
 /** An error is always followed by `close`. */
 function ignore(): void {}
 
-function splice(a: Duplex, b: Duplex): void {
-  for (const [from, to] of [
-    [a, b],
-    [b, a],
+const writerOf =
+  (to: Duplex) =>
+  (chunk: Buffer): boolean =>
+    to.write(chunk);
+
+function splice(a: Duplex, b: Duplex, writeToA = writerOf(a)): void {
+  for (const [from, to, write] of [
+    [a, b, writerOf(b)],
+    [b, a, writeToA],
   ] as const) {
     from.on('error', ignore).on('close', () => to.destroy());
-    from.on('data', (chunk) => to.write(chunk) || from.pause()).on('end', () => to.end());
+    from.on('data', (chunk) => write(chunk) || from.pause()).on('end', () => to.end());
     to.on('drain', () => from.resume());
   }
 }
@@ -121,11 +127,12 @@ function park(socket: Duplex, route: string, nonce: string): (relay: Duplex) => 
       // The page's own watchdog starts with the relay's first message.
       if (first.length > 0) clearTimeout(timer);
       else relay.once('data', () => clearTimeout(timer));
-      socket.write(first);
+      const write = route === 'sync' ? writeWithProgress(relay, socket) : writerOf(socket);
+      write(first);
       if (early.length > 0) relay.write(early);
       socket.off('data', hold).off('end', hangUp);
       relay.off('data', readHead);
-      splice(socket, relay);
+      splice(socket, relay, write);
     };
     socket.on('close', () => relay.destroy());
     relay.on('error', ignore).on('close', hangUp).on('data', readHead);

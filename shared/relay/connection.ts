@@ -158,6 +158,8 @@ export function connect(
       if (socket !== current) return;
       if (!greeted) eagerConnectMs = silentMs + 3 * TICK_MS;
       silentMs = 0;
+      // The desktop app's gateway says in this way that a frame is still arriving.
+      if (data === '') return;
       const whole = typeof data === 'string' ? null : reassemble(new Uint8Array(data as ArrayBuffer));
       if (whole !== 'incomplete')
         receive(whole === null || whole === 'too-large' ? null : decode(SERVER_MESSAGE, whole));

@@ -107,6 +107,21 @@ describe.concurrent('sharing over the internet', () => {
     },
   );
 
+  labTest(
+    'a guest with 40 kbit/s of the host’s uplink stays connected through a download',
+    240_000,
+    async ({ onTestFinished }) => {
+      const { lab, host, guest, inStep } = await openPair('internet');
+      onTestFinished(lab.close);
+      await inStep();
+      await lab.router.set({ uplinks: { 1: 40_000 } });
+      const url = throughGateway(host.state()?.address ?? '', guest.state()?.gateway ?? '');
+      expect(await runOn(guest.computer, 'test/net/peer/visit.ts', url, 'alert')).toEqual({
+        outcome: 'stored',
+      });
+    },
+  );
+
   labTest('two symmetric NATs have no route', 240_000, async ({ onTestFinished }) => {
     const pair = await openPair('internet', { nats: { 1: 'symmetric', 2: 'symmetric' } });
     onTestFinished(pair.lab.close);
