@@ -13,7 +13,7 @@ import type {
 import { libraryName } from '../../../storage/library-name.ts';
 import type { Services } from '../../services.tsx';
 import type { FolderJob } from './folder-changes.ts';
-import { folderStatus } from './folder-status.ts';
+import { type FolderState, folderStatus } from './folder-status.ts';
 import type { FolderMessage } from './markdown-folder-worker.ts';
 
 const PAUSE_MS = 5_000;
@@ -91,7 +91,7 @@ export function syncFolders(
     if (waiting === 0 && (pass || later.isPending())) postpone();
   }
 
-  async function list(): Promise<readonly MarkdownFolder[]> {
+  async function list(): Promise<readonly FolderState[]> {
     const folders = (await disk.list(null)).map((each) => ({
       ...each,
       problems: failures.get(each.id)?.concat(describeHeld(each)),
