@@ -4,6 +4,7 @@
 import { type Editor, Node as TiptapNode } from '@tiptap/core';
 import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model';
 import { NodeSelection, Plugin, TextSelection, type Transaction } from '@tiptap/pm/state';
+import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
 import { attributesOf } from './attributes.ts';
@@ -63,8 +64,10 @@ export const ImageNode = TiptapNode.create<{ readonly images: TextImages | null 
 
 async function chooseImages(editor: Editor, images: TextImages): Promise<void> {
   const files = await pickFiles({ accept: IMAGE_TYPES.join(), multiple: true });
-  if (files.length > 0)
-    await insertImages(editor, images, files, { pos: editor.state.selection.to, goOn: true });
+  if (files.length === 0) return;
+  // The meeting may have moved on while the file chooser was open.
+  if (editor.isDestroyed) images.warn(t('editor.image.interrupted'));
+  else await insertImages(editor, images, files, { pos: editor.state.selection.to, goOn: true });
 }
 
 function takeImages(editor: Editor, images: TextImages): Plugin {
@@ -122,7 +125,8 @@ async function insertImages(
   editor.on('transaction', follow);
   const kept = await images.keep(files, editor.view.dom);
   editor.off('transaction', follow);
-  if (editor.isDestroyed || kept.length === 0) return;
+  if (kept.length === 0) return;
+  if (editor.isDestroyed) return images.warn(t('editor.image.interrupted'));
   const { schema, tr } = editor.state;
   const nodes = kept.map((file) => schema.node('image', { file }));
   const place = placeFor(tr.doc.resolve(Math.min(at, tr.doc.content.size)), nodes);
