@@ -84,9 +84,11 @@ function refresh(
   ids: Iterable<string | null>,
   field: string | null,
 ): readonly Change[] {
+  if (root !== 'meta' && root !== 'run')
+    return [...ids].flatMap((id) => (id === null ? [] : (refreshRow(doc, rows, root, id, field) ?? [])));
   if (root === 'meta') rows.meta = readMeta(doc);
-  else if (root === 'run') rows.run = readRun(runOf(doc));
-  else return [...ids].flatMap((id) => (id === null ? [] : (refreshRow(doc, rows, root, id, field) ?? [])));
+  // An activity in `meta` may overrule an End.
+  rows.run = readRun(runOf(doc));
   return [{ root }];
 }
 

@@ -3,10 +3,15 @@
 
 import type * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
-import { markOverruledEnds, type PressSource } from '../domain/run/overruled-ends.ts';
+import {
+  type Activity,
+  markOfflineEnds,
+  markOverruledEnds,
+  type PressSource,
+} from '../domain/run/overruled-ends.ts';
 import type { LengthChange, RunEvent } from '../domain/run/run-event.ts';
 import { instant } from './read-fields.ts';
-import { isEntityId } from './schema.ts';
+import { isEntityId, metaOf } from './schema.ts';
 
 type Check = (value: unknown) => boolean;
 
@@ -59,7 +64,18 @@ export function readRun(run: Y.Array<unknown>): readonly RunEvent[] {
     const { user, offline } = Object(entry);
     if (isText(user)) sources.set(event.id, { user, wasOffline: offline === true });
   }
-  return markOverruledEnds([...events.values()], sources);
+  const activities = run.doc ? readActivities(run.doc) : [];
+  return markOverruledEnds(markOfflineEnds([...events.values()], sources, activities), sources);
+}
+
+/** How the keys of activities begin. They are in the meeting's own map, so that undoing an arrival takes its activity back. */
+export const ACTIVITY = 'activity:';
+
+function readActivities(doc: Y.Doc): readonly Activity[] {
+  return [...metaOf(doc)].flatMap(([key, value]) => {
+    const { at, item } = Object(value);
+    return key.startsWith(ACTIVITY) && isInstant(at) && isReference(item) ? { at, item } : [];
+  });
 }
 
 function readEvent(entry: unknown): RunEvent | null {

@@ -172,3 +172,37 @@ test('an attendee moves only the lines, and the host stays on the live item', as
   await expect.poll(() => minutesOf(host).textContent()).toBe('Everybody was greeted');
   await button(host, /^Next: News from the branches/).waitFor();
 });
+
+test('an attendee is asked before unmarking an item or unticking somebody, and both can be taken back', async () => {
+  const { host, guest } = await startTogether();
+  const question = guest.getByRole('alertdialog');
+  const mark = guest.getByRole('article').getByText('Confidential', { exact: true });
+  await runCommand(host, 'Mark this item as confidential');
+  await mark.waitFor();
+  await runCommand(guest, 'Mark this item as not confidential');
+  await question.getByRole('button', { name: 'Mark as not confidential' }).click();
+  await mark.waitFor({ state: 'detached' });
+  await host
+    .getByText(/is no longer confidential/)
+    .locator('..')
+    .getByRole('button', { name: 'Undo' })
+    .last()
+    .click();
+  await mark.waitFor();
+
+  await button(host, /^Take attendance/)
+    .first()
+    .click();
+  await button(guest, /^Take attendance/)
+    .first()
+    .click();
+  await host.getByRole('textbox', { name: /^Find or add/ }).fill('Quilla');
+  await host.keyboard.press('Enter');
+  const ticked = guest.getByRole('checkbox', { name: 'Quilla', checked: true });
+  await ticked.press('Space');
+  await question.getByRole('button', { name: 'Change attendance' }).click();
+  await host.getByRole('checkbox', { name: 'Quilla', checked: false }).waitFor();
+  await button(host, 'Options for Quilla').click();
+  await host.getByRole('menuitem', { name: /^Did not leave at/ }).click();
+  await ticked.waitFor();
+});

@@ -49,6 +49,7 @@ import { viewOfDay } from '../routes/view-of-day.ts';
 import type { BesideMeeting } from './beside.ts';
 import { BesideView, preloadBeside } from './beside-view.tsx';
 import { useAsCurrent } from './current-meeting.tsx';
+import { DisclosureQuestion } from './disclosure-question.tsx';
 import { preloadView, VIEWS } from './meeting-code.ts';
 import { MeetingPrint } from './meeting-print.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
@@ -173,6 +174,7 @@ function OpenFrame(props: MeetingFrameProps) {
   return (
     <div className={styles.meeting}>
       <KeptAwake />
+      <DisclosureQuestion />
       <MeetingPrint place={place} />
       <TopBar place={place} acts={props.acts} beside={beside} />
       <PanelBoundary>

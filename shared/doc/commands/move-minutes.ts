@@ -8,6 +8,7 @@ import type { Line, SharedText } from '../../text/crdt/model.ts';
 import type { LineRange } from '../../text/crdt/passages.ts';
 import { layoutOf } from '../../text/crdt/read/text-index.ts';
 import { moveTail, tailStart } from '../../text/crdt/write/move-tail.ts';
+import { textOf } from '../../text/runs.ts';
 import { addAnchor } from '../comments/anchors.ts';
 import { readThreads } from '../comments/read-threads.ts';
 import { findSecrets } from '../confidential.ts';
@@ -29,8 +30,11 @@ export interface MinutesLine {
   readonly count?: number;
 }
 
-/** `disputed`: a cut would decide a conflict, and discard somebody's edit or disclose a withheld line. `newer`: a text needs a newer app. */
-export type MoveObstacle = 'gone' | 'disputed' | 'newer';
+/**
+ * `disputed`: a cut would decide a conflict, and discard somebody's edit or disclose a withheld line. `newer`: a text needs a
+ * newer app. `changed`: confidential lines were edited after the user was asked about them.
+ */
+export type MoveObstacle = 'gone' | 'disputed' | 'newer' | 'changed';
 
 /** The lines that would move; none if the first of them was deleted. */
 export function linesFrom(doc: Y.Doc, { item, segment, count }: MinutesLine): readonly Line[] {
@@ -39,6 +43,25 @@ export function linesFrom(doc: Y.Doc, { item, segment, count }: MinutesLine): re
   const { lines, lineOf } = layoutOf(text);
   const line = segment === '' ? 0 : lineOf.get(segment);
   return line === undefined ? [] : lines.slice(tailStart(text, line)).slice(0, count);
+}
+
+/** What each line that would move says now, to compare with later. '' stands for a blank line. */
+export function snapshotLines(doc: Y.Doc, from: MinutesLine): readonly string[] {
+  return linesFrom(doc, from).map(({ fields, spans }) => {
+    const formats = new Set(spans.map((span) => JSON.stringify(span.formats)));
+    return spans.length === 0 && !fields.file ? '' : JSON.stringify([fields, textOf(spans), ...formats]);
+  });
+}
+
+/** Limits a move to the lines of the snapshot `seen`. `null` if they were edited, or cannot be parted from newer ones. */
+export function onlySeen(doc: Y.Doc, from: MinutesLine, seen: readonly string[]): MinutesLine | null {
+  const now = snapshotLines(doc, from);
+  if (now.every((line, i) => line === seen[i])) return from;
+  const count = seen.findLastIndex(Boolean) + 1;
+  const text = itemText(doc, from.item, 'minutes');
+  if (!text || count === 0 || seen.slice(0, count).some((line, i) => line !== now[i])) return null;
+  const end = layoutOf(text).lines.indexOf(linesFrom(doc, from)[count] as Line);
+  return tailStart(text, end) === end ? { ...from, count } : null;
 }
 
 export function moveObstacle(doc: Y.Doc, from: MinutesLine, to: ItemId): MoveObstacle | null {

@@ -1,10 +1,12 @@
 import type * as Y from 'yjs';
 import type { RunEvent } from '../../domain/run/run-event.ts';
+import { deriveRun } from '../../domain/run/run-state.ts';
+import { type Instant, MINUTE } from '../../domain/time.ts';
 import { isOutOfSight } from '../../text/crdt/write/context.ts';
 import { command } from '../entity.ts';
 import { requireEntries } from '../limits.ts';
-import { readRun } from '../read-run.ts';
-import { runOf } from '../schema.ts';
+import { ACTIVITY, readRun } from '../read-run.ts';
+import { metaOf, runOf } from '../schema.ts';
 
 /** Adds a press to the log. The log only grows: to take a press back is an event (`undo`) of its own. */
 export function appendRunEvent(doc: Y.Doc, event: RunEvent, user?: string): boolean {
@@ -30,4 +32,11 @@ export function appendRunEvents(doc: Y.Doc, events: readonly RunEvent[], user?: 
     }),
   );
   return true;
+}
+
+/** Notes that the meeting is going on, in case somebody has ended it offline. Call it in the transaction that shows so. */
+export function noteActivity(doc: Y.Doc, at: Instant): void {
+  const { item } = deriveRun(readRun(runOf(doc)));
+  if (item !== null && !isOutOfSight(doc))
+    metaOf(doc).set(`${ACTIVITY}${Math.floor(at / MINUTE)}`, { at, item });
 }

@@ -25,6 +25,7 @@ import { isRemoved } from '../removal.ts';
 import { readMeta } from '../rows.ts';
 import { metaOf } from '../schema.ts';
 import { NUMBERS, readVoteNote, type VoteNote, writeVoteNote } from '../vote-notes.ts';
+import { noteActivity } from './run.ts';
 
 /** While a meeting goes on, a number that changes later than this says that people came or went. */
 const CORRECTION = 5 * MINUTE;
@@ -39,7 +40,10 @@ export function noteVote(doc: Y.Doc, motion: DecisionId, now: Instant): void {
   const vote = readVotes(doc).find(({ ref }) => ref.id === motion);
   if (!vote) return;
   const note = newNote(doc, readMeeting(doc), vote, now);
-  if (note || readVoteNote(doc, motion)) doc.transact(() => writeVoteNote(doc, motion, note), WRITER);
+  doc.transact(() => {
+    if (note || readVoteNote(doc, motion)) writeVoteNote(doc, motion, note);
+    noteActivity(doc, now);
+  }, WRITER);
 }
 
 /** Gives each vote what is known by now about its moment, whoever gave that and whenever. It is nobody's edit. */

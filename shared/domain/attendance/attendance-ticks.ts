@@ -2,8 +2,9 @@
 // (shared/doc/commands/attendance.ts).
 
 import { type Instant, MINUTE } from '../time.ts';
-import type { Presence } from './attendance.ts';
+import { bothNotes, type Presence, type Stretch } from './attendance.ts';
 import type { TypedTimes } from './attendance-times.ts';
+import { isEarly, isLate } from './attended.ts';
 
 /** A press that is taken back this soon was a slip, and leaves nothing behind: neither a gap nor a presence. After a vote it is none. */
 const SLIP = 2 * MINUTE;
@@ -50,4 +51,32 @@ export function retime(presences: readonly Presence[], { times, note }: TypedTim
     const old = presences[index];
     return { from, to, left: to !== null, note: note || (old?.note ?? ''), spans: old?.spans ?? [] };
   });
+}
+
+/** Takes back the departure that ended presence `index`, together with the return that followed it. */
+export function stayOn(presences: readonly Presence[], index: number): readonly Presence[] {
+  const [ended, next] = presences.slice(index);
+  if (!ended) return presences;
+  const note = bothNotes(ended.note, next?.note ?? '');
+  return presences.toSpliced(index, 2, { ...ended, to: next?.to ?? null, left: next?.left ?? false, note });
+}
+
+/** `sitting` turns out to reach to `moment`. Whoever was there at its start, or at its end, still is. */
+export function stretchTo(
+  presences: readonly Presence[],
+  sitting: Stretch,
+  moment: Instant,
+): readonly Presence[] {
+  if (moment < sitting.from) {
+    const first = presences.find(({ to }) => to === null || to > moment);
+    const wasThere = first && !isLate(first, sitting) && (first.to === null || first.to > sitting.from);
+    return presences.map((one) =>
+      wasThere && one === first && one.from > moment ? { ...one, from: moment } : one,
+    );
+  }
+  if (sitting.to === null || moment <= sitting.to) return presences;
+  // An end that nobody recorded follows by itself, and one that was typed beyond the sitting is meant.
+  const last = presences.findLast(({ from }) => from < moment);
+  const stayed = last?.left && last.to !== null && last.to <= sitting.to && !isEarly(last, sitting);
+  return presences.map((one) => (stayed && one === last ? { ...one, to: moment } : one));
 }

@@ -1,8 +1,8 @@
 // One person ends the meeting, and another, who cannot see that, moves on. Decides which of them was in the real meeting
 // (R18 of run-state.ts).
 
-import type { EventId } from '../ids.ts';
-import { MINUTE } from '../time.ts';
+import type { EventId, ItemId } from '../ids.ts';
+import { type Instant, MINUTE } from '../time.ts';
 import type { RunEvent } from './run-event.ts';
 import { type Act, standingActs } from './run-log.ts';
 import { deriveRun } from './run-state.ts';
@@ -21,7 +21,48 @@ const SOON = 60 * MINUTE;
 /** Items that took less than this together were only clicked through. */
 const HELD = 5 * MINUTE;
 
-/** Marks each End that the meeting went on from. */
+/** Somebody who was connected recorded an arrival or a vote while their timer showed `item`. */
+export interface Activity {
+  readonly at: Instant;
+  readonly item: ItemId;
+}
+
+/**
+ * An End that was pressed offline does not count if somebody connected was still in that item between a minute and an hour
+ * later: they used the timer, or recorded an arrival or a vote. An End that was undone is marked too, so that its undo does
+ * not take theirs along (R6).
+ */
+export function markOfflineEnds(
+  events: readonly RunEvent[],
+  sources: Sources,
+  activities: readonly Activity[],
+): readonly RunEvent[] {
+  let log = events;
+  for (const end of events) {
+    if (end.type !== 'end' || !sources.get(end.id)?.wasOffline) continue;
+    const marked = log.map((press): RunEvent => (press === end ? { ...end, overruled: true } : press));
+    const later = standingActs(marked).filter(({ at }) => at > end.at);
+    const restart = later.find(({ type }) => type === 'start');
+    const presses = later.filter(
+      (act) => sources.get(act.id)?.wasOffline === false && itemTimedBy(act) === end.from,
+    );
+    // A later start counts only if another End comes before it.
+    const until = restart
+      ? (later.findLast(({ type, at }) => type === 'end' && at < restart.at)?.at ?? end.at)
+      : Number.POSITIVE_INFINITY;
+    const signs = [...presses, ...activities.filter(({ item }) => item === end.from)];
+    if (signs.some(({ at }) => at > end.at + MINUTE && at <= Math.min(until, end.at + SOON))) log = marked;
+  }
+  return log;
+}
+
+/** Moves are left to `markOverruledEnds`, which also weighs how long the next items took. */
+function itemTimedBy(act: Act): ItemId | null {
+  if (act.type === 'extend') return act.item;
+  return act.type === 'end' || act.type === 'pause' || act.type === 'resume' ? (act.from ?? null) : null;
+}
+
+/** Marks each End that the meeting went on from to another item. */
 export function markOverruledEnds(events: readonly RunEvent[], sources: Sources): readonly RunEvent[] {
   if (sources.size === 0 || !events.some(({ type }) => type === 'end')) return events;
   const acts = standingActs(events);

@@ -196,7 +196,7 @@ function groupRivals(sorted: readonly RunEvent[]): ReadonlyMap<EventId, readonly
   const last = new Map<string, { readonly situation: string; readonly members: RunEvent[] }>();
   for (const event of sorted) {
     const [matter, situation] = situationOf(event) ?? [];
-    if (matter === undefined || situation === undefined) continue;
+    if (matter === undefined || situation === undefined || 'overruled' in event) continue;
     let group = last.get(matter);
     if (group?.situation !== situation) {
       group = { situation, members: [] };

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { splitItem } from '../../../renderer/session/meeting/text/split-item.ts';
 import { addAttachment } from '../../../shared/doc/commands/attachments.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
+import { snapshotLines } from '../../../shared/doc/commands/move-minutes.ts';
 import { readVotes } from '../../../shared/doc/read-floor.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { splitMoment, writtenAt } from '../../../shared/domain/run/forgotten-next.ts';
@@ -103,7 +104,7 @@ describe('beside a colleague', () => {
     const line = ana.find('Roof costs 40');
     ben.split('Roof costs 40', C);
     meet(ana.doc, ben.doc);
-    expect(splitItem({ ...ana.open, undo: ana.undo }, ana.services, line, B, minute(10))).toBe('gone');
+    expect(splitItem({ ...ana.open, undo: ana.undo }, ana.services, line, B, minute(10), [])).toBe('gone');
     expect([ana.words(A), ana.starts()]).toEqual([['Budget'], ['a 0']]);
   });
 });
@@ -171,4 +172,38 @@ test('only a time at which the item was live is proposed or accepted', () => {
     splitMoment(run, A, at(13, each), { zone: UTC, now, near: null }),
   );
   expect(typed).toEqual([minute(5), null, minute(35), null]);
+});
+
+describe('while the warning about confidential lines is open', () => {
+  function warned(hasBlankLine = false) {
+    const { ana } = forgetful();
+    editItem(ana.doc, A, { confidential: true });
+    if (hasBlankLine) ana.write(A, para());
+    const seen = snapshotLines(ana.doc, ana.find('Budget'));
+    const ben = noteTaker(fork(ana.doc));
+    const confirm = () => {
+      meet(ana.doc, ben.doc);
+      return ana.split('Budget', B, 10, seen);
+    };
+    return { ana, ben, confirm };
+  }
+
+  test.each([false, true])('a new last line stays confidential (typed in a blank one: %s)', (isBlank) => {
+    const { ana, ben, confirm } = warned(isBlank);
+    if (isBlank) append(ben.text(A), 2, 'Dismiss Zeno');
+    else ben.write(A, para('Dismiss Zeno'));
+    expect([confirm(), ana.words(A), ana.words(B)]).toEqual([
+      null,
+      ['Dismiss Zeno'],
+      ['Budget', 'Roof costs 40'],
+    ]);
+    expect(ana.print()).not.toContain('Zeno');
+  });
+
+  test('an edit of those lines stops the move', () => {
+    const { ana, ben, confirm } = warned();
+    append(ben.text(A), 1, ', says Zeno');
+    expect([confirm(), ana.starts()]).toEqual(['changed', ['a 0']]);
+    expect(ana.print()).not.toContain('Zeno');
+  });
 });

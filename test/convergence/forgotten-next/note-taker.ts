@@ -5,6 +5,7 @@ import { appendPress, type Press, takeBackPresses } from '../../../renderer/sess
 import { splitItem } from '../../../renderer/session/meeting/text/split-item.ts';
 import { openUndo } from '../../../renderer/session/meeting/undo.ts';
 import { commentOnPassage } from '../../../shared/doc/commands/comments.ts';
+import { snapshotLines } from '../../../shared/doc/commands/move-minutes.ts';
 import { noteVote } from '../../../shared/doc/commands/voting.ts';
 import { selectWords } from '../../../shared/doc/comments/anchors.ts';
 import { readThreads } from '../../../shared/doc/comments/read-threads.ts';
@@ -93,8 +94,8 @@ export function noteTaker(doc = createDoc()) {
       commentOnPassage(doc, newId, selected, { by: 'Ben', at: clock.now(), text: `On ${said}` });
     },
     comments: () => readThreads(doc).map(({ passage }) => `${passage?.item}: ${passage?.words}`),
-    split: (said: string, to: ItemId, minutes: number | null = null) =>
-      splitItem({ ...open, undo }, services, find(said), to, minutes === null ? null : minute(minutes)),
+    split: (said: string, to: ItemId, minutes: number | null = null, seen = snapshotLines(doc, find(said))) =>
+      splitItem({ ...open, undo }, services, find(said), to, minutes === null ? null : minute(minutes), seen),
     starts: () => run().stays.map(({ item, start }) => `${item} ${(start - minute(0)) / MINUTE}`),
     print: (record = readRecord(doc)) => {
       const options = {

@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { resetPresses } from '../../../renderer/session/meeting/run/press.ts';
-import { appendRunEvents } from '../../../shared/doc/commands/run.ts';
+import { appendRunEvents, noteActivity } from '../../../shared/doc/commands/run.ts';
+import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import { pressesToReset } from '../../../shared/domain/run/corrections.ts';
@@ -94,4 +95,42 @@ test('a log of release 0.5.0 reads as it was published', () => {
   ];
   appendRunEvents(doc, log);
   expect([readRecord(doc).run, starts()]).toEqual([log, ['a 0']]);
+});
+
+test('a connected End outweighs an earlier offline one, and stays when that is undone', () => {
+  const { ender, mover, merge } = apart('ben', 'ben', []);
+  mover.press({ type: 'end', from: A }, 28);
+  const printed = mover.print();
+  merge();
+  expect(ender.print()).toBe(printed);
+  ender.undo.undo();
+  expect(ender.print()).toBe(printed);
+});
+
+type Mover = ReturnType<typeof noteTaker>;
+const SIGNS: [string, (who: Mover) => unknown][] = [
+  ['an arrival', ({ doc, clock }) => noteActivity(doc, clock.now())],
+  ['a vote', ({ vote }) => vote(A, 'roof')],
+  ['more time', ({ press }) => press({ type: 'extend', item: A, minutes: 5 })],
+];
+
+test.each(SIGNS)('%s within the hour overrules an offline End', (_, act) => {
+  const phases = [19, 24, 200].map((minutes) => {
+    const { ender, mover, merge } = apart('ben', 'ben', []);
+    const watched = watchMeeting(ender.doc, () => {});
+    mover.clock.minutes = minutes;
+    act(mover);
+    merge();
+    expect(watched.current.run).toEqual(readRecord(mover.doc).run);
+    return mover.run().phase;
+  });
+  expect(phases).toEqual(['ended', 'running', 'ended']);
+});
+
+test('a vote that is written up after an offline End has arrived reopens nothing', () => {
+  const { mover, merge } = apart('ben', 'ben', []);
+  merge();
+  mover.clock.minutes = 24;
+  mover.vote(A, 'roof');
+  expect(mover.run().phase).toBe('ended');
 });

@@ -13,6 +13,7 @@ import {
 import { removeProposal, reopenProposal, unmarkProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useDisclose } from '../../../session/meeting/agenda/disclosure.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useCopyLink } from '../../../session/meeting/use-copy-link.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
@@ -36,6 +37,7 @@ export function ProposalMenu(props: {
   const { id: meeting } = useOpenMeeting();
   const { id, state } = proposal;
   const copyLink = useCopyLink(useToasts().show);
+  const disclose = useDisclose();
   const tickets = useTicketEntries(proposal.title);
   const leaving = (said: string, act: () => boolean) => {
     const focusNext = moves.focusBeside(id);
@@ -91,7 +93,7 @@ export function ProposalMenu(props: {
                     {
                       label: t('plan.item.unmarkConfidential'),
                       icon: <LockOpen />,
-                      onAction: () => unmarkProposal(doc, id),
+                      onAction: () => disclose(() => unmarkProposal(doc, id)),
                     },
                   ]
                 : []),

@@ -6,6 +6,7 @@ import {
   linesFrom,
   type MinutesLine,
   type MoveObstacle,
+  snapshotLines,
 } from '../../../../shared/doc/commands/move-minutes.ts';
 import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
 import {
@@ -40,6 +41,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   const { days, state, times, canControl, show, focusMinutes } = useRun();
   const from = line.item;
   const [lines] = useState(() => linesFrom(doc, line));
+  const [seen] = useState(() => snapshotLines(doc, line));
   const [written] = useState(() =>
     writtenAt(
       state,
@@ -70,7 +72,8 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
     const clock = { zone: times.zone, now: sync.clock.now(), near: proposed };
     const since = time === null ? null : splitMoment(state, from, time, clock);
     const before = undo.last();
-    const found = hasTime && since === null ? 'time' : splitItem(open, services, line, target.id, since);
+    const found =
+      hasTime && since === null ? 'time' : splitItem(open, services, line, target.id, since, seen);
     setProblem(found);
     if (found) return;
     onClose();

@@ -26,6 +26,7 @@ export function AttendanceRow(props: {
   readonly item: AgendaItem | null;
   /** Enter in the field of names is about this person. */
   readonly isNext: boolean;
+  readonly onToggle: () => void;
 }) {
   const { person, sitting, taking, item } = props;
   const { times: format } = useRun();
@@ -46,6 +47,14 @@ export function AttendanceRow(props: {
     else toasts.show({ text: t('people.invalidTimes', { text }), tone: 'warn' });
   };
   const entries: MenuEntry[] = [];
+  for (const [index, { left, to }] of presences.entries()) {
+    if (!left || to === null) continue;
+    entries.push({
+      id: `stayed-${index}`,
+      label: t('people.didNotLeave', { time: format.time(to) }),
+      onAction: () => taking.stayOn(person, index),
+    });
+  }
   if (presences.length > 0) {
     const isOff = note === OFF_AND_ON;
     entries.push({
@@ -86,7 +95,7 @@ export function AttendanceRow(props: {
         label={person.name}
         className={styles.who}
         checked={taking.isHere(person)}
-        onChange={() => taking.toggle(person)}
+        onChange={props.onToggle}
       />
       {times !== '' && (
         <InlineText

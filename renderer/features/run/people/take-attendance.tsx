@@ -16,6 +16,7 @@ import { useOpenMeeting, useSync } from '../../../session/meeting/meeting-contex
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { cx } from '../../../ui/cx.ts';
+import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import clock from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
@@ -31,7 +32,7 @@ import { type Taking, useTaking } from './use-taking.ts';
 const ROLL_CALL = 10 * MINUTE;
 
 export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
-  const { times, live } = useRun();
+  const { times, live, canControl } = useRun();
   const { attendance, done } = useRoom();
   const { now } = useSync().clock;
   const { doc } = useOpenMeeting();
@@ -40,6 +41,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   const connected = useConnected();
   const [typed, setText] = useState('');
   const [picked, setPicked] = useState<PersonId>();
+  const [leaving, setLeaving] = useState<Person | null>(null);
   const setTyped = (text: string): void => {
     setText(text);
     setPicked(undefined);
@@ -77,15 +79,19 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
     setTyped('');
   };
   const toggle = (person: Person): void => {
-    taking.toggle(person);
-    setTyped('');
+    if (!canControl && taking.isHere(person)) setLeaving(person);
+    else taking.toggle(person);
+  };
+  const confirmLeaving = (): void => {
+    setLeaving(null);
+    if (leaving && taking.isHere(leaving)) taking.toggle(leaving);
   };
   return (
     <section
       aria-label={t('people.attendance')}
       className={clock.section}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape' || event.defaultPrevented) return;
+        if (event.key !== 'Escape' || event.defaultPrevented || leaving) return;
         event.stopPropagation();
         if (typed === '') done();
         else setTyped('');
@@ -123,8 +129,10 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
           }
           if (event.key !== 'Enter' || event.ctrlKey || event.metaKey) return;
           event.preventDefault();
-          if (chosen) toggle(chosen);
-          else if (isNew && matches.length === 0) add(null);
+          if (chosen) {
+            toggle(chosen);
+            setTyped('');
+          } else if (isNew && matches.length === 0) add(null);
         }}
       />
       <p id={hintId} className={styles.hint} aria-live="polite">
@@ -151,6 +159,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
             taking={taking}
             item={item}
             isNext={person === chosen}
+            onToggle={() => toggle(person)}
           />
         ))}
       </ul>
@@ -171,6 +180,19 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
             )}
           </div>
         </>
+      )}
+      {leaving && (
+        <Dialog
+          title={t(sitting.state === 'over' ? 'people.untick.absent' : 'people.untick.left', {
+            name: distinctName(people, leaving),
+          })}
+          role="alertdialog"
+          onClose={() => setLeaving(null)}
+          size="sm"
+          action={{ label: t('people.untick.confirm'), onPress: confirmLeaving }}
+        >
+          {t('people.untick.text')}
+        </Dialog>
       )}
     </section>
   );

@@ -8,6 +8,7 @@ import {
   type PersonFields,
   setGuestOf,
 } from '../../../../shared/doc/commands/people.ts';
+import { noteActivity } from '../../../../shared/doc/commands/run.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { countVotes } from '../../../../shared/doc/read-floor.ts';
 import type { Presence } from '../../../../shared/domain/attendance/attendance.ts';
@@ -16,6 +17,7 @@ import {
   isSlip,
   leave,
   retime,
+  stayOn,
   type Tick,
 } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import type { TypedTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
@@ -41,6 +43,8 @@ export interface Taking {
   readonly allHere: (people: readonly Person[], names: readonly string[]) => void;
   /** Somebody who is on no list: an attendee, or a guest for the items `guestOf`, or for the whole meeting if that is empty. */
   readonly newcomer: (name: string, guestOf: readonly ItemId[] | null) => void;
+  /** Takes back the departure that ended one of their presences. */
+  readonly stayOn: (person: Person, index: number) => void;
   readonly setTimes: (person: Person, typed: TypedTimes) => void;
   readonly setNote: (person: Person, note: string) => void;
   readonly edit: (person: Person, patch: PersonFields) => void;
@@ -72,6 +76,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     if (person.kind === 'absent') editPerson(doc, person.id, { kind: 'attendee' });
     const missedVote = votes > (votesAtLeaving.current.get(person.id) ?? 0);
     record(person, (now) => arrive(now, at, since ?? at, missedVote));
+    if (since === null || presencesOf(person).length > 0) noteActivity(doc, at);
   };
   const add = (person: ReturnType<typeof parseTypedPerson>, guestOf: readonly ItemId[] | null) => {
     const id = addPerson(doc, newId, { ...person, kind: guestOf ? 'guest' : 'attendee' });
@@ -79,6 +84,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     // A guest for an item did not sit through those before it.
     const from = !guestOf?.length && since !== null ? since : sync.clock.now();
     recordAttendance(doc, newId, id, [], arrive([], from));
+    if (from !== since) noteActivity(doc, from);
   };
   const go = (person: Person) => {
     const now = sync.clock.now();
@@ -127,6 +133,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
       doc.transact(() => add(parseTypedPerson(name), guestOf), LOCAL);
       announce(t('people.arrived', { name }));
     },
+    stayOn: (person, index) => record(person, (now) => stayOn(now, index)),
     setTimes: (person, typed) => record(person, (now) => retime(now, typed)),
     setNote: (person, note) => record(person, (now) => now.map((one) => ({ ...one, note }))),
     edit: (person, patch) => editPerson(doc, person.id, patch),

@@ -10,7 +10,7 @@ import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { appendPress } from '../../../session/meeting/run/press.ts';
+import { correctTime } from '../../../session/meeting/run/press.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -81,7 +81,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
           range={turn}
           onAct={(to) => {
             onClose();
-            appendPress(open, services, { type: 'backdate', event: turn.press, to });
+            correctTime(open, services, turn, to);
             tell(wordsOf(turn, to));
           }}
         />

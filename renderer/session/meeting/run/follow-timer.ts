@@ -2,8 +2,8 @@
 
 import type * as Y from 'yjs';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
-import { readRun } from '../../../../shared/doc/read-run.ts';
-import { runOf } from '../../../../shared/doc/schema.ts';
+import { ACTIVITY, readRun } from '../../../../shared/doc/read-run.ts';
+import { metaOf, runOf } from '../../../../shared/doc/schema.ts';
 import { latestPress } from '../../../../shared/domain/run/run-clock.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { ClockCore } from '../room/clock-core.ts';
@@ -28,6 +28,9 @@ export function followTimer(
     if (!isRunning) edits.write(null);
   };
   const onPress = (_: unknown, { local }: Y.Transaction) => look(local);
+  const onMeta = ({ keysChanged }: Y.YMapEvent<unknown>): void => {
+    if (!isRunning && [...keysChanged].some((key) => String(key).startsWith(ACTIVITY))) look(false);
+  };
   const onEdit = () => {
     const at = clock.now();
     if (!isRunning || at - notedAt < NOTE_EVERY) return;
@@ -37,9 +40,11 @@ export function followTimer(
   };
   look(isNew);
   run.observe(onPress);
+  metaOf(doc).observe(onMeta);
   doc.on('update', onEdit);
   return () => {
     run.unobserve(onPress);
+    metaOf(doc).unobserve(onMeta);
     doc.off('update', onEdit);
   };
 }

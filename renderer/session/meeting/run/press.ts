@@ -1,4 +1,5 @@
 import type * as Y from 'yjs';
+import { recordAttendance } from '../../../../shared/doc/commands/attendance.ts';
 import { bringBackItem, moveItem, restoreItem } from '../../../../shared/doc/commands/items.ts';
 import { takeBackReturn } from '../../../../shared/doc/commands/postpone.ts';
 import { appendRunEvent, appendRunEvents } from '../../../../shared/doc/commands/run.ts';
@@ -6,13 +7,16 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRun } from '../../../../shared/doc/read-run.ts';
 import { runOf } from '../../../../shared/doc/schema.ts';
+import { readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
+import { stretchTo } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import type { EventId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import type { Correctable } from '../../../../shared/domain/run/corrections.ts';
 import type { Move } from '../../../../shared/domain/run/off-plan.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { pressTime } from '../../../../shared/domain/run/run-log.ts';
-import type { RunState } from '../../../../shared/domain/run/run-state.ts';
+import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
 import type { RunStep } from '../../../../shared/domain/run/run-steps.ts';
 import { reversalOf, standingIds } from '../../../../shared/domain/run/run-steps.ts';
 import { isGoneOnFrom } from '../../../../shared/domain/run/went-on.ts';
@@ -72,6 +76,28 @@ export function makeMove(
     }
     append({ type: 'backdate', event: append({ type: 'end', from }), to: endedAt });
     if (move.type !== 'end') append({ type: 'start', item: 'to' in move ? move.to : from });
+  }, LOCAL);
+}
+
+/**
+ * Has a turn count from `to`, as one step to undo. Attendance follows a corrected start or end. That is written rather than
+ * derived, so that minutes which an earlier release corrected and published stay as they are.
+ */
+export function correctTime(
+  open: Pressed,
+  services: Presser,
+  turn: Pick<Correctable, 'press' | 'at'>,
+  to: Instant,
+): void {
+  const { doc } = open;
+  const meeting = readMeeting(doc);
+  const { sittings, presences } = readAttendance(meeting, deriveRun(meeting.run).stays);
+  const sitting = sittings.find((each) => turn.at === (to < turn.at ? each.from : each.to));
+  doc.transact(() => {
+    appendPress(open, services, { type: 'backdate', event: turn.press, to });
+    if (!sitting) return;
+    for (const [person, own] of presences)
+      recordAttendance(doc, services.newId, person, own, stretchTo(own, sitting, to));
   }, LOCAL);
 }
 

@@ -6,6 +6,7 @@ import {
   type MoveObstacle,
   moveMinutes,
   moveObstacle,
+  onlySeen,
 } from '../../../../shared/doc/commands/move-minutes.ts';
 import { redatingVotes } from '../../../../shared/doc/commands/voting.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
@@ -22,6 +23,7 @@ import type { Undo } from '../undo.ts';
 /**
  * Repairs a forgotten Next as one step to undo: the minutes from `line` on, and the time from `since` on, go to item `to`.
  * Without `since`, the timer is left alone. Returns what prevented it, if anything.
+ * `seen` is the snapshot of the lines that the user was asked about: nothing else stops being confidential.
  */
 export function splitItem(
   open: Pressed & { readonly undo: Pick<Undo, 'undoBy'> },
@@ -29,16 +31,19 @@ export function splitItem(
   line: MinutesLine,
   to: ItemId,
   since: Instant | null,
+  seen: readonly string[],
 ): MoveObstacle | null {
   const { doc, sync } = open;
-  const obstacle = moveObstacle(doc, line, to);
+  const moving = isDisclosure(doc, line.item, to) ? onlySeen(doc, line, seen) : line;
+  if (!moving) return 'changed';
+  const obstacle = moveObstacle(doc, moving, to);
   if (obstacle) return obstacle;
   const { days, run } = readMeeting(doc);
   const from = line.item;
   const old = new Set(linesFrom(doc, { item: to, segment: '' }).flatMap(strandsOf));
   const presses: EventId[] = [];
   redatingVotes(doc, sync.clock.now(), () => {
-    moveMinutes(doc, line, to, sideOfMoved(days, deriveRun(run), { from, to, since }));
+    moveMinutes(doc, moving, to, sideOfMoved(days, deriveRun(run), { from, to, since }));
     if (since !== null) presses.push(appendPress(open, services, { type: 'split', from, to, since }));
   });
   const findEdited = watchCopies(doc, to, old);

@@ -25,6 +25,7 @@ import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { useListedDays } from '../../../../session/library/use-listed-days.ts';
 import { plannedStart } from '../../../../session/meeting/agenda/day-plan.ts';
+import { useDisclose } from '../../../../session/meeting/agenda/disclosure.ts';
 import { type Step, stepTarget } from '../../../../session/meeting/agenda/move-target.ts';
 import { earlierPath, useEarlierTalk } from '../../../../session/meeting/text/earlier-talk.tsx';
 import { Ellipsis } from '../../../../ui/display/dots-icons.tsx';
@@ -87,6 +88,7 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
 } {
   const { doc, read } = usePlan();
   const { moves, select, openDialog } = useDayActs();
+  const disclose = useDisclose();
   const acts = useItemActs();
   const round = useRoundEntries();
   const standing = useStandingEntry();
@@ -113,10 +115,11 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
             icon: <PinOff />,
             onAction: () => editItem(doc, item.id, { start: null }),
           };
+    const toggleMark = (): boolean => editItem(doc, item.id, { confidential: !item.confidential });
     const confidential: MenuEntry = {
       label: item.confidential ? t('plan.item.unmarkConfidential') : t('plan.item.markConfidential'),
       icon: item.confidential ? <LockOpen /> : <Lock />,
-      onAction: () => editItem(doc, item.id, { confidential: !item.confidential }),
+      onAction: item.confidential ? () => disclose(toggleMark) : toggleMark,
     };
     const isTalk = !isSlot && (item.kind === 'topic' || item.kind === 'round');
     const cancel: MenuEntry =
