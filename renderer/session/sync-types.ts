@@ -45,6 +45,7 @@ export type SyncHint =
   | 'some-unreached'
   | 'use-team-server'
   | 'doc-too-big'
+  | 'spare-links'
   | 'meeting-full'
   | 'relay-refused'
   | 'wrong-token'

@@ -47,6 +47,7 @@ export function createTransportGroup(): TransportGroup {
       dropped: states.flatMap(({ dropped }) => dropped),
       digest: states[0]?.digest ?? '',
       forwarded: states.some(({ forwarded }) => forwarded),
+      isSparse: states.some(({ isSparse }) => isSparse),
       problem: states.find(({ problem }) => problem)?.problem ?? null,
     };
   }

@@ -147,6 +147,8 @@ export interface TransportState {
   readonly unsent: number;
   /** A relay is storing and forwarding changes. */
   readonly forwarded?: boolean;
+  /** Direct links are few, so `peers` is complete only with a relay. */
+  readonly isSparse?: boolean | undefined;
   readonly problem?: StoreProblem | null;
   /** Digest of the document as the heartbeats carry it, hexadecimal. */
   readonly digest: string;

@@ -3,6 +3,7 @@
 import { useEffect } from 'react';
 import { throttle } from '../../../shared/base/debounce.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { sameInvite } from '../../session/library/rooms/room-memory.ts';
 import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
@@ -15,18 +16,23 @@ const WITHIN = 3000;
 const TYPING_FOR = 3000;
 /** While people keep coming, the sentence waits for them up to this long. */
 const CROWD_FOR = 30_000;
+/** After new keys or an outage, everybody has this long to return before they count as gone. */
+const RETURN_WITHIN = 20_000;
 
 export function useAnnounced(): void {
-  const { people, status } = useSync();
+  const { people, status, room } = useSync();
   useEffect(() => {
     let told = namesOf(people.getState().people);
     let typedAt = Number.NEGATIVE_INFINITY;
-    let [firstAt, cameAt] = [0, 0];
+    let [firstAt, cameAt, returnBy] = [0, 0, 0];
     const tell = throttle(() => {
       const left =
         Math.max(typedAt + TYPING_FOR, Math.min(cameAt + WITHIN, firstAt + CROWD_FOR)) - performance.now();
       if (left > 0) return tell.after(left);
       const now = namesOf(people.getState().people);
+      // Without the server, most of a large meeting is out of sight but still there.
+      if (status.getState().hint === 'spare-links') returnBy = performance.now() + RETURN_WITHIN;
+      if (performance.now() < returnBy && [...told.keys()].some((user) => !now.has(user))) return tell();
       // That this computer is cut off is said by the strip.
       const words = status.getState().state === 'offline' ? '' : changeWords(told, now);
       told = now;
@@ -39,16 +45,20 @@ export function useAnnounced(): void {
         cameAt = performance.now();
       tell();
     });
+    const offRoom = room.subscribe(({ room: next }, { room: was }) => {
+      if (next && was && !sameInvite(next.invite, was.invite)) returnBy = performance.now() + RETURN_WITHIN;
+    });
     const onTyping = () => {
       typedAt = performance.now();
     };
     const stop = listen(window, { beforeinput: onTyping }, { capture: true });
     return () => {
       off();
+      offRoom();
       tell.cancel();
       stop();
     };
-  }, [people, status]);
+  }, [people, status, room]);
 }
 
 function namesOf(people: readonly PersonHere[]): Names {

@@ -74,7 +74,12 @@ export function joinMesh(options: MeshOptions): Mesh {
   }, TICK_MS);
 
   function read(): TransportState {
-    return { ...protocol.read(), relays: links.relays(), dropped: banList.dropped };
+    return {
+      ...protocol.read(),
+      relays: links.relays(),
+      dropped: banList.dropped,
+      isSparse: options.crowd?.isLarge(),
+    };
   }
 
   function publish(): void {

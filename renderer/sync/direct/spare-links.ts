@@ -1,6 +1,7 @@
 // Keeps a large meeting's few links (topology.ts). A link is quiet while both ends meet on a relay that works, and is
 // closed once neither needs it. Links to apps before 0.6.0 are left as they are.
 
+import { exponentialBackoff } from '../../../shared/base/backoff.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import { type Crowd, isWriter } from '../crowd.ts';
 import { KEEPALIVE_MS } from './link.ts';
@@ -29,7 +30,7 @@ export interface SpareLinksOptions {
 
 /** A crowd arrives within seconds. Links wait for a pause in that, up to the second figure. */
 const ARRIVAL_TICKS = { pause: 2, max: 5 } as const;
-const RETRY_MS = 300_000;
+const RETRY_MS = { first: 5_000, max: 300_000 } as const;
 /** How late a message may be before its link no longer counts as a spare. */
 const LATE_MS = 10_000;
 
@@ -38,6 +39,7 @@ export function keepSpareLinks(options: SpareLinksOptions): SpareLinks {
   const said = new WeakMap<Peer, Standby & { readonly at: number }>();
   const heard = new WeakMap<Peer, Standby>();
   const retryAt = new Map<string, number>();
+  const failures = new Map<string, number>();
   let [size, steadyTicks, waitedTicks] = [0, 0, 0];
 
   function candidates(links: ReadonlyMap<string, Peer | null>): readonly Candidate[] {
@@ -46,7 +48,12 @@ export function keepSpareLinks(options: SpareLinksOptions): SpareLinks {
     for (const [peerId, at] of retryAt) if (at <= now) retryAt.delete(peerId);
     for (const { peerId, presence } of crowd.served().values())
       if (peerId && !retryAt.has(peerId))
-        all.set(peerId, { peerId, isWriting: isWriter(presence?.state), isLinked: links.has(peerId) });
+        all.set(peerId, {
+          peerId,
+          isWriting: isWriter(presence?.state),
+          isLinked: links.has(peerId),
+          failures: links.get(peerId) ? 0 : (failures.get(peerId) ?? 0),
+        });
     for (const [peerId, peer] of links) {
       if (!peer) continue;
       if (now - peer.connection.lastHeard > KEEPALIVE_MS + LATE_MS) all.delete(peerId);
@@ -106,6 +113,11 @@ export function keepSpareLinks(options: SpareLinksOptions): SpareLinks {
       agree(peer);
       return message !== null;
     },
-    failed: (peerId) => void (crowd.isLarge() && retryAt.set(peerId, performance.now() + RETRY_MS)),
+    failed: (peerId) => {
+      if (!crowd.isLarge()) return;
+      const count = failures.get(peerId) ?? 0;
+      failures.set(peerId, count + 1);
+      retryAt.set(peerId, performance.now() + exponentialBackoff(2 * count, RETRY_MS.first, RETRY_MS.max));
+    },
   };
 }

@@ -10,6 +10,8 @@ export interface Candidate {
   readonly isWriting: boolean;
   /** A link to it works, or is being set up. */
   readonly isLinked: boolean;
+  /** Attempts to link to it that came to nothing. */
+  readonly failures?: number;
 }
 
 const SPARE_LINKS = 2;
@@ -17,10 +19,10 @@ const SPARE_LINKS = 2;
 export function chooseSpares(self: string, others: readonly Candidate[]): readonly string[] {
   const sorted = others.toSorted((a, b) => (a.peerId < b.peerId ? -1 : 1));
   const rank = sorted.filter(({ peerId }) => peerId < self).length;
-  const cost = (at: number, isLinked: boolean): number =>
-    ((at < rank ? 0 : 2) + (isLinked ? 0 : 1)) * sorted.length + Math.abs(at - rank / 2);
+  const cost = ({ isLinked, failures = 0 }: Candidate, at: number): number =>
+    ((at < rank ? 0 : 3) + (isLinked ? 0 : failures > 0 ? 2 : 1)) * sorted.length + Math.abs(at - rank / 2);
   return sorted
-    .map(({ peerId, isLinked }, at) => ({ peerId, cost: cost(at, isLinked) }))
+    .map((each, at) => ({ peerId: each.peerId, cost: cost(each, at) }))
     .sort((a, b) => a.cost - b.cost)
     .slice(0, SPARE_LINKS)
     .map(({ peerId }) => peerId);

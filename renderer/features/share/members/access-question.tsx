@@ -88,10 +88,15 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
     ({ meeting, firstDay, title }) =>
       firstDay ? listed(meeting, firstDay).date('medium') : title || t('common.untitledMeeting'),
   );
-  const exceptions = [
-    keeping.length > 0 && t('share.change.keeps', { to, names: formatList(keeping), count: keeping.length }),
-    apart.length > 0 && t('share.change.apart', { meetings: formatList(apart) }),
-  ].filter((words) => words !== false);
+  /** While keys are being changed, the meetings that have yet to follow would look as if shared separately. */
+  const [confirmed, setConfirmed] = useState<readonly string[] | null>(null);
+  const exceptions =
+    confirmed ??
+    [
+      keeping.length > 0 &&
+        t('share.change.keeps', { to, names: formatList(keeping), count: keeping.length }),
+      apart.length > 0 && t('share.change.apart', { meetings: formatList(apart) }),
+    ].filter((words) => words !== false);
   const isWhole =
     exceptions.length === 0 && (to === 'owner' || person.devices.every(({ key }) => keys.includes(key)));
   return (
@@ -107,7 +112,8 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
       )}
       isDisabled={chosen.length === 0}
       run={async (onProgress) => {
-        await sync.changeAccess(changeOf(to, chosen), onProgress);
+        setConfirmed(exceptions);
+        await sync.changeAccess(changeOf(to, chosen), onProgress).finally(() => setConfirmed(null));
         const done = isWhole ? t(`share.change.${to}.done`, { name }) : t('share.change.done');
         show({ text: [done, ...exceptions].join(' '), tone: exceptions.length > 0 ? 'warn' : 'ok' });
         rest.onClose();

@@ -117,7 +117,10 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       now: now(),
     });
     const { unreachable } = state.status;
+    // Signalling may have let this device in, and the log not.
+    const lacksLog = state.status.state === 'live' && state.status.relayUp && !mesh?.forwarded;
     const isFailing =
+      lacksLog ||
       unreachable === 'server' ||
       unreachable === 'host' ||
       unreachable === 'either' ||

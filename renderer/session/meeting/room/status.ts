@@ -167,13 +167,15 @@ function judge(
 
 /** What is wrong although somebody may be reached. */
 function troubles(
-  { schema, docBytes, lacksChanges }: StatusFacts,
-  { dropped, problem, forwarded }: TransportState,
+  { schema, docBytes, lacksChanges, proxy }: StatusFacts,
+  { dropped, problem, forwarded, isSparse }: TransportState,
   { reached, around, isUnreached }: Pick<Around, 'reached' | 'around'> & { readonly isUnreached: boolean },
 ): SyncHint | null {
   if (problem) return problem;
   if (dropped.length > 0) return 'peer-dropped';
   if (lacksChanges) return 'changes-missing';
+  if (!forwarded && proxy === 'crowded') return 'relay-refused';
+  if (!forwarded && isSparse) return 'spare-links';
   if (reached.some(({ hello }) => hello.schema !== schema)) return 'other-version';
   if (reached.some(({ differs }) => differs)) return 'copies-differ';
   if (isUnreached) return 'some-unreached';

@@ -57,7 +57,7 @@ test('when the server dies with one editor, all others read and write on, and ar
   await pass(5_000);
   for (const each of rest) {
     expect(text(each).match(/\(p/g)).toHaveLength(rest.length);
-    expect(each.sync.status.getState()).toMatchObject({ state: 'live', unsent: 0 });
+    expect(each.sync.status.getState()).toMatchObject({ state: 'live', unsent: 0, hint: 'spare-links' });
   }
   expect(spread(rest)).toBeLessThan(100);
 
@@ -98,6 +98,16 @@ test('a reader who alone loses the server reads and writes over a spare link', a
   write(at(7), 'From me. ');
   await pass(6_000);
   for (const each of all) expect(text(each)).toContain('From me.');
+});
+
+test('a newcomer whose first links fail has two soon after its network lets them through', async () => {
+  const { all, net, join } = await startCrowd(9);
+  for (const { name } of all) net.cut(name, 'p9');
+  await join();
+  await pass(110_000);
+  net.cuts.clear();
+  await pass(30_000);
+  expect(net.connections.filter((pc) => pc.host === 'p9' && pc.hasPath()).length).toBeGreaterThanOrEqual(2);
 });
 
 test('a lone writer among quiet readers is synced, on a relay without a disk', async () => {

@@ -202,6 +202,11 @@ describe('the status', () => {
     });
   });
 
+  test('says that a relay is at its limit, also while direct links work', () => {
+    const mesh = { relays: [UP], peers: [peer('ines')] };
+    expect(story()(0, { mesh, proxy: 'crowded' })).toMatchObject({ state: 'live', hint: 'relay-refused' });
+  });
+
   test('says that a relay refuses', () => {
     expect(story()(0, { mesh: { relays: [{ ...DOWN, state: 'refused' }] } })).toMatchObject({
       state: 'degraded',
