@@ -1,4 +1,4 @@
-// Notices when the user deletes much, at once or key by key.
+// Notices when the user deletes much or whole lines, at once or key by key.
 
 import type { Transaction } from '@tiptap/pm/state';
 import { ReplaceAroundStep, ReplaceStep } from '@tiptap/pm/transform';
@@ -14,8 +14,8 @@ import { isPaste } from './drafts.ts';
 
 /** Deletions that follow each other within this many milliseconds count as one. */
 const PAUSE = 2_000;
-/** Edits that replace fewer positions than this cannot have deleted much. */
-const FEW = 6;
+/** A single Backspace is not looked into. */
+const FEW = 2;
 
 export class DeletionTracker {
   readonly #text: SharedText;

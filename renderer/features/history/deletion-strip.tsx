@@ -38,7 +38,7 @@ export function DeletionStrip(props: {
         </>
       }
     >
-      {describeDeletion(deletion)}
+      {describeDeletion(deletion)} {!onDismiss && deletion.excerpt && <q dir="auto">{deletion.excerpt}</q>}
     </Strip>
   );
 }

@@ -23,6 +23,9 @@ import { readSelection, writeSelection } from './selection.ts';
 import { VersionList } from './version-list.tsx';
 import { VersionPage } from './version-page.tsx';
 
+/** How many deletions are listed above the versions. */
+const OFFERS = { first: 2, more: 10 };
+
 export interface HistoryViewProps {
   /** The meeting as it is now. */
   readonly record: MeetingRecord;
@@ -49,7 +52,10 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   const written = useMemo(() => ({ clocks: clocksOf(doc), writers: readWriters(doc) }), [doc, record]);
   const selection = readSelection(shown);
   const times = useTimeFormat();
-  const deletions = useLargeDeletions();
+  const deletions = useLargeDeletions()
+    .toReversed()
+    .sort((a, b) => Number(b.isLarge) - Number(a.isLarge));
+  const [offered, setOffered] = useState(OFFERS.first);
   const erasure = lastErasure(doc);
   return (
     <div className={styles.view}>
@@ -62,9 +68,14 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
         </div>
         <div className={styles.scroll}>
           <div className={styles.deletions}>
-            {deletions.map((deletion) => (
+            {deletions.slice(0, offered).map((deletion) => (
               <DeletionStrip key={deletion.id} deletion={deletion} />
             ))}
+            {deletions.length > offered && (
+              <Button size="sm" onPress={() => setOffered(offered + OFFERS.more)}>
+                {t('history.deletion.more', { count: deletions.length - offered })}
+              </Button>
+            )}
           </div>
           {versions ? (
             <VersionList

@@ -1,19 +1,22 @@
 // Writes the notes of large deletions. Everything here is to be called in the transaction that deletes.
 
 import type * as Y from 'yjs';
+import type { ItemId } from '../../domain/ids.ts';
 import { type CharId, keyOf } from '../../text/crdt/char-ids.ts';
 import { hiddenLines, shownLines, sideEffects } from '../../text/crdt/deletion.ts';
-import type { Layout, SharedText } from '../../text/crdt/model.ts';
+import type { Layout, Line, SharedText, Span } from '../../text/crdt/model.ts';
 import { indexOf } from '../../text/crdt/read/text-index.ts';
 import type { Draft } from '../../text/crdt/write/draft.ts';
 import { nextId } from '../../text/crdt/write/strands.ts';
-import { containersOf } from '../../text/flatten.ts';
+import { containersOf, isLeaf } from '../../text/flatten.ts';
 import { findSecrets } from '../confidential.ts';
+import { isFull } from '../limits.ts';
 import { LOCAL } from '../origins.ts';
 import { readRows } from '../rows.ts';
 import { entityOf, largeDeletionsOf, TEXT_FIELDS } from '../schema.ts';
 import { fragment } from '../texts.ts';
-import { countLost, type DeletionNote, isMuch, readNote } from './read.ts';
+import { readWriters } from '../writers.ts';
+import { type DeletionNote, isMuch, lazyLines, linesOfItems, lossOf, readNote } from './read.ts';
 
 /** The state of a text before an edit, or before a run of edits such as a held Backspace. */
 export interface DeletionStart {
@@ -29,27 +32,53 @@ export function startDeletion(text: SharedText): DeletionStart {
   return { text, first: nextId(index), before: index.layout() };
 }
 
-/** Leaves a note if this client has deleted much of the text since the start. A later call extends that note. */
+/** Whether another person wrote some of these lines. */
+function isByOthers(doc: Y.Doc, lines: readonly Line[]): boolean {
+  const writes = lines.flatMap(({ fields, spans, segments }): readonly CharId[] =>
+    isLeaf(fields) ? segments.flatMap(({ writers }) => Object.values(writers)) : spans,
+  );
+  const others = writes.filter(({ client }) => client !== doc.clientID);
+  if (others.length === 0) return false;
+  const writers = readWriters(doc);
+  const me = writers.get(doc.clientID)?.user;
+  return !me || others.some(({ client }) => writers.get(client)?.user !== me);
+}
+
+/** Whether none of the line's characters is in the layout. */
+function isGone({ segments, spans }: Line, { lines, lineOf }: Layout): boolean {
+  const isKept = (now: Span): boolean =>
+    spans.some(
+      ({ client, clock, text }) =>
+        client === now.client && clock < now.clock + now.text.length && now.clock < clock + text.length,
+    );
+  return !segments.some(({ id }) => lines[lineOf.get(id) ?? -1]?.spans.some(isKept));
+}
+
+/** Leaves a note if this client has deleted much, or somebody else's line, since the start. A later call extends that note. */
 export function noteDeletion({ text, first, before }: DeletionStart, isCut = false): void {
   const index = indexOf(text);
   const { doc } = index;
-  const { lines, lineOf } = index.layout();
-  const changed = shownLines({
-    lines: before.lines.filter(
-      (line, i) => line !== lines[i] && line !== lines[lineOf.get(line.segments[0]?.id ?? '') ?? -1],
-    ),
-  });
+  const layout = index.layout();
+  const { lines, lineOf } = layout;
+  const changed = before.lines.filter(
+    (line, i) => line !== lines[i] && line !== lines[lineOf.get(line.segments[0]?.id ?? '') ?? -1],
+  );
+  const hitsOthers = isByOthers(
+    doc,
+    changed.filter((line) => isGone(line, layout)),
+  );
   const [id, field] = [text.parent?._item?.parentSub, text._item?.parentSub];
-  if (!isMuch(changed, true) || !id || !field) return;
+  if (!(hitsOthers || isMuch(shownLines({ lines: changed }), true)) || !id || !field) return;
   const deletion = { ...PLAIN, ...first, until: nextId(index).clock, ...sideEffects(index, before) };
   const hidden = hiddenLines(index, deletion);
-  if (!isMuch(hidden, true)) return;
+  if (!hitsOthers && !isMuch(hidden, true)) return;
   const root = entityOf(doc, 'items', id) === text.parent ? 'items' : 'proposals';
   keepIfLost(doc, {
     ...deletion,
     place: { root, id, field },
     isWhole: hidden.join('').length >= shownLines(before).join('').length,
     isCut,
+    hitsOthers,
     wasConfidential: findSecrets(readRows(doc))[root].has(id),
   });
 }
@@ -71,20 +100,23 @@ export function noteRemoval(doc: Y.Doc, item: string): void {
     meta.set(noteRemoval, items);
     const { client, clock: until } = nextId({ doc });
     const note = { ...PLAIN, client, clock: beforeState.get(client) ?? 0, until, items, isWhole: true };
-    keepIfLost(doc, note);
+    keepIfLost(doc, { ...note, hitsOthers: isByOthers(doc, linesOfItems(doc, items as ItemId[])) });
   });
 }
 
 function keepIfLost(doc: Y.Doc, note: DeletionNote): void {
   const notes = largeDeletionsOf(doc);
-  if (notes.has(keyOf(note)) || countLost(doc, note) > 0) notes.set(keyOf(note), note);
+  const loss = lossOf(doc, note);
+  if (notes.has(keyOf(note)) || (loss && !isFull(notes)))
+    notes.set(keyOf(note), { ...note, isSmall: !loss?.isLarge });
 }
 
 /** After a paste or a restore, drops the notes whose lines are back, so that editing those does not make them count as lost. */
 export function dropSettledNotes(doc: Y.Doc): void {
+  const shown = lazyLines(doc);
   for (const id of largeDeletionsOf(doc).keys()) {
     const note = readNote(doc, id);
-    if (note && countLost(doc, note) === 0) largeDeletionsOf(doc).delete(id);
+    if (note && !lossOf(doc, note, shown)) largeDeletionsOf(doc).delete(id);
   }
 }
 

@@ -1,12 +1,12 @@
-// Whoever deletes much leaves a note in the document (RULES.md, D170). A note has ids only: the words are the hidden
-// characters and removed items that it names.
+// Whoever deletes much, or a whole line of somebody else, leaves a note in the document (RULES.md, D170). A note has ids
+// only: the words are the hidden characters and removed items that it names.
 
 import * as v from 'valibot';
 import type * as Y from 'yjs';
 import type { ItemId } from '../../domain/ids.ts';
 import { isCount } from '../../text/crdt/char-ids.ts';
-import { type Deletion, hiddenLines, shownLines } from '../../text/crdt/deletion.ts';
-import type { SharedText } from '../../text/crdt/model.ts';
+import { type Deletion, hiddenLines, LEAF, shownLines } from '../../text/crdt/deletion.ts';
+import type { Line, SharedText } from '../../text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../text/crdt/read/text-index.ts';
 import { isRemoved } from '../removal.ts';
 import { entityOf, largeDeletionsOf, REMOVED } from '../schema.ts';
@@ -20,6 +20,7 @@ const WHOLE_TEXT = 200;
 export const DISTINCTIVE = 20;
 /** Bounds the search for words that were pasted into the middle of a line. */
 const MAX_SEARCHES = 50;
+const EXCERPT = 80;
 
 const count = v.custom<number>(isCount);
 const NOTE = v.object({
@@ -33,6 +34,9 @@ const NOTE = v.object({
   items: v.array(v.string()),
   isWhole: v.boolean(),
   isCut: v.boolean(),
+  /** It took a whole line that somebody else wrote, so it can be restored however small it is. */
+  hitsOthers: v.optional(v.boolean()),
+  isSmall: v.optional(v.boolean()),
   wasConfidential: v.boolean(),
   reshaped: v.array(v.tuple([v.string(), v.record(v.string(), v.unknown())])),
   unseen: v.array(v.tuple([count, count, count])),
@@ -47,8 +51,11 @@ export interface LargeDeletion {
   /** The titles of the items or the proposal concerned. */
   readonly titles: readonly string[];
   readonly lines: number;
+  /** The first of the words that are gone. */
+  readonly excerpt: string;
   /** The lines went to the clipboard, so they may be about to be pasted. */
   readonly isCut: boolean;
+  readonly isLarge: boolean;
 }
 
 export function isMuch(lines: readonly string[], isWhole: boolean): boolean {
@@ -74,22 +81,44 @@ export function removedItems(doc: Y.Doc, { items, client }: DeletionNote): ItemI
   });
 }
 
-/** How many lines a deletion has cost. It is 0 unless much of it is still hidden, and is not shown elsewhere either. */
-export function countLost(doc: Y.Doc, note: DeletionNote): number {
+export function linesOfItems(doc: Y.Doc, items: readonly ItemId[]): Line[] {
+  return items
+    .flatMap((id) => (['prep', 'minutes'] as const).flatMap((field) => itemText(doc, id, field) ?? []))
+    .flatMap((each) => layoutOf(each).lines);
+}
+
+/** Reads the meeting's lines when they are first needed, and once for any number of notes. */
+export function lazyLines(doc: Y.Doc): () => readonly string[] {
+  let shown: readonly string[] | undefined;
+  return () => {
+    shown ??= allTexts(doc).flatMap(({ entity, text }) =>
+      text.length === 0 || isRemoved(entity) ? [] : shownLines(layoutOf(text)),
+    );
+    return shown;
+  };
+}
+
+interface Loss {
+  readonly lines: number;
+  /** Those that are not shown elsewhere either. */
+  readonly missing: readonly string[];
+  readonly isLarge: boolean;
+}
+
+/** What a deletion still hides; `null` if that is not worth restoring. */
+export function lossOf(doc: Y.Doc, note: DeletionNote, shown = lazyLines(doc)): Loss | null {
   const text = textOfNote(doc, note);
   const lines = text
     ? hiddenLines(indexOf(text), note)
-    : removedItems(doc, note)
-        .flatMap((id) => (['prep', 'minutes'] as const).flatMap((field) => itemText(doc, id, field) ?? []))
-        .flatMap((each) => shownLines(layoutOf(each)));
-  return isMuch(lines, note.isWhole) && isMuch(shownNowhere(doc, lines), note.isWhole) ? lines.length : 0;
+    : shownLines({ lines: linesOfItems(doc, removedItems(doc, note)) });
+  const matters = (some: readonly string[]): boolean =>
+    note.hitsOthers ? some.length > 0 : isMuch(some, note.isWhole);
+  const missing = matters(lines) ? shownNowhere(shown(), lines) : [];
+  return matters(missing) ? { lines: lines.length, missing, isLarge: isMuch(missing, note.isWhole) } : null;
 }
 
 /** A copy from the clipboard or from a saved version has no link to its original, so words are compared. */
-function shownNowhere(doc: Y.Doc, lines: readonly string[]): readonly string[] {
-  const shown = allTexts(doc).flatMap(({ entity, text }) =>
-    text.length === 0 || isRemoved(entity) ? [] : shownLines(layoutOf(text)),
-  );
+function shownNowhere(shown: readonly string[], lines: readonly string[]): readonly string[] {
   const copies = new Map<string, number>();
   for (const line of shown) copies.set(line, (copies.get(line) ?? 0) + 1);
   const missing = lines.filter((line) => {
@@ -107,14 +136,36 @@ export function readLargeDeletions(
   doc: Y.Doc,
   isWanted: (id: string, client: number) => boolean = () => true,
 ): LargeDeletion[] {
+  return readDeletions(doc, (id, note) => !note.isSmall && isWanted(id, note.client)).filter(
+    ({ isLarge }) => isLarge,
+  );
+}
+
+function excerptOf(lines: readonly string[]): string {
+  const letters = [
+    ...lines
+      .filter((line) => line !== LEAF)
+      .join(' / ')
+      .slice(0, 4 * EXCERPT),
+  ];
+  return letters.slice(0, EXCERPT).join('') + (letters.length > EXCERPT ? '…' : '');
+}
+
+/** All deletions that can be restored, small ones too. */
+export function readDeletions(
+  doc: Y.Doc,
+  isWanted: (id: string, note: DeletionNote) => boolean = () => true,
+): LargeDeletion[] {
+  const shown = lazyLines(doc);
   return [...largeDeletionsOf(doc).keys()].flatMap((id) => {
     const note = readNote(doc, id);
-    const lines = note && isWanted(id, note.client) ? countLost(doc, note) : 0;
-    if (!note || lines === 0) return [];
+    const loss = note && isWanted(id, note) && lossOf(doc, note, shown);
+    if (!note || !loss) return [];
+    const { lines, missing, isLarge } = loss;
     const { client, isCut, place } = note;
     const titles = (place ? [place.id] : removedItems(doc, note))
       .map((each) => entityOf(doc, place?.root ?? 'items', each)?.get('title'))
       .map((title) => (typeof title === 'string' ? title : ''));
-    return { id, client, titles, lines, isCut };
+    return { id, client, titles, lines, isCut, isLarge, excerpt: excerptOf(missing) };
   });
 }

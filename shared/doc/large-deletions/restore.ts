@@ -7,12 +7,12 @@ import { command } from '../entity.ts';
 import { readRows } from '../rows.ts';
 import { entityOf, largeDeletionsOf, REMOVED } from '../schema.ts';
 import { allTexts } from '../texts.ts';
-import { countLost, DISTINCTIVE, readNote, removedItems, textOfNote } from './read.ts';
+import { DISTINCTIVE, lossOf, readNote, removedItems, textOfNote } from './read.ts';
 
 /** Brings back what a large deletion took, and keeps all that was written since. False if it is back already, or erased. */
 export function restoreDeletion(doc: Y.Doc, id: string): boolean {
   const note = readNote(doc, id);
-  if (!note || countLost(doc, note) === 0) return false;
+  if (!note || !lossOf(doc, note)) return false;
   command(doc, () => {
     largeDeletionsOf(doc).delete(id);
     for (const item of removedItems(doc, note)) entityOf(doc, 'items', item)?.set(REMOVED, false);

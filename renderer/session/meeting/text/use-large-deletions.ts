@@ -1,6 +1,10 @@
 import { useEffect, useState } from 'react';
 import { throttle } from '../../../../shared/base/debounce.ts';
-import { type LargeDeletion, readLargeDeletions } from '../../../../shared/doc/large-deletions/read.ts';
+import {
+  type LargeDeletion,
+  readDeletions,
+  readLargeDeletions,
+} from '../../../../shared/doc/large-deletions/read.ts';
 import { largeDeletionsOf } from '../../../../shared/doc/schema.ts';
 import { readWriters, type Writer } from '../../../../shared/doc/writers.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
@@ -15,7 +19,7 @@ export interface NamedDeletion extends LargeDeletion {
 const LOOK_MS = 1_000;
 const MOST_NAMED = 3;
 
-/** The open meeting's large deletions that can be restored. `isWanted` must keep its identity between renders. */
+/** The deletions that can be restored: all, or the large ones that `isWanted` picks, which must keep its identity between renders. */
 export function useLargeDeletions(
   isWanted?: (id: string, by: Writer | undefined) => boolean,
 ): readonly NamedDeletion[] {
@@ -30,11 +34,15 @@ export function useLargeDeletions(
       // Typing is watched only while a note matters: an undo or a paste may bring its lines back.
       doc.off('update', lookSoon);
       const writers = readWriters(doc);
-      const found = readLargeDeletions(doc, (id, client) => {
+      const watch = (id: string, client: number): boolean => {
         const matters = isWanted?.(id, writers.get(client)) ?? true;
         if (matters) doc.on('update', lookSoon);
         return matters;
-      }).map((deletion) => ({ ...deletion, by: writers.get(deletion.client) }));
+      };
+      const read = isWanted
+        ? readLargeDeletions(doc, watch)
+        : readDeletions(doc, (id, { client }) => watch(id, client));
+      const found = read.map((deletion) => ({ ...deletion, by: writers.get(deletion.client) }));
       setDeletions((known) => (sameValue(known, found) ? known : found));
     }
     // The writer's name follows their first edit.

@@ -7,7 +7,7 @@ import { addItem, editItem } from '../../../../shared/doc/commands/items.ts';
 import { moveMinutes } from '../../../../shared/doc/commands/move-minutes.ts';
 import { returnToProposals } from '../../../../shared/doc/commands/postpone.ts';
 import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
-import { readLargeDeletions } from '../../../../shared/doc/large-deletions/read.ts';
+import { readDeletions, readLargeDeletions } from '../../../../shared/doc/large-deletions/read.ts';
 import { restoreDeletion } from '../../../../shared/doc/large-deletions/restore.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
@@ -248,5 +248,48 @@ describe('D171: restoring a large deletion', () => {
         .toEqual([lines, typed, []]);
       closeAll();
     }
+  });
+});
+
+describe('D170: a few whole lines of somebody else', () => {
+  const FEW = ['M Buy it', '@ Pay', '! In May', 'End'];
+
+  test.each<[string, string, (peer: Peer) => unknown]>([
+    ['deleted', 'Buy it', (peer) => peer.selectRange(peer.find('Buy'), peer.find('End')).press('Backspace')],
+    ['typed over', 'Buy it', wipe],
+    ['cut', 'Buy it', (peer) => peer.press('Ctrl-a').clip('cut')],
+    ['deleted key by key', 'End', (peer) => peer.after('End').press(...Array(3).fill('Backspace'))],
+    ['deleted with their item', 'Buy it', (peer) => removeBlock(peer.doc, blockOf(peer))],
+  ])('raise no notice and can be restored when %s', (_, start, act) => {
+    const [guest, ann] = meeting(FEW);
+    const { outline } = ann;
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    act(guest);
+    clock.mockRestore();
+    sync(guest, ann);
+    expect([largeDeletionsOf(ann.doc).size, readLargeDeletions(ann.doc)]).toEqual([1, []]);
+    const { id, excerpt } = present(readDeletions(ann.doc)[0]);
+    expect(excerpt).toContain(start);
+    expect(restoreDeletion(ann.doc, id)).toBe(true);
+    expect(ann.marked.filter((line) => !line.endsWith('x'))).toEqual(outline);
+    expect(readDeletions(ann.doc)).toEqual([]);
+  });
+
+  test.each<[string, (peer: Peer) => unknown]>([
+    ['deleting a word', (peer) => peer.after('May').press(...Array(4).fill('Backspace'))],
+    [
+      'deleting an own line',
+      (peer) =>
+        peer
+          .after('End')
+          .press('Enter')
+          .type('Mine')
+          .press(...Array(5).fill('Backspace')),
+    ],
+    ['cutting and pasting', (peer) => peer.press('Ctrl-a').clip('cut').clip('paste')],
+  ])('are not noted after %s', (_, act) => {
+    const [guest] = meeting(FEW);
+    act(guest);
+    expect(largeDeletionsOf(guest.doc).size).toBe(0);
   });
 });
