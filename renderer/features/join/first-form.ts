@@ -35,7 +35,7 @@ export function showFirstForm(catalogs: Readonly<Record<string, FirstWords>>): v
   add(form, 'hr', { ariaHidden: 'true' });
   const field = add(form, 'div');
   add(field, 'label', { textContent: words['common.yourName'], htmlFor: 'first-name' });
-  const name = add(field, 'input', { id: 'first-name', autocomplete: 'name', maxLength: 200 });
+  const name = add(field, 'input', { id: 'first-name', autocomplete: 'name', pattern: '.{0,120}' });
   add(field, 'small', { id: 'first-hint', textContent: words['common.yourNameHint'] });
   name.setAttribute('aria-describedby', 'first-hint');
   const join = add(form, 'button', { textContent: words['share.join.submit'], ariaLive: 'polite' });

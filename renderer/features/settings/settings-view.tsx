@@ -92,7 +92,7 @@ export function SettingsView(props: {
                 className={styles.field}
                 value={chosen.name}
                 onChange={(name) => preferences.setState({ name })}
-                maxLength={200}
+                maxLength={120}
                 autoComplete="name"
               />
             </Row>

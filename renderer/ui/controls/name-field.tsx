@@ -20,7 +20,7 @@ export function NameField(
     <TextField
       label={t('common.yourName')}
       description={t('common.yourNameHint')}
-      maxLength={200}
+      maxLength={120}
       autoComplete="name"
       {...props}
     />

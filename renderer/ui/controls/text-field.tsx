@@ -1,4 +1,4 @@
-import type { KeyboardEvent, Ref } from 'react';
+import { type KeyboardEvent, type Ref, useState } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Input } from 'react-aria-components/Input';
 import { Label } from 'react-aria-components/Label';
@@ -8,6 +8,7 @@ import {
   TextField as RacTextField,
   type TextFieldProps as RacTextFieldProps,
 } from 'react-aria-components/TextField';
+import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../cx.ts';
 import { useUnsubmittedInDialog } from '../editing/use-draft.ts';
 import { usePromptFocus } from '../late-focus.ts';
@@ -43,8 +44,18 @@ export function TextField(props: TextFieldProps) {
     className,
     inputRef,
     onKeyDown,
+    maxLength = Number.POSITIVE_INFINITY,
+    onChange,
     ...rest
   } = props;
+  // The browser's own limit would cut a paste without a word. This is the value that stayed when an edit was refused.
+  const [refusedAt, setRefusedAt] = useState<string | null>(null);
+  const change = (next: string): void => {
+    const { value = '' } = props;
+    const isTooLong = next.length > Math.max(maxLength, value.length);
+    setRefusedAt(isTooLong ? value : null);
+    if (!isTooLong) onChange?.(next);
+  };
   const onInput = useUnsubmittedInDialog(props.value);
   const box = usePromptFocus(props.autoFocus);
   const control = {
@@ -58,6 +69,7 @@ export function TextField(props: TextFieldProps) {
     <RacTextField
       ref={box}
       {...rest}
+      onChange={change}
       {...(hideLabel && { 'aria-label': label })}
       isInvalid={Boolean(error)}
       className={cx(styles.field, className)}
@@ -68,6 +80,11 @@ export function TextField(props: TextFieldProps) {
         <Text slot="description" className={styles.description ?? ''}>
           {description}
         </Text>
+      )}
+      {refusedAt === props.value && (
+        <span role="alert" className={styles.error}>
+          {t('common.limit.length', { count: maxLength })}
+        </span>
       )}
       <FieldError className={styles.error ?? ''}>{error}</FieldError>
     </RacTextField>
