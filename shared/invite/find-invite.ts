@@ -28,7 +28,26 @@ const MARKER = /(?:\/join\/|quorum:)\S{0,20}\s{0,3}$/;
 const MIN_LETTERS = 16;
 
 export function decodeInvite(text: string): Result<Invite, InviteProblem> {
-  const plain = decodeEscapes(text.slice(0, MAX_TEXT));
+  const start = text.slice(0, MAX_TEXT);
+  const asGiven = findIn(decodeEscapes(start));
+  if (asGiven.ok) return asGiven;
+  // An `=` is an escape or the rest of a soft line break. The checksum tells which reading is right.
+  const repaired = withoutTypography(decodePercents(start));
+  const readings = new Set([repaired, decodeEscapes(repaired)].map((each) => each.replaceAll('=', '')));
+  readings.delete(start);
+  return [...readings].map(findIn).find((each) => each.ok) ?? asGiven;
+}
+
+/** Takes back the invisible characters and dashes of word processors, also where a browser has percent-encoded them. */
+function withoutTypography(text: string): string {
+  return text
+    .replace(/%C2%AD|%E[2F](?:%[89AB][0-9A-F]){2}/gi, decodeURIComponent)
+    .replace(/\p{Cf}/gu, '')
+    .replaceAll('\u2014', '--')
+    .replace(/[\u2010-\u2013\u2212]/g, '-');
+}
+
+function findIn(plain: string): Result<Invite, InviteProblem> {
   const found = new Set<InviteProblem['code']>();
   for (const match of plain.matchAll(CODE)) {
     const [, version = '', letters = ''] = match;

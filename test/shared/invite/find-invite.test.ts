@@ -119,3 +119,18 @@ describe('an invite', () => {
     decodeInvite(`/join/v2.${'AAAAAAAAAAAAAAAAAAAA\n'.repeat(9_000)}`);
   });
 });
+
+test.each<[string, (code: string) => string]>([
+  ['encoded zero-width spaces', (code) => wrapped(code, 9, '%E2%80%8B')],
+  ['joiners', (code) => wrapped(code, 9, '\u200d')],
+  ['soft line breaks without their line ends', (code) => wrapped(code, 9, '=')],
+  ['soft line breaks in a one-line field', (code) => wrapped(code, 30, '= ')],
+  ['en dashes', (code) => code.replaceAll('-', '–')],
+  ['encoded en dashes', (code) => code.replaceAll('-', '%E2%80%93')],
+])('an invite is found despite %s', (_, mangle) => {
+  const value = { ...INVITE, secret: new Uint8Array(32).fill(0xfb) };
+  expect(decodeInvite(`https://a.example/#/join/${mangle(encodeInvite(value))}`)).toEqual({
+    ok: true,
+    value,
+  });
+});
