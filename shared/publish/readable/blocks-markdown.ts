@@ -44,7 +44,8 @@ function writeBlock(block: Block, delimiter = '.'): string {
         : inline(block.spans, 'paragraph');
     }
     case 'heading':
-      return `${'#'.repeat(block.level)} ${inline(block.spans, 'line')}`;
+      // Hugo takes braces at the end of a heading for its attributes.
+      return `${'#'.repeat(block.level)} ${inline(block.spans, 'line').replace(/(?<=\{[^{]*)\}$/u, '&#125;')}`;
     case 'list':
       return block.items
         .map((item, index) => {

@@ -58,8 +58,8 @@ export function withFewerEscapes(markdown: string, place: MarkdownPlace): string
     shortenLinks,
     dropNeedless,
     ...(place === 'paragraph' ? [] : [dropLineStart]),
-    // Jekyll would take the pipe of a Liquid filter for a table.
-    ...(place === 'cell' || /\{[{%]/u.test(markdown) ? [] : [dropPipes]),
+    // Jekyll would take a paragraph with a pipe for a table.
+    ...(place !== 'line' || /\{[{%]/u.test(markdown) ? [] : [dropPipes]),
     ...(markdown.includes('~~') ? [] : [dropTildes]),
     addEscapes,
   ];

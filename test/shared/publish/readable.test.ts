@@ -45,7 +45,7 @@ test('an action item says its status unless the checkbox does', async () => {
 
 test.for([
   'user_id in C# and #12',
-  'a -> b, x < 5, <5%, 2 * 3, a | b',
+  'a -> b, x < 5, <5%, 2 * 3',
   '~5 min (~10 at most) [sic]',
   '1.5 hours for R&D',
   '+1 for C:\\temp',

@@ -21,6 +21,8 @@ const SAMPLES = [
   '{{ open',
   '{% open',
   '{: .a}',
+  'Set {a=b}',
+  'c | d',
   'https://a.example/?{{b}}',
 ];
 
@@ -102,3 +104,10 @@ test.for([
     for (const sample of SAMPLES) expect.soft(said.split(sample).length - 1, sample).toBe(PLACES);
   },
 );
+
+test('a heading gets no attributes, and a paragraph becomes no table', () => {
+  expect(blocksMarkdown([{ type: 'heading', level: 2, spans: [{ text: 'Set {a=b}' }] }])).toBe(
+    '## Set {a=b&#125;\n',
+  );
+  expect(blocksMarkdown(paragraph([{ text: 'a | b' }]))).toBe('a \\| b\n');
+});
