@@ -53,6 +53,7 @@ export type SyncHint =
   | 'server-full'
   | 'server-unavailable'
   | 'changes-missing'
+  | 'series-refused'
   | 'peer-dropped'
   | 'other-version'
   | 'copies-differ';
@@ -69,6 +70,10 @@ export interface SyncStatus {
   /** When the connection was lost; `null` while live or alone. */
   readonly since: Instant | null;
   readonly hint: SyncHint | null;
+  /** A relay refused somebody's changes to this meeting or its series, and they are not here. Known offline too. */
+  readonly lacksChanges?: boolean | undefined;
+  /** A relay refused this device's changes to another meeting of the series. */
+  readonly isRefusedElsewhere?: boolean | undefined;
   /** A relay is connected. */
   readonly relayUp: boolean;
   /** What does not answer although this computer has a network and tries to connect; `either`: the invite does not tell. */

@@ -33,7 +33,7 @@ const MEETING = {
   ),
   /** A time, and the state vector then: the deletions that it covers are the next to be purged. */
   'purge.*': or(v.tuple([v.number(), v.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array)]), null),
-  /** Other people's changes that a relay refused, and when this device heard of them. */
+  /** Changes that a relay refused, and when. This device lacks them, unless they are its own. */
   'refused:*': REFUSED_CHANGES,
   /** The large deletions whose notice the user has dismissed. */
   'deletions.dismissed.*': STRINGS,

@@ -167,7 +167,9 @@ export const PERSONAL_ROOM = fields({
 type Runs = readonly Readonly<Record<'client' | 'from' | 'to', number>>[];
 const RUNS: Schema<Runs> = v.array(v.object({ client: v.number(), from: v.number(), to: v.number() }));
 
-export const REFUSED_CHANGES = listOf(v.object({ runs: RUNS, deletes: RUNS, at: v.number() }));
+export const REFUSED_CHANGES = listOf(
+  v.object({ runs: RUNS, deletes: RUNS, at: v.number(), isOwn: v.optional(v.boolean()) }),
+);
 
 /** How far a meeting is synced with one relay. */
 export const CHECKPOINT = v.object({

@@ -16,6 +16,7 @@ import { OldLines } from './old-lines.tsx';
 import type { Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { QuoteWarning } from './quote-warning.tsx';
+import { SyncWarning } from './sync-warning.tsx';
 
 export function CopyWarnings(props: {
   readonly outgoing: Outgoing;
@@ -39,6 +40,7 @@ export function CopyWarnings(props: {
   const unended = unendedItem(record, options.what);
   return (
     <>
+      <SyncWarning />
       <ConflictWarning record={record} {...(itemPath && { itemPath })} />
       {isRedacted(format) ? (
         confidential &&

@@ -25,6 +25,7 @@ import { ConflictWarning } from './conflict-warning.tsx';
 import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { storeVersion, withLogoFile } from './store-version.ts';
+import { SyncWarning } from './sync-warning.tsx';
 
 export function MinutesState(props: {
   readonly series: Series | null;
@@ -127,6 +128,7 @@ function PublishDialog(props: {
             {problem}
           </Strip>
         )}
+        <SyncWarning />
         <ConflictWarning record={record} />
         <p>{rich('publish.confirm.effect', { version, b: (text) => <b>{text}</b> })}</p>
         <p>{t('publish.confirm.laterEdits')}</p>

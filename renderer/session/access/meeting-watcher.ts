@@ -13,6 +13,7 @@ import type { Room } from '../sync-types.ts';
 import { type BackgroundContext, runPass } from './background-pass.ts';
 import { type Checkpoint, loadCheckpoint } from './checkpoints.ts';
 import { confirmClosed, keepCopies, savedElsewhere, writeReceipt } from './receipts.ts';
+import { covers, createGossip, withNotice } from './refusal-gossip.ts';
 import { pendingRotation } from './stored-rotations.ts';
 
 export interface MeetingWatcher {
@@ -69,12 +70,21 @@ export function watchClosedMeeting(
 
   function untilWork(checkpoint: Checkpoint): Promise<void> {
     return sleep((wake) => {
-      const { room: id, signer, policy, contentKey } = relayKeysOf(room.invite);
+      const { room: id, signer, policy, contentKey, canWrite } = relayKeysOf(room.invite);
       const { meeting } = room.invite;
       const { device } = context.me();
       let needsReceipt = false;
       const send = (message: Ephemeral, to?: string): void =>
         subscription.sendEphemeral(encrypt(contentKey, 'ephemeral', encode(EPHEMERAL, message)), to);
+      const { settings } = hub.library;
+      const gossip = createGossip({
+        known: () => (canWrite ? settings.get(`refused:${meeting}`) : []),
+        keep: (notice) => {
+          if (!covers(checkpoint.coverage, notice))
+            settings.update(`refused:${meeting}`, (all) => withNotice(all, notice)).catch(console.warn);
+        },
+        send,
+      });
       const sendReceipt = async (to?: string): Promise<void> =>
         send(await writeReceipt(hub.library, meeting, device, checkpoint), to);
       const check = async (): Promise<void> => {
@@ -99,16 +109,27 @@ export function watchClosedMeeting(
         onRecords: wake,
         onPolicy: wake,
         onReset: wake,
-        onPeerLeft: (peer) => hub.guests.left({ storeId: relay.info.storeId, meeting, peer }),
-        onLive: () => void Promise.all([check(), sendReceipt()]).catch(console.warn),
-        onEphemeral: (body, { peer }) => {
+        onPeerLeft: (peer) => {
+          gossip.left(peer);
+          hub.guests.left({ storeId: relay.info.storeId, meeting, peer });
+        },
+        onLive: () => {
+          gossip.tellSoon();
+          Promise.all([check(), sendReceipt()]).catch(console.warn);
+        },
+        onEphemeral: (body, { peer, role }) => {
           const plain = decrypt(contentKey, 'ephemeral', body);
           const message = plain && decode(EPHEMERAL, plain);
-          if (message) receive(message, peer).catch(console.warn);
+          if (!message) return;
+          gossip.hear(message, peer, role);
+          receive(message, peer).catch(console.warn);
         },
       });
       recheck();
-      return subscription.close;
+      return () => {
+        gossip.stop();
+        subscription.close();
+      };
     });
   }
 

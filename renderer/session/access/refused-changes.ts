@@ -10,59 +10,64 @@ import type { LogWriter } from '../../sync/relay/log-writer.ts';
 import { MAX_REFUSED_RUNS } from '../../sync/relay/payloads.ts';
 import type { RoomLog } from '../../sync/relay/room-log.ts';
 import { bringsNews } from '../../sync/validation/read-update.ts';
-
-type Notice = Changes & { readonly at: number };
+import { createGossip, withNotice } from './refusal-gossip.ts';
+import { isCurrent, type Notice } from './series-refusals.ts';
 
 /** While the writer goes on typing, its notice is renewed at most this often. */
 const RENEW_MS = 15_000;
-/** The writer may never return. If it does and is refused again, it says so again. */
-const REMEMBER_MS = 7 * 24 * 60 * 60_000;
-const MAX_NOTICES = 20;
 
 /** Kept by document, because a notice outlasts the connection that brought it. */
 const awaited = new WeakMap<Y.Doc, readonly Notice[]>();
 
-function stillAwaited(doc: Y.Doc, more: readonly Notice[] = []): readonly Notice[] {
-  const notices = [...(awaited.get(doc) ?? []), ...more]
-    .filter((notice) => Date.now() - notice.at < REMEMBER_MS && bringsNews(doc, notice))
-    .slice(0, MAX_NOTICES);
-  awaited.set(doc, notices);
-  return notices;
-}
+const noticesOf = (doc: Y.Doc): readonly Notice[] => awaited.get(doc) ?? [];
 
 export function lacksRefusedChanges(doc: Y.Doc): boolean {
-  return stillAwaited(doc).length > 0;
+  return noticesOf(doc).some((notice) => isCurrent(notice) && bringsNews(doc, notice));
 }
 
 export async function loadRefusals(settings: Settings, id: MeetingId, doc: Y.Doc): Promise<void> {
   const stored = await settings.get(`refused:${id}`);
-  if (!lacksRefusedChanges(doc)) stillAwaited(doc, stored);
+  awaited.set(doc, stored.reduce(withNotice, noticesOf(doc)));
 }
 
-export function hearRefusals(settings: Settings, id: MeetingId, doc: Y.Doc, log: RoomLog): void {
-  log.listen({
-    onEphemeral: (message, _, role) => {
-      if (message.type !== 'refused' || role !== 'writer' || !bringsNews(doc, message)) return;
-      if (stillAwaited(doc).length >= MAX_NOTICES) return;
-      const notices = stillAwaited(doc, [{ runs: message.runs, deletes: message.deletes, at: Date.now() }]);
-      settings.put(`refused:${id}`, notices).catch(console.warn);
+/** Call `poll` regularly. It sends and stores nothing unless changes were newly refused or have arrived. */
+export function followRefusals(
+  settings: Settings,
+  { id, doc }: { readonly id: MeetingId; readonly doc: Y.Doc },
+  log: RoomLog,
+  reader: LogReader,
+  writer: LogWriter | null,
+): { poll(): void; stop(): void } {
+  const isOpen = (notice: Notice): boolean =>
+    isCurrent(notice) && (notice.isOwn ? !reader.coverage.has(notice) : bringsNews(doc, notice));
+  const change = (next: (known: readonly Notice[]) => readonly Notice[]): void => {
+    awaited.set(doc, next(noticesOf(doc)));
+    settings.update(`refused:${id}`, next).catch(console.warn);
+  };
+  const keep = (notice: Notice): void => {
+    const known = noticesOf(doc);
+    if (isOpen(notice) && withNotice(known, notice) !== known) change((all) => withNotice(all, notice));
+  };
+  const gossip = createGossip({ known: () => (writer ? noticesOf(doc) : []), keep, send: log.send });
+  log.listen({ onLive: gossip.tellSoon, onEphemeral: gossip.hear, onPeerLeft: gossip.left });
+  const announce = writer && announceRefusals(doc, log, reader, writer, keep);
+  return {
+    poll: () => {
+      announce?.();
+      if (!noticesOf(doc).every(isOpen)) change((all) => all.filter(isOpen));
     },
-  });
+    stop: gossip.stop,
+  };
 }
 
-/** Returns a function to call regularly. It sends nothing unless there are newly refused changes. */
-export function announceRefusals(doc: Y.Doc, log: RoomLog, reader: LogReader, writer: LogWriter): () => void {
+function announceRefusals(
+  doc: Y.Doc,
+  log: RoomLog,
+  reader: LogReader,
+  writer: LogWriter,
+  keep: (notice: Notice) => void,
+): () => void {
   let last: { readonly changes: Changes; readonly at: number } | null = null;
-  /** The session that was last told on each connection. */
-  const told = new Map<string, string>();
-  log.listen({
-    onEphemeral: (message, peer) => {
-      if (message.type !== 'heartbeat' || told.get(peer) === message.hello.session) return;
-      told.set(peer, message.hello.session);
-      if (last) log.send({ type: 'refused', ...last.changes }, peer);
-    },
-    onPeerLeft: (peer) => told.delete(peer),
-  });
   return () => {
     const isRefused = log.live && writer.refusal !== null && writer.refusal !== 'offline';
     const { has } = reader.coverage;
@@ -74,7 +79,8 @@ export function announceRefusals(doc: Y.Doc, log: RoomLog, reader: LogReader, wr
       deletes: deletes.filter((run) => !has({ runs: [], deletes: [run] })).slice(-MAX_REFUSED_RUNS),
     };
     if (!has(changes) && JSON.stringify(changes) !== JSON.stringify(last?.changes))
-      log.send({ type: 'refused', ...changes });
+      log.send({ type: 'refused', ...changes, age: 0 });
+    keep({ ...changes, at: Date.now(), isOwn: true });
     last = { changes, at: performance.now() };
   };
 }

@@ -23,7 +23,7 @@ import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
 import { deliverRotations } from './deliver-rotations.ts';
 import { applyRoomEnd, followMembership } from './membership.ts';
 import { keepCopies, savedElsewhere } from './receipts.ts';
-import { announceRefusals, hearRefusals, loadRefusals } from './refused-changes.ts';
+import { followRefusals, loadRefusals } from './refused-changes.ts';
 import { isRetired, retireRoom } from './stand-ins/retire-keys.ts';
 import { pendingRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
@@ -94,8 +94,7 @@ export async function openReplica(
   const isUrgent = session?.isUrgent ?? (() => true);
   const writer =
     keys.canWrite && !options.quarantined ? writeLog(log, reader, { doc, sender: me, isUrgent }) : null;
-  const announceRefused = writer && announceRefusals(doc, log, reader, writer);
-  hearRefusals(library.settings, id, doc, log);
+  const refusals = followRefusals(library.settings, stored, log, reader, writer);
   const serverId = `server-${relay.info.storeId}`;
   const blobs = openBlobStore(log, {
     server: { ...SERVER, session: serverId, device: isOtherDisk ? serverId : `${NO_COPY}${serverId}` },
@@ -187,7 +186,7 @@ export async function openReplica(
   });
   const timer = setInterval(() => {
     blobs.poll();
-    announceRefused?.();
+    refusals.poll();
     membership.register(me());
     if (ticking) return;
     ticking = tick()
@@ -213,7 +212,8 @@ export async function openReplica(
     close: () => {
       clearInterval(timer);
       offMemory();
-      announceRefused?.();
+      refusals.poll();
+      refusals.stop();
       const saving = save().catch(console.warn);
       writer?.dispose();
       log.close();

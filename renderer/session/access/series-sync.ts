@@ -170,8 +170,12 @@ export function watchSeries(
   async function reconcile(): Promise<void> {
     isQueued = false;
     if (log.live && known.move) await followSeriesMove(library, series, known.move);
-    if (log.live) await register();
-    if (log.live) await joinListed(context, { series, relays, log: known, isLive: () => log.live });
+    try {
+      if (log.live) await register();
+    } finally {
+      // A relay that is too full to list a newcomer still has the meetings.
+      if (log.live) await joinListed(context, { series, relays, log: known, isLive: () => log.live });
+    }
     if (!log.live || !keys.canWrite) return;
     await copyFromMirrors();
     const all = await readMemories(library);

@@ -119,8 +119,8 @@ export const EPHEMERAL = union({
   receiptRequest: {},
   /** In a roster: this device uses this relay. `replaces` is its stand-in if nobody here needs that too, or else ''. */
   present: { device: id, replaces: text(MAX_RELAY_LENGTH) },
-  /** The sender holds these changes, which the relay has refused to store. */
-  refused: { runs: RUNS, deletes: RUNS },
+  /** The relay refused to store these changes, `age` milliseconds ago. */
+  refused: { runs: RUNS, deletes: RUNS, age: uint },
   /** A WebRTC signal for one peer, encrypted as for the `/signal` route, which would send it to everybody. */
   signal: { data: text(30_000) },
 });

@@ -19,6 +19,7 @@ import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import { ConflictWarning } from '../conflict-warning.tsx';
 import styles from '../publish-view.module.css';
+import { SyncWarning } from '../sync-warning.tsx';
 
 export function approvalWords({
   name,
@@ -110,6 +111,7 @@ function ApproveDialog({
       }}
     >
       <div className={styles.meaning}>
+        <SyncWarning />
         <ConflictWarning record={record} />
         <p>{t('publish.approval.effect')}</p>
         <DateField label={t('publish.approval.date')} value={date} onChange={setDate} />

@@ -124,7 +124,7 @@ function ConfirmedFact() {
   const { status, onTheWay } = useSyncFacts();
   const times = useTimeFormat();
   const { lastConfirmedAt } = status;
-  const pending = unsentWords(status);
+  const pending = unsentWords(status) || (status.isRefusedElsewhere ? t('share.panel.seriesRefused') : '');
   const isSynced = !pending && onTheWay === 0 && lastConfirmedAt !== null;
   return (
     <Fact icon={isSynced ? <Check className={styles.good} /> : <Circle className={styles.quiet} />}>

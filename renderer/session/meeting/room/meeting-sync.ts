@@ -10,6 +10,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../../shared/invite/invite.ts';
 import type { StoredMeeting } from '../../../storage/log/stored-meeting.ts';
 import { waitsForSeries } from '../../access/series-link.ts';
+import { watchSeriesRefusals } from '../../access/series-refusals.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
 import { followFiles, type MeetingFiles } from '../../library/files/files.ts';
 import { keepMemory } from '../../library/rooms/memory-keeper.ts';
@@ -69,8 +70,11 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   off.add(files.dispose);
   const unsentFiles = (): number | null =>
     countUnsentFiles(keptFiles(meeting.getState()), files.files.states.getState());
+  const refusals = watchSeriesRefusals(library, id);
+  off.add(refusals.dispose);
   const monitor = createStatusMonitor({
     ...services,
+    refusals,
     doc,
     session,
     memory,

@@ -9,6 +9,7 @@ import { isProxyProblem } from '../../../../shared/relay/probe.ts';
 import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
 import type { Host } from '../../../platform/host.ts';
 import { SERVER, type TransportState } from '../../../sync/transport.ts';
+import type { SeriesRefusals } from '../../access/series-refusals.ts';
 import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
 import type { People, SyncDetails, SyncStatus } from '../../sync-types.ts';
@@ -49,6 +50,7 @@ export interface StatusMonitorOptions extends UnsentKeeperOptions {
   readonly me: Me;
   readonly clock: RoomClock;
   readonly log: SyncLog;
+  readonly refusals: SeriesRefusals;
   readonly waiting: () => boolean;
 }
 
@@ -97,6 +99,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     const { room: current } = room.getState();
     const before = state.status;
     const online = navigator.onLine !== false;
+    const elsewhere = options.refusals.elsewhere();
     state = nextStatus(state, {
       room: current,
       mesh,
@@ -104,7 +107,9 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       online,
       hosted,
       proxy: proxy.problem(),
-      lacksChanges: connection?.lacksChanges(),
+      lacksChanges:
+        connection?.lacksChanges() || [...options.refusals.here(), ...elsewhere].some(({ isOwn }) => !isOwn),
+      isRefusedElsewhere: elsewhere.some(({ isOwn }) => isOwn),
       user: me.user,
       device: me.device,
       schema: SCHEMA_VERSION,

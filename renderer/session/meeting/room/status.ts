@@ -23,6 +23,7 @@ export interface StatusFacts {
   readonly proxy?: ProxyProblem | null;
   /** Somebody has changes that a relay refused, and they have not come another way. */
   readonly lacksChanges?: boolean | undefined;
+  readonly isRefusedElsewhere?: boolean;
   readonly user: string;
   readonly device: string;
   readonly schema: number;
@@ -114,6 +115,8 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
     unreachable: problem ?? (state === 'offline' || state === 'live' ? whoIsUnreachable(room, facts) : null),
     nobodyElse: state === 'looking' && relayUp(mesh) && around === 0,
     waiting: facts.waiting,
+    lacksChanges: facts.lacksChanges,
+    isRefusedElsewhere: facts.isRefusedElsewhere,
   };
   return { ...memory, status: sameStatus(before.status, status) ? before.status : status };
 }
@@ -161,19 +164,20 @@ function judge(
     return { state: 'degraded', hint: room && requiresKeyCheck(room) ? 'server-unavailable' : 'needs-turn' };
   return {
     state: others.length > 0 || (around ?? 0) > 0 ? 'connecting' : 'looking',
-    hint: hint === 'changes-missing' ? hint : null,
+    hint: hint === 'changes-missing' || hint === 'series-refused' ? hint : null,
   };
 }
 
 /** What is wrong although somebody may be reached. */
 function troubles(
-  { schema, docBytes, lacksChanges, proxy }: StatusFacts,
+  { schema, docBytes, lacksChanges, isRefusedElsewhere, proxy }: StatusFacts,
   { dropped, problem, forwarded, isSparse }: TransportState,
   { reached, around, isUnreached }: Pick<Around, 'reached' | 'around'> & { readonly isUnreached: boolean },
 ): SyncHint | null {
   if (problem) return problem;
   if (dropped.length > 0) return 'peer-dropped';
   if (lacksChanges) return 'changes-missing';
+  if (isRefusedElsewhere) return 'series-refused';
   if (!forwarded && proxy === 'crowded') return 'relay-refused';
   if (!forwarded && isSparse) return 'spare-links';
   if (reached.some(({ hello }) => hello.schema !== schema)) return 'other-version';

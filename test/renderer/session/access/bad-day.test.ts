@@ -239,5 +239,16 @@ test.each(SEEDS)(
       await eventually(async () =>
         lacking(owed, await disk.withDb((db) => withWhole(db, id, recoverable))),
       ).toEqual([]);
+
+    // Somebody who is reconnecting, or is refused too, never sees Synced. So every day ends with one who only reads.
+    const [writer, reader] = random() < 0.5 ? [ana, ben] : [ben, ana];
+    const synced = ['2 online, Synced', '2 online, Synced'];
+    await eventually(() => both.map(chipOf)).toEqual(synced);
+    await setRelay(true);
+    write(writer);
+    await eventually(() => [writer, reader].map(chipOf)).toEqual([
+      '2 online, sync server is full',
+      '2 online, changes missing',
+    ]);
   },
 );

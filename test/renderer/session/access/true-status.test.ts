@@ -4,6 +4,7 @@ import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meet
 import { startProxy } from '../../../support/company-proxy.ts';
 import { testPage } from '../test-session.ts';
 import { eventually, remoteAddress, startDevice, startServer, startTeam } from './team.ts';
+import { arrived, plan, startSharedWeekly } from './weekly-team.ts';
 
 beforeEach(() => void testPage());
 
@@ -66,3 +67,32 @@ test('when a proxy’s login expires the status asks to sign in, and syncing res
   proxy.set('open');
   await eventually(chip(open)).toBe('Nobody else here, Synced');
 });
+
+test('a refusal shows in the next meeting of the series, and reaches a newcomer after its writer has left', async () => {
+  const { server, ana, ben, id, open, seriesId, link } = await startSharedWeekly();
+  const nextId = await plan(ana, seriesId, '2030-01-08');
+  await arrived(ben, nextId);
+  await open.dispose();
+  const [host, guest, first] = [await ana.open(nextId), await ben.open(nextId), await ben.open(id)];
+  await server.restart(undefined, { quotas: { totalBytes: 300_000 } });
+  for (const each of [host, guest]) await eventually(chip(each)).toBe('2 online, Synced');
+  first.doc.getText('large').insert(0, 'x'.repeat(400_000));
+  await eventually(chip(host)).toBe('2 online, changes missing');
+  await first.dispose();
+  await eventually(chip(guest)).toBe('2 online, changes not stored');
+  await ben.quit();
+
+  await server.restart(undefined, { quotas: { totalBytes: 1 } });
+  const cleo = await startDevice('Cleo');
+  await cleo.join(link);
+  await arrived(cleo, id, nextId);
+  const newcomer = await cleo.open(nextId);
+  await eventually(chip(newcomer)).toBe('2 online, changes missing');
+  // Publish warns by this, also without a connection.
+  await newcomer.sync.setOffline(true);
+  expect(newcomer.sync.status.getState().lacksChanges).toBe(true);
+
+  await server.restart();
+  const back = await (await startDevice('Ben', undefined, ben.place)).open(nextId);
+  for (const each of [host, back]) await eventually(chip(each)).toMatch(/Synced/);
+}, 90_000);
