@@ -83,7 +83,7 @@ export function TextField(props: TextFieldProps) {
       )}
       {refusedAt === props.value && (
         <span role="alert" className={styles.error}>
-          {t('common.limit.length', { count: maxLength })}
+          {t('common.maxLength', { count: maxLength })}
         </span>
       )}
       <FieldError className={styles.error ?? ''}>{error}</FieldError>

@@ -22,7 +22,6 @@ const SAMPLES = [
   '{% open',
   '{: .a}',
   'Set {a=b}',
-  'c | d',
   'https://a.example/?{{b}}',
 ];
 
@@ -90,7 +89,7 @@ test.for([
       async () => null,
     );
     const files = {
-      [source]: `${text}\n${blocksMarkdown(SAMPLES.flatMap(everywhere))}`,
+      [source]: `${text}\n${blocksMarkdown([...SAMPLES.flatMap(everywhere), ...paragraph([{ text: 'c | d' }])])}`,
       'config.toml': '',
       'layouts/_default/single.html': '{{ .Content }}',
     };
@@ -101,6 +100,7 @@ test.for([
     const { status, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8' });
     expect(status, stdout + stderr).toBe(0);
     const said = shown(readFileSync(join(cwd, page), 'utf8'));
+    expect(said).toContain('c | d');
     for (const sample of SAMPLES) expect.soft(said.split(sample).length - 1, sample).toBe(PLACES);
   },
 );
