@@ -47,8 +47,10 @@ export function Progress({
           onBlur={() => document.hasFocus() && add()}
           onKeyDown={(event) => {
             if (event.key === 'Enter') add();
-            // What is written is not left by closing the details.
-            if (event.key === 'Escape' && text !== '') event.stopPropagation();
+            if (event.key !== 'Escape' || text === '') return;
+            // The first Escape keeps the note, and the second closes the details.
+            event.stopPropagation();
+            add();
           }}
         />
       )}
