@@ -7,7 +7,7 @@ import { type RemotePeer, SMALL_MEETING, type Transport } from './transport.ts';
 
 export interface Crowd {
   isLarge(): boolean;
-  /** This session has edited lately. */
+  /** This session has edited lately. After a roll call in the minutes all have, and only typing counts. */
   isWriting(): boolean;
   /** No relay has lately refused anybody's changes. */
   isStoring(): boolean;
@@ -37,6 +37,7 @@ export function createCrowd(
   const relays = new Set<CrowdRelay>();
   let served = new Map<string, RemotePeer>();
   let isLarge = false;
+  let writers = 0;
   let refusedAt = Number.NEGATIVE_INFINITY;
   let smallSince: number | null = null;
 
@@ -45,6 +46,7 @@ export function createCrowd(
     served = new Map();
     for (const { peers } of working)
       for (const peer of peers) if (peer.link === 'open') served.set(peer.hello.session, peer);
+    writers = [...served.values()].filter(({ presence }) => isWriter(presence?.state)).length;
     const now = performance.now();
     if (working.some(({ problem }) => problem) || lacksRefusedChanges()) refusedAt = now;
     isLarge ||= served.size >= SMALL_MEETING;
@@ -54,7 +56,10 @@ export function createCrowd(
 
   return {
     isLarge: () => isLarge,
-    isWriting: () => isWriter(awareness.getLocalState()),
+    isWriting: () => {
+      const own = awareness.getLocalState();
+      return isWriter(own) && (writers < SMALL_MEETING || own?.t === 1);
+    },
     isStoring: () => performance.now() - refusedAt > REFUSED_MS,
     served: () => served,
     sendSignal: (peerId, data) => [...relays].some((relay) => relay.sendSignal(peerId, data)),

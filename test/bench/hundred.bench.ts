@@ -10,7 +10,7 @@ export const bench: Bench = async () => {
   const call = await startCall(ROOT, installProbe);
   const among = async (size: number, newcomers: number) => {
     await call.inNode('join', call.link, newcomers, call.item);
-    while ((await call.inNode('status')).fewestPeers < size - 1) await delay(1_000);
+    while ((await call.inNode('status')).some(({ peers }) => peers < size - 1)) await delay(1_000);
     await delay(15_000);
     const idle = await costOf(call, () => delay(15_000));
     const { cpuMs } = await typeKeys(call, call.pages.slice(0, 2), 60);

@@ -129,6 +129,11 @@ function isWaiting(at: Peer): boolean {
   return at.inbox.length > 0;
 }
 
+/** Merely reading a root creates it, empty, on that peer alone. */
+function contentOf(doc: Y.Doc): object {
+  return Object.fromEntries(Object.entries(doc.toJSON()).filter(([, root]) => JSON.stringify(root) !== '{}'));
+}
+
 describe('three peers', () => {
   test('D10 D21 D24 D25 D26: end equal and valid, and no word is lost that nobody took away', () => {
     fc.assert(
@@ -144,7 +149,7 @@ describe('three peers', () => {
         expect(readRecord(copy)).toEqual(record);
         for (const { doc, watch } of others) {
           expect(readRecord(doc)).toEqual(record);
-          expect(doc.toJSON()).toEqual(first.doc.toJSON());
+          expect(contentOf(doc)).toEqual(contentOf(first.doc));
           expect(Y.equalSnapshots(Y.snapshot(doc), snapshot)).toBe(true);
           expect(watch.current).toEqual(readMeeting(doc));
         }

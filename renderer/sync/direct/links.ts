@@ -69,7 +69,9 @@ export function openLinks(options: LinksOptions, banList: BanList, events: LinkE
   const announceLater = debounce(announce, ANNOUNCE_MS);
   const signaling = openSignaling({
     ...options,
-    sendTo: (peerId, data) => crowd?.isLarge() === true && crowd.sendSignal(peerId, data),
+    // Offers to a peer that has dropped wait until it is back, or they would go to the whole crowd for minutes.
+    sendTo: (peerId, data): boolean =>
+      isSpare() && Boolean(crowd?.sendSignal(peerId, data) || spares?.takesPart(peerId)),
     isSpare,
     onMessage: (message) => {
       if (message.type === 'signal' || answers(message.from)) discovery.receive(message);

@@ -30,7 +30,7 @@ export interface Signaling {
 export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange' | 'isSpare'> {
   readonly relays: readonly string[];
   readonly keys: Pick<RoomKeys, 'topic' | 'signalKey'>;
-  /** Returns whether it has sent the data to that peer alone. */
+  /** Sends the data to that peer alone. False: it has to go to everybody. */
   readonly sendTo: (peerId: string, data: string) => boolean;
   readonly onMessage: (message: SignalingMessage) => void;
 }

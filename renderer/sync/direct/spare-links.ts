@@ -14,6 +14,8 @@ export interface SpareLinks {
   tick(): void;
   /** Returns whether the message is valid. */
   receive(peer: Peer, bytes: Uint8Array): boolean;
+  /** The peer keeps spare links too, so it takes signals through a relay's log. */
+  takesPart(peerId: string): boolean;
   /** No link to this peer could be set up. */
   failed(peerId: string): void;
 }
@@ -112,6 +114,10 @@ export function keepSpareLinks(options: SpareLinksOptions): SpareLinks {
       if (message) heard.set(peer, message);
       agree(peer);
       return message !== null;
+    },
+    takesPart: (peerId) => {
+      const peer = options.links().get(peerId);
+      return peer ? heard.has(peer) : false;
     },
     failed: (peerId) => {
       if (!crowd.isLarge()) return;

@@ -52,6 +52,8 @@ export function writeLog(
   let outbox: Uint8Array[] | null = null;
   let [ownChanges, ownSent, sentSeq] = [1, 0, 0];
   let sending = false;
+  /** Its first upload holds nothing that was written apart, so the others need not treat it as a merge. */
+  let isNewcomer = doc.store.clients.size === 0;
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
@@ -120,7 +122,8 @@ export function writeLog(
     const covers = erasuresFinished > reader.erasures && !reader.overflowed && reader.cursor;
     const outcome = covers
       ? await append(Y.encodeStateAsUpdate(doc), true, covers)
-      : update && (await append(update, !batch));
+      : update && (await append(update, !batch && !isNewcomer));
+    isNewcomer = false;
     // A snapshot frees the space of the records that it replaces.
     refusal = outcome === 'room-quota' && refusal === null && (await snapshot()) ? null : outcome || null;
     sending = false;

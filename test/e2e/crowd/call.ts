@@ -1,4 +1,4 @@
-// A running meeting on the relay of one checkout, which people join in pages of one Chromium, or in a Node process.
+// A running meeting on the relay of one checkout, which people join in pages of one Chromium, or in Node processes.
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,6 +18,9 @@ import type { Commands } from './node-attendees.ts';
 
 const PAGE = process.env.QUORUM_PAGE ?? joinPath(ROOT, 'test/fixtures/pages/spring-review.md');
 
+/** Dexie tells all databases of a process of each change in any, which many in one process would not keep up with. */
+const PROCESSES = 4;
+
 export type Call = Awaited<ReturnType<typeof startCall>>;
 
 /** `inPage` runs in each page before the app. */
@@ -32,7 +35,7 @@ export async function startCall(checkout: string, inPage: () => void = () => {})
   });
   const pages: Page[] = [];
   const errors: string[] = [];
-  let node: ChildProcess | undefined;
+  let nodes: ChildProcess[] | undefined;
 
   async function newPage(): Promise<Page> {
     const context = await browser.newContext({
@@ -49,7 +52,7 @@ export async function startCall(checkout: string, inPage: () => void = () => {})
   }
 
   async function close(): Promise<void> {
-    node?.kill();
+    for (const node of nodes ?? []) node.kill();
     await browser.close();
     await stop(relay);
     await removeTemporaryDatabases();
@@ -90,10 +93,13 @@ export async function startCall(checkout: string, inPage: () => void = () => {})
       relay = await startRelayOf(checkout, port, database);
     },
     inNode: async <C extends keyof Commands>(name: C, ...values: Parameters<Commands[C]>) => {
-      node ??= fork(joinPath(ROOT, 'test/e2e/crowd/node-attendees.ts'), { execArgv: [] });
-      node.send([name, ...values]);
-      const [[result]] = await once(node, 'message');
-      return result as Awaited<ReturnType<Commands[C]>>;
+      const program = joinPath(ROOT, 'test/e2e/crowd/node-attendees.ts');
+      nodes ??= Array.from({ length: PROCESSES }, (_, at) =>
+        fork(program, [`${at}`, `${PROCESSES}`], { execArgv: [] }),
+      );
+      for (const node of nodes) node.send([name, ...values]);
+      const results = await Promise.all(nodes.map((node) => once(node, 'message')));
+      return [...new Set(results.flatMap(([[result]]) => result))] as Awaited<ReturnType<Commands[C]>>;
     },
   };
 }

@@ -13,13 +13,13 @@ test('a hundred join within ten seconds, write through a restart of the server, 
   const { chair, link, item, pages, errors, join, restart, inNode, close } = await startCall(ROOT);
   onTestFinished(close);
   const untilAllAreLive = () =>
-    eventually(() => inNode('status')).toMatchObject({ fewestPeers: IN_NODE + 2, unsent: 0 });
+    eventually(() => inNode('status')).toMatchObject(Array(IN_NODE).fill({ peers: IN_NODE + 2, unsent: 0 }));
   await Promise.all([inNode('join', link, IN_NODE, item), join().then(join)]);
   await untilAllAreLive();
 
-  await inNode('write', item, 0, IN_NODE >> 1);
+  await inNode('write', item, 0);
   await restart(async () => {
-    await inNode('write', item, IN_NODE >> 1, IN_NODE);
+    await inNode('write', item, 1);
     for (const [at, page] of pages.entries()) await write(page, `\nBrowser${at} wrote`);
   });
   await untilAllAreLive();
@@ -34,6 +34,8 @@ test('a hundred join within ten seconds, write through a restart of the server, 
   await eventually(presses).toEqual([2]);
   expect((await inNode('copies'))[0]?.match(/\d wrote/g)).toHaveLength(IN_NODE + 3);
   // Their own clocks are wrong by 1 to 97 seconds.
-  await eventually(async () => (await inNode('status')).clockErrorMs).toBeLessThan(500);
+  await eventually(async () =>
+    Math.max(...(await inNode('status')).map(({ clockErrorMs }) => clockErrorMs)),
+  ).toBeLessThan(500);
   expect(errors).toEqual([]);
 });

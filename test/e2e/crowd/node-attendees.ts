@@ -13,16 +13,21 @@ Object.assign(globalThis, { window: new EventTarget(), document: new EventTarget
 setMaxListeners(0, window, document);
 const all: Attendee[] = [];
 const WITHIN_MS = 10_000;
+const [share = 0, shares = 1] = process.argv.slice(2).map(Number);
+let joined = 0;
 
 const commands = {
   /** Each with a clock that is wrong in its own way. */
   join: async (link: string, count: number, item: string) => {
     const invite = decodeInvite(link);
     if (!invite.ok) throw new Error(invite.error.code);
-    const numbers = Array.from({ length: count }, (_, at) => all.length + at + 1);
-    const guests = await Promise.all(numbers.map((at) => startAttendee(`Listener${at}`, at * 1_000)));
+    const numbers = Array.from({ length: count }, (_, at) => joined + at).filter(
+      (at) => at % shares === share,
+    );
+    joined += count;
+    const guests = await Promise.all(numbers.map((at) => startAttendee(`Listener${at}`, (at + 1) * 1_000)));
     const join = async (guest: (typeof guests)[number], at: number) => {
-      await delay((at * WITHIN_MS) / count);
+      await delay((at * WITHIN_MS) / guests.length);
       const open = await guest.join(invite.value);
       open.sync.setPlace({ view: 'run', item: item as ItemId });
       followPeople(open.services, open, () => {});
@@ -30,17 +35,17 @@ const commands = {
     };
     await Promise.all(guests.map(join));
   },
-  write: async (item: string, from: number, to: number) => {
-    for (const { doc, name } of all.slice(from, to))
+  write: async (item: string, half: 0 | 1) => {
+    for (const { doc, name } of all.filter((_, at) => at % 2 === half))
       appendBlocks(doc, item as ItemId, [
         { type: 'paragraph', content: [{ type: 'text', text: `${name} wrote` }] },
       ]);
   },
-  status: async () => ({
-    fewestPeers: Math.min(...all.map(({ sync }) => sync.status.getState().peers)),
-    unsent: Math.max(...all.map(({ sync }) => sync.status.getState().unsent)),
-    clockErrorMs: Math.max(...all.map(({ sync }) => Math.abs(sync.clock.now() - Date.now()))),
-  }),
+  status: async () =>
+    all.map(({ sync }) => ({
+      ...sync.status.getState(),
+      clockErrorMs: Math.abs(sync.clock.now() - Date.now()),
+    })),
   /** The different meetings that they hold, as JSON. */
   copies: async () => [...new Set(all.map(({ doc }) => JSON.stringify(readRecord(doc))))],
 };

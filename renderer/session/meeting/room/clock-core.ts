@@ -77,6 +77,11 @@ const FROZEN = 3 * PROBE_EVERY;
 /** In a large room: the time between probes for each member, and while looking for a clock that counts. */
 const PER_MEMBER = 4_000;
 const SEARCH_EVERY = 1_000;
+/** With a larger possible error, in milliseconds, the reference is probed as often as in a small room. */
+const ROUGH = 150;
+
+/** A peer that is slow to answer is asked less often, or a crowd would keep it slow. */
+const retryAfter = ({ open }: Measured): number => SEARCH_EVERY * Math.max(1, open.size);
 
 export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): ClockCore {
   const own = createSteadyClock(clocks);
@@ -216,9 +221,11 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
     const isFollowed = peer.session === following;
     const isMeasuring = isFollowed && !isEnough(peer, at);
     peer.nextAt = nextProbe(peer, !settled || isMeasuring, isFollowed && isYoung());
-    if (peers.size < SMALL_MEETING || (isFollowed && (!settled || isMeasuring || peer.burst > 0))) return;
-    const isSoon = !settled || !isSettled(peer) || (isFollowed && isYoung());
-    peer.nextAt = at + (isSoon ? SEARCH_EVERY * (settled ? 3 : 1) : peers.size * PER_MEMBER);
+    if (peers.size < SMALL_MEETING || (isFollowed && peer.burst > 0)) return;
+    const isSoon = !settled || isMeasuring || !isSettled(peer) || (isFollowed && isYoung());
+    // What was measured while a crowd arrived may be far off.
+    const usual = isFollowed && error > ROUGH ? PROBE_EVERY : peers.size * PER_MEMBER;
+    peer.nextAt = at + (isSoon ? retryAfter(peer) * (settled && !isMeasuring ? 3 : 1) : usual);
   }
 
   /** Those to probe when they are due. */
@@ -230,9 +237,9 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
       [told, toldAt] = [news, at];
       untold = new Set(linked.filter((peer) => peer.word));
     }
-    for (const peer of linked) if (untold.has(peer) && at - peer.lastAt >= SEARCH_EVERY) probe(peer, at);
+    for (const peer of linked) if (untold.has(peer) && at - peer.lastAt >= retryAfter(peer)) probe(peer, at);
     // The clock that started the timer counts once it knows that no other does.
-    const rounds = own.isSource() ? peers.size : (at - peersSince) / SEARCH_EVERY;
+    const rounds = own.isSource() ? peers.size : (at - peersSince) / PATIENCE;
     return chooseTargets(name, linked, reference(), following, rounds);
   }
 

@@ -106,6 +106,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     newId,
     now: clock.shared.now,
     apart: options.apart,
+    isLarge: transports.isLarge,
     beforeMerge: options.beforeMerge,
     onMerge: options.onMerge,
   });

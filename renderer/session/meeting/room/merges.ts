@@ -23,6 +23,8 @@ export interface MergeOptions {
   readonly now: () => Instant;
   /** `null`: all that is here came with joining, and what comes now belongs to it. */
   readonly apart: (user: string) => Apart | null;
+  /** Many may return within seconds, and each merge reads the whole meeting and keeps a version. */
+  readonly isLarge: () => boolean;
   readonly beforeMerge: () => void;
   readonly onMerge: (merge: Merge) => void;
 }
@@ -32,6 +34,8 @@ const SMALL = 5;
 const SOON = 60_000;
 /** A catch-up that does not end (who came has gone again) is looked at all the same. */
 const PATIENCE = 20_000;
+/** In a large meeting, a merge waits this long for the next who returns. */
+const GATHER = 3_000;
 
 interface Open {
   readonly before: MeetingRecord;
@@ -49,6 +53,7 @@ export function watchMerges(options: MergeOptions): Dispose {
   const { doc, transport, user, newId, now, apart: apartFrom, onMerge } = options;
   let open: Open | null = null;
   const finishLater = debounce(finish, PATIENCE);
+  const finishGathered = debounce(() => open?.from.size === 0 && finish(), GATHER);
 
   function finish(): void {
     finishLater.cancel();
@@ -96,12 +101,14 @@ export function watchMerges(options: MergeOptions): Dispose {
     },
     end: ({ from }) => {
       open?.from.delete(from.session);
-      if (open?.from.size === 0) finish();
+      if (options.isLarge()) finishGathered();
+      else if (open?.from.size === 0) finish();
     },
   });
 
   return () => {
     off();
+    finishGathered.cancel();
     finishLater.cancel();
   };
 }

@@ -25,6 +25,7 @@ export interface Transports {
   readonly transport: Transport;
   /** `null` for a viewer, in a closed room, and in a browser without WebRTC. */
   readonly mesh: Pick<Mesh, 'counters' | 'allow'> | null;
+  isLarge(): boolean;
   retryNow(): void;
   leave(): Promise<void>;
 }
@@ -113,6 +114,7 @@ export function openTransports(
 
   return {
     transport: group,
+    isLarge: crowd.isLarge,
     mesh,
     retryNow: () => {
       mesh?.retryNow();

@@ -259,4 +259,14 @@ describe('the clock of a room', () => {
       for (const { off } of [zoe, ...crowd]) expect(Math.abs(off())).toBeLessThan(50);
     },
   );
+
+  test('becomes exact within a minute when a crowd has arrived over a congested line (C8)', () => {
+    const path = { delay: 300, jitter: 3_000, loss: 0 };
+    const room = clockRoom(1, path);
+    for (let count = 10; count < 50; count += 1) room.add(`p${count}`, { skew: count * 1_000 });
+    room.run(40_000);
+    Object.assign(path, LAN);
+    room.run(60_000);
+    expect(room.spread()).toBeLessThan(50);
+  });
 });

@@ -63,15 +63,9 @@ test('when the server dies with one editor, all others read and write on, and ar
 
   relay.isUp = true;
   await pass(15_000);
-  let onLinks = 0;
-  await traffic(() => {
-    net.onSend = (_, to) => {
-      if (to !== 'p0') onLinks += 1;
-    };
-    return pass(10_000);
-  });
+  const idle = await traffic(() => pass(10_000));
   for (const each of rest) expect(each.sync.status.getState()).toMatchObject({ peers: SIZE - 2, hint: null });
-  expect(onLinks).toBeLessThan(10 * SIZE);
+  expect(idle.reduce((sum, { messages }) => sum + messages, 0) / SIZE / 10).toBeLessThan(4);
 });
 
 test('a silent writer is in doubt within five seconds, and a silent reader is gone within 45', async () => {
@@ -108,6 +102,19 @@ test('a newcomer whose first links fail has two soon after its network lets them
   net.cuts.clear();
   await pass(30_000);
   expect(net.connections.filter((pc) => pc.host === 'p9' && pc.hasPath()).length).toBeGreaterThanOrEqual(2);
+});
+
+test('those who return together with edits are one merge', async () => {
+  const { all, at, net, write, text } = await startCrowd(10);
+  const away = all.slice(5);
+  await during(Promise.all(away.map(({ sync }) => sync.setOffline(true))));
+  for (const each of away) for (const other of all) net.cut(each.name, other.name);
+  for (const each of away) write(each, `(${each.name})`);
+  const before = at(0).sync.merges.getState().merges.length;
+  for (const { sync } of away) await during(sync.setOffline(false)).then(() => pass(500));
+  await pass(5_000);
+  expect(text(at(0)).match(/\(p/g)).toHaveLength(5);
+  expect(at(0).sync.merges.getState().merges).toHaveLength(before + 1);
 });
 
 test('a lone writer among quiet readers is synced, on a relay without a disk', async () => {
