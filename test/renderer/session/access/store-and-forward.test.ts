@@ -152,8 +152,16 @@ test('a long log is compacted, and an unusable snapshot or update hides nothing'
       log.append(writeRecord(log.keys, { type: 'update', update })),
     ),
   );
+  let seq = 0;
+  log.listen({
+    onEntries: (_, cursor) => {
+      seq = cursor.seq;
+    },
+  });
   await ana.write(id, 'kept');
-  await eventually(() => entries.at(-1)?.kind).toBe('snapshot');
+  // Whoever is current gets only the snapshot's place in the log.
+  await eventually(() => seq - entries.length).toBe(1);
+  expect(entries.at(-1)?.kind).toBe('update');
   const compacted = await openLog(ana, invite);
   expect(compacted.entries.map(({ kind }) => kind)).toEqual(['member', 'snapshot']);
   const junk = writeRecord(log.keys, { type: 'state', update, user: 'Ana', name: '' }, compacted.cursor);

@@ -69,7 +69,8 @@ test('when a proxy’s login expires the status asks to sign in, and syncing res
 });
 
 test('a refusal shows in the next meeting of the series, and reaches a newcomer after its writer has left', async () => {
-  const { server, ana, ben, id, open, seriesId, link } = await startSharedWeekly();
+  const server = await startServer();
+  const { ana, ben, id, open, seriesId, link } = await startSharedWeekly(server);
   const nextId = await plan(ana, seriesId, '2030-01-08');
   await arrived(ben, nextId);
   await open.dispose();
