@@ -31,6 +31,8 @@ async function startCrowd(size: number) {
     for (const guest of guests.slice(0, to)) await knows(guest, to + 1);
   }
   const spreads = async (word: string, among: readonly Desktop[]) => {
+    // The roster can arrive ahead of the meeting.
+    await eventually(() => among.at(-1)?.device.words(id)).not.toBeNull();
     await among.at(-1)?.device.write(id, word);
     for (const { device } of among)
       await eventually(async () => (await device.words(id)) ?? '').toContain(word);
