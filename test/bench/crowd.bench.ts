@@ -12,7 +12,7 @@ const PEOPLE = Number(process.env.QUORUM_BROWSERS ?? 18);
 /** A page that has joined goes on loading code for a while. */
 const SETTLE_MS = 15_000;
 
-export async function measure(checkout: string) {
+async function measure(checkout: string) {
   const call = await startCall(checkout, installProbe);
   try {
     const joins = [0, await call.join()];
