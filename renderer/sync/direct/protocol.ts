@@ -45,7 +45,7 @@ export type Counters = Record<
 >;
 
 export interface Protocol extends Pick<Transport, 'onCatchUp'> {
-  /** The quiet ones too. */
+  /** All linked peers, including the quiet ones. */
   readonly peers: Peers;
   setQuiet(peer: Peer, isQuiet: boolean): void;
   /** Takes the place of the session's previous connection. */
@@ -64,7 +64,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
   const { doc, hello: self, crowd } = options;
   const now = (): number => performance.now();
   const linked = new Map<string, Peer>();
-  /** Those that are not quiet. */
+  /** The linked peers that are not quiet. */
   const peers = new Map<string, Peer>();
   const counts = {
     framesSent: 0,

@@ -52,7 +52,7 @@ export function writeLog(
   let outbox: Uint8Array[] | null = null;
   let [ownChanges, ownSent, sentSeq] = [1, 0, 0];
   let sending = false;
-  /** Its first upload holds nothing that was written apart, so the others need not treat it as a merge. */
+  /** A newcomer's first upload holds nothing that was written apart, so the others need not treat it as a merge. */
   let isNewcomer = doc.store.clients.size === 0;
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;

@@ -26,7 +26,7 @@ function isArriving({ state, nobodyElse, lastConfirmedAt }: SyncStatus): boolean
   return (state === 'looking' || state === 'connecting') && !nobodyElse && lastConfirmedAt === null;
 }
 
-/** Those present, by what their keys allow. */
+/** The people who are present, grouped by role. */
 function presentIn({ sync }: OpenMeeting): Record<'editors' | 'viewers', readonly PersonHere[]> {
   const roles = new Map<string, MemberRole>();
   for (const { user, role } of sync.room.getState().room?.members ?? [])

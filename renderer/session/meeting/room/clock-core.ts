@@ -101,7 +101,7 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
   let jumps = 0;
   /** What those who have probed this clock in a large room were last told. */
   let [told, toldAt] = ['', 0];
-  /** Those who have not answered since. */
+  /** The peers that have not answered a probe since this clock's last change. */
   let untold = new Set<Measured>();
   const peers = new Map<string, Measured>();
 
@@ -228,7 +228,7 @@ export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): Cl
     peer.nextAt = at + (isSoon ? retryAfter(peer) * (settled && !isMeasuring ? 3 : 1) : usual);
   }
 
-  /** Those to probe when they are due. */
+  /** The peers to probe when they are due. */
   function targets(at: number): readonly Measured[] {
     const linked = [...peers.values()].filter((peer) => peer.linked);
     if (peers.size < SMALL_MEETING) return linked;
