@@ -13,7 +13,7 @@ import { pagesOf } from '../cli/pdf-reading.ts';
 import { REPORT_MEMORY } from './peak-memory.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'd6bd50ea';
+const RELEASE = 'd4c33b5c';
 export const BENCH_MEETING =
   process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json');
 

@@ -25,7 +25,7 @@ import { BENCH_MEETING, convert } from './publish.bench.ts';
 import { putMeeting } from './put-meeting.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'd6bd50ea';
+const RELEASE = 'd4c33b5c';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 const MEETING = 'bench-waits-00000000000';
 /** How long the user looks at a screen before the next click, and before Publish at the end of the meeting. */
