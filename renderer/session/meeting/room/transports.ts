@@ -31,7 +31,7 @@ export interface Transports {
 }
 
 /** A reader of a large meeting takes changes this often, because each delivery is laid out and painted. */
-const READER_BATCH_MS = 200;
+const READER_BATCH_MS = 500;
 
 export function openTransports(
   hub: SyncHub | null,
