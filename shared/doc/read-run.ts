@@ -54,14 +54,19 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   undo: { event: isReference, reset: isFlag },
 };
 
+/** The type of an entry which says that an earlier press reached nobody. A lost connection takes a while to show. */
+export const UNDELIVERED = 'undelivered';
+
 export function readRun(run: Y.Array<unknown>): readonly RunEvent[] {
   const events = new Map<EventId, RunEvent>();
   const sources = new Map<EventId, PressSource>();
   for (const entry of run.toArray()) {
+    const { type, event: id, user, offline } = Object(entry);
+    const source = type === UNDELIVERED && sources.get(id);
+    if (source) sources.set(id, { ...source, wasOffline: true });
     const event = readEvent(entry);
     if (!event || events.has(event.id)) continue;
     events.set(event.id, event);
-    const { user, offline } = Object(entry);
     if (isText(user)) sources.set(event.id, { user, wasOffline: offline === true });
   }
   const activities = run.doc ? readActivities(run.doc) : [];

@@ -52,6 +52,9 @@ test('the register of a meeting is edited in place, with notes, reasons and the 
   await page.keyboard.press('Enter');
   await details().getByText('Cancelled: No quiet days').waitFor();
   expect(await axeFinds()).toEqual([]);
+  await details().getByRole('textbox', { name: 'Add a note' }).fill('Ask again in June');
+  await page.keyboard.press('Escape');
+  await details().getByRole('listitem').getByText('Ask again in June').waitFor();
   await details().getByRole('button', { name: 'Close details' }).click();
 
   await page.getByRole('button', { name: 'Clear filters' }).first().click();

@@ -13,6 +13,7 @@ import type { SeriesRefusals } from '../../access/series-refusals.ts';
 import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
 import type { People, SyncDetails, SyncStatus } from '../../sync-types.ts';
+import { watchPendingPresses } from '../run/undelivered-presses.ts';
 import type { Connection } from './connection.ts';
 import { isCutOffFrom, type Reach } from './people.ts';
 import { type Apart, followPeople, samePeople } from './people-here.ts';
@@ -84,6 +85,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   const status = createStore<SyncStatus>(() => state.status);
   const proxy = watchProxy(options.host, () => connection?.retryNow());
   const unsent = createUnsentKeeper(options, changed);
+  const presses = watchPendingPresses(options.doc);
 
   /** To the minute is told; more often than every few seconds, it would only make screens render. */
   function noteConfirmed(): void {
@@ -150,7 +152,10 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     connection = next;
     if (!next) return;
     offMesh = next.transport.state.subscribe((mesh) => {
-      if (mesh.unsent === 0 && unsent.confirm(mesh)) noteConfirmed();
+      if (mesh.unsent === 0 && unsent.confirm(mesh)) {
+        noteConfirmed();
+        presses.confirm();
+      }
       changed();
     });
   }
@@ -198,10 +203,14 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   }
 
   let timer: ReturnType<typeof setInterval> | undefined;
+  const tick = (): void => {
+    changed();
+    if (!reach.hearing) presses.markUndelivered();
+  };
   // A meeting that is in no room wakes nobody.
   const look = () => {
     clearInterval(timer);
-    if (room.getState().room) timer = setInterval(changed, LOOK_EVERY);
+    if (room.getState().room) timer = setInterval(tick, LOOK_EVERY);
   };
   const offRoom = room.subscribe(look);
   look();
@@ -248,6 +257,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       clearInterval(timer);
       offMesh?.();
       unsent.dispose();
+      presses.dispose();
     },
   };
 }
