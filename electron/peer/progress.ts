@@ -1,5 +1,5 @@
 // When many share a host's uplink, one WebSocket frame can take longer than the page waits for a silent relay. So the gateway
-// passes on whole frames only, and puts an empty text frame between them for each second in which a part of one arrives.
+// passes on whole frames only, and puts an empty text frame between them for each second in which one is arriving.
 
 import type { Duplex } from 'node:stream';
 
@@ -7,6 +7,8 @@ const EMPTY_TEXT_FRAME = Buffer.from([0x81, 0]);
 const TICK_MS = 1_000;
 /** More than the stream's own keep-alive packets. */
 const MIN_BYTES = 500;
+/** On a full uplink, a download stalls while it backs off from lost packets. Reconnecting would start it all over. */
+const STALL_TICKS = 15;
 
 export interface CountedStream extends Duplex {
   /** Counts packets, whereas `data` waits for all of a write. A relay on this computer has none. */
@@ -32,12 +34,14 @@ export function writeWithProgress(relay: CountedStream, page: Duplex): (chunk: B
   const received = (): number => relay.rawStream?.bytesReceived ?? 0;
   let held = Buffer.alloc(0);
   let reported = received();
+  let ticksLeft = 0;
   const write = (frames: Buffer): boolean => {
     reported = received();
     return page.write(frames);
   };
   const timer = setInterval(() => {
-    if (received() - reported >= MIN_BYTES && page.writable) write(EMPTY_TEXT_FRAME);
+    ticksLeft = received() - reported >= MIN_BYTES ? STALL_TICKS : ticksLeft - 1;
+    if (ticksLeft > 0 && page.writable) write(EMPTY_TEXT_FRAME);
     reported = received();
   }, TICK_MS);
   relay.on('close', () => clearInterval(timer));
@@ -47,6 +51,7 @@ export function writeWithProgress(relay: CountedStream, page: Duplex): (chunk: B
     const end = wholeFrames(bytes);
     if (end === null) page.destroy();
     else held = bytes.subarray(end);
+    ticksLeft = held.length > 0 ? STALL_TICKS : 0;
     return !end || write(bytes.subarray(0, end));
   };
 }
