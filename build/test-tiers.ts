@@ -45,7 +45,7 @@ export const RELEASE_TESTS: readonly string[] = [
   'test/electron/{proxy,radicale}.test.ts',
   'test/electron/relay/{caddy,pgbouncer,postgres}.test.ts',
   'test/install/*.test.ts',
-  'test/net/{big,clock,computer,crowded-host,cuts,hosting,lab,line,main-job,peer-recovery,signalling,starts}.test.ts',
+  'test/net/{big,clock,computer,crowded-*,cuts,hosting,lab,line,main-job,peer-recovery,signalling,starts}.test.ts',
 ];
 
 /** Long screen tours and random runs. They run only when named, as in `npm test -- e2e/languages`, or in `npm run test:net`. */
