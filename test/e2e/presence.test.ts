@@ -124,7 +124,7 @@ describe('people who are here', () => {
     await page.keyboard.type('a');
     await put(TOMO);
     await put(TOMO, LEILA);
-    await page.getByText('Tomo Kimura and Leila Sato joined.').waitFor({ state: 'attached' });
+    await page.getByText('Tomo Kimura and Leila Sato are here.').waitFor({ state: 'attached' });
     await put(LEILA);
     await page.getByText('Tomo Kimura left.').waitFor({ state: 'attached' });
   });

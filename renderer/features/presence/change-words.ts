@@ -9,8 +9,10 @@ export function changeWords(before: Names, now: Names): string {
   const only = (some: Names, others: Names) =>
     [...some].flatMap(([user, name]) => (others.has(user) ? [] : [name]));
   const [came, went] = [only(now, before), only(before, now)];
+  // Whoever saw nobody before may be the one who has just come.
+  const arrival = before.size === 0 ? 'share.presence.here' : 'share.presence.joined';
   const sentences = [
-    came.length > 0 && t('share.presence.joined', { names: nameList(came), count: came.length }),
+    came.length > 0 && t(arrival, { names: nameList(came), count: came.length }),
     went.length > 0 && t('share.presence.left', { names: nameList(went), count: went.length }),
   ];
   return sentences.filter(Boolean).join(' ');

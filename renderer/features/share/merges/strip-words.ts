@@ -24,12 +24,12 @@ export interface StripWords {
 /** Show changes lists them all. */
 const MAX_REPLACED = 3;
 
-export function stripWords(strip: SyncStrip): StripWords {
+export function stripWords(strip: SyncStrip, isViewer = false): StripWords {
   switch (strip.kind) {
     case 'offline':
       return {
         lead: t(strip.unreachable ? `share.unreachable.${strip.unreachable}` : 'share.notice.offline'),
-        text: nextStep(strip.unreachable ?? null),
+        text: nextStep(strip.unreachable ?? null, isViewer),
       };
     case 'merged': {
       const { authors, returned, changes: list } = strip.merge;

@@ -3,7 +3,7 @@
 
 import { Check, TriangleAlert, WifiOff } from 'lucide-react';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useSync } from '../../../session/meeting/meeting-context.tsx';
+import { useReadOnly, useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
@@ -41,7 +41,7 @@ const TONES = { offline: 'neutral', merged: 'ok', dropped: 'warn', version: 'war
 
 function OneStrip(props: SyncStripsProps & { readonly strip: SyncStrip; readonly close: () => void }) {
   const { strip } = props;
-  const { lead, text } = stripWords(strip);
+  const { lead, text } = stripWords(strip, useReadOnly());
   const hasConflicts =
     strip.kind === 'merged' && Boolean(strip.disputed?.length || strip.merge.replaced?.length);
   const Icon = hasConflicts ? TriangleAlert : ICONS[strip.kind];

@@ -5,6 +5,7 @@ import { Check, Circle, Clock, RotateCw, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
 import { usePeopleHere, useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useSeconds } from '../../../session/meeting/people/use-people.ts';
 import { mergeWords } from '../../../session/meeting/room/sync-log.ts';
@@ -37,7 +38,8 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
   return (
     <SidePanel title={t('share.panel.title')} onClose={props.onClose}>
       <p className={styles.sentence}>
-        {stateSentence(status, facts)} {status.unreachable === 'sign-in' && <SignInLink />}
+        {stateSentence(status, facts, isReadOnly(facts.room))}{' '}
+        {status.unreachable === 'sign-in' && <SignInLink />}
       </p>
       {hint && (
         <Strip boxed tone={needsAct ? 'warn' : 'neutral'} className={styles.hint}>

@@ -87,8 +87,9 @@ export function hasKnownCause(reason: SyncStatus['unreachable']): reason is Peer
 }
 
 /** The one thing to do about a lost connection. */
-export function nextStep(reason: SyncStatus['unreachable']): string {
-  return t(hasKnownCause(reason) ? `share.nextStep.${reason}` : 'share.notice.offlineHint');
+export function nextStep(reason: SyncStatus['unreachable'], isViewer = false): string {
+  if (hasKnownCause(reason)) return t(`share.nextStep.${reason}`);
+  return t(isViewer ? 'share.notice.offlineViewer' : 'share.notice.offlineHint');
 }
 
 function offlineLabel({ unreachable }: SyncStatus): string {
@@ -111,6 +112,7 @@ function deliveryWords(count: number, pending: string): string {
 export function stateSentence(
   status: SyncStatus,
   facts: Pick<ChipFacts, 'shared' | 'ended' | 'isWaiting'> & { readonly byChoice: boolean },
+  isViewer = false,
 ): string {
   if (facts.ended) return t(`share.ended.${facts.ended}`);
   if (facts.isWaiting) return t('share.error.waitsForSeries');
@@ -119,7 +121,8 @@ export function stateSentence(
       return t(facts.shared ? 'share.state.alone' : 'share.state.local');
     case 'offline':
       if (status.unreachable && !facts.byChoice)
-        return `${t(`share.unreachable.${status.unreachable}`)} ${nextStep(status.unreachable)}`;
+        return `${t(`share.unreachable.${status.unreachable}`)} ${nextStep(status.unreachable, isViewer)}`;
+      if (isViewer) return `${t('share.notice.offline')} ${nextStep(null, true)}`;
       return t(facts.byChoice ? 'share.state.workingOffline' : 'share.state.offline');
     case 'looking':
       if (status.unreachable === 'absent') return `${t('share.unreachable.absent')} ${nextStep('absent')}`;

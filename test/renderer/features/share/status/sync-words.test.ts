@@ -109,6 +109,9 @@ describe('the sentence', () => {
     const offline: SyncStatus = { ...ALONE, state: 'offline', unsent: 2 };
     expect(stateSentence(offline, { shared: true, byChoice: true })).toMatch(/^You’re working offline/);
     expect(stateSentence(offline, { shared: true, byChoice: false })).toMatch(/^No connection. Keep writing/);
+    expect(stateSentence(offline, { shared: true, byChoice: false }, true)).toMatch(
+      /\. You’ll get the latest/,
+    );
   });
 });
 
