@@ -19,7 +19,7 @@ export function countConflicts(doc: Y.Doc, item: ItemId): number {
     .reduce((sum, count) => sum + count, 0);
 }
 
-/** Those of `items` that have withheld lines in an encoded document. A record does not tell; nor does a damaged document. */
+/** Finds the items that have withheld lines in an encoded document. A damaged document gives none. */
 export function withWithheldLines<T extends { readonly id: ItemId }>(
   state: Uint8Array,
   items: readonly T[],

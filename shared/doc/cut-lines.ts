@@ -40,7 +40,7 @@ export function cutsOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('cuts');
 }
 
-/** To be called right after a cut has turned the lines `before` into `drafts`. */
+/** Call this right after a cut has turned the lines `before` into `drafts`. */
 export function gapOf(text: SharedText, before: readonly Line[], drafts: readonly Draft[]): Gap {
   const index = indexOf(text);
   const idsOf = ({ segments }: Line): string[] => segments.map(({ id }) => id);
@@ -59,7 +59,7 @@ export function gapOf(text: SharedText, before: readonly Line[], drafts: readonl
   };
 }
 
-/** To be called in the transaction of the paste. */
+/** Call this in the transaction of the paste. */
 export function noteCutPasted(source: SharedText, gap: Gap, target: SharedText): void {
   const [{ doc }, item] = [indexOf(target), placeOfText(target)?.item];
   if (!item || !source._item) return;
@@ -68,7 +68,7 @@ export function noteCutPasted(source: SharedText, gap: Gap, target: SharedText):
   cutsOf(doc).set(`${id} by ${doc.clientID}`, 0);
 }
 
-/** To be called in a transaction before writing in a text: what follows is no stray, and a stray stays one however it is reworded. */
+/** Call this in a transaction before writing in a text: what follows is no stray, and a stray stays one however it is reworded. */
 export function noteCutsSeen(text: SharedText): void {
   const { doc } = text;
   if (!doc) return;
@@ -94,7 +94,7 @@ export function cutStrays(text: SharedText): readonly CutStray[] {
   );
 }
 
-/** With the lines that were added since, at either end too: typing in an emptied line may store a new one above it. */
+/** A gap includes the lines that were added since, at either end too: typing in an emptied line may store a new one above it. */
 function segmentsIn({ inside, ends }: Gap, order: readonly Segment[]): readonly Segment[] {
   const [changed, borders] = [new Set(inside), new Set(ends)];
   const runs: Segment[][] = [[]];
