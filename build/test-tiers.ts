@@ -1,6 +1,6 @@
 // Which test files each npm script runs. Every file is in exactly one project of vitest.config.ts.
 
-/** Tests that start a browser, the shell or the command line. All others are in `npm run test:fast`. */
+/** Tests that start a browser, the shell or the command line. All others need only Node. */
 export const SYSTEM_TESTS: readonly string[] = [
   'test/{e2e,net,cli,install}/**/*.test.ts',
   'test/electron/*.test.ts',
@@ -9,7 +9,7 @@ export const SYSTEM_TESTS: readonly string[] = [
 
 /**
  * The system tests that `npm test` adds to the unit tests; `npm run test:slow` runs the rest.
- * Keep each kind represented, and `npm test` under six minutes on two cores.
+ * Keep each kind represented, and `npm test` near three minutes on two cores.
  */
 export const CORE_TESTS: readonly string[] = [
   'test/cli/import.test.ts',
@@ -18,15 +18,35 @@ export const CORE_TESTS: readonly string[] = [
   'test/electron/relay/server.test.ts',
 ];
 
-/** Long runs in Node with many devices or random edits. `test:fast` and `test:slow` run them, `npm test` does not. */
+/** Large tables of typed examples, and stories of whole sessions, in Node. `test:slow` runs them. */
+export const SCENARIO_TESTS: readonly string[] = [
+  'test/build/ready.test.ts',
+  'test/convergence/{three-peers,follow-up/at-random,real-days/real-days}.test.ts',
+  'test/renderer/editor/{comments,corrections,typed,typists}/*.test.ts',
+  'test/renderer/editor/merge/{conflicts,large-deletions,motions,undo}.test.ts',
+  'test/renderer/features/import/import-archive.test.ts',
+  'test/renderer/session/{access/released-series,access/true-status,markdown-folder/folder,past-meetings}.test.ts',
+  'test/renderer/session/series/{event-meeting,old-copies,people,repeat-changes,series}.test.ts',
+  'test/renderer/sync/direct/{confirmation,convergence,hostile}.test.ts',
+  'test/shared/{import/corrections-at-random,import/over-limit,publish/series-review}.test.ts',
+];
+
+/** Runs in Node with many devices or random edits. `test:slow` runs them. */
 export const SIMULATION_TESTS: readonly string[] = [
   'test/convergence/leaks/leaks.test.ts',
-  'test/renderer/editor/{corrections/rule,merge/pairs,merge/random,typists/random}.test.ts',
-  'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,many-desktops,namesakes,receipts,returning}.test.ts',
+  'test/renderer/editor/merge/random.test.ts',
+  'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward,whoever-drops}.test.ts',
   'test/renderer/session/meeting/room/crowd.test.ts',
   'test/renderer/session/series/weeks.test.ts',
-  'test/shared/{doc/hostile,doc/restore-version,doc/texts,import/hostile-pages}.test.ts',
+  'test/shared/doc/{restore-version,texts}.test.ts',
+];
+
+/** Long runs of a fixed seed and full matrices, in Node. `test:release` runs them; an earlier tier has examples of each. */
+export const LONG_TESTS: readonly string[] = [
+  'test/renderer/editor/{corrections/rule,merge/pairs,typists/random}.test.ts',
+  'test/renderer/session/access/many-desktops.test.ts',
+  'test/shared/{doc/hostile,import/hostile-pages}.test.ts',
 ];
 
 /** Slow tests on the whole Chromium, with animations, as the core tests are. The others get its headless shell. */
@@ -38,14 +58,14 @@ export const SERIAL_TESTS: readonly string[] = ['test/e2e/mesh.test.ts', 'test/n
 /** Slow tests of the desktop app. They share a display, so they run one at a time. */
 export const SHELL_TESTS: readonly string[] = ['test/electron/*.test.ts'];
 
-/** `npm run test:release`: proxies, PostgreSQL, packages, the last release and the network lab. */
+/** `npm run test:release`: proxies, PostgreSQL, packages, the last release, the network lab and long browser runs. */
 export const RELEASE_TESTS: readonly string[] = [
-  'test/e2e/crowd/hundred.test.ts',
+  'test/e2e/{crowd/hundred,large-meeting,lines-at-random}.test.ts',
   'test/e2e/last-release*.test.ts',
   'test/electron/{proxy,radicale}.test.ts',
   'test/electron/relay/{caddy,pgbouncer,postgres}.test.ts',
   'test/install/*.test.ts',
-  'test/net/{big,clock,computer,crowded-*,cuts,hosting,lab,line,main-job,peer-recovery,signalling,starts}.test.ts',
+  'test/net/{agenda,big,clock,computer,crowded-*,cuts,hostile,hosting,lab,line,main-job,peer-recovery,signalling,starts}.test.ts',
 ];
 
 /** Long screen tours and random runs. They run only when named, as in `npm test -- e2e/languages`, or in `npm run test:net`. */

@@ -15,10 +15,15 @@ import { installSlowTools, optionalTool, reportMissing } from './tools.ts';
 
 /** Tier -> its vitest projects. */
 const TIERS: Readonly<Record<string, readonly string[]>> = {
-  fast: ['pure', 'fast', 'simulation'],
+  fast: ['pure', 'fast'],
   default: ['pure', 'fast', 'core'],
-  slow: ['simulation', 'shell', 'full-browser', 'slow', 'serial'],
-  release: ['release'],
+  slow: ['scenario', 'simulation', 'shell', 'full-browser', 'slow', 'serial'],
+  release: ['long', 'release'],
+};
+/** Where a filter finds more than its tier. An empty list means every project. */
+const FILTERED: Readonly<Record<string, readonly string[]>> = {
+  fast: ['pure', 'fast', 'scenario', 'simulation', 'long'],
+  default: [],
 };
 const VITEST = bin('vitest');
 const QUIET = ['--reporter=./build/progress-reporter.ts', '--silent=passed-only'];
@@ -41,7 +46,8 @@ try {
 const steps = tier === 'default' && isWholeTier ? CHECK_STEPS : [];
 const failedSteps = await runSteps(steps);
 const reports = [...(await runTier())];
-if (tier === 'release' && isWholeTier) reports.push(...(await runOnOtherPlatforms(select(['pure', 'fast']))));
+if (tier === 'release' && isWholeTier)
+  reports.push(...(await runOnOtherPlatforms(select(['pure', 'fast', 'scenario']))));
 if (isWholeTier) printSlowestFiles(reports);
 printFailures(reports);
 for (const name of failedSteps) console.log(`FAILED ${name}`);
@@ -66,7 +72,7 @@ function filesOf(patterns: readonly string[], exclude: readonly string[] = []): 
 }
 
 async function runTier(): Promise<readonly Report[]> {
-  const projects = tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tier]);
+  const projects = (isWholeTier ? null : FILTERED[tier]) ?? TIERS[tier] ?? [tier];
   const electron = isWholeTier && ['slow', 'release'].includes(tier) ? testsOnSpareElectron() : null;
   if (!electron) return [await runTests(VITEST, select(projects))];
   if ('missing' in electron)
@@ -77,19 +83,21 @@ async function runTier(): Promise<readonly Report[]> {
     optionalTool(['squid'], ['squid']);
     const [proxy, hosting] = ['test/electron/proxy.test.ts', 'test/net/hosting.test.ts'];
     return [
+      await runTests(VITEST, select(['long'])),
       await runTests(VITEST, [...QUIET, ...filesOf(RELEASE_TESTS, [proxy, hosting])]),
       await runTests(electron.command, [...QUIET, proxy], env),
       // The network lab needs root, and starts each Electron as a user itself.
       await runTests(VITEST, [...QUIET, hosting], env),
     ];
   }
-  // The shell's tests leave a core free. `window` is a core test, but has cases that only a real Electron runs.
-  const beside = await Promise.all([
-    runTests(electron.command, [...select(['shell', 'core']), ...filesOf(SHELL_TESTS)], env),
-    runTests(VITEST, [...select(['simulation']), '--maxWorkers=1']),
-  ]);
-  const rest = projects.filter((name) => name !== 'shell' && name !== 'simulation');
-  return [...beside, await runTests(VITEST, select(rest))];
+  const inWindows = async (): Promise<readonly Report[]> => [
+    // `window` is a core test, but has cases that only a real Electron runs.
+    await runTests(electron.command, [...select(['shell', 'core']), ...filesOf(SHELL_TESTS)], env),
+    await runTests(VITEST, select(['full-browser', 'slow'])),
+  ];
+  // Tests that drive a window wait for much of the time, which one worker in Node fills.
+  const inNode = runTests(VITEST, [...select(['scenario', 'simulation']), '--maxWorkers=1']);
+  return [...(await inWindows()), await inNode, await runTests(VITEST, select(['serial']))];
 }
 
 function withoutElectron(reason: string): readonly Report[] {
