@@ -1,7 +1,7 @@
 // Eighteen computers on one network, and the desktop app's relay on the first. The sessions run in the test's process.
 import { setMaxListeners } from 'node:events';
 import { connect } from 'node:net';
-import { expect } from 'vitest';
+import { assert, expect } from 'vitest';
 import { WebSocket } from 'ws';
 import { addPerson } from '../../shared/doc/commands/people.ts';
 import { removeTemporaryDatabases, temporaryDatabase } from '../relay/support/temporary.ts';
@@ -9,7 +9,7 @@ import { lanReporting } from '../renderer/session/access/desktops.ts';
 import { startDevice } from '../renderer/session/access/team.ts';
 import { newId, testPage } from '../renderer/session/test-session.ts';
 import { labTest } from './lab/available.ts';
-import { openLab } from './lab/lab.ts';
+import { type Computer, openLab } from './lab/lab.ts';
 import { runOn } from './peer/programs.ts';
 
 const PEOPLE = 18;
@@ -22,25 +22,30 @@ labTest(
     setMaxListeners(0, window, document);
     const lab = await openLab(PEOPLE);
     onTestFinished(() => lab.close().then(removeTemporaryDatabases));
-    const [first] = lab.computers;
+    const [first] = lab.computers as [Computer];
     const flags = ['--host=0.0.0.0', `--database=${temporaryDatabase()}`, '--report'];
-    const { storeId, listening } = await runOn(first, 'dist/electron/relay.js', ...flags);
+    const { storeId = '', listening } = await runOn(first, 'dist/electron/relay.js', ...flags);
     const [host, ...guests] = await Promise.all(
       lab.computers.map(async (computer) => {
         const path = temporaryDatabase();
         await runOn(computer, 'test/net/peer/bridge.ts', path, String(listening), first.address);
-        return startDevice(`Member${computer.number}`, Date.now, undefined, {
-          lan: computer === first ? lanReporting({ running: true, addresses: [], storeId }) : null,
-          dial: (url) => new WebSocket(url, { createConnection: () => connect(path) }),
+        return startDevice(`Member${computer.number}`, undefined, undefined, {
+          lan: lanReporting({
+            running: computer === first,
+            addresses: [],
+            storeId: computer === first ? storeId : '',
+          }),
+          dial: (url) => new WebSocket(url, { createConnection: () => connect(path) }) as never,
         });
       }),
     );
+    assert(host);
     const id = await host.create();
     const hers = await host.open(id);
     const invite = await hers.sync.share([`ws://${first.address}:${listening}/signal`]);
     const theirs = await Promise.all(guests.map((guest) => guest.join(invite).then(() => guest.open(id))));
     const all = [hers, ...theirs];
-    const eachHas = (people, peers) =>
+    const eachHas = (people: number, peers: number) =>
       expect
         .poll(() =>
           all.map(({ meeting, sync }) => [meeting.getState().people.length, sync.status.getState().peers]),

@@ -9,7 +9,7 @@ import { type FakeMesh, fakeMesh, RELAY } from '../room/mesh-facts.ts';
 
 const meshes = vi.hoisted((): FakeMesh[] => []);
 vi.mock('../../../../../renderer/sync/direct/mesh.ts', () => ({
-  joinMesh: (options) => meshes[meshes.push(fakeMesh(options)) - 1],
+  joinMesh: (options: FakeMesh['options']) => meshes[meshes.push(fakeMesh(options)) - 1],
 }));
 
 test('an End just before the app notices a lost connection gives way to the End of the chair', async () => {
@@ -18,8 +18,8 @@ test('an End just before the app notices a lost connection gives way to the End 
   await sync.share([RELAY]);
   const mesh = await vi.waitUntil(() => meshes[0]);
   const [item] = ITEMS;
-  const press = (to, by, at, fields) =>
-    appendRunEvent(to, { id: `press${at}`, at: minute(at), by, ...fields }, by);
+  const press = (to: typeof doc, by: string, at: number, fields: object) =>
+    appendRunEvent(to, { id: `press${at}`, at: minute(at), by, ...fields } as never, by);
   press(doc, 'ben', 0, { type: 'start', item });
   mesh.set({ unsent: 0, forwarded: true });
   const chair = fork(doc);
