@@ -10,7 +10,7 @@ export function changeWords(before: Names, now: Names): string {
     [...some].flatMap(([user, name]) => (others.has(user) ? [] : [name]));
   const [came, went] = [only(now, before), only(before, now)];
   // Whoever saw nobody before may be the one who has just come.
-  const arrival = before.size === 0 ? 'share.presence.here' : 'share.presence.joined';
+  const arrival = before.size === 0 ? 'share.presence.areHere' : 'share.presence.joined';
   const sentences = [
     came.length > 0 && t(arrival, { names: nameList(came), count: came.length }),
     went.length > 0 && t('share.presence.left', { names: nameList(went), count: went.length }),
