@@ -215,7 +215,14 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       if (damage && part === 'write') await setAside(db, id, damage.unreadable, now());
       const doc = kept && !damage && part === 'write' ? reuseDocument(kept, loaded.doc) : loaded.doc;
       const onClosed = (closed: StoredMeeting): void => void writing.delete(closed);
-      const options = { now, compactor, part, onClosed, onUnsaved: keepUnsaved } as const;
+      const options = {
+        now,
+        compactor,
+        part,
+        onClosed,
+        onUnsaved: keepUnsaved,
+        onConfidential: copies.refresh,
+      } as const;
       const meeting = openStoredMeeting(db, id, { ...loaded, doc }, options);
       failures.follow(meeting);
       if (part === 'write') writing.add(meeting);

@@ -3,6 +3,7 @@
 
 import * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';
+import { marksConfidential } from '../../../shared/doc/marks-confidential.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
@@ -68,6 +69,8 @@ export interface StoredMeetingOptions {
   readonly retryEvery?: number;
   /** Gets the meeting when it is closed with something unsaved. It goes on trying; close it again once saved. */
   readonly onUnsaved: (meeting: StoredMeeting) => void;
+  /** Called once a change that makes something confidential is on the disk. */
+  readonly onConfidential?: () => void;
   readonly onClosed?: (meeting: StoredMeeting) => void;
 }
 
@@ -83,7 +86,7 @@ export function openStoredMeeting(
   db: LibraryDb,
   id: MeetingId,
   loaded: LoadedMeeting,
-  { now, compactor, part = 'write', retryEvery, onUnsaved, onClosed }: StoredMeetingOptions,
+  { now, compactor, part = 'write', retryEvery, onUnsaved, onClosed, onConfidential }: StoredMeetingOptions,
 ): StoredMeeting {
   const { doc } = loaded;
   const log = createUpdateLog({ write, now, ...(retryEvery === undefined ? {} : { retryEvery }) });
@@ -179,8 +182,10 @@ export function openStoredMeeting(
     });
   }
 
-  function onUpdate(update: Uint8Array, origin: unknown, _: Y.Doc, { local }: Y.Transaction): void {
-    if (origin !== LOADED) log.append(update, !local);
+  function onUpdate(update: Uint8Array, origin: unknown, _: Y.Doc, transaction: Y.Transaction): void {
+    if (origin === LOADED) return;
+    log.append(update, !transaction.local);
+    if (marksConfidential(transaction)) void log.whenDurable()?.then(onConfidential);
   }
 
   if (part !== 'still') {

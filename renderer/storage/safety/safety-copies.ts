@@ -65,7 +65,12 @@ export async function openSafetyCopies(
   }
 
   await recover(db);
-  const refresh = (): Promise<void> => copy().catch(console.warn);
+  // One worker at a time, because a mark can reach all meetings of a series at once.
+  let copying = Promise.resolve();
+  const refresh = (): Promise<void> => {
+    copying = copying.then(copy).catch(console.warn);
+    return copying;
+  };
   const off = createDisposer();
   if (folder) {
     const timer = setInterval(refresh, EVERY_MS);

@@ -25,7 +25,8 @@ import { fragment, writeRichText } from '../texts.ts';
 import { readUpdates, writeUpdates } from './updates.ts';
 
 export const REVIEW_WRITTEN = '/written';
-const [SEEN, SECRET] = ['/seen/', '/secret/'];
+export const SECRET = '/secret/';
+const SEEN = '/seen/';
 
 export function reviewEntriesOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('review');
