@@ -4,6 +4,7 @@
 import * as Y from 'yjs';
 import { namesWhere } from '../domain/fields/field.ts';
 import { MEETING } from '../domain/fields/tables.ts';
+import { filesInTexts } from '../domain/files/text-files.ts';
 import type { ItemId, NewId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
@@ -13,6 +14,7 @@ import { reviewItemOf } from '../domain/series/standing.ts';
 import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC } from '../text/rich-text.ts';
+import { restoreAttachments } from './commands/attachments.ts';
 import { restoreAnchors } from './comments/restore-anchors.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
@@ -107,6 +109,12 @@ export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: N
       const source = entityOf(version, 'items', id);
       return source ? restoreEntity(doc, 'items', id, source, PLACE) : [];
     });
+    const record = readRecord(version);
+    const pictures = filesInTexts(record, (id) => [found, ...found.slots].some((each) => each.id === id));
+    restoreAttachments(
+      doc,
+      record.attachments.map(({ id }) => id).filter((id) => pictures.has(id)),
+    );
     renewIds(doc, texts, newId);
     restoreAnchors(doc, version, texts, clocks);
     dropSettledNotes(doc);

@@ -7,6 +7,8 @@ import { addListed, editEntity, removeEntity } from '../change.ts';
 import { keepingConfidential } from '../confidential.ts';
 import { command } from '../entity.ts';
 import { readMeeting } from '../read-meeting.ts';
+import { isRemoved } from '../removal.ts';
+import { entityOf, REMOVED } from '../schema.ts';
 
 export type AttachmentFields = Partial<Omit<Attachment, 'id'>>;
 
@@ -68,4 +70,12 @@ export function editAttachment(doc: Y.Doc, id: AttachmentId, patch: AttachmentFi
 
 export function removeAttachment(doc: Y.Doc, id: AttachmentId): boolean {
   return removeEntity(doc, 'attachments', id);
+}
+
+/** Brings back removed files, unless they were erased. To be called in a command. */
+export function restoreAttachments(doc: Y.Doc, ids: readonly AttachmentId[]): void {
+  for (const id of ids) {
+    const file = entityOf(doc, 'attachments', id);
+    if (file?.get('sha256') && isRemoved(file)) file.set(REMOVED, false);
+  }
 }

@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest';
 import { addAttachment, attachFiles, removeAttachment } from '../../../../shared/doc/commands/attachments.ts';
+import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
+import { notingDeletion } from '../../../../shared/doc/large-deletions/note.ts';
+import { readDeletions } from '../../../../shared/doc/large-deletions/read.ts';
+import { restoreDeletion } from '../../../../shared/doc/large-deletions/restore.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
+import { restoreItemOf, restoreVersion } from '../../../../shared/doc/restore-version.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
-import { createScene, newId, present } from '../peers.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { para } from '../../publish/sample-record.ts';
+import { createScene, fork, newId, present } from '../peers.ts';
 
 const file = (name: string, letter = 'a') => ({
   name,
@@ -63,4 +70,40 @@ test('D110: an image stays in the text when its file is removed, and shows it ag
   undo.undo();
   expect(minutes()).toEqual([image]);
   expect(readMeeting(doc).attachments).toMatchObject([{ id: kept?.id }]);
+});
+
+/** A guest has typed over a text with a picture, and has removed both files of its item. */
+function overwritten() {
+  const scene = createScene();
+  const item = scene.item();
+  const [picture] = attachFiles(scene.doc, newId, [file('room.png'), file('b.pdf', 'b')], item);
+  const image = { type: 'image', attrs: { file: present(picture).id, alt: '', width: null } } as const;
+  const content = [para('The roof leaks. '.repeat(80)), image];
+  writeRichText(present(itemText(scene.doc, item, 'minutes')), { type: 'doc', content });
+  const doc = fork(scene.doc);
+  const text = present(itemText(doc, item, 'minutes'));
+  notingDeletion(text, () => writeRichText(text, { type: 'doc', content: [para('x')] }));
+  for (const { id } of readMeeting(doc).attachments) removeAttachment(doc, id);
+  return { doc, item, version: scene.doc, names: () => readMeeting(doc).attachments.map(({ name }) => name) };
+}
+
+test.each(['deleted text', 'an item', 'a version'])(
+  'restoring %s brings back its removed picture, in one step to undo',
+  (what) => {
+    const { doc, item, version, names } = overwritten();
+    const undo = createUndoManager(doc);
+    if (what === 'deleted text') restoreDeletion(doc, present(readDeletions(doc)[0]).id);
+    else if (what === 'an item') restoreItemOf(doc, version, item, newId);
+    else restoreVersion(doc, version, newId);
+    expect(names()).toEqual(what === 'a version' ? ['room.png', 'b.pdf'] : ['room.png']);
+    undo.undo();
+    expect(names()).toEqual([]);
+  },
+);
+
+test('restoring an item does not bring back an erased picture', () => {
+  const { doc, item, version, names } = overwritten();
+  eraseDeletedText(doc, 1 as Instant);
+  restoreItemOf(doc, version, item, newId);
+  expect(names()).toEqual([]);
 });
