@@ -110,6 +110,8 @@ export const ROOM_MEMORY = fields({
   wantedFiles: FILES,
   /** The files of the meeting that each other device last reported having. */
   fileCopies: recordOf(FILES, ID, MAX_PEOPLE),
+  /** The files of which this device had the only known copy. One that is no longer here is lost. */
+  onlyCopies: maybe(FILES),
   /** Changes arrived in the background since the meeting was last open. */
   unseen: maybe<boolean>(v.literal(true)),
   /** The meeting is not shared yet, and waits to join the shared series of this other meeting. */

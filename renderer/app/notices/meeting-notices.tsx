@@ -14,6 +14,7 @@ import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { historyPath, type MeetingPlace } from '../routes/paths.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
+import { LostFilesNotice } from './lost-files-notice.tsx';
 import { RoundNotices } from './round-notices.tsx';
 import { SeriesNotices } from './series-notices.tsx';
 import { StateNotices } from './state-notices.tsx';
@@ -47,6 +48,7 @@ export function MeetingNotices(props: {
         <LazyView code={APPROVED} props={{}} waiting={null} />
       )}
       {place.view !== 'history' && <DeletionNotice />}
+      <LostFilesNotice />
       <WhoAreYou />
       <RoundNotices />
       <SeriesNotices />

@@ -37,7 +37,12 @@ export type Whereabouts =
   /** `alone`: others take part, and none of them has it yet. */
   | { readonly kind: 'here'; readonly alone: boolean }
   /** `copies`: other computers that have it; 0 when none is known. */
-  | { readonly kind: 'elsewhere'; readonly copies: number; readonly problem: string }
+  | {
+      readonly kind: 'elsewhere';
+      readonly copies: number;
+      readonly problem: string;
+      readonly isLost?: true | undefined;
+    }
   | { readonly kind: 'coming'; readonly fetched: number; readonly size: number }
   /** Not known yet. */
   | { readonly kind: 'asking' };
@@ -49,7 +54,7 @@ export function whereabouts(file: Attachment, state: FileState | undefined, isSh
   const { here, copies, fetched, problem } = state;
   if (here) return { kind: 'here', alone: isShared && copies === 0 };
   if (fetched !== null) return { kind: 'coming', fetched, size: file.size ?? 0 };
-  return { kind: 'elsewhere', copies, problem };
+  return { kind: 'elsewhere', copies, problem, isLost: state.isLost };
 }
 
 /** '' where nothing needs to be said. */

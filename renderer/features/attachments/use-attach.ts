@@ -9,7 +9,7 @@ import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
-import { type Attached, giveFile, keepFiles } from '../../session/meeting/files/attach-files.ts';
+import { type Attached, attachAgain, giveFile, keepFiles } from '../../session/meeting/files/attach-files.ts';
 import { useFilesView } from '../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
@@ -23,6 +23,8 @@ export interface Attach {
   readonly chosen: (item: ItemId | null) => Promise<void>;
   /** Lets the user choose the file of an entry that was only listed. */
   readonly given: (listed: Attachment) => Promise<void>;
+  /** Lets the user choose the files that this device has lost. */
+  readonly again: () => Promise<void>;
   /** For images that stand in a text then: nothing more is said of them. */
   readonly forText: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachmentId[]>;
 }
@@ -54,8 +56,14 @@ export function useAttach(): Attach {
       return attached;
     };
     const files: Attach['files'] = async (given, item) => {
+      const states = open.files.states.getState();
+      const lost = open.meeting
+        .getState()
+        .attachments.filter(({ sha256 }) => states.get(sha256 ?? '')?.isLost);
       const attached = await tell(given, keepFiles(open, services, given, item));
       if (attached.some(({ how }) => how !== 'there')) undoable(saidOf(attached, item));
+      else if (lost.some((file) => attached.some(({ id }) => id === file.id)))
+        toasts.show({ text: t('attachments.lost.found', { count: attached.length }) });
       else if (attached.length > 0) toasts.show({ text: saidOf(attached, item) });
       // Without its day, a transcript would be shown under no item.
       const { attachments, days } = open.meeting.getState();
@@ -75,6 +83,11 @@ export function useAttach(): Attach {
         if (!file) return;
         const attached = await tell([file], giveFile(open, services, file, listed));
         if (attached.length > 0) undoable(saidOf(attached, listed.item));
+      },
+      again: async () => {
+        const given = await pickFiles({ multiple: true });
+        const { length: count } = await tell(given, attachAgain(open, services, given));
+        if (count > 0) toasts.show({ text: t('attachments.lost.found', { count }) });
       },
       forText: async (given, item) =>
         (await tell(given, keepFiles(open, services, given, item))).map(({ id }) => id),

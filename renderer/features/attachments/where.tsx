@@ -5,10 +5,12 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Meter } from '../../ui/display/meter.tsx';
 import styles from './attachments.module.css';
 import { type Whereabouts, whereWords } from './file-words.ts';
+import { useAttach } from './use-attach.ts';
 
 /** Where the bytes are, in words, and the way to get them here. */
 export function Where({ file, where }: { readonly file: Attachment; readonly where: Whereabouts }) {
   const { files } = useOpenMeeting();
+  const attach = useAttach();
   const { sha256, name } = file;
   const words = whereWords(where);
   if (words === '' || sha256 === null) return words && <span className={styles.where}>{words}</span>;
@@ -34,7 +36,12 @@ export function Where({ file, where }: { readonly file: Attachment; readonly whe
           </Button>
         </>
       )}
-      {where.kind === 'elsewhere' && (
+      {where.kind === 'elsewhere' && where.isLost && (
+        <Button size="sm" onPress={() => void attach.again()}>
+          {t('attachments.lost.attach')}
+        </Button>
+      )}
+      {where.kind === 'elsewhere' && !where.isLost && (
         <Button
           size="sm"
           aria-label={

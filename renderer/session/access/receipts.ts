@@ -46,10 +46,14 @@ export async function confirmClosed(
   id: MeetingId,
   { through, files }: Checkpoint,
 ): Promise<void> {
-  const { unsent: marks, fileCopies } = await readMemory(library, id);
+  const { unsent: marks, fileCopies, onlyCopies = [] } = await readMemory(library, id);
   if (Object.keys(marks).length === 0 || !files || (await library.logEnd(id)) > through) return;
   const copied = new Set(Object.values(fileCopies).flat());
-  if ((await filesHere(library, id, files)).some((file) => !copied.has(file))) return;
+  const own = [
+    ...(await filesHere(library, id, files)),
+    ...onlyCopies.filter((file) => files.includes(file)),
+  ];
+  if (own.some((file) => !copied.has(file))) return;
   await updateMemory(library, id, ({ unsent }) => ({
     unsent: Object.fromEntries(Object.entries(unsent).filter(([by, count]) => marks[by] !== count)),
   }));

@@ -18,14 +18,16 @@ import { troubleWords } from './file-trouble.ts';
 export interface FileState {
   readonly here: boolean;
   /**
-   * Other devices that are known to have it, whole: each as it last said, which may be days ago. 0 with `here` is "only on
-   * this computer".
+   * How many other devices have it, at least. Absent devices count only where no connected one has it, and then as one: a
+   * restored device returns under a new id. 0 with `here` is "only on this computer".
    */
   readonly copies: number;
   /** Bytes that have come, while it is being fetched; `null` otherwise, also while it waits for somebody who has it. */
   readonly fetched: number | null;
   /** Why it does not come, for the user; '' where nothing is wrong. What is wanted comes once that has changed. */
   readonly problem: string;
+  /** This device had the only known copy, and has lost it. */
+  readonly isLost?: true;
 }
 
 export interface MeetingFiles {
@@ -74,6 +76,8 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
   const declined = new Set<string>();
   /** What other devices have. */
   const copies = new Map(Object.entries(memory.fileCopies).map(([device, has]) => [device, new Set(has)]));
+  const onlyCopies = new Set(memory.onlyCopies);
+  let storedOnlyCopies = [...onlyCopies].join();
   let listed: ReadonlyMap<string, Attachment> = new Map();
   let kept: KeptFiles = { whole: new Map(), damaged: new Set() };
   /** Nothing is said, or asked for, before it is known what is here. */
@@ -110,9 +114,13 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     );
   };
 
-  const stateOf = (sha256: string, isWanted: boolean): FileState => {
-    const known = [...copies].filter(([device, has]) => device !== UPLOADER && has.has(sha256)).length;
-    const others = known || Number(copies.get(UPLOADER)?.has(sha256) ?? 0);
+  const stateOf = (
+    sha256: string,
+    isWanted: boolean,
+    isConnected: (device: string) => unknown,
+  ): FileState => {
+    const holders = [...copies].flatMap(([device, has]) => (has.has(sha256) ? device : []));
+    const others = holders.filter(isConnected).length || Math.min(holders.length, 1);
     if (kept.whole.has(sha256)) return { here: true, copies: others, fetched: null, problem: '' };
     const { fetched, trouble } = exchange?.progress(sha256) ?? { fetched: 0, trouble: { kind: 'nobody' } };
     const why = isWanted && trouble ? troubleWords(trouble) : '';
@@ -126,11 +134,33 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     };
   };
 
+  /** The room's memory outlives the bytes: it is in the safety copy, and in what a window saves again. */
+  const markLost = (next: Map<string, FileState>): void => {
+    const attached = new Set(meeting.getState().attachments.map(({ sha256 }) => sha256));
+    for (const [sha256, state] of next) {
+      if (state.copies > 0) onlyCopies.delete(sha256);
+      else if (state.here) onlyCopies.add(sha256);
+      else if (onlyCopies.has(sha256) && attached.has(sha256)) {
+        const problem = kept.damaged.has(sha256) ? state.problem : t('attachments.where.lost');
+        next.set(sha256, { ...state, problem, isLost: true });
+      }
+    }
+    const stored = [...onlyCopies].filter((sha256) => attached.has(sha256));
+    if (stored.join() === storedOnlyCopies) return;
+    storedOnlyCopies = stored.join();
+    keeper.change((kept) => ({ ...kept, onlyCopies: stored }), 'now').catch(console.error);
+  };
+
   const show = (): void => {
     if (!isKnown) return;
     const before = states.getState();
     const all = new Set(wanted());
-    const next = new Map([...listed.keys()].map((sha256) => [sha256, stateOf(sha256, all.has(sha256))]));
+    const connected = exchange?.devices();
+    const isConnected = (device: string): unknown => connected?.has(device);
+    const next = new Map(
+      [...listed.keys()].map((sha256) => [sha256, stateOf(sha256, all.has(sha256), isConnected)]),
+    );
+    markLost(next);
     if (!sameStates(before, next)) states.setState(next, true);
   };
 
@@ -235,6 +265,7 @@ function sameStates(a: ReadonlyMap<string, FileState>, b: ReadonlyMap<string, Fi
   const same = (one: FileState | undefined, other: FileState) =>
     one !== undefined &&
     one.here === other.here &&
+    one.isLost === other.isLost &&
     one.copies === other.copies &&
     one.fetched === other.fetched &&
     one.problem === other.problem;

@@ -15,6 +15,7 @@ import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../../../shared/domain/file
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { sha256Of } from '../../../storage/files/blobs.ts';
 import { saveProblem } from '../../../storage/log/save-problem.ts';
 import type { Services } from '../../services.tsx';
 import type { OpenMeeting } from '../open-meeting.ts';
@@ -61,6 +62,29 @@ export async function giveFile(
     const isGiven = editAttachment(open.doc, listed.id, { ...contentOf(each), name });
     return isGiven ? [{ id: listed.id, how: 'given' }] : [];
   });
+  return { files, problems };
+}
+
+/** Stores the bytes of attachments that were lost. A file is matched by its content, and the meeting does not change. */
+export async function attachAgain(
+  { id, meeting }: Open,
+  { library }: Pick<Keeping, 'library'>,
+  given: readonly File[],
+): Promise<Attached> {
+  const files: AttachedFile[] = [];
+  const problems: string[] = [];
+  for (const file of given) {
+    try {
+      const hash = file.size <= MAX_FILE_SIZE && (await sha256Of(file));
+      const listed = meeting.getState().attachments.find(({ sha256 }) => sha256 === hash);
+      if (listed) {
+        await library.shelf(id).put(file, listed.type);
+        files.push({ id: listed.id, how: 'given' });
+      } else problems.push(t('attachments.lost.different', { name: file.name }));
+    } catch (error) {
+      problems.push(whyNotKept(file.name, error));
+    }
+  }
   return { files, problems };
 }
 

@@ -1,4 +1,4 @@
-// Which attachments exist only on this device. A meeting is not synced while there are any.
+// Which attachments exist only on this device, or were lost there. A meeting is not synced while there are any.
 
 import { isSha256 } from '../../../../shared/domain/files/file-pieces.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
@@ -12,7 +12,7 @@ export function countUnsentFiles(
   states: ReadonlyMap<string, FileState>,
 ): number | null {
   if (attachments.some(({ sha256 }) => sha256 && isSha256(sha256) && !states.has(sha256))) return null;
-  return [...states.values()].filter(({ here, copies }) => here && copies === 0).length;
+  return [...states.values()].filter(({ here, copies, isLost }) => isLost || (here && copies === 0)).length;
 }
 
 /** Adds the devices that are reached only through a relay. They serve no files, but their copies count. */
@@ -26,7 +26,8 @@ export function withRelayedCopies(
     peers.filter(({ hello, files }) => files && hello.device !== self);
   const off = state.subscribe((next, before) => {
     const known = new Set(holders(before).map(({ files }) => files));
-    if (holders(next).some(({ files }) => !known.has(files))) onChange();
+    const hasLeft = holders(next).length < holders(before).length;
+    if (hasLeft || holders(next).some(({ files }) => !known.has(files))) onChange();
   });
   return {
     ...exchange,

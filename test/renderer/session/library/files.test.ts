@@ -1,6 +1,7 @@
 // The bytes of attachments as the screens see them: a real document and a real library here, another computer over there,
 // and the line between them in the hands of the test.
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { attachAgain } from '../../../../renderer/session/meeting/files/attach-files.ts';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
 import { writeFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';
 import { addAttachment, removeAttachment } from '../../../../shared/doc/commands/attachments.ts';
@@ -156,4 +157,41 @@ describe('the bytes of attachments', () => {
     line.end?.connect(ana);
     await until(() => state(again, large)?.here);
   });
+});
+
+test('a file whose only copy is lost is reported and counts as not synced, until it is attached again', async () => {
+  const session = await startTestSession();
+  const first = await session.open();
+  await first.sync.share([RELAY]);
+  const { sha256 } = await session.library.shelf(session.id).put(SMALL, 'text/plain');
+  addAttachment(first.doc, newId, { name: 'mine.txt', sha256, size: SMALL.length });
+  addAttachment(first.doc, newId, { name: 'theirs.txt', sha256: ELSEWHERE, size: 1 });
+  await until(() => state(first, sha256)?.here);
+  await first.dispose();
+  await session.db.blobs.clear();
+  const open = await session.open();
+  await until(() => state(open, sha256));
+  expect([state(open, sha256)?.isLost, state(open, ELSEWHERE)?.isLost]).toEqual([true, undefined]);
+  await until(() => open.sync.status.getState().unsentFiles === 1);
+
+  const given = [new File(['other'], 'mine.txt'), new File([SMALL], 'renamed.txt')];
+  expect((await attachAgain(open, session, given)).problems).toEqual([expect.stringContaining('mine.txt')]);
+  await until(() => state(open, sha256)?.here);
+  expect(state(open, sha256)?.isLost).toBeUndefined();
+  expect(open.meeting.getState().attachments).toHaveLength(2);
+});
+
+test('a device that returns under a new id is not counted as two copies', async () => {
+  const session = await startTestSession();
+  const { ana, large } = await otherComputer();
+  const key = `room:${session.id}` as const;
+  const { settings } = session.library;
+  const open = await session.open();
+  await open.sync.share([RELAY]);
+  addAttachment(open.doc, newId, { name: 'large.txt', sha256: large, size: LARGE.length });
+  await settings.update(key, (kept) => ({ ...kept, fileCopies: { 'ana-before': [large] } }));
+  await until(() => state(open, large)?.copies === 1);
+  line.end?.connect(ana);
+  await until(async () => Object.keys((await settings.get(key)).fileCopies).length === 2);
+  expect(state(open, large)?.copies).toBe(1);
 });
