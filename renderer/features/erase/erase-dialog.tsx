@@ -14,6 +14,7 @@ import { useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { useThreads } from '../../session/meeting/comments/use-threads.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { describeDeletion, useLargeDeletions } from '../../session/meeting/text/use-large-deletions.ts';
 import { useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
@@ -55,6 +56,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
     [id, doc, record, registers],
   );
   const keepers = others.filter((each) => noted.has(each.id));
+  const deletions = useLargeDeletions().filter(({ isLarge }) => isLarge);
   const [ticked, setTicked] = useState<readonly string[]>([]);
 
   const run: ConfirmDialogProps['run'] = async (onProgress) => {
@@ -85,6 +87,9 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
     >
       <p>{t('history.erase.effect')}</p>
       <ul>
+        {deletions.map((deletion) => (
+          <li key={deletion.id}>{t('history.erase.restorable', { deletion: describeDeletion(deletion) })}</li>
+        ))}
         {threads > 0 && <li>{t('comments.erased', { count: threads })}</li>}
         {isShared && <li>{t('history.erase.devices')}</li>}
         {isShared && <li>{t('history.erase.server')}</li>}
