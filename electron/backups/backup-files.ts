@@ -38,8 +38,10 @@ export async function listBackups(root: string): Promise<MeetingBackups[]> {
     if (!meeting || !entry.isDirectory()) continue;
     const folder = folderOf(root, meeting);
     const { names, times } = await readFolder(folder);
-    if (times.length > 0)
-      all.push({ meeting, names, times, label: await readLabel(join(folder, `${times[0]}.backup`)) });
+    if (times.length === 0) continue;
+    const label = await readLabel(join(folder, `${times[0]}.backup`));
+    const isAhead = label?.madeAt !== undefined;
+    all.push({ meeting, names, times, label, ...(isAhead && { madeAt: await readDates(folder, times) }) });
   }
   return all;
 }
@@ -89,7 +91,8 @@ async function rotate(folder: string, device: string): Promise<void> {
   const own: number[] = [];
   for (const time of (await readFolder(folder)).times)
     if ((await readLabel(pathOf(time)))?.device === device) own.push(time);
-  for (const time of expiredBackups(own)) await rm(pathOf(time), { force: true });
+  for (const time of expiredBackups(own, await readDates(folder, own)))
+    await rm(pathOf(time), { force: true });
 }
 
 export function removeBackups(root: string, meeting: string): Promise<void> {
@@ -100,6 +103,12 @@ async function readFolder(folder: string): Promise<Pick<MeetingBackups, 'names' 
   const names = (await readdir(folder)).filter((name) => BACKUP_NAME.test(name));
   const times = names.filter((name) => name.endsWith('.backup')).map((name) => Number.parseInt(name, 10));
   return { names, times: times.sort((a, b) => b - a) };
+}
+
+async function readDates(folder: string, times: readonly number[]): Promise<Record<number, number>> {
+  const dates: Record<number, number> = {};
+  for (const time of times) dates[time] = (await readLabel(join(folder, `${time}.backup`)))?.madeAt ?? time;
+  return dates;
 }
 
 async function readLabel(path: string): Promise<BackupLabel | null> {

@@ -66,8 +66,16 @@ export function backupHandlers(
         ? ok([])
         : inFolder(target, 'read', async (root) => ok(await listBackups(root))),
     'backup:read': (entry) => inFolder(entry.source, 'read', (root) => readBackup(root, entry)),
-    'backup:write': (entry) =>
-      inFolder(entry.target, 'written', (root) => writeBackup(root, entry, host.saveFile)),
+    'backup:write': async (entry) => {
+      const written = await inFolder(entry.target, 'written', (root) =>
+        writeBackup(root, entry, host.saveFile),
+      );
+      if (written.ok || !['no-permission', 'read-only'].includes(written.error.code)) return written;
+      return fail({
+        ...written.error,
+        message: t('desktop.backup.chooseAnother', { reason: written.error.message }),
+      });
+    },
     'backup:remove': (meeting) =>
       inFolder('backups', 'written', (root) => removeBackups(root, meeting).then(() => ok(null))),
   };

@@ -166,9 +166,8 @@ async function writeEntry(
   };
   let hasFailed = false;
   const attempt = async (path: string, work: () => Promise<Written>): Promise<void> => {
-    const done = await work().catch((error: unknown) =>
-      fail(fileProblem(error, join(root, path), 'written')),
-    );
+    const act = files.some((file) => file.path === path) ? 'written' : 'removed';
+    const done = await work().catch((error: unknown) => fail(fileProblem(error, join(root, path), act)));
     if (done.ok) return;
     const isLocked = done.error.code === 'file-in-use';
     if (!isLocked) errors.push(done.error);

@@ -3,7 +3,7 @@ import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { ErrorCode, IpcError } from '../../shared/ipc/errors.ts';
 
-type Act = 'written' | 'read';
+type Act = 'written' | 'read' | 'removed';
 
 /** What the system's error codes mean to a person: our code for it, and the reason in words. */
 const PROBLEMS: ReadonlyMap<string, readonly [ErrorCode, MessageKey]> = new Map([

@@ -22,6 +22,10 @@ export const BACKUP_LABEL = v.object({
   date: v.optional(v.fallback(v.nullable(v.pipe(v.string(), v.isoDate())), null)),
   /** The profile that made this automatic backup, and that alone may rotate it out. An export names none. */
   device: v.optional(text),
+  /** Set for a series' own documents, whose `title` is the series' name. Absent from backups of releases before 0.6. */
+  kind: v.optional(v.picklist(['series', 'tasks'])),
+  /** When it was made, if its name is later than that: names keep growing when the clock is set back. */
+  madeAt: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1e15))),
 });
 
 export const BACKUP_CHECKS = {
@@ -54,6 +58,8 @@ export interface MeetingBackups {
   readonly label: BackupLabel | null;
   /** Newest first. */
   readonly times: readonly number[];
+  /** The true dates of those `times` that are too late. */
+  readonly madeAt?: Readonly<Record<number, number>>;
   readonly names: readonly string[];
 }
 

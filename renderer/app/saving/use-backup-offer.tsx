@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { isMissing } from '../../session/library/backups.ts';
+import { type BackupEntry, isMissing } from '../../session/library/backups.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
@@ -21,7 +21,7 @@ export function useBackupOffer(isEmpty: boolean): { readonly offer: ReactNode; r
   useEffect(() => {
     // A missing folder is reported by the next automatic backup.
     if (isEmpty && !isRestoring)
-      backups?.list().then((all) => setCount(all.filter(isMissing).length), console.warn);
+      backups?.list().then((all) => setCount(countMeetings(all.filter(isMissing))), console.warn);
   }, [backups, isEmpty, isRestoring]);
   // A restore may have brought back this user's identity, which is read at start.
   const onClose = (restored: boolean): void => (restored ? location.reload() : setRestoring(false));
@@ -40,4 +40,10 @@ export function useBackupOffer(isEmpty: boolean): { readonly offer: ReactNode; r
       <LazyView code={RESTORE} props={{ backups, onClose }} waiting={null} onMovedOn={() => onClose(false)} />
     ),
   };
+}
+
+/** A series counts as a meeting only where there is nothing else to offer. */
+function countMeetings(entries: readonly BackupEntry[]): number {
+  const count = (kind?: string): number => entries.filter(({ label }) => label?.kind === kind).length;
+  return count() || count('series');
 }

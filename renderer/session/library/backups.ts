@@ -31,11 +31,11 @@ export interface Backups {
   readonly folder: BackupFolder;
   readonly status: StoreApi<BackupStatus>;
   run(target: BackupTarget): Promise<void>;
-  /** Newest first. */
+  /** Newest first, with the series' own documents after the meetings. */
   list(source?: BackupSource): Promise<readonly BackupEntry[]>;
   /** The meeting's first day. For an old backup this reads all of it. */
   dateOf(entry: BackupEntry): Promise<CalendarDate | null>;
-  restore(meeting: string, time: number, source?: BackupSource): Promise<Restored>;
+  restore(meeting: string, time: number, source?: BackupSource, madeAt?: number): Promise<Restored>;
 }
 
 export const isMissing = ({ place }: BackupEntry): boolean => place === 'missing';
@@ -98,22 +98,25 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
       };
       return (await folder.list(source))
         .map((entry) => ({ ...entry, source, place: placeOf(entry) }))
-        .sort((a, b) => (b.times[0] ?? 0) - (a.times[0] ?? 0));
+        .sort(
+          (a, b) => Number(!b.label?.kind) - Number(!a.label?.kind) || (b.times[0] ?? 0) - (a.times[0] ?? 0),
+        );
     },
     dateOf: async ({ source, meeting, label, times: [time = 0] }) => {
       if (label?.date !== undefined) return label.date as CalendarDate | null;
       const { readDate } = await import('../../storage/backups/restore.ts');
       return readDate(reader(source, meeting), meeting as MeetingId, time);
     },
-    restore: (meeting, time, source = 'backups') =>
+    restore: (meeting, time, source = 'backups', madeAt = time) =>
       enqueue(async () => {
         const { restoreMeeting } = await import('../../storage/backups/restore.ts');
         const restored = await restoreMeeting(db, reader(source, meeting), meeting as MeetingId, time, {
           newId,
+          madeAt,
           title: (title) =>
             t('desktop.restore.copyTitle', {
               title: title || t('common.untitledMeeting'),
-              time: backupTime(time),
+              time: backupTime(madeAt),
             }),
         });
         await updateIndex(db);

@@ -4,6 +4,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import {
   type BackupFolder,
+  type BackupLabel,
   type BackupTarget,
   MAX_BACKUP_BYTES,
   type MeetingBackups,
@@ -28,8 +29,7 @@ export async function backUpLibrary(
 
   async function backUp(
     row: MeetingRow,
-    title: string,
-    date: string | null,
+    { title, date, kind }: Pick<BackupLabel, 'title' | 'date' | 'kind'>,
     before?: MeetingBackups,
   ): Promise<void> {
     const meeting = row.id;
@@ -62,18 +62,30 @@ export async function backUpLibrary(
     const wrappedKey = Object(signingKey).wrappedKey ?? Object(room).room?.wrappedKey;
     const facts = [await rowKeys(db, meeting), title, date, deleted, attachments.length];
     const state = String(crc32(encodeAny([...facts, invite, wrappedKey, userName, hostedAt])));
-    if (state === before?.label?.state && device === before.label.device) return;
+    if (state === before?.label?.state && device === before.label.device && kind === before.label.kind)
+      return;
     const bytes = encodeArchive({ meeting: row, ...(await readRows(db, meeting)), attachments, ...sharing });
     if (bytes.length > MAX_BACKUP_BYTES) throw new UserError(message('desktop.backup.tooLarge'));
     // Newest even when the clock was set back.
-    const name = `${Math.max(Math.round(now), (before?.times[0] ?? 0) + 1)}.backup`;
-    await folder.write({ target, meeting, name, label: { title, state, deleted, date, device }, bytes });
+    const time = Math.max(Math.round(now), (before?.times[0] ?? 0) + 1);
+    const label = {
+      title,
+      state,
+      deleted,
+      date,
+      device,
+      kind,
+      ...(time > Math.round(now) && { madeAt: now }),
+    };
+    await folder.write({ target, meeting, name: `${time}.backup`, label, bytes });
   }
 
   for (const row of await db.meetings.toArray()) {
     const summary = (await db.summaries.get(row.id))?.summary;
-    const title = (summary?.title || row.invitedAs || '').slice(0, 200);
-    await backUp(row, title, summary?.firstDay ?? null, existing.get(row.id)).catch((cause: Error) => {
+    const kind = summary?.kind;
+    const date = kind ? null : (summary?.firstDay ?? null);
+    const title = ((kind && summary.series) || summary?.title || row.invitedAs || '').slice(0, 200);
+    await backUp(row, { title, date, kind }, existing.get(row.id)).catch((cause: Error) => {
       failures.push(new BackupError(title, cause));
     });
   }

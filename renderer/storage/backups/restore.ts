@@ -29,6 +29,8 @@ export interface Restored extends RestoredSharing {
 /** For a meeting that is already here. */
 interface CopyNames {
   readonly newId: NewId;
+  /** The backup's true date, where its name is later. */
+  readonly madeAt?: number;
   title(original: string): string;
 }
 
@@ -49,7 +51,7 @@ export async function restoreMeeting(
     await addHistory(db, id, archive);
     if (renamed) {
       const { bytes } = renamed;
-      await db.updates.add({ meeting: id, at: time as Instant, bytes, crc: crc32(bytes) });
+      await db.updates.add({ meeting: id, at: (copy.madeAt ?? time) as Instant, bytes, crc: crc32(bytes) });
     }
     return restoreSharing();
   });

@@ -10,6 +10,7 @@ import { addHistory, type ReadBackup, restoredTables, restoreFiles } from '../ba
 import { keepEarlierKey, readSigningKeys } from '../keys/signing-keys.ts';
 import { SIGNING_KEY } from '../keys/vault.ts';
 import type { LibraryDb, MeetingRow, SettingRow } from '../library-db.ts';
+import { refreshIndex } from '../lists/meeting-index.ts';
 import { crc32 } from '../log/checksum.ts';
 import { eraseStored } from '../log/erase-stored.ts';
 import { loadMeeting } from '../log/load-meeting.ts';
@@ -44,7 +45,7 @@ export async function mergeCopies(
   found.sort((a, b) => timeOf(b.copy) - timeOf(a.copy));
   const { device } = Object(found[0]?.copy?.settings.find(({ key }) => key === 'identity')?.value);
   const listed = await backups?.list('backups').catch(console.warn);
-  let count = 0;
+  const recovered: MeetingId[] = [];
   for (const { id, copy } of found) {
     const entry = listed?.find(({ meeting }) => meeting === id);
     const backup = backups && entry ? await newestBackup(backups, entry, device) : null;
@@ -56,8 +57,13 @@ export async function mergeCopies(
     // The older copy may hold text that the newer one has erased.
     const doc = backup && (await loadMeeting(db, id))?.doc;
     if (doc && erasuresOf(doc).length > 0) await eraseStored(db, id);
-    count += 1;
+    recovered.push(id);
   }
+  if (recovered.length === 0) return;
+  // Without this, Home would be empty until the index worker has run.
+  await refreshIndex(db).catch(console.warn);
+  // A series' own documents are stored as templates too.
+  const count = (await db.summaries.bulkGet(recovered)).filter((row) => !row?.summary.template).length;
   if (count > 0) await createSettings(db).put('safety.brought-back', count);
 }
 
@@ -70,14 +76,19 @@ export async function mergeCopiesOf(broken: string, db: LibraryDb, backups?: Bac
 /** Skips damaged backups, and those of another computer that uses the same folder. */
 async function newestBackup(
   backups: BackupReader,
-  { meeting, times, label }: MeetingBackups,
+  { meeting, times, label, madeAt }: MeetingBackups,
   device: unknown,
 ): Promise<Backup | null> {
   const read: ReadBackup = (name) => backups.read({ source: 'backups', meeting, name });
   for (const time of times) {
     const archive = await read(`${time}.backup`).then(decodeArchive).catch(console.warn);
     if (archive && (!device || Object(archive.identity).device === device))
-      return { archive, time, read, isDeleted: time === times[0] && label?.deleted === true };
+      return {
+        archive,
+        time: madeAt?.[time] ?? time,
+        read,
+        isDeleted: time === times[0] && label?.deleted === true,
+      };
   }
   return null;
 }

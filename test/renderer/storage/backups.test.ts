@@ -65,7 +65,8 @@ async function setUp() {
       },
     ]),
   ) as unknown as BackupFolder;
-  const backupsOf = (db: LibraryDb): Backups => createBackups(db, folder, now, () => 'copy');
+  const backupsOf = (db: LibraryDb, clock: () => number = now): Backups =>
+    createBackups(db, folder, clock, () => 'copy');
   const [db, fresh] = [await openTestDb(), await openTestDb()];
   await db.meetings.add({ id: MEETING, createdAt: now(), deletedAt: null });
   const doc = await writeRows(db, ['a', 'b'], now);
@@ -323,4 +324,21 @@ test('backups of one minute are told apart by their seconds', () => {
   const times = [now() + 10_000, now() + 20_000];
   expect(new Set(times.map((time) => backupTime(time, times))).size).toBe(2);
   expect(backupTime(now(), [now(), now() + 60_000])).toBe(backupTime(now()));
+});
+
+test('after a clock that was ahead is corrected, backups have their true dates and one a day is kept', async () => {
+  const { db, doc, backups, backupsOf } = await setUp();
+  const times = [400, 1, 2, 3, 4].map((days) => now() + days * 86_400_000);
+  for (const time of times) {
+    await writeRows(db, ['x'], now, doc);
+    await backupsOf(db, () => time).run('backups');
+  }
+  const [entry] = await backups.list();
+  expect(entry?.times.map((time) => entry.madeAt?.[time] ?? time)).toEqual(times.toReversed());
+});
+
+test('a backup folder that may not be written to is reported with a next step', async () => {
+  const { writer, backups } = await setUp();
+  writer.writeNew = () => Promise.reject(Object.assign(new Error('denied'), { code: 'EACCES' }));
+  await expect(backups.run('backups')).rejects.toThrow('You don’t have permission. Choose another folder');
 });

@@ -6,8 +6,11 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import styles from './backups.module.css';
 
-export const backupTitle = ({ label }: BackupEntry): string =>
-  label ? label.title || t('common.untitledMeeting') : t('desktop.restore.unknown');
+export function backupTitle({ label }: BackupEntry): string {
+  if (!label) return t('desktop.restore.unknown');
+  const title = label.title || t('common.untitledMeeting');
+  return label.kind ? t(`desktop.restore.kind.${label.kind}`, { title }) : title;
+}
 
 export function BackupRow(props: {
   readonly entry: BackupEntry;
@@ -22,6 +25,7 @@ export function BackupRow(props: {
   const [isDeleting, setDeleting] = useState(false);
   const time = entry.times.find((each) => each === chosen) ?? entry.times[0] ?? 0;
   const title = [backupTitle(entry), date].filter(Boolean).join(', ');
+  const dateOf = (each: number): number => entry.madeAt?.[each] ?? each;
   const isHere = entry.place === 'present' || entry.place === 'trash';
   return (
     <li className={styles.entry} aria-label={title}>
@@ -43,7 +47,7 @@ export function BackupRow(props: {
             hideLabel
             items={entry.times.map((each) => ({
               id: String(each),
-              label: backupTime(each, entry.times, ownZone),
+              label: backupTime(dateOf(each), entry.times.map(dateOf), ownZone),
             }))}
             value={String(time)}
             onChange={(id) => setChosen(Number(id))}

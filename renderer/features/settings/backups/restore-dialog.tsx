@@ -56,7 +56,8 @@ export function StandaloneRestoreDialog(
     const hosted = { resumesHosting: 0, wasPeerHosted: 0 };
     for (const entry of wanted) {
       try {
-        const restored = await backups.restore(entry.meeting, time ?? entry.times[0] ?? 0, entry.source);
+        const chosen = time ?? entry.times[0] ?? 0;
+        const restored = await backups.restore(entry.meeting, chosen, entry.source, entry.madeAt?.[chosen]);
         const { lostFiles, lostKeys, copyTitle } = restored;
         for (const kind of HOSTING_NOTES) if (restored[kind]) hosted[kind] += 1;
         count += 1;

@@ -78,3 +78,10 @@ test('a locked temporary file holds back nothing, and is removed once it is free
   await f.update();
   expect(f.everything()).not.toContain('merger');
 });
+
+test('a file that cannot be removed is not reported as a failed save', async () => {
+  const f = await start();
+  await f.library.remove(f.latest);
+  Object.assign(fault, { call: 'rm', code: 'EACCES', file: NEW });
+  await expect(f.update()).rejects.toThrow(`Couldn’t remove ${NEW}`);
+});

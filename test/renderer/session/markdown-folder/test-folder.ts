@@ -21,7 +21,7 @@ import { ME, newId, startTestSession } from '../test-session.ts';
 export const ACTIONS = 'open-action-items.md';
 
 function unwrap<T>(answer: Result<T, IpcError>): T {
-  if (!answer.ok) throw new Error(answer.error.code);
+  if (!answer.ok) throw new Error(`${answer.error.code}: ${answer.error.message}`);
   return answer.value;
 }
 

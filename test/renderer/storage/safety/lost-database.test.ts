@@ -7,10 +7,14 @@ import * as Y from 'yjs';
 import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { type Library, openLibrary } from '../../../../renderer/storage/library.ts';
 import { withWhole } from '../../../../renderer/storage/log/whole-meeting.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
+import { setWithheldTasks } from '../../../../shared/doc/follow-up/review.ts';
+import { entityOf, metaOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
-import { createScene, newId, present, type } from '../../../shared/doc/peers.ts';
+import { createScene, fork, newId, present, type } from '../../../shared/doc/peers.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
 import { testDisk } from '../test-disk.ts';
 
@@ -33,7 +37,7 @@ async function start() {
   const meeting = opened.value;
   const minutes = (doc = meeting.doc) => present(itemText(doc, item, 'minutes'));
   return {
-    ...{ disk, space, library, id, meeting, minutes, now },
+    ...{ disk, space, library, id, item, meeting, minutes, now },
     write: (words: string) => {
       type(minutes(), words);
       return meeting.settled();
@@ -152,4 +156,50 @@ test('a database that the browser closed is not opened again while the disk is n
   meeting.retry();
   expect((await meeting.settled()).state).toBe('saved');
   expect(await stored()).toBe('one two');
+});
+
+test.each(['this device', 'a peer'])(
+  'a confidential mark by %s reaches the safety copy at once',
+  async (by) => {
+    const { disk, id, item, meeting, loseAndRestart } = await start();
+    await disk.backUp();
+    const doc = by === 'a peer' ? fork(meeting.doc) : meeting.doc;
+    editItem(doc, item, { confidential: true });
+    Y.applyUpdate(meeting.doc, Y.encodeStateAsUpdate(doc));
+    await expect.poll(() => disk.copies.get(id)?.length).toBeGreaterThan(0);
+    await loseAndRestart();
+    const mark = (stored: Y.Doc): unknown => entityOf(stored, 'items', item)?.get('confidential');
+    expect(await disk.withDb((db) => withWhole(db, id, mark))).toBe(true);
+  },
+);
+
+test('withholding a reviewed action item reaches the safety copy at once', async () => {
+  const { disk, id, meeting } = await start();
+  setWithheldTasks(meeting.doc, ['task']);
+  await expect.poll(() => Buffer.from(disk.copies.get(id) ?? []).includes('/secret/task')).toBe(true);
+});
+
+test('a series’ own documents are not counted or backed up as meetings, and all are listed on recovery', async () => {
+  const { disk, library, loseAndRestart } = await start();
+  for (const kind of ['series', 'tasks'])
+    await library.create(
+      (doc) => {
+        Y.applyUpdate(doc, Y.encodeStateAsUpdate(createScene().doc));
+        for (const [key, value] of Object.entries({
+          kind,
+          template: true,
+          series: 'Board',
+          seriesId: 'series',
+        }))
+          metaOf(doc).set(key, value);
+      },
+      { id: kind as MeetingId },
+    );
+  await disk.backUp();
+  const next = await loseAndRestart();
+  expect(await new Promise((resolve) => onTestFinished(next.watch(resolve)))).toHaveLength(3);
+  expect(await next.settings.get('safety.brought-back')).toBe(1);
+  const labels = (await disk.place.backups.list('backups')).map(({ label }) => label);
+  for (const kind of ['series', 'tasks'])
+    expect(labels).toContainEqual(expect.objectContaining({ kind, title: 'Board', date: null }));
 });
