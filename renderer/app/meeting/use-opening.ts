@@ -62,5 +62,16 @@ export function useOpening(id: MeetingId): {
       if (opened) close(opened);
     };
   }, [library, host, now, newId, relays, zone, id, attempt]);
+  const isMissing = opening.kind === 'failed' && opening.error.code === 'not-found';
+  const arrived = useRef<MeetingId | null>(null);
+  useEffect(() => {
+    if (!isMissing) return;
+    // A meeting of a shared series may still be on its way.
+    return library.watch((list) => {
+      if (arrived.current === id || !list.some((meeting) => meeting.id === id)) return;
+      arrived.current = id;
+      setAttempt({ mode: 'normal' });
+    });
+  }, [library, id, isMissing]);
   return { opening, reopen: (mode) => setAttempt({ mode }) };
 }

@@ -45,6 +45,9 @@ export function useAnnounced(): void {
         cameAt = performance.now();
       tell();
     });
+    const offStatus = status.subscribe((next, was) => {
+      if (next.relayUp && !was.relayUp) returnBy = performance.now() + RETURN_WITHIN;
+    });
     const offRoom = room.subscribe(({ room: next }, { room: was }) => {
       if (next && was && !sameInvite(next.invite, was.invite)) returnBy = performance.now() + RETURN_WITHIN;
     });
@@ -55,6 +58,7 @@ export function useAnnounced(): void {
     return () => {
       off();
       offRoom();
+      offStatus();
       tell.cancel();
       stop();
     };

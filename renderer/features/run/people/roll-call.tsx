@@ -2,6 +2,7 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
+import { usePeople } from '../use-names.ts';
 import styles from './attendance.module.css';
 import { useConnected } from './use-connected.ts';
 import type { Taking } from './use-taking.ts';
@@ -22,9 +23,15 @@ export function RollCall(props: {
 }) {
   const { taking, expected } = props;
   const connected = useConnected();
-  const waiting = expected.filter(({ id }) => connected.people.has(id));
+  // Somebody who is alone may only be writing the meeting up.
+  const isTogether = connected.people.size + connected.strangers.length > 1;
+  const isUnexpected = (person: Person): boolean =>
+    isTogether && person.guestOf.length === 0 && taking.presencesOf(person).length === 0;
+  const waiting = usePeople().filter(
+    (person) => connected.people.has(person.id) && (expected.includes(person) || isUnexpected(person)),
+  );
   const count = waiting.length + connected.strangers.length;
-  const isEveryone = connected.strangers.length === 0 && waiting.length === expected.length;
+  const isEveryone = count === expected.length && expected.every((person) => waiting.includes(person));
   return (
     <>
       {props.start !== null && (

@@ -33,7 +33,8 @@ const SETTLED = 2_500;
 
 /** Speaks when the others are lost, found again or cannot be reached; all else is read on request. */
 function useAnnounced({ status, shared, ended }: SyncFacts): void {
-  const { state, peers, unreachable } = status;
+  const { peers, unreachable, hint } = status;
+  const state = status.state === 'live' && hint === 'spare-links' ? hint : status.state;
   const said = useRef<string>(state);
   useEffect(() => {
     if (!shared || ended || state === said.current) return;
@@ -44,7 +45,9 @@ function useAnnounced({ status, shared, ended }: SyncFacts): void {
           ? t('share.state.degraded')
           : state === 'live'
             ? t('share.announce.online', { count: peers + 1 })
-            : '';
+            : state === 'spare-links'
+              ? t('share.hint.spare-links.title')
+              : '';
     if (!words) return;
     const timer = setTimeout(() => {
       said.current = state;
