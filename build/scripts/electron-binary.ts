@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { addonError } from '../../electron/cli/native-addon.ts';
 
 export type ElectronBinary = { readonly path: string } | { readonly missing: true; readonly reason: string };
 
@@ -33,8 +34,13 @@ export async function findElectron(machine = THIS_MACHINE): Promise<ElectronBina
 export async function fetchedElectron(): Promise<ElectronBinary> {
   const installed = installedElectron();
   if ('path' in installed) return installed;
+  const folder = packageFolder();
+  if (!folder) return installed;
+  const installer = join(folder, 'install.js');
+  const obstacle = obstacleToUnpacking(installer);
+  if (obstacle) return { missing: true, reason: obstacle };
   console.error('Fetching Electron, once ...');
-  const failure = await fetchElectron(join(packageFolder(), 'install.js'), FETCH_LIMIT_MS);
+  const failure = await fetchElectron(installer, FETCH_LIMIT_MS);
   return failure
     ? { missing: true, reason: `Electron's binary could not be fetched: ${failure}` }
     : installedElectron();
@@ -42,6 +48,11 @@ export async function fetchedElectron(): Promise<ElectronBinary> {
 
 /** The binary if it is already here; never fetches. */
 export function installedElectron(folder = packageFolder(), env = process.env): ElectronBinary {
+  if (!folder)
+    return {
+      missing: true,
+      reason: 'npm left out Electron. Install Quorum again with --include=peer --legacy-peer-deps=false',
+    };
   const pathFile = join(folder, 'path.txt');
   const name = existsSync(pathFile) ? readFileSync(pathFile, 'utf8').trim() : '';
   const dist = env.ELECTRON_OVERRIDE_DIST_PATH;
@@ -58,6 +69,19 @@ function obstacleToWindows({ platform, env, uid }: Machine): string | null {
   if (!env.DISPLAY && !env.WAYLAND_DISPLAY) return 'there is no display for a window';
   if (uid === 0) return 'Electron does not run as root';
   return null;
+}
+
+/** Why the installer's native unpacker does not load, or `null`. The installer would drop the cause and blame npm. */
+export function obstacleToUnpacking(
+  installer: string,
+  system?: Parameters<typeof addonError>[2],
+): string | null {
+  try {
+    createRequire(installer)('@electron-internal/extract-zip');
+    return null;
+  } catch (error) {
+    return addonError("Electron's unpacker", error, system).message;
+  }
 }
 
 /** Runs the package's installer; the reason in a few words when it fails, else `null`. */
@@ -102,6 +126,11 @@ function firstReason(said: string): string {
     .slice(0, 120);
 }
 
-function packageFolder(): string {
-  return dirname(createRequire(import.meta.url).resolve('electron/package.json'));
+/** Electron is a peer dependency, which npm's settings can leave out. */
+function packageFolder(): string | null {
+  try {
+    return dirname(createRequire(import.meta.url).resolve('electron/package.json'));
+  } catch {
+    return null;
+  }
 }

@@ -32,8 +32,17 @@ export function handOver(node, args, cwd) {
  */
 export function npm(flags, cwd, stdout = 2) {
   const program = process.env.npm_execpath;
+  // npm 11 exports `allow-scripts` from .npmrc to scripts, and then refuses to install with it in the environment.
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^npm_config_allow[_-]scripts$/i.test(name),
+  );
   // `npm install --global` and `npm pack --dry-run` pass their mode down to this script.
-  const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
+  const env = {
+    ...Object.fromEntries(inherited),
+    npm_config_global: 'false',
+    npm_config_location: 'project',
+    npm_config_dry_run: 'false',
+  };
   /** @type {import('node:child_process').SpawnSyncOptions} */
   const options = { cwd, env, stdio: ['ignore', stdout, 2] };
   const { status } = program?.endsWith('npm-cli.js')

@@ -9,6 +9,9 @@ export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** A program and its first arguments. */
 export type Command = readonly string[];
 
+/** Windows ends Biome with this code, and no message, if the Visual C++ runtime is missing. */
+const DLL_NOT_FOUND = 0xc0000135;
+
 const TOOL_PACKAGES = {
   biome: '@biomejs/biome',
   tsc: 'typescript',
@@ -40,6 +43,12 @@ export function run(
       },
     });
     child.on('error', reject);
-    child.on('exit', (code) => resolve(code ?? 1));
+    child.on('exit', (code) => {
+      if (code === DLL_NOT_FOUND)
+        console.error(
+          `Windows lacks a library, most likely the Microsoft Visual C++ runtime: install it from https://aka.ms/vs/17/release/vc_redist.${process.arch}.exe.`,
+        );
+      resolve(code ?? 1);
+    });
   });
 }

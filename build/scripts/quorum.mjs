@@ -15,6 +15,11 @@ const program = command === 'start' && rest.includes('--help') ? undefined : PRO
 const locate = (/** @type {string} */ path) => new URL(path, import.meta.url);
 // A checkout runs its sources, because its build may be missing or stale.
 const cli = existsSync(locate('../../renderer')) ? '../../electron/cli/main.ts' : '../../dist/cli/main.js';
+if (!existsSync(locate(cli))) {
+  stop(
+    'This copy of Quorum was not built, because npm skipped its "prepare" script. Pack it again with "npm pack --ignore-scripts=false", and install that file.',
+  );
+}
 handOver(
   await usableNode().catch(stop),
   program

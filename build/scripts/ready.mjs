@@ -8,6 +8,26 @@ import { onceLocked } from './lock.mjs';
 import { handOver, npm, stop } from './processes.mjs';
 import { usableNode } from './usable-node.mjs';
 
+/** Flags outrank the user's settings and those of an outer npm. Registry, proxy and cache stay the user's. */
+const INSTALL_FLAGS = [
+  '--include=dev',
+  '--include=optional',
+  '--include=peer',
+  '--legacy-peer-deps=false',
+  '--strict-peer-deps=false',
+  '--install-strategy=hoisted',
+  '--package-lock-only=false',
+  `--os=${process.platform}`,
+  `--cpu=${process.arch}`,
+  // The dependencies run on the Node that `usableNode` finds, which need not be npm's.
+  '--engine-strict=false',
+  // No dependency needs its install script, so every policy for scripts is satisfied.
+  '--ignore-scripts',
+  '--no-audit',
+  '--no-fund',
+  '--loglevel=error',
+];
+
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const stampFile = join(root, 'node_modules', '.quorum-ready');
 const [script, ...args] = process.argv.slice(2);
@@ -17,10 +37,10 @@ if (Number(process.versions.node.split('.')[0]) < 20) {
 }
 if (!script) stop('Usage: node build/scripts/ready.mjs SCRIPT [ARGUMENT ...]');
 
-// npm prepares a git dependency with a nested install, which inherits --global and overwrites the outer one's files.
+// npm 10 and 11 prepare a git dependency with a nested install, which inherits --global and overwrites the outer one's files.
 if (process.env._PACOTE_NO_PREPARE_ && process.env.npm_config_global === 'true') {
   stop(
-    'npm cannot build a git URL during a global install. Use: npm install --global "$(npm pack --silent GIT_URL)"',
+    'This npm cannot build a git URL during a global install. Run "npm pack --allow-git=all GIT_URL", then install the file that it names.',
   );
 }
 
@@ -62,7 +82,7 @@ async function installDependencies() {
   // After Ctrl C, npm takes a while to roll back. A listener keeps this process, and so its lock, until then.
   const interrupted = () => process.exit(130);
   process.once('SIGINT', interrupted);
-  const succeeded = npm(['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'], root);
+  const succeeded = npm(['ci', ...INSTALL_FLAGS], root);
   // A pending signal is delivered within one whole turn of the event loop.
   await new Promise(setImmediate);
   await new Promise(setImmediate);

@@ -1,8 +1,14 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { cp, glob, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { fetchElectron, findElectron, installedElectron } from '../../build/scripts/electron-binary.ts';
+import {
+  fetchElectron,
+  findElectron,
+  installedElectron,
+  obstacleToUnpacking,
+} from '../../build/scripts/electron-binary.ts';
+import { ROOT } from '../../build/scripts/project.ts';
 import { refusingProxy } from '../build/refusing-proxy.ts';
 
 let folder: string;
@@ -18,6 +24,13 @@ describe("Electron's binary", () => {
     await writeFile(join(folder, 'dist', 'electron'), '');
     await writeFile(join(folder, 'path.txt'), 'electron');
     expect(installedElectron(folder, {})).toEqual({ path: join(folder, 'dist', 'electron') });
+  });
+
+  test('is not here when npm left out its package', () => {
+    expect(installedElectron(null, {})).toEqual({
+      missing: true,
+      reason: expect.stringContaining('--include=peer'),
+    });
   });
 
   test('is not here when only a trace of it is', async () => {
@@ -75,5 +88,33 @@ describe('fetching it', () => {
     expect(await fetchElectron(await installer('setInterval(() => {}, 1000)'), 1_000)).toBe(
       'not done after 1 s',
     );
+  });
+});
+
+describe("Electron's unpacker", () => {
+  /** Runs the real loader on addons that the system refuses to load. */
+  async function refusedOnWindows(): Promise<string | null> {
+    const unpacker = 'node_modules/@electron-internal/extract-zip';
+    await cp(join(ROOT, unpacker), join(folder, unpacker), { recursive: true });
+    for await (const addon of glob('**/*.node', { cwd: folder })) await writeFile(join(folder, addon), '');
+    return obstacleToUnpacking(join(folder, 'install.js'), {
+      platform: 'win32',
+      arch: 'x64',
+      env: { SystemRoot: folder },
+    });
+  }
+
+  test('loads as it is installed', () => {
+    expect(obstacleToUnpacking(join(ROOT, 'node_modules/electron/install.js'))).toBeNull();
+  });
+
+  test('asks for the Visual C++ runtime where Windows lacks it', async () => {
+    expect(await refusedOnWindows()).toMatch(/Visual C\+\+ runtime.*vc_redist\.x64\.exe/);
+  });
+
+  test("gives the system's reason where Windows has the runtime", async () => {
+    await mkdir(join(folder, 'System32'));
+    await writeFile(join(folder, 'System32', 'vcruntime140.dll'), '');
+    expect(await refusedOnWindows()).toMatch(/^Electron's unpacker could not be loaded: .*\.node/);
   });
 });

@@ -27,17 +27,21 @@ export async function exec(cwd: string, [program = '', ...args]: Command): Promi
   return (await promisify(execFile)(program, args, { cwd, env: USER_ENV })).stdout.trim();
 }
 
+export const lastLine = (output: string): string => output.trim().split('\n').at(-1) ?? '';
+
 export const INSTALLS = {
   tarball: async (folder) => {
     const checkout = await copyCheckout(folder);
     symlinkSync(join(ROOT, 'node_modules'), join(checkout, 'node_modules'));
-    const tarball = await exec(checkout, ['npm', 'pack', '--silent', '--pack-destination', folder]);
+    const tarball = lastLine(
+      await exec(checkout, ['npm', 'pack', '--ignore-scripts=false', '--pack-destination', folder]),
+    );
     await exec(folder, ['npm', 'install', '--global', '--no-audit', '--prefix', folder, tarball]);
     return commandsOf(join(folder, 'bin', 'quorum'));
   },
   git: async (folder) => {
     writeFileSync(join(folder, 'package.json'), '{}');
-    await exec(folder, ['npm', 'install', '--no-audit', `git+${pathToFileURL(ROOT)}`]);
+    await exec(folder, ['npm', 'install', '--no-audit', '--allow-git=all', `git+${pathToFileURL(ROOT)}`]);
     return commandsOf(join(folder, 'node_modules', '.bin', 'quorum'));
   },
   clone: async (folder) => {
