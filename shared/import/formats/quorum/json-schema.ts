@@ -3,7 +3,6 @@
 
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
-import { STYLE_MARKS } from '../../../text/marks.ts';
 import { isVotingRules, VOTING_RULES } from '../../../text/result-attr.ts';
 import type { RichAttr } from '../../../text/rich-text-attrs.ts';
 import { RICH_MARKS, RICH_NODES, type RichNodeName } from '../../../text/rich-text-check.ts';
@@ -60,10 +59,10 @@ export function meetingJsonSchema(): string {
           ? ref('richText')
           : undefined,
   });
-  const marks = [
-    ...STYLE_MARKS.map((type) => node(type)),
-    node('link', attrs(RICH_MARKS.link.attrs), ['attrs']),
-  ];
+  const marks = Object.entries(RICH_MARKS).map(([type, rule]) => {
+    const properties = attrs(rule.attrs);
+    return node(type, properties, Object.keys(properties));
+  });
   const texts: Properties = {
     richText: nodeSchema('doc', ['content']),
     block: {
