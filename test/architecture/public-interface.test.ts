@@ -29,7 +29,8 @@ import { writeBundle } from '../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import { writeTable } from '../../shared/publish/write-table.ts';
 import releasedFunctions from '../fixtures/released-881e2861/functions.json' with { type: 'json' };
-import { importFixture, importOptions, NOW } from '../shared/import/import-fixture.ts';
+import { importFixture, importOptions, importText, NOW } from '../shared/import/import-fixture.ts';
+import { attendedRecord } from '../shared/publish/sample-record.ts';
 
 const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
 const ROWS = [...read('docs/public-interface.md').matchAll(/^\| (.+?) \| (`.+`) \|$/gm)].map(
@@ -105,10 +106,13 @@ test('the relay answers on its routes', async () => {
 });
 
 test('CSV files have their headings', () => {
-  const headings = (['minutes', 'actions', 'decisions'] as const).map(
-    (what) => /^\uFEFF(.*)/.exec(writeTable(redact(record, defaultPublishOptions(what, NOW))))?.[1],
+  const voted = importText('minutes.md', '# Minutes\n\n## Fleet\n\nMotion: Buy a van, carried 4-1').record;
+  const headings = (['minutes', 'actions', 'decisions'] as const).flatMap((what) =>
+    [record, voted, attendedRecord()].map(
+      (one) => /^\uFEFF(.*)/.exec(writeTable(redact(one, defaultPublishOptions(what, NOW))))?.[1],
+    ),
   );
-  expect(headings).toEqual(listed('from convert and Publish', 3));
+  expect([...new Set(headings)]).toEqual(listed('from convert and Publish', 4));
   expect(Object.values(FIRST_HEADINGS)).toEqual(listed('for scripts', 3));
 });
 
