@@ -15,7 +15,7 @@ import type { Columns } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { readTime, type WrittenTime } from '../dates/times.ts';
 import { cellEntries, withTasks } from '../outcomes/outcome-row.ts';
-import { namesOf } from '../people/linked-names.ts';
+import { namesInColumn } from '../people/linked-names.ts';
 import { type Column, itemKind } from '../vocabulary.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
 import { readItemLine, readTitle } from './item-line.ts';
@@ -63,7 +63,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   const when = readWhen(row, context, topic, texts.prep);
   const nodes = topic?.nodes ?? [];
   const { first, rest } = splitTitle(nodes, topic?.text.endsWith('.') ? leadOf(nodes) : '');
-  const named = people.flatMap((cell) => (cell ? [namesOf(cell.nodes)] : []));
+  const named = people.flatMap((cell) => (cell ? [namesInColumn(cell.nodes)] : []));
   const names = named.flatMap((found) => found.names);
   // With a column for presenters, dashes and parentheses of the title are its own.
   const hasColumn = people.length > 0 && !isAlone;
@@ -74,7 +74,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   report.read(row.line, names.join(', '), 'presenter');
   const presenters = hasColumn ? names : title.presenters;
   const moderatorCell = cellOf('moderator');
-  const moderators = namesOf(moderatorCell?.nodes ?? []);
+  const moderators = namesInColumn(moderatorCell?.nodes ?? []);
   report.read(row.line, moderators.names.join(', '), 'moderator');
   const note = [
     ...[...named, moderators].flatMap((found) => [...found.notes, ...found.rest]),

@@ -20,6 +20,22 @@ export function namesOf(nodes: readonly HtmlNode[]): Names {
   return { names: [...new Set(all('names'))], notes: all('notes'), rest: all('rest') };
 }
 
+/** A few words in a script without capitals, other than "everybody" and "undecided". */
+const CASELESS_NAME =
+  /^(?!全[員员体體]|所有人|[未待]定|전원|미정|الجميع|כולם)(?:(?:^|[ ・·])\p{Lo}[\p{Lo}\p{Lm}\p{M}]{0,11}){1,4}$/u;
+
+/** The names of a cell whose column is known to hold people. */
+export function namesInColumn(nodes: readonly HtmlNode[]): Names {
+  const { names, notes, rest } = namesOf(nodes);
+  const split = (text: string): string[] => text.split(/[、，،] ?/);
+  const caseless = rest.filter((text) => split(text).every((name) => CASELESS_NAME.test(name)));
+  return {
+    names: [...new Set([...names, ...caseless.flatMap(split)])],
+    notes,
+    rest: rest.filter((text) => !caseless.includes(text)),
+  };
+}
+
 /** True when nothing but people is mentioned. */
 export function areNames(nodes: readonly HtmlNode[]): boolean {
   const { names, rest } = namesOf(nodes);
