@@ -1,14 +1,58 @@
 import type { MeetingRecord } from '../../domain/meeting.ts';
-import { BODY, looksLikeName, ORGANISATION } from '../../grammar/names.ts';
+import { BODY, isPersonal, looksLikeName, ORGANISATION, splitNames } from '../../grammar/names.ts';
+import { firstLine } from '../tree/first-line.ts';
+import { linesWithin } from '../tree/lines.ts';
 import type { Warn } from './doubt-title.ts';
+import type { Line } from './doubt-topics.ts';
 import * as words from './doubt-words.ts';
 import { fold } from './label-key.ts';
-import type { Zone } from './vocabulary.ts';
-
-type Line = { readonly line: number; readonly text: string; readonly zone: Zone };
+import { zoneOf } from './vocabulary.ts';
 
 /** How far down a document its list of those present is looked for. */
 const HEAD_LINES = 20;
+
+/** How many people a line names, if it says no more than who they are: "Ann, Bo and Cy", "Ann Lee – chair". */
+function countNames(text: string): number {
+  if (text.length > 1000) return 0;
+  const { names, rest } = splitNames(text.replace(/ [–—-] [^,;]*/g, '').replace(/ (?:und|et|y) /g, ', '));
+  const people = names.filter(
+    (name) => isPersonal(name) && !zoneOf(name) && !words.USUAL_TOPIC.test(fold(name)),
+  );
+  return people.length * 2 >= names.length + rest.length ? people.length : 0;
+}
+
+/** The first names beside or below an unknown label, before the second agenda item, if fewer than two attendees were found. */
+export function namesUnderLabel({ people }: MeetingRecord, lines: readonly Line[]): readonly Line[] {
+  if (people.filter(({ kind }) => kind === 'attendee').length > 1) return [];
+  const isUnread = ({ zone, part }: Line): boolean => ['other', 'agenda'].includes(zone) && !part.corrected;
+  let items = 0;
+  for (const [i, line] of lines.slice(0, HEAD_LINES).entries()) {
+    if (line.role === 'item' && ++items > 1) break;
+    const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(line.text) ?? [];
+    if (!label || zoneOf(label) || !isUnread(line)) continue;
+    if (countNames(beside) > 1) return [line];
+    if (beside || (items > 0 && line.role !== 'item')) continue;
+    const below = line.hasList ? entriesOf(line) : lines.slice(i + 1, i + 200);
+    const end = below.findIndex(
+      (one) =>
+        !isUnread(one) || one.role || zoneOf(one.text) || one.text.includes(':') || !isListed(one.text),
+    );
+    const list = below.slice(0, end < 0 ? undefined : end);
+    const count = list.reduce((sum, { text }) => sum + countNames(text), 0);
+    if (count > 1 && count * 2 > list.length) return list;
+  }
+  return [];
+}
+
+const entriesOf = (parent: Line): Line[] =>
+  linesWithin(parent.rest ?? [], parent.line).map((one) => ({
+    ...parent,
+    ...one,
+    ...firstLine(one.nodes).first,
+  }));
+
+/** In a list of people, "James" is one too, though it ends like a plural. */
+export const isListed = (text: string): boolean => countNames(text) > 0 || looksLikeName(text, true);
 
 /** The line that seems to list those present, if fewer than two were found. */
 export function unreadAttendees({ people }: MeetingRecord, lines: readonly Line[]): Line | undefined {

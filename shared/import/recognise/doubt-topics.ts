@@ -13,6 +13,8 @@ export type Line = Placed &
     readonly text: string;
     readonly role?: AgendaRole;
     readonly hasList?: boolean;
+    /** What its list entry holds below it. */
+    readonly rest?: NodeLine['nodes'];
   };
 
 export const numberOf = ({ label, text }: Line): number =>

@@ -11,7 +11,7 @@ import type { TextContext } from '../rich-text/action-node.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { contains, isList, textOf } from '../tree/html-text.ts';
 import { bodyLines } from '../tree/sections.ts';
-import { doubtAttendees, unreadAttendees } from './doubt-people.ts';
+import { doubtAttendees, namesUnderLabel, unreadAttendees } from './doubt-people.ts';
 import { doubtTitle, type Warn } from './doubt-title.ts';
 import { doubtNumbering, type Line, likelyHeadings, numberOf } from './doubt-topics.ts';
 import * as words from './doubt-words.ts';
@@ -100,6 +100,7 @@ export function reportDoubts(
   )
     warn('import.finding.listedTopics', topics[0]);
   if (!doubt) return;
+  for (const { text, line } of namesUnderLabel(record, lines)) warn('import.finding.unreadNames', text, line);
   const list = unreadAttendees(record, lines);
   if (list) warn('import.finding.unreadNames', list.text, list.line);
   if (topics.length === 1)
@@ -212,6 +213,7 @@ function linesOf(placed: Placed): Line[] {
       ...placed,
       ...one,
       ...firstLine(one.nodes).first,
+      rest: firstLine(one.nodes).rest,
       hasList: one.nodes.some(isList),
     }));
   const lines = part.kind === 'table' ? part.rows.flatMap(({ cells }) => cells) : [part];

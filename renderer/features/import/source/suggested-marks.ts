@@ -6,6 +6,7 @@ import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { type Correction, isOutcome } from '../../../../shared/import/corrections/corrections.ts';
 import { partValue } from '../../../../shared/import/corrections/line-parts.ts';
 import { type CorrectedLine, lineOfFinding } from '../../../../shared/import/corrections/line-roles.ts';
+import { isListed } from '../../../../shared/import/recognise/doubt-people.ts';
 import { zoneOf } from '../../../../shared/import/recognise/vocabulary.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 
@@ -28,13 +29,21 @@ const REFERS_BACK = /^(?:\S+ ?){1,2}$|^(?:This|That|It|All|Everyone|Members)\b(?
 export function suggestedMark(finding: Finding, lines: readonly CorrectedLine[]): Suggestion | undefined {
   const role = ROLES[finding.reason.key];
   const line = role && finding.line !== null ? lineOfFinding(lines, finding) : undefined;
+  // In a form, the label and the names are two cells.
+  const cell =
+    role === 'attendees' &&
+    line?.cell &&
+    lines.find((one) => one.cell?.row === line.cell?.row && finding.text.endsWith(`: ${one.text}`));
+  if (cell) return { role, by: 'id', values: [cell.id] };
   if (!role || !line || line.cell?.isHead) return undefined;
   const { id, text } = line;
   const at = text.indexOf(finding.text);
   if (at < 0) return undefined;
   if (role === 'attendees') {
     const zone = zoneOf(text.split(':', 1)[0] ?? '');
-    const isList = zone !== null || splitNames(text.replace(/^[^:]*:/, '')).names.length > 1;
+    const names = text.replace(/^[^:]*:/, '').trim();
+    const isList =
+      zone !== null || splitNames(names).names.length > 1 || (text === finding.text && isListed(names));
     return isList ? { role: zone === 'apologies' ? 'absent' : role, by: 'id', values: [id] } : undefined;
   }
   if (!isOutcome(role)) return { role, by: 'id', values: [id] };

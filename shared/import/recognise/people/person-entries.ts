@@ -94,6 +94,7 @@ export function personEntries({ nodes: written, line, listed }: NodeLine): Perso
   const isGroup =
     GROUP.test(group) ||
     ROLE.test(group) ||
+    (isMarked && !looksLikeName(group) && namesSeveral(members)) ||
     (isMarked && /^\p{Ll}/u.test(group) && looksLikeName(entryOf(inside[0] ?? '').name)) ||
     (group !== '' &&
       (!looksLikeName(group) || (isMarked && members.includes(','))) &&
@@ -115,6 +116,11 @@ export function personEntries({ nodes: written, line, listed }: NodeLine): Perso
   const isOffice = OFFICE.test(group) && !GROUP.test(group) && zoneOf(group) !== 'attendees';
   if (isGroup && isOffice) return [...inGroup(entries.slice(0, 1), group), ...entries.slice(1)];
   return isGroup ? inGroup(entries, group) : entries;
+}
+
+function namesSeveral(text: string): boolean {
+  const names = piecesOf(text, false).map((piece) => entryOf(piece).name);
+  return names.length > 1 && names.every((name) => looksLikeName(name, true) && !ROLE.test(name));
 }
 
 function inGroup(entries: readonly PersonEntry[], group: string): PersonEntry[] {
