@@ -10,9 +10,10 @@ import { type MotionResult, NO_RESULT, OUTCOMES } from '../../domain/voting/resu
 import { isRuling, outcomeOf } from '../../domain/voting/tally.ts';
 import { moversIn } from '../../grammar/motion-text.ts';
 import { looksLikeName } from '../../grammar/names.ts';
-import type { MotionNode, RichBlock, RichInline } from '../../text/rich-text.ts';
+import { motionPassages, splitAtVote, type WrittenVote, writtenVotes } from '../../grammar/written-votes.ts';
+import type { MotionNode, Paragraph, RichBlock, RichInline } from '../../text/rich-text.ts';
 import type { TextContext } from './action-node.ts';
-import { sentencesOf } from './motion-draft.ts';
+import { recordOf, sentencesOf } from './motion-draft.ts';
 import { inlineText, isBoldInline, joinInline, sliceInline } from './rich-inline.ts';
 
 /** A pattern for a phrase in any language. */
@@ -39,22 +40,31 @@ export function withPrintedResults(
   );
   const ids = new Map(mains.map(({ attrs: { id } }) => [context.printed?.get(lineName('M', id)) ?? '', id]));
   const wordings = new Map<string, string>();
+  const passages = motionPassages({ type: 'doc', content });
+  const written = new Map([...passages].map(([line, below]) => [line.attrs.id, boldVotes(line, below)]));
   const amended = mapMotions(content, (line, below) => {
     if (!line.attrs.amendment) return [line, below];
     const [lead = '', number = '?'] = TO_READ.exec(plainText(line)) ?? [];
     const amends = ids.get(number) ?? null;
     const words = sliceInline(line.content ?? [], amends ? lead.length : 0);
-    const [read, rest] = readDetails(
-      { ...line, attrs: { ...line.attrs, amends }, content: words },
-      below,
-      '',
-    );
+    const [read, rest] = readMotion({ ...line, attrs: { ...line.attrs, amends }, content: words }, below, '');
     if (amends && outcomeOf(read.attrs.result) === 'carried') wordings.set(amends, plainText(read));
     return [read, rest];
   });
   return mapMotions(amended, (line, below) =>
-    line.attrs.amendment ? [line, below] : readDetails(line, below, wordings.get(line.attrs.id) ?? ''),
+    line.attrs.amendment ? [line, below] : readMotion(line, below, wordings.get(line.attrs.id) ?? ''),
   );
+
+  /** What an export leaves out of a result stands in bold in the text. */
+  function readMotion(line: MotionNode, below: readonly RichInline[], wording: string): Read {
+    const [read, rest] = readDetails(line, below, wording);
+    const { result, id } = read.attrs;
+    const isWhole = result && (result.count || rest.some(isBoldInline));
+    if (isWhole || wording || AMENDED.test(inlineText(below))) return [read, rest];
+    const whole = recordOf(written.get(id) ?? [], result?.wording ?? plainText(read));
+    const fits = whole?.declared && (!result || whole.declared === result.declared);
+    return [fits ? { ...read, attrs: { ...read.attrs, result: whole } } : read, rest];
+  }
 
   function readDetails(line: MotionNode, below: readonly RichInline[], wording: string): Read {
     const { people, report } = context;
@@ -63,7 +73,8 @@ export function withPrintedResults(
     const bold = below.findLastIndex(isBoldInline);
     const start = bold < 0 ? text.length : inlineText(below.slice(0, bold)).length;
     const found = readResult(inlineText(bold < 0 ? [] : below.slice(bold, bold + 1)), line);
-    const [movers = '', stated = ''] = text.slice(0, found ? start : undefined).split(AMENDED);
+    const end = found ? start : AMENDED.test(text) ? text.length : Math.min(start, text.search(/\n|$/));
+    const [movers = '', stated = ''] = text.slice(0, end).split(AMENDED);
     const names = MOVERS.exec(asVoted(movers))?.slice(1);
     const isOwn = names !== undefined || MOVERS.test(asVoted(movers).replaceAll(',', ''));
     // Without the amendment that gave the wording, the result would be that of other words.
@@ -82,8 +93,8 @@ export function withPrintedResults(
     const [mover = null, seconder = null] = (
       known?.some(Boolean) ? known : moversOfWording(line, context)
     ).map((name) => (name ? people.name(name, at, 'mover') : null));
-    const [from, to] = [known ? 0 : movers.length, found ? start + found.length : text.length];
-    const voted = VOTED_ON.exec(text.slice(to));
+    const [from, to] = [known ? 0 : movers.length, end + (found?.length ?? 0)];
+    const voted = found && VOTED_ON.exec(text.slice(to));
     const result = found && { ...found.result, wording: asVoted(voted?.[1] ?? (wording || plainText(line))) };
     const cut = voted ? to + voted.index : text.length;
     const kept = [[0, from], [to, cut], [cut + (voted?.[0].length ?? 0)]].map(([a = 0, b]) =>
@@ -93,6 +104,9 @@ export function withPrintedResults(
     return [{ ...line, attrs: { ...line.attrs, mover, seconder, result } }, joinInline(kept)];
   }
 }
+
+const boldVotes = (line: MotionNode, below: readonly Paragraph[]): WrittenVote[] =>
+  writtenVotes(line, below).filter((vote) => isBoldInline(splitAtVote(vote)[1][0]));
 
 /** An export does not repeat a mover and a seconder whom the wording names. */
 function moversOfWording(line: MotionNode, { people }: TextContext): string[] {

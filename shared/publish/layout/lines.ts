@@ -4,6 +4,7 @@
 import { formatDate, formatDateRange } from '../../domain/calendar/zones.ts';
 import { progressNotes } from '../../domain/registers/registers.ts';
 import { type Standing, standingIn } from '../../domain/voting/motions.ts';
+import type { WrittenVote } from '../../grammar/written-votes.ts';
 import { LINE_KINDS, type LineKind } from '../../text/line-kinds.ts';
 import { chosenIn, isSimpleLine, kindOf, type SimpleLine } from '../../text/line-nodes.ts';
 import type { ActionItemNode, DecisionNode, LineNode, MotionNode, RichInline } from '../../text/rich-text.ts';
@@ -20,6 +21,8 @@ export interface LineSource {
   room(decision: DecisionNode): string;
   /** Of the line's text. */
   readonly motions?: readonly Standing<MotionNode>[];
+  /** The words that already give a motion's result. */
+  readonly votes?: readonly WrittenVote[];
   inline(nodes: readonly RichInline[] | undefined): readonly Span[];
 }
 
@@ -31,7 +34,12 @@ export function describeLine(node: LineNode, source: LineSource): Line {
     case 'decision':
       return describeDecision(node, source);
     case 'motion':
-      return describeMotion(standingIn(source.motions ?? [], node), source.context, source.inline);
+      return describeMotion(
+        standingIn(source.motions ?? [], node),
+        source.context,
+        source.inline,
+        source.votes,
+      );
   }
 }
 

@@ -2,6 +2,8 @@
 
 import type { RecordItem } from '../../domain/meeting.ts';
 import { motionsIn } from '../../domain/registers/registers.ts';
+import { sayIn } from '../../domain/voting/motion-words.ts';
+import type { WrittenVote } from '../../grammar/written-votes.ts';
 import { isLine } from '../../text/line-nodes.ts';
 import type { ImageNode, LineNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
@@ -12,6 +14,7 @@ import type { Context, ItemReference } from './context.ts';
 import type { Line } from './line.ts';
 import { describeLine } from './lines.ts';
 import type { Block, Span } from './model.ts';
+import { withBoldVotes, writtenResults } from './written-results.ts';
 
 export interface PlacedLine extends Line {
   readonly anchor: string;
@@ -37,17 +40,21 @@ export function createTextLayout(
 ): TextLayout {
   const links: string[] = [];
   const inline = (nodes: readonly RichInline[] = []): readonly Span[] =>
-    withLinkNotes(nodes.map(toSpan), links);
+    withLinkNotes(withBoldVotes(nodes, votes).map(toSpan), links);
   let lastLevel = level;
   let isMinutes = false;
   let motions: ReturnType<typeof motionsIn> = [];
+  let written: ReturnType<typeof writtenResults> = new Map();
+  let votes: readonly WrittenVote[] = [];
 
   const line = (node: LineNode): Block => {
+    votes = (node.type === 'motion' && written.get(node)) || [];
     const described = describeLine(node, {
       context,
       inline,
       room: (decision) => (item && isMinutes ? context.roomOf(item, decision) : ''),
       motions,
+      votes,
     });
     const { number, slug, style, lead, content, details, register } = described;
     const [anchor, rowAnchor] = [`${slug}-${number.slice(1)}`, `${slug}-row-${number.slice(1)}`];
@@ -107,6 +114,7 @@ export function createTextLayout(
     blocks: (text) => {
       isMinutes = text === item?.minutes;
       motions = motionsIn(text);
+      written = writtenResults(text, predates(4, context.options) ? [] : motions, sayIn(context.language));
       return isEmptyText(text) ? [] : text.content.flatMap((node) => block(node, item === null));
     },
     linkNotes: () => paragraph(links.map((href, index) => `${index + 1}\u00a0${href}`).join('\n'), 'links'),
