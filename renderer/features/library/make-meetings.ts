@@ -10,8 +10,10 @@ import { buildFromTemplate } from '../../../shared/domain/plan/templates.ts';
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
 import { type PlanAgain, planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
+import { inLanguage } from '../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { detectedLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import type { Services } from '../../session/services.tsx';
 import type { TemplateSource } from './library-question.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -96,5 +98,8 @@ function create(
     next: [],
     createdAt: now(),
   };
-  return library.create((doc) => writeRecord(doc, planAgain(record, how, newId)), id ? { from: id } : {});
+  // A template may serve meetings in any language.
+  const detected = made.template || record.meta.template ? undefined : detectedLanguage(record);
+  const planned = inLanguage(planAgain(record, how, newId), record.meta.language ?? detected);
+  return library.create((doc) => writeRecord(doc, planned), id ? { from: id } : {});
 }

@@ -9,6 +9,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
 import { type StandingChoices, standingRecord } from '../../../shared/domain/series/standing.ts';
 import { undatedName } from '../../../shared/domain/series/undated-name.ts';
+import { shownLanguage } from '../../../shared/i18n/translate.ts';
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { inheritPublishChoices } from '../library/exports/publish-settings.ts';
 import { createDerived, type SeriesServices } from './series-services.ts';
@@ -29,7 +30,7 @@ export function standingOf(
   return standingRecord(labelDisputes(record), {
     seriesId: id,
     name: name || undatedName(record.meta.title),
-    language: record.meta.language ?? meetingLanguage(record),
+    language: meetingLanguage(record, shownLanguage()),
     createdAt: now(),
     repeats,
   });

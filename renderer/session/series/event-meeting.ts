@@ -9,6 +9,7 @@ import { calendarEventId, occurrenceId, unusedMeetingId } from '../../../shared/
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { inOrder } from '../../../shared/domain/series/series-registers.ts';
 import { eventId } from '../../../shared/domain/series/series-schedule.ts';
+import { inLanguage } from '../../../shared/domain/series/standing.ts';
 import { undatedName } from '../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
@@ -21,6 +22,7 @@ import { createSeries } from './create-series.ts';
 import { isLinkTo, linkTo, saveLink } from './event-links.ts';
 import { eventRecord, inSeries } from './event-record.ts';
 import { addMeeting } from './occurrences.ts';
+import { languageOfMinutes } from './series-language.ts';
 import { createDerived, editDocument, type SeriesServices } from './series-services.ts';
 
 /** `invitedTo` is the meeting's date, where the user clicked another and may not add it. */
@@ -98,7 +100,9 @@ async function targetOf(services: SeriesServices, event: FeedEvent, calendar: st
   // Only the first meeting has nothing to review, and an earlier date may still be opened.
   const isFirst = !series && earlier.length === 0 && !event.isLater;
   const model = series ?? named ?? earlier[0];
-  const record = isFirst ? placed : inSeries(placed, model ? await library.read(model.id) : placed);
+  const known = model ? await library.read(model.id) : placed;
+  const language = known.meta.language ?? (await languageOfMinutes(services, seriesId));
+  const record = isFirst ? placed : inLanguage(inSeries(placed, known), language);
   await createDerived(services, id, series?.id ?? null, (doc) => seedRecord(doc, record));
   const members = earlier.map((each) => each.id);
   const plan = { rules: [], since: event.date, repeats: () => true };

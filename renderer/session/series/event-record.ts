@@ -7,7 +7,7 @@ import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { derivedIds } from '../../../shared/domain/series/next-id.ts';
 import { withReviewItem } from '../../../shared/domain/series/standing.ts';
 import { UserError } from '../../../shared/i18n/message.ts';
-import { t } from '../../../shared/i18n/translate.ts';
+import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
 import { defaultTitles } from '../../../shared/import/default-titles.ts';
 import type { FeedEvent } from '../../../shared/ipc/calendar.ts';
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
@@ -51,5 +51,5 @@ export function inSeries(record: MeetingRecord, series: MeetingRecord): MeetingR
     [...keysOf(record)].map(([key, id]) => [id, known.get(key) ?? byName(id) ?? id]),
   );
   const renamed: MeetingRecord = JSON.parse(JSON.stringify(record), (_, value) => ids.get(value) ?? value);
-  return withReviewItem(renamed, renamed, series.meta.language ?? meetingLanguage(series));
+  return withReviewItem(renamed, renamed, meetingLanguage(series, shownLanguage()));
 }

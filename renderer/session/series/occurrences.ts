@@ -12,13 +12,14 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
 import { isDerivedId, occurrenceId, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
 import { regularDates } from '../../../shared/domain/series/series-plan.ts';
-import { occurrenceRecord } from '../../../shared/domain/series/standing.ts';
+import { inLanguage, occurrenceRecord } from '../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
 import { seedStored } from '../library/seed-stored.ts';
+import { languageOfMinutes } from './series-language.ts';
 import { createDerived, editDocument, type SeriesServices, todayIn } from './series-services.ts';
 
 /** How far the address of a meeting that has no document yet is recognised: days back, and occurrences from then on. */
@@ -29,12 +30,13 @@ async function seedOf(
   series: MeetingId,
   date: CalendarDate,
 ): Promise<(doc: Y.Doc) => void> {
-  const record = occurrenceRecord(
+  const planned = occurrenceRecord(
     series,
     labelDisputes(await services.library.read(series)),
     date,
     services.now(),
   );
+  const record = inLanguage(planned, planned.meta.language ?? (await languageOfMinutes(services, series)));
   const content = JSON.stringify({ ...record, meta: { ...record.meta, createdAt: 0 } });
   const version = bytesToHex(sha256(utf8ToBytes(content))).slice(0, 16);
   return (doc) => followStandingAgenda(doc, record, version);

@@ -8,12 +8,14 @@ import { formatDateRange } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { derivedIds, occurrenceId, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
-import { withReviewItem } from '../../../shared/domain/series/standing.ts';
-import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
+import { inLanguage, withReviewItem } from '../../../shared/domain/series/standing.ts';
+import { shownLanguage } from '../../../shared/i18n/translate.ts';
+import { detectedLanguage, meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { spanOf } from './neighbours.ts';
 import type { NextChoices } from './next-defaults.ts';
 import { ensureSeries, type Held } from './repeat.ts';
+import { languageOfMinutes } from './series-language.ts';
 import { createDerived, type SeriesServices } from './series-services.ts';
 
 /** Two people who plan it for the same date get one meeting. */
@@ -40,7 +42,9 @@ export async function planNext(
   const next = record.next.filter(
     (other) => other.id !== entry?.id && (spanOf(other.dates)?.first ?? '') > first,
   );
-  const { timeZone, language = meetingLanguage(record) } = record.meta;
+  const { timeZone } = record.meta;
+  const language =
+    record.meta.language ?? detectedLanguage(record) ?? (await languageOfMinutes(services, seriesId));
   const series = all.find((each) => each.id === seriesId)?.series ?? choices.series;
   const how = {
     ...choices,
@@ -52,7 +56,11 @@ export async function planNext(
     proposals: false,
     createdAt: services.now(),
   };
-  const planned = withReviewItem(planAgain(record, how, derivedIds(`plan/${id}`)), record, language);
+  const again = planAgain(record, how, derivedIds(`plan/${id}`));
+  const planned = inLanguage(
+    withReviewItem(again, record, meetingLanguage(record, shownLanguage())),
+    language,
+  );
   const meta = { ...planned.meta, seriesId, occurrence: first };
   await createDerived(services, id, seriesId, (doc) => seedRecord(doc, { ...planned, meta }));
   // Exports show the next meetings, and published minutes must read as published.

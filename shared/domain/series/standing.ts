@@ -16,7 +16,7 @@ import { undatedName } from './undated-name.ts';
 
 export const REVIEW_ID = 'review' as ItemId;
 
-/** Stored in the meetings. It follows their language, not the user's, so every device writes the same. */
+/** The title is stored in each meeting, in its language. The planner's language counts only while that is unknown. */
 export const REVIEW_TITLES: Readonly<Record<Language, string>> = {
   en: 'Review of action items',
   de: 'Stand der Aufgaben',
@@ -157,6 +157,18 @@ export function withReviewItem(
   };
   return keepingStart(record, ({ id, items }) =>
     id === first?.id ? items.toSpliced(hasWelcome ? 1 : 0, 0, review) : items,
+  );
+}
+
+/** Sets a new meeting's language, if one is known, and translates the review's title unless the team has reworded it. */
+export function inLanguage(record: MeetingRecord, language: Language | undefined): MeetingRecord {
+  if (!language) return record;
+  const translated = (item: RecordItem): RecordItem =>
+    item.id === REVIEW_ID && Object.values(REVIEW_TITLES).includes(item.title)
+      ? { ...item, title: REVIEW_TITLES[language] }
+      : item;
+  return keepingStart({ ...record, meta: { ...record.meta, language } }, ({ items }) =>
+    items.map(translated),
   );
 }
 

@@ -2,6 +2,7 @@ import { LANGUAGES, type Language } from '../../domain/language.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { plainText } from '../../domain/registers/registers.ts';
+import { isReviewItem, REVIEW_TITLES } from '../../domain/series/standing.ts';
 import { dominantLanguage } from './script-language.ts';
 
 /** Frequent words that are rare in the other three languages and in their neighbours (Dutch, Italian, Portuguese). */
@@ -14,9 +15,19 @@ const STOP_WORDS: Readonly<Record<Language, string>> = {
 const MIN_DISTINCT_WORDS = 3;
 const SAMPLED_ITEMS = 40;
 
-/** The language that was chosen for the meeting; else the one its texts are clearly in; else `fallback`. */
+/** The language that was chosen for the meeting; else the one its texts are clearly in; else its review's; else `fallback`. */
 export function meetingLanguage(record: MeetingRecord, fallback: Language = 'en'): Language {
-  if (record.meta.language) return record.meta.language;
+  return record.meta.language ?? detectedLanguage(record) ?? reviewLanguage(record) ?? fallback;
+}
+
+/** An English title proves nothing: releases up to 0.5 gave it to every series with few words. */
+function reviewLanguage({ days }: MeetingRecord): Language | undefined {
+  const title = agendaItems(days).find(isReviewItem)?.title;
+  return LANGUAGES.find((language) => language !== 'en' && REVIEW_TITLES[language] === title);
+}
+
+/** The language that the meeting's texts are clearly in, if any. */
+export function detectedLanguage(record: MeetingRecord): Language | undefined {
   const words =
     sampledTexts(record)
       .join(' ')
@@ -26,7 +37,7 @@ export function meetingLanguage(record: MeetingRecord, fallback: Language = 'en'
     const stopWords = new Set(STOP_WORDS[language].split(' '));
     return { language, hits: words.filter((word) => stopWords.has(word)) };
   }).sort((a, b) => b.hits.length - a.hits.length);
-  return best && new Set(best.hits).size >= MIN_DISTINCT_WORDS ? best.language : fallback;
+  return best && new Set(best.hits).size >= MIN_DISTINCT_WORDS ? best.language : undefined;
 }
 
 /** The language of a meeting that is mostly written in another script than Quorum's labels, or in Vietnamese. */
