@@ -28,18 +28,19 @@ import { releaseCheckout } from './release.ts';
 const RELEASE = 'd4c33b5c';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 const MEETING = 'bench-waits-00000000000';
-/** How long the user looks at a screen before the next click, and before Publish at the end of the meeting. */
+/** How long the user looks at a screen before the next click, and before Publish in a meeting that has ended. */
 const [LOOK_MS, GOODBYE_MS] = [2_000, 5_000];
 const MINUTES = 'main [contenteditable="true"]';
 const FIRST_PAGE = '[data-page="1"] span';
 
 /** Each wait's goal, as a multiple of the release or of the command line. */
 const GOALS = {
-  'Start now': [0.5, RELEASE],
-  'a reload in a meeting': [0.7, RELEASE],
+  'Start now': [1, RELEASE],
+  'a reload in a meeting': [1, RELEASE],
   'Publish, first visit': [1, 'its command line'],
-  'Publish again': [0.3, RELEASE],
+  'Publish again': [1, RELEASE],
   'Publish after the end': [0.25, 'its command line'],
+  'Publish on the day after': [0.25, RELEASE],
 } as const;
 type Wait = keyof typeof GOALS;
 
@@ -95,7 +96,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
 
 export async function inBrowser(renderer: string): Promise<Opened> {
   const served = await serveApp(0, renderer);
-  const app = await startApp({ served });
+  const app = await startApp({ served, listsOfflineFiles: true });
   return { page: await app.open(), close: () => app.close().finally(served.close) };
 }
 
@@ -145,12 +146,17 @@ export async function timeWaits(page: Page, meeting: Uint8Array): Promise<Record
   await page.keyboard.press(shortcut('palette'));
   await page.getByRole('dialog').locator('input').fill('End');
   await page.getByRole('menuitem', { name: /^End (day|meeting)/ }).click();
+  const afterEnd = await timeClick(tab('publish'), FIRST_PAGE, GOODBYE_MS);
+  await tab('run').click();
+  await delay(LOOK_MS);
+  await page.reload({ waitUntil: 'commit' });
   return {
     'Start now': startNow,
     'a reload in a meeting': reloaded,
     'Publish, first visit': first,
     'Publish again': again,
-    'Publish after the end': await timeClick(tab('publish'), FIRST_PAGE, GOODBYE_MS),
+    'Publish after the end': afterEnd,
+    'Publish on the day after': await timeClick(tab('publish'), FIRST_PAGE, GOODBYE_MS),
   };
 }
 

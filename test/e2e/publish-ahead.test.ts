@@ -7,7 +7,7 @@ import { appendToMinutes, inviteLink, minutesOf, openView } from './support/meet
 import { button, join } from './support/team.ts';
 
 test('the PDF is prepared in the first pause after the end, and has what was typed since', async () => {
-  const app = await startApp();
+  const app = await startApp({ listsOfflineFiles: true });
   onTestFinished(app.close);
   const other = await startApp({ served: { url: app.url, close: async () => {} } });
   onTestFinished(other.close);
@@ -46,6 +46,11 @@ test('the PDF is prepared in the first pause after the end, and has what was typ
   await preview.getByText('Roof mended').waitFor();
   expect(await preview.textContent()).not.toContain('secret');
   expect(workers().includes(started.find((worker) => worker.url().includes('export')) as Worker)).toBe(true);
+
+  // Opening the ended meeting again starts the typesetter too.
+  await openView(page, 'Run');
+  await page.reload();
+  await expect.poll(() => workers().filter((worker) => !started.includes(worker)).length).toBe(2);
   await guest.clock.runFor(5_000);
   expect(asked.includes(guest)).toBe(false);
 });

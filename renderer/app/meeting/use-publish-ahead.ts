@@ -1,9 +1,12 @@
-// Publish usually follows the end of a meeting, so its typesetter is started then, in the first pause in typing.
+// Starts the typesetter in the first pause in typing after a meeting ends, or after an ended, unpublished one is opened.
 
 import { useEffect, useEffectEvent } from 'react';
 import { debounce } from '../../../shared/base/debounce.ts';
+import { type Dispose, whenSettled } from '../../../shared/base/disposer.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { mayLoadPdfTools } from '../../platform/offline/keep-pdf-tools.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { hasMinutesToPublish, isPublisher } from '../../session/meeting/run/publisher.ts';
 import { useServices } from '../../session/services.tsx';
 import { listen } from '../../stores/listen.ts';
 import { pdfToolsStore } from '../offline/offline-store.ts';
@@ -11,7 +14,6 @@ import type { MeetingView } from '../routes/paths.ts';
 
 const PAUSE_MS = 1_000;
 
-/** A guest's device does so only if that guest ended the meeting. */
 export function usePublishAhead(view: MeetingView): void {
   const open = useOpenMeeting();
   const services = useServices();
@@ -23,20 +25,28 @@ export function usePublishAhead(view: MeetingView): void {
       .then(({ warmUpPublish }) => warmUpPublish(open, services))
       .catch(console.warn);
   });
-  const isPublisher = useEffectEvent(
-    (endedBy?: string): boolean => !open.sync.room.getState().room?.guest || endedBy === services.me.name,
-  );
+  const isMine = useEffectEvent((): boolean => isPublisher(open, services));
+  const isDue = useEffectEvent((): boolean => hasMinutesToPublish(open, services));
   useEffect(() => {
-    const inPause = debounce(() => warmUp(), PAUSE_MS);
+    const isDueOnOpening = isDue();
+    let stopWaiting: Dispose | undefined;
+    const inPause = debounce(() => {
+      if (!isDueOnOpening) return warmUp();
+      // Just after opening, it is not yet known whether the connection allows the download.
+      stopWaiting?.();
+      stopWaiting = whenSettled(mayLoadPdfTools(), (mayLoad) => mayLoad && warmUp(), console.warn);
+    }, PAUSE_MS);
+    if (isDueOnOpening) inPause();
     const postpone = (): void => void (inPause.isPending() && inPause());
     const unsubscribe = open.meeting.subscribe(({ run }, before) => {
       if (run === before.run) return;
       if (deriveRun(run).phase !== 'ended') inPause.cancel();
-      else if (deriveRun(before.run).item !== null && isPublisher(run.at(-1)?.by)) inPause();
+      else if (deriveRun(before.run).item !== null && isMine()) inPause();
     });
     const stopListening = listen(window, { keydown: postpone, beforeinput: postpone }, { capture: true });
     open.doc.on('update', postpone);
     return () => {
+      stopWaiting?.();
       unsubscribe();
       stopListening();
       open.doc.off('update', postpone);

@@ -3,7 +3,7 @@
 import { isWebPage } from './fetch-asset.ts';
 import type { AppCache } from './keep-app.ts';
 import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
-import { download, drain, readOfflineFiles } from './this-build.ts';
+import { download, drain, isServed, readOfflineFiles } from './this-build.ts';
 
 /** For the sample, so about 1.5 Mbit/s. At that rate the engine would occupy the connection for a minute. */
 const SAMPLE_MS = 2_000;
@@ -61,6 +61,14 @@ async function isSlow(sample: string): Promise<boolean> {
     if (signal.aborted) return true;
     throw error;
   }
+}
+
+/** Whether the engine is on this device, or the connection allows downloading it unasked. */
+export async function mayLoadPdfTools(): Promise<boolean> {
+  if (!isServed()) return true;
+  const { sample, pdfEngine } = await readOfflineFiles();
+  if ('caches' in window && (await isStored(pdfEngine))) return true;
+  return (await CACHES.http.has(pdfEngine)) || !(isMetered() || (await isSlow(sample)));
 }
 
 /** False if the connection is slow or metered and the user has not asked for them. Rejects when a download fails. */

@@ -41,6 +41,8 @@ export interface AppOptions {
   readonly flags?: readonly string[];
   /** True: the browser keeps the app itself, as browsers do. It takes some seconds, so only tests of just that have it. */
   readonly keepsApp?: boolean;
+  /** Lets the page read its list of offline files, which it needs to typeset ahead in a reopened meeting. */
+  readonly listsOfflineFiles?: boolean;
   /** A server that is already there (its port is the origin of the stored data). */
   readonly served?: ServedApp;
 }
@@ -63,7 +65,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     serviceWorkers: options.keepsApp ? 'allow' : 'block',
   });
   watchContext(context);
-  if (!options.keepsApp) await withoutOfflineDownloads(context);
+  if (!options.keepsApp && !options.listsOfflineFiles) await withoutOfflineDownloads(context);
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));
   context.on('console', (message) => {
