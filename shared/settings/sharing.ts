@@ -82,7 +82,7 @@ const ROOM = fields({
   rival: maybe(v.string()),
   /** The meeting has changed owners, so its earlier rooms can no longer be erased. */
   wasHandedOver: MARK,
-  /** This device became a viewer while it had changes that nobody else has. */
+  /** This device became a viewer or lost access while it had changes that nobody else has. */
   hasUnsendable: MARK,
   /** The keys of a series link that was shown. The series is shared once the link is copied or used. */
   offered: maybe(ACCESS),

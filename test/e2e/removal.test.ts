@@ -111,6 +111,7 @@ test('a removed editor’s changes reach nobody, and everyone else keeps theirs'
 
   for (const page of [cy, ben, dee]) await toggleLog(page);
   await cy.getByText('You no longer have access to this meeting.').waitFor();
+  await cy.getByText('Your last changes weren’t synced with the others.').waitFor();
   for (const page of [ana, ben, dee]) {
     for (const text of ['Cy, still a member.', 'Ben, cut off.', 'Dee, offline.'])
       await page.getByText(text).waitFor();

@@ -186,6 +186,16 @@ describe('with others played by the test', () => {
       await dialog('Share this meeting').waitFor({ state: 'detached' });
     });
 
+    test('warns a host who leaves that the others sync through this computer', async () => {
+      await openMeeting({ ownRelay: false, query: '?lan' });
+      await button('Share').click();
+      await button('Share on this network').click();
+      await page.getByText('Manage sharing').waitFor();
+      await page.evaluate(() => window.fake.member('Ben'));
+      await button('Leave…').click();
+      await page.getByText('This computer hosts the meeting.').waitFor();
+    });
+
     test('takes the relay of Settings', async () => {
       await openMeeting({ ownRelay: false, query: `?relay=${encodeURIComponent(RELAY)}` });
       await button('Share').click();

@@ -80,6 +80,7 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
       {[...affected.newRole].map(([name, ids]) => (
         <Notice key={name} isCalm onClose={() => forget('newRole', ids)}>
           {t('share.newRole', { name: named(name), role: (ids[0] && memoryOf(ids[0]).room?.newRole) ?? '' })}
+          {ids.some((id) => memoryOf(id).room?.hasUnsendable) && ` ${t('app.readOnly.undelivered')}`}
         </Notice>
       ))}
       {(personal?.isShutOut || personal?.hasNewCode) && (

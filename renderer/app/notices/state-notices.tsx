@@ -29,6 +29,7 @@ export function StateNotices(props: {
   const { state, problem, retry } = useSaveState();
   const { doc, sync } = useOpenMeeting();
   const hasUnsendable = useStore(sync.room, ({ room }) => room?.hasUnsendable);
+  const hasEnded = useStore(sync.room, ({ room }) => room?.ended !== undefined);
   const isDemoted = useStore(sync.room, ({ room }) => room?.newRole === 'view');
   const isSplit = useStore(sync.room, ({ room }) => room?.isSplit);
   const name = useMeeting(({ meta }) => meta.title) || t('common.untitledMeeting');
@@ -70,6 +71,7 @@ export function StateNotices(props: {
               )
             }
           >
+            {hasEnded && hasUnsendable && <strong>{t('app.readOnly.undelivered')} </strong>}
             {access.reason === 'view-only' && isDemoted && `${t('share.newRole', { name, role: 'view' })} `}
             {t(
               access.reason === 'removed' && personal?.isShutOut

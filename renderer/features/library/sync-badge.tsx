@@ -11,16 +11,14 @@ export function SyncBadge({
   readonly isWaiting?: boolean;
 }) {
   if (!state.room) return isWaiting && <Chip tone="warn">{t('library.sync.notSynced')}</Chip>;
-  if (state.room.ended)
-    return (
-      <Chip tone="warn">
-        {state.room.ended === 'removed' ? t('library.sync.removed') : t('library.sync.ended')}
-      </Chip>
-    );
+  const { ended, hasUnsendable } = state.room;
   return (
     <>
-      {state.unseen && <Chip tone="accent">{t('library.sync.newChanges')}</Chip>}
-      {unsentIn(state) > 0 && <Chip tone="warn">{t('library.sync.notSynced')}</Chip>}
+      {ended && (
+        <Chip tone="warn">{ended === 'removed' ? t('library.sync.removed') : t('library.sync.ended')}</Chip>
+      )}
+      {!ended && state.unseen && <Chip tone="accent">{t('library.sync.newChanges')}</Chip>}
+      {(hasUnsendable || unsentIn(state) > 0) && <Chip tone="warn">{t('library.sync.notSynced')}</Chip>}
     </>
   );
 }

@@ -122,12 +122,12 @@ export async function applyRoomEnd(hub: SyncHub, { invite }: Room, found: RoomEn
   const standingIn = (access: RoomAccess): Room['newRole'] =>
     access.owner && ownerSigner(access, device) ? 'owner' : roleOf(access);
   const changeOf = (room: Room, unsent: number): Partial<Room> => {
-    if (end.kind === 'deleted') return { ended: 'deleted' };
+    const hasUnsendable = unsent > 0 || room.hasUnsendable;
+    if (end.kind === 'deleted') return { ended: 'deleted', hasUnsendable };
     if (end.kind === 'excluded')
       return room.members?.some(({ key }) => key === device.id)
-        ? { ended: 'removed', newRole: 'none' }
-        : { ended: 'expired' };
-    const hasUnsendable = roleOf(end.next) === 'view' && (unsent > 0 || room.hasUnsendable);
+        ? { ended: 'removed', newRole: 'none', hasUnsendable }
+        : { ended: 'expired', hasUnsendable };
     const [was, role] = [standingIn(room.invite), standingIn(end.next)];
     const remaining = afterRotation(room, end.rotation);
     const isOnTheWay =
@@ -137,7 +137,7 @@ export async function applyRoomEnd(hub: SyncHub, { invite }: Room, found: RoomEn
       invite: withAccess(remaining.invite, end.next),
       nextAccess: isOnTheWay ? room.nextAccess : undefined,
       seals: withRotation(room.seals, end.rotation),
-      hasUnsendable: hasUnsendable || undefined,
+      hasUnsendable: roleOf(end.next) === 'view' ? hasUnsendable : undefined,
       isSplit: undefined,
       ...(role !== was && { newRole: was === 'owner' ? undefined : role }),
       ...(isFinal(end.rotation) && { wasHandedOver: true }),

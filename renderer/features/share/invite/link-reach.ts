@@ -3,6 +3,7 @@
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
+import { fixedRelays, servedAt } from '../../../../shared/invite/stand-in.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { isOnlyLocal, type OwnPage, pageOfInvite } from '../../../platform/invite-address.ts';
 import { isOwnRelay, ownPeerProblem } from '../../../platform/peer-problem.ts';
@@ -31,4 +32,14 @@ export function linkReach(invite: Invite, own: OwnPage | null, hosted: LanState 
   }
   if (lines.has('internetHere')) lines.delete('internet');
   return [...lines.values()];
+}
+
+export type HostingRole = 'host' | 'standIn';
+
+/** How the others depend on this computer to sync. With a team's server, they do not. */
+export function hostingRole(invite: Invite, hosted: LanState | null): HostingRole | null {
+  const ways = fixedRelays(invite).flatMap((relay) => (isLoopback(relay) ? [] : reachOf(relay, hosted)));
+  if (invite.relays.some((relay) => /^wss:/i.test(relay))) return null;
+  if (ways.includes('networkHere') || ways.includes('internetHere')) return 'host';
+  return servedAt(invite, hosted?.peer) ? 'standIn' : null;
 }

@@ -124,6 +124,7 @@ export function ShareDialog(props: ShareDialogProps) {
       {asks === 'leave' && (
         <LeaveQuestion
           isSeries={isSeries}
+          invite={room && people.length > 0 ? room.invite : null}
           isNeeded={room?.self === (room && ownerKey(room)) && people.length > 0}
           onClose={close}
         />

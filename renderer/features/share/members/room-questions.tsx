@@ -2,9 +2,12 @@
 
 import { useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
+import type { Invite } from '../../../../shared/invite/invite.ts';
+import { useLan } from '../../../session/access/use-lan.ts';
 import { useMeeting, useSync, useSyncStatus } from '../../../session/meeting/meeting-context.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { hostingRole } from '../invite/link-reach.ts';
 import styles from '../invite/share-dialog.module.css';
 import { unsentWords } from '../status/sync-words.ts';
 import { Question } from './question.tsx';
@@ -39,17 +42,22 @@ export function StopQuestion(props: {
 export function LeaveQuestion({
   isSeries,
   isNeeded,
+  invite,
   onClose,
 }: {
   readonly isSeries: boolean;
   /** The others would have no owner. */
   readonly isNeeded: boolean;
+  /** The invite is `null` if nobody else has joined. */
+  readonly invite: Invite | null;
   readonly onClose: () => void;
 }) {
   const sync = useSync();
   const isMeeting = useMeeting(({ meta }) => !meta.kind);
   const [leavesSeries, setLeavesSeries] = useState(!isMeeting);
   const [isSure, setSure] = useState(false);
+  const lan = useLan();
+  const hosting = invite && hostingRole(invite, lan.state);
   const pending = unsentWords(useSyncStatus());
   const { show } = useToasts();
   return (
@@ -73,6 +81,7 @@ export function LeaveQuestion({
         />
       )}
       {pending && <p className={styles.wrong}>{pending}</p>}
+      {hosting && <p className={styles.wrong}>{t(`share.leave.${hosting}`)}</p>}
       <p>{t('share.leave.rejoin')}</p>
       {isNeeded && (
         <>

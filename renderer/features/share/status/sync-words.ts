@@ -22,7 +22,7 @@ export interface ChipWords {
 /** What the chip knows beside the status. */
 export interface ChipFacts {
   readonly shared: boolean;
-  /** This device became a viewer while it had changes that nobody else has. */
+  /** This device became a viewer or lost access while it had changes that nobody else has. */
   readonly hasUnsendable?: boolean | undefined;
   readonly ended?: Room['ended'];
   /** Not shared yet, but it goes to the members of its series as soon as a relay answers. */
@@ -40,10 +40,11 @@ export function chipWords(
   status: SyncStatus,
   { shared, onTheWay, ended, isWaiting, hasUnsendable }: ChipFacts,
 ): ChipWords {
-  if (ended) return { shape: 'ring', main: t('share.status.ended'), rest: '' };
+  const unsendable = hasUnsendable ? t('share.status.unsendable') : '';
+  if (ended) return { shape: 'ring', main: t('share.status.ended'), rest: unsendable };
   if (isWaiting) return { shape: 'dashed', main: t('share.status.waiting'), rest: '' };
   const { state, peers, hint } = status;
-  const pending = hasUnsendable ? t('share.status.unsendable') : unsentWords(status);
+  const pending = unsendable || unsentWords(status);
   const nobodyElse: ChipWords = {
     shape: 'ring',
     main: t('share.status.alone'),

@@ -145,6 +145,26 @@ test('an editor becomes a viewer everywhere, is told of unsent edits, and stays 
   expect([(await ben.room(id))?.newRole, (await ben.room(seriesId))?.newRole]).toEqual(['edit', 'edit']);
 });
 
+test.each(['removed', 'deleted'])(
+  'offline edits are marked as undelivered when access ends as %s',
+  async (ended) => {
+    const { ana, ben, id, open, seriesId } = await startSharedWeekly();
+    const { key } = await memberOf(ana, seriesId, 'Ben');
+    for (const device of [ana, ben]) await memberOf(device, id, 'Ben');
+    ben.setNetwork(false);
+    await ben.write(id, 'Unsent');
+    await (ended === 'removed'
+      ? open.sync.changeAccess({ roles: { [key]: null } })
+      : open.sync.stopSharing());
+    ben.setNetwork(true);
+    await eventually(() => ben.room(id)).toMatchObject({ ended, hasUnsendable: true });
+    if (ended === 'removed') await eventually(() => ben.room(seriesId)).toMatchObject({ ended });
+    expect((await ben.room(seriesId))?.hasUnsendable).toBeUndefined();
+    expect(await ben.words(id)).toContain('Unsent');
+    expect(await ana.words(id)).not.toContain('Unsent');
+  },
+);
+
 test('after a hand-over only the new owner manages, and somebody who was away through it all carries on', async () => {
   const { ana, ben, id, open, seriesId, link } = await startSharedWeekly();
   const cy = await startDevice('Cy');

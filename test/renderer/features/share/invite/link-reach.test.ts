@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { linkReach } from '../../../../../renderer/features/share/invite/link-reach.ts';
+import { hostingRole, linkReach } from '../../../../../renderer/features/share/invite/link-reach.ts';
 import type { MeetingId } from '../../../../../shared/domain/ids.ts';
 import { formatPeerAddress } from '../../../../../shared/invite/peer-address.ts';
+import { STAND_IN_MARK } from '../../../../../shared/invite/stand-in.ts';
 import type { LanState } from '../../../../../shared/ipc/contract.ts';
 
 const LOCAL = 'ws://127.0.0.1:4717/signal';
@@ -51,4 +52,18 @@ test.each([
   ['10.0.0.5.example.org', false],
 ])('%s is on a local network: %s', (host, isLocal) => {
   expect(reach([`ws://${host}/signal`])).toEqual([line(isLocal ? /same network/ : /anywhere/)]);
+});
+
+test('Leave warns a host and a stand-in, but no viewer, browser or team with a server', () => {
+  const standIn = formatPeerAddress({ key: 'c'.repeat(64), token: STAND_IN_MARK.padEnd(32, 'd') });
+  const editor: LanState = { running: false, addresses: [], peer: { gateway: '', address: null, standIn } };
+  const key = new Uint8Array(32);
+  const role = (relays: readonly string[], hosted: LanState | null, more: object = {}): string | null =>
+    hostingRole({ secret: key, owner: key, meeting: 'm' as MeetingId, title: '', relays, ...more }, hosted);
+  expect([role([LOCAL, LAN], HOSTING), role([PEER], HOSTING)]).toEqual(['host', 'host']);
+  expect([role([PEER], editor), role([PEER, standIn], editor)]).toEqual(['standIn', 'standIn']);
+  expect(role([PEER], editor, { writeKey: key })).toBeNull();
+  expect(role([LAN], editor)).toBeNull();
+  expect(role([LOCAL, PEER], null)).toBeNull();
+  expect(role([PEER, SERVER], HOSTING)).toBeNull();
 });

@@ -83,6 +83,10 @@ const fake = {
   status: (next: Partial<SyncStatus>) => sync.status.setState({ ...ALONE, ...next }),
   people: (list: readonly (Partial<PersonHere> & { readonly name: string })[]) =>
     sync.people.setState({ people: list.map((one) => person(one.name, { lastSeen: now(), ...one })) }),
+  member: (name: string) =>
+    sync.room.setState(({ room }) => ({
+      room: room && { ...room, members: [{ key: 'b'.repeat(64), user: name, name, role: 'edit' }] },
+    })),
   merge: (more: Partial<Merge> = {}) =>
     sync.merges.setState(({ merges }) => ({ merges: [...merges, { ...aMerge(now(), item), ...more }] })),
   log: (...texts: string[]) =>
