@@ -8,7 +8,7 @@ import { startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { buildBigMeeting } from './big-meeting.ts';
 import { measurePresses, workOf } from './press-times.ts';
-import { putMeeting } from './put-meeting.ts';
+import { inSchemaOf, putMeeting } from './put-meeting.ts';
 import { releaseCheckout } from './release.ts';
 
 const MEETING = 'bench-key-0000000000000';
@@ -27,7 +27,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
       running.push(app);
       const page = await app.open();
       await page.locator('main h1').waitFor();
-      await putMeeting(page, MEETING, big.snapshot);
+      await putMeeting(page, MEETING, await inSchemaOf(checkout, big.snapshot));
       await page.goto(`${app.url}#/m/${MEETING}/run/${big.items[20]}`);
       await page.reload();
       await page.locator('[contenteditable="true"] p').first().click();

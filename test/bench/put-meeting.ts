@@ -1,5 +1,18 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import * as Y from 'yjs';
 import { crc32 } from '../../renderer/storage/log/checksum.ts';
+import { metaOf } from '../../shared/doc/schema.ts';
+
+/** Gives a snapshot the schema number of a checkout, which would open a newer one read-only. It must use nothing newer. */
+export async function inSchemaOf(checkout: string, snapshot: Uint8Array): Promise<Uint8Array> {
+  const source = await readFile(join(checkout, 'shared/doc/schema.ts'), 'utf8');
+  const doc = new Y.Doc();
+  Y.applyUpdateV2(doc, snapshot);
+  metaOf(doc).set('schema', Number(/SCHEMA_VERSION = (\d+)/.exec(source)?.[1]));
+  return Y.encodeStateAsUpdateV2(doc);
+}
 
 /** Puts the document down as a verified snapshot, as the compactor leaves it after that many edits. */
 export async function putMeeting(page: Page, meeting: string, snapshot: Uint8Array): Promise<void> {

@@ -22,7 +22,7 @@ import { startApp } from '../e2e/support/app.ts';
 import { shortcut } from '../e2e/support/keys.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { BENCH_MEETING, convert } from './publish.bench.ts';
-import { putMeeting } from './put-meeting.ts';
+import { inSchemaOf, putMeeting } from './put-meeting.ts';
 import { releaseCheckout } from './release.ts';
 
 const RELEASE = 'd4c33b5c';
@@ -67,7 +67,9 @@ export async function bench(): Promise<readonly BenchResult[]> {
       for (let round = 0; round < ROUNDS; round += 1)
         for (const [side, checkout] of checkouts.entries()) {
           const { page, close } = await open(join(checkout, 'dist', 'renderer'));
-          rounds[side]?.push(await timeWaits(page, atLastItem(json)).finally(close));
+          rounds[side]?.push(
+            await timeWaits(page, await inSchemaOf(checkout, atLastItem(json))).finally(close),
+          );
         }
       for (const [wait, [goal, beside]] of Object.entries(GOALS)) {
         const [before = 0, now = 0] = rounds.map((all) =>
