@@ -28,7 +28,7 @@ export const bench: Bench = async () => {
     writeFileSync(tenfold, JSON.stringify(repeated(JSON.parse(readFileSync(sample, 'utf8')), 10)));
     if (process.env.QUORUM_BENCH_QUICK) return compare('sample', page, 1, release);
     return [
-      ...compare('sample', page, 5, release, 0.7),
+      ...compare('sample', page, 5, release, 1),
       ...compare('ten times the sample', tenfold, 3, release),
     ];
   } finally {
