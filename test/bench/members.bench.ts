@@ -1,4 +1,4 @@
-// Ten desktop apps behind NATs in one meeting that is shared over the internet, beside 0.5.0 and 0.4.0. The apps share this
+// Six desktop apps behind NATs in one meeting that is shared over the internet, beside 0.5.0 and 0.4.0. The apps share this
 // computer's cores, so a key's delay includes their queue for the processor; its processor time and packets do not.
 // Needs root and a real Electron.
 
@@ -14,7 +14,7 @@ import { startTestnet } from '../net/peer/programs.ts';
 import { removeTemporaryDatabases } from '../relay/support/temporary.ts';
 import { releaseCheckout } from './release.ts';
 
-const MEMBERS = Number(process.env.QUORUM_BROWSERS ?? 10);
+const MEMBERS = Number(process.env.QUORUM_BROWSERS ?? 6);
 const RELEASES = (
   [
     ['0.5.0', 'd4c33b5c'],
