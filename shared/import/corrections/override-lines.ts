@@ -6,6 +6,7 @@ import { NO_OUTCOME } from '../../grammar/markers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
 import { datesOf } from '../recognise/dates/read-dates.ts';
+import { dashedLabel } from '../recognise/doubt-people.ts';
 import { labelOf } from '../recognise/outline/label-lines.ts';
 import { personEntries } from '../recognise/people/person-entries.ts';
 import { columnOf } from '../recognise/vocabulary.ts';
@@ -175,7 +176,7 @@ function markOf({ role, by, values }: Correction, source: SourceLine, nodes: rea
       ? { ...mark, role: 'text' }
       : { ...mark, label, isByWords: by === 'text' };
   }
-  const label = labelOf({ nodes })?.text ?? '';
+  const label = labelOf({ nodes })?.text ?? dashedLabel(text);
   const value = [marked(withoutHead(nodes, label), line, mark)];
   const names = personEntries({ nodes: value, line, listed: depth > 0 });
   const isList = text === label || (!text.endsWith(':') && names.some(({ name }) => name !== ''));

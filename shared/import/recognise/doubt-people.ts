@@ -21,27 +21,66 @@ function countNames(text: string): number {
   return people.length * 2 >= names.length + rest.length ? people.length : 0;
 }
 
-/** The first names beside or below an unknown label, before the second agenda item, if fewer than two attendees were found. */
-export function namesUnderLabel({ people }: MeetingRecord, lines: readonly Line[]): readonly Line[] {
-  if (people.filter(({ kind }) => kind === 'attendee').length > 1) return [];
-  const isUnread = ({ zone, part }: Line): boolean => ['other', 'agenda'].includes(zone) && !part.corrected;
+/** Whether a line begins with a label such as "Couldn't make it". */
+export const tellsAbsence = (text: string): boolean =>
+  words.ABSENCE.test(fold(/^([^:,(]{2,40}?)(?: ?:| [–—-] |$)/u.exec(text)?.[1] ?? ''));
+
+/** "The gang - " before several names; otherwise ''. "Ann Lee - Oakby, Kent" and "Roof - Ann and Bo" have no label. */
+export function dashedLabel(text: string): string {
+  const [head = '', label = ''] = /^([^:.,\d]{2,40}?) [–—-] /u.exec(text) ?? [];
+  if (!head || looksLikeName(label) || words.DETAIL.test(`${fold(label).split(' ').at(-1)}: ${text}`))
+    return '';
+  const least = tellsAbsence(label) ? 1 : label.includes(' ') ? 2 : 3;
+  return countNames(text.slice(head.length)) >= least ? head : '';
+}
+
+type Names = Line & { readonly isAbsent: boolean };
+
+/** The names beside or below each unknown label at the head of a document. Where it lists its attendees plainly, only the absent. */
+export function namesUnderLabels({ people }: MeetingRecord, lines: readonly Line[]): readonly Names[] {
+  const hasAttendees = people.filter(({ kind }) => kind === 'attendee').length > 1;
+  // The answer about one list leaves the others open.
+  const isSettled = hasAttendees && !lines.some(({ zone, part }) => zone === 'attendees' && part.corrected);
+  const found: Names[] = [];
   let items = 0;
   for (const [i, line] of lines.slice(0, HEAD_LINES).entries()) {
-    if (line.role === 'item' && ++items > 1) break;
-    const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(line.text) ?? [];
-    if (!label || zoneOf(label) || !isUnread(line)) continue;
-    if (countNames(beside) > 1) return [line];
-    if (beside || (items > 0 && line.role !== 'item')) continue;
-    const below = line.hasList ? entriesOf(line) : lines.slice(i + 1, i + 200);
-    const end = below.findIndex(
-      (one) =>
-        !isUnread(one) || one.role || zoneOf(one.text) || one.text.includes(':') || !isListed(one.text),
-    );
-    const list = below.slice(0, end < 0 ? undefined : end);
-    const count = list.reduce((sum, { text }) => sum + countNames(text), 0);
-    if (count > 1 && count * 2 > list.length) return list;
+    if (line.role === 'item') items++;
+    // The first agenda item is searched only as a last resort.
+    const isInItem = items > 0 && line.role !== 'item';
+    if (items > 1 || (isInItem && (hasAttendees || found.some((one) => !one.isAbsent)))) break;
+    const isAbsent = tellsAbsence(line.text);
+    if ((isSettled && !isAbsent) || found.some((one) => one.text === line.text)) continue;
+    const list = namesAt(line, lines.slice(i + 1, i + 200), items, isAbsent && items === 0 ? 1 : 2);
+    found.push(...list.map((one) => ({ ...one, isAbsent })));
+    // A heading over names is no agenda item.
+    if (list.length > 0 && line.role === 'item') items--;
   }
-  return [];
+  return found;
+}
+
+const isUnread = ({ zone, part }: Line): boolean => ['other', 'agenda'].includes(zone) && !part.corrected;
+
+/** The lines that name at least `least` people under the label of `line`. `items` counts the agenda items so far. */
+function namesAt(line: Line, next: readonly Line[], items: number, least: number): readonly Line[] {
+  if (!isUnread(line)) return [];
+  if (line.zone === 'other' && dashedLabel(line.text)) return [line];
+  const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(line.text) ?? [];
+  if (!label || zoneOf(label)) return [];
+  if (countNames(beside) >= least) return [line];
+  if (beside || (items > 0 && line.role !== 'item')) return [];
+  const below = line.hasList ? entriesOf(line) : next;
+  const end = below.findIndex(
+    (one) =>
+      !isUnread(one) ||
+      one.role ||
+      zoneOf(one.text) ||
+      one.text.includes(':') ||
+      tellsAbsence(one.text) ||
+      !isListed(one.text),
+  );
+  const list = below.slice(0, end < 0 ? undefined : end);
+  const count = list.reduce((sum, { text }) => sum + countNames(text), 0);
+  return count >= least && count * 2 > list.length ? list : [];
 }
 
 const entriesOf = (parent: Line): Line[] =>

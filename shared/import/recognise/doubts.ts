@@ -11,7 +11,7 @@ import type { TextContext } from '../rich-text/action-node.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { contains, isList, textOf } from '../tree/html-text.ts';
 import { bodyLines } from '../tree/sections.ts';
-import { doubtAttendees, namesUnderLabel, unreadAttendees } from './doubt-people.ts';
+import { doubtAttendees, namesUnderLabels, tellsAbsence, unreadAttendees } from './doubt-people.ts';
 import { doubtTitle, type Warn } from './doubt-title.ts';
 import { doubtNumbering, type Line, likelyHeadings, numberOf } from './doubt-topics.ts';
 import * as words from './doubt-words.ts';
@@ -55,7 +55,10 @@ export function reportDoubts(
   const said = new Set(report.finish().findings.map(({ reason, line }) => reason.key + line));
   const isMinutes = doubt !== undefined;
   let tell = report.find;
-  const warn: Warn = (key, text = '', line) => {
+  const absent = new Set<string>();
+  const warn: Warn = (suspected, text = '', line) => {
+    const isAbsent = suspected === 'import.finding.unreadNames' && (absent.has(text) || tellsAbsence(text));
+    const key = isAbsent ? 'import.finding.unreadAbsent' : suspected;
     const kind = /Action|Decision/.test(key) ? 'action' : 'structure';
     if (!said.has(key + line) && !said.has(key + line + text)) tell(kind, line ?? null, text, { key });
     said.add(key + line + text);
@@ -100,7 +103,10 @@ export function reportDoubts(
   )
     warn('import.finding.listedTopics', topics[0]);
   if (!doubt) return;
-  for (const { text, line } of namesUnderLabel(record, lines)) warn('import.finding.unreadNames', text, line);
+  for (const { text, line, isAbsent } of namesUnderLabels(record, lines)) {
+    if (isAbsent) absent.add(text);
+    warn('import.finding.unreadNames', text, line);
+  }
   const list = unreadAttendees(record, lines);
   if (list) warn('import.finding.unreadNames', list.text, list.line);
   if (topics.length === 1)

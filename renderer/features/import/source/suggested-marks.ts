@@ -6,7 +6,7 @@ import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { type Correction, isOutcome } from '../../../../shared/import/corrections/corrections.ts';
 import { partValue } from '../../../../shared/import/corrections/line-parts.ts';
 import { type CorrectedLine, lineOfFinding } from '../../../../shared/import/corrections/line-roles.ts';
-import { isListed } from '../../../../shared/import/recognise/doubt-people.ts';
+import { dashedLabel, isListed } from '../../../../shared/import/recognise/doubt-people.ts';
 import { zoneOf } from '../../../../shared/import/recognise/vocabulary.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 
@@ -20,6 +20,7 @@ const ROLES: Partial<Record<MessageKey, SuggestedRole>> = {
   'import.finding.secondTask': 'action',
   'import.finding.unreadTopic': 'topic',
   'import.finding.unreadNames': 'attendees',
+  'import.finding.unreadAbsent': 'absent',
   'import.finding.oddTopic': 'text',
 };
 
@@ -29,9 +30,10 @@ const REFERS_BACK = /^(?:\S+ ?){1,2}$|^(?:This|That|It|All|Everyone|Members)\b(?
 export function suggestedMark(finding: Finding, lines: readonly CorrectedLine[]): Suggestion | undefined {
   const role = ROLES[finding.reason.key];
   const line = role && finding.line !== null ? lineOfFinding(lines, finding) : undefined;
+  const isNames = role === 'attendees' || role === 'absent';
   // In a form, the label and the names are two cells.
   const cell =
-    role === 'attendees' &&
+    isNames &&
     line?.cell &&
     lines.find((one) => one.cell?.row === line.cell?.row && finding.text.endsWith(`: ${one.text}`));
   if (cell) return { role, by: 'id', values: [cell.id] };
@@ -39,9 +41,12 @@ export function suggestedMark(finding: Finding, lines: readonly CorrectedLine[])
   const { id, text } = line;
   const at = text.indexOf(finding.text);
   if (at < 0) return undefined;
-  if (role === 'attendees') {
+  if (isNames) {
     const zone = zoneOf(text.split(':', 1)[0] ?? '');
-    const names = text.replace(/^[^:]*:/, '').trim();
+    const names = text
+      .slice(dashedLabel(text).length)
+      .replace(/^[^:]*:/, '')
+      .trim();
     const isList =
       zone !== null || splitNames(names).names.length > 1 || (text === finding.text && isListed(names));
     return isList ? { role: zone === 'apologies' ? 'absent' : role, by: 'id', values: [id] } : undefined;

@@ -43,11 +43,16 @@ const AND_OR_NO_COMMA = new RegExp(`${AND.source}|(?<=\\)) (?=\\p{Lu}\\S* \\p{Lu
 const AFTER_NAME =
   /\s-|-+\s|-(?=Chair|Clerk|Moderator|President|Secretary|Treasurer|Member)|\s@|[(,;:–—<[|/]/;
 
+/** Whether the user said that these are names. */
+const isMarkedIn = (nodes: NodeLine['nodes']): boolean =>
+  nodes.some((node) => contains(node, ({ corrected }) => corrected !== undefined));
+
 /** True for a line of names, and for one that says there are none. */
 export function listsPeople(line: NodeLine): boolean {
   const text = firstLine(line.nodes).first.text;
   // "Ann: we should wait" is something that Ann said.
   if (
+    !(isMarkedIn(line.nodes) && namesSeveral(text.replace(/^[^:]*: /, ''))) &&
     /^[^:(]{1,40}: (?:[^ ,;]+ ){3}/.test(text) &&
     !GROUP.test(text.split(':', 1)[0] ?? '') &&
     (!line.listed || /^\S+:/.test(text))
@@ -63,8 +68,7 @@ export function listsPeople(line: NodeLine): boolean {
 export function personEntries({ nodes: written, line, listed }: NodeLine): PersonEntry[] {
   const { nodes } = cleanNodes(written, line);
   const { first, rest } = firstLine(nodes);
-  // The user said that these are names.
-  const isMarked = written.some((node) => contains(node, ({ corrected }) => corrected !== undefined));
+  const isMarked = isMarkedIn(written);
   if (
     rest.some(isList) &&
     (GROUP.test(first.text) || first.text.endsWith(':') || !looksLikeName(entryOf(first.text).name))
