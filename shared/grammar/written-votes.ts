@@ -60,6 +60,10 @@ export function writtenVotes(motion: MotionNode, below: readonly Paragraph[]): W
   return votes;
 }
 
+/** Whether `writtenVotes` could find anything in a paragraph, below whatever motion. */
+export const mayTellVote = (line: Paragraph): boolean =>
+  sentencesOf(line).some(({ text }) => readVote(text, 'near'));
+
 function sentencesOf(line: Line): { line: Line; start: number; text: string }[] {
   const rows = (line.content ?? []).map(textOf).join('').matchAll(/\S.*/g);
   return [...rows].flatMap(({ 0: row, index }) =>

@@ -10,6 +10,7 @@ import { factsOfMotion, missingForQuorum, motionLabel } from '../../ui/text/moti
 import styles from '../editor.module.css';
 import type { ActionHost } from '../nodes/action-view.ts';
 import { button, element, isOutside, leaveByEscape } from '../nodes/parts.ts';
+import { disagreementAt } from './disagreement.ts';
 import own from './motions.module.css';
 import { motionsOf, wordsOf } from './motions.ts';
 
@@ -45,7 +46,9 @@ export function motionView(host: ActionHost, { editor, node, getPos }: NodeViewR
     const quorum = quorumAtVote(motion.attrs.result);
     const isAsked = quorum?.verdict === 'unchecked' && editor.isEditable;
     hint.hidden = !isAsked && (isTyping || outcomeOf(motion.attrs.result) !== null || !endsInCount);
-    const lines = factsOfMotion(standing, wordsOf, host.people());
+    const lines = [...factsOfMotion(standing, wordsOf, host.people())];
+    const words = disagreementAt(editor.state.doc, motion);
+    if (words) lines.push({ text: t('voting.disagrees', { words }), tone: 'warning' });
     const key = JSON.stringify([
       motion.attrs.id,
       motion.attrs.amendment,

@@ -20,6 +20,8 @@ import { deriveRun, type RunState } from '../../../shared/domain/run/run-state.t
 import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
 import { countOf } from '../../../shared/domain/voting/result.ts';
 import { isFailedVote } from '../../../shared/grammar/adoption.ts';
+import { disagreeingWords } from '../../../shared/grammar/disagreeing-votes.ts';
+import { motionPassages } from '../../../shared/grammar/written-votes.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isFullRoll, rollCall } from '../../../shared/publish/roll-call.ts';
 import { LINE_KINDS } from '../../../shared/text/line-kinds.ts';
@@ -49,6 +51,9 @@ export function findContradictions(record: MeetingRecord): readonly Contradictio
       .filter((id) => id !== null && absentFrom(item).has(id))
       .map((id) => ({ item, text: t('publish.contradiction.absent', { name: nameOf(id), act, motion }) }));
 
+  const passages = new Map(
+    agendaItems(days).flatMap(({ prep, minutes }) => [...motionPassages(prep), ...motionPassages(minutes)]),
+  );
   const inMotion = (line: RegisteredMotion): readonly Contradiction[] => {
     const {
       item,
@@ -70,7 +75,9 @@ export function findContradictions(record: MeetingRecord): readonly Contradictio
       nameOf,
       plainText(line.worded),
     );
+    const words = disagreeingWords(line.motion, passages.get(line.motion) ?? []);
     const faults = [
+      words && t('voting.disagrees', { words }),
       warning || (listsAll && votes > present && t('publish.contradiction.votes', { votes, present })),
       reworded,
       mover !== null && mover === seconder && t('publish.contradiction.ownSecond', { name: nameOf(mover) }),

@@ -6,8 +6,9 @@ import {
   type MeetingRegister,
 } from '../../../shared/domain/registers/register-lines.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
-import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
+import { motionWords, sayIn } from '../../../shared/domain/voting/motion-words.ts';
 import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
+import { resultBeside } from '../../../shared/publish/layout/written-results.ts';
 import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { cx } from '../../ui/cx.ts';
@@ -71,11 +72,12 @@ export function DecisionVote({
 }): ReactNode {
   if (!line.motion) return null;
   const nameOf = (id: string): string => people.find((person) => person.id === id)?.name ?? '';
-  const { result, warning, reworded } = motionWords(line.motion, shownLanguage(), nameOf, line.text);
+  const words = motionWords(line.motion, shownLanguage(), nameOf, line.text);
+  const result = resultBeside(line.text, line.motion, words, sayIn(shownLanguage()));
   return (
     <>
-      <div className={facts.fact}>{`${decisionLabel(line)} · ${result}`}</div>
-      {[warning, reworded].filter(Boolean).map((text) => (
+      <div className={facts.fact}>{[decisionLabel(line), result].filter(Boolean).join(' · ')}</div>
+      {[words.warning, words.reworded].filter(Boolean).map((text) => (
         <div key={text} className={facts.fact} data-tone="warning">
           {text}
         </div>

@@ -1,11 +1,13 @@
 // A result that the minutes already give in words is set in bold there. The export adds only what those words leave out.
 
-import { plainText } from '../../domain/registers/registers.ts';
+import { withoutAnyLabels } from '../../domain/disputes.ts';
+import { motionsIn, plainText } from '../../domain/registers/registers.ts';
 import type { MotionWords, Say } from '../../domain/voting/motion-words.ts';
 import { changedFrom, type Standing } from '../../domain/voting/motions.ts';
 import { countOf, type MotionResult, OUTCOMES } from '../../domain/voting/result.ts';
 import { isRuling, outcomeOf } from '../../domain/voting/tally.ts';
 import { VOTING_WORDS } from '../../domain/voting/voting-words.ts';
+import { disagrees } from '../../grammar/disagreeing-votes.ts';
 import { type Result, resultOf } from '../../grammar/result.ts';
 import { isStated, kindsOf } from '../../grammar/vote-clause.ts';
 import {
@@ -16,6 +18,7 @@ import {
   writtenVotes,
 } from '../../grammar/written-votes.ts';
 import type { MotionNode, RichDoc, RichInline } from '../../text/rich-text.ts';
+import { withoutStruckLabels } from '../../text/struck.ts';
 
 /** The words that agree with each motion's recorded result. An amended or reworded motion has none: they may be about another wording. */
 export function writtenResults(
@@ -38,7 +41,8 @@ export function writtenResults(
       const votes = all.filter(
         (vote) => (vote.isSure || hasMark(vote, 'bold')) && !isMistakable(vote, all, say),
       );
-      return [motion, agrees(resultOf(all), result) ? votes : []];
+      const isSame = agrees(resultOf(all), result) && !votes.some((vote) => disagrees(vote, result));
+      return [motion, isSame ? votes : []];
     }),
   );
 }
@@ -97,4 +101,22 @@ export function unwrittenResult(
     ? say('unanimous').replace(/^./u, (first) => first.toUpperCase())
     : main.slice(say('labelled', outcome, '').length);
   return [!hasOutcome ? outcome : hasCount ? '' : figures, remarks === `(${say('tie')})` ? '' : remarks];
+}
+
+/** What a list that shows a motion's wording as plain `text` has to add about its result. */
+export function resultBeside(
+  text: string,
+  attrs: Omit<MotionNode['attrs'], 'id' | 'amends'>,
+  words: MotionWords,
+  say: Say,
+): string {
+  if (withoutStruckLabels(withoutAnyLabels(text)) !== text) return words.result;
+  const motion: MotionNode = {
+    type: 'motion',
+    attrs: { ...attrs, id: '' as MotionNode['attrs']['id'], amends: null },
+    content: [{ type: 'text', text }],
+  };
+  const doc: RichDoc = { type: 'doc', content: [motion] };
+  const votes = writtenResults(doc, motionsIn(doc), say).get(motion) ?? [];
+  return unwrittenResult(motion, words, votes, say).join(' ').trim();
 }

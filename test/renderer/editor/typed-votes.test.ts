@@ -2,7 +2,7 @@
 // What ends a motion is read as its result only where it cannot be mistaken.
 
 import { expect, test } from 'vitest';
-import { motionsOf } from '../../../renderer/editor/motions/motions.ts';
+import { motionsOf, recordResult } from '../../../renderer/editor/motions/motions.ts';
 import { applyVote } from '../../../renderer/editor/motions/typed-votes.ts';
 import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
 import { UNKNOWN_FLOOR } from '../../../shared/domain/voting/quorum.ts';
@@ -109,3 +109,18 @@ test.each(['Motion', 'Decision', 'Task', 'Info', 'Question', 'Parked'])(
     expect([peer.outline[0], peer.content.content.slice(1)]).toEqual(['Above', lines]);
   },
 );
+
+test.each([
+  [['m: Buy a van, carried 4-1 (Bob against)'], 'carried 4-1 (Bob against)'],
+  [['m: Buy a cap 4-1-0', 'Motion carried.'], 'Motion carried.'],
+])('%j warns while its words disagree with the corrected count', (lines, words) => {
+  const peer = lines.reduce((one, line) => one.type(line).press('Enter'), fresh());
+  const { view } = peer.editor;
+  const warnings = (): string =>
+    [...view.dom.querySelectorAll('[data-tone=warning]')].map((one) => one.textContent).join();
+  expect(warnings()).toBe('');
+  view.dispatch(recordResult(view.state.tr, 0, { count: { yes: 2, no: 3, abstain: 0 } }, UNKNOWN_FLOOR));
+  expect(warnings()).toContain(`“${words}”`);
+  view.dispatch(view.state.tr.insertText('lost', peer.find(words), peer.find(words) + words.length));
+  expect(warnings()).not.toContain('disagrees');
+});

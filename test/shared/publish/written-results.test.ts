@@ -1,8 +1,14 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
+import { findContradictions } from '../../../renderer/features/publish/find-contradictions.ts';
+import { DecisionVote } from '../../../renderer/features/series/decisions.tsx';
 import { groupBy } from '../../../shared/base/group-by.ts';
 import type { Language } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
+import { parseCount } from '../../../shared/domain/voting/record-vote.ts';
 import { type MotionResult, NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
@@ -117,4 +123,56 @@ test.each(['readable', 'docx', 'pdf'] as const)('results in bold come back from 
     const read = await importDocument(`a.${format === 'readable' ? 'md' : format}`, bytes);
     expect(votes(read.record)).toEqual(votes(record));
   }
+});
+
+const contradictions = (...lines: RichBlock[]): string[] =>
+  findContradictions(minuted(...lines)).map(({ text }) => text);
+
+test.each([
+  ['Buy a van, carried 4-1 (Bob against)', '4-1', '2-3', 'carried 4-1 (Bob against)'],
+  ['Raise rent. Defeated 1-4 (Ann in favour)', '1-4', '4-1', 'Defeated 1-4 (Ann in favour)'],
+  ['Buy a cap|Motion carried.', '4-1', '1-4', 'Motion carried.'],
+  ['Plant a hedge, carried with one abstention', '4-0-1', '3-0-2', 'carried with one abstention'],
+  ['Buy|Carried with two against', '3-2', '4-1', 'Carried with two against'],
+  ['Buy|Carried (Bob against)', '4-1', '5-0', 'Carried (Bob against)'],
+  ['Buy|Carried. Nobody against.', '5-0', '0-5', 'Carried.'],
+  ['Buy|Carried 3-1 (Bob abstained)', '3-1-1', '4-0-1', 'Carried 3-1 (Bob abstained)'],
+  ['Buy|Carried 3-1', '3-1-1', 'unanimous', 'Carried 3-1'],
+  ['Buy|Carried 3-1-0', '3-1', '3-1-1', 'Carried 3-1-0'],
+  ['Buy|Defeated 4-1', '1-4', '2-3', 'Defeated 4-1'],
+  ['Buy|Carried unanimously', '4-0-1', '4-1', 'Carried unanimously'],
+  ['Buy|Rejected unanimously', '0-5', '1-4', 'Rejected unanimously'],
+  ['Kaufen|Angenommen bei einer Enthaltung', '4-0-1', '5-0', 'Angenommen bei einer Enthaltung'],
+  ['Acheter|Adoptée avec deux voix contre', '3-2', '4-1', 'Adoptée avec deux voix contre'],
+  ['Comprar|Aprobada con una abstención', '4-0-1', '3-0-2', 'Aprobada con una abstención'],
+])('%j fits %s, but with %s is a contradiction and not bold', async (text, right, wrong, quoted) => {
+  expect(contradictions(...linesOf(text, { count: parseCount(right) }))).toEqual([]);
+  const lines = linesOf(text, { count: parseCount(wrong) });
+  expect(contradictions(...lines)).toEqual([expect.stringContaining(`“${quoted}”`)]);
+  const bold = (await printed(withMeta(minuted(...lines), { language: 'en' })))?.match(/\*\*.*?\*\*/g);
+  expect(bold).toEqual([expect.stringMatching(/^\*\*(?:Carried|Lost)(?:: \d| unanimously)/)]);
+});
+
+test('words that agree, are struck out or tell of another vote are no contradiction', () => {
+  const content = [{ type: 'text', text: 'Lost 1-4', marks: [{ type: 'strike' }] }] as const;
+  expect([
+    ...CASES.flatMap(([text, result]) => contradictions(...linesOf(text, result))),
+    ...contradictions(...linesOf('Buy', COUNTED), { type: 'paragraph', content }),
+    ...[
+      'The amendment failed 1-4',
+      'Ann moved to sell the cart.|Lost 1-4',
+      'We need 2 for the hall.',
+    ].flatMap((text) => contradictions(...linesOf(`Buy|${text}`, COUNTED))),
+  ]).toEqual([]);
+});
+
+test.each([
+  ['Acheter un bus, adoptée 4-1 (Bob contre)', 'M1'],
+  ['Buy, carried (Bob against)', 'M1 · 4 for, 1 against, 0 abstentions'],
+  ['Buy, carried 3-2', 'M1 · Carried: 4 for, 1 against, 0 abstentions'],
+])('below the decision %j, a series shows %j', (text, shown) => {
+  const rows = registerLines(minuted(...linesOf(text, COUNTED))).decisions.map((line) =>
+    renderToStaticMarkup(createElement(DecisionVote, { line, people: [] })).replace(/<.*?>/g, ''),
+  );
+  expect(rows).toEqual([shown]);
 });

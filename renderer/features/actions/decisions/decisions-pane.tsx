@@ -142,7 +142,7 @@ function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: De
     ...shown.map((entry) => [
       ...[
         decisionLabel(entry),
-        [entry.text, decisionVote(entry)].filter(Boolean).join(' · '),
+        [entry.text, decisionVote(entry, true)].filter(Boolean).join(' · '),
         entry.day,
         itemWords(entry),
         meetingTitle(entry.of),

@@ -7,8 +7,9 @@ import type { DecisionId } from '../../../../shared/domain/ids.ts';
 import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
-import { motionFacts, motionWords } from '../../../../shared/domain/voting/motion-words.ts';
+import { motionFacts, motionWords, sayIn } from '../../../../shared/domain/voting/motion-words.ts';
 import { shownLanguage, t } from '../../../../shared/i18n/translate.ts';
+import { resultBeside } from '../../../../shared/publish/layout/written-results.ts';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
 import { itemWords, meetingTitle } from './action-entry.ts';
 import { holdsAll, isIn, wordsOf } from './find-actions.ts';
@@ -45,7 +46,7 @@ export function findDecisions(
 ): readonly DecisionEntry[] {
   const words = wordsOf(text);
   const saidOf = (entry: DecisionEntry) =>
-    `${decisionLabel(entry)} ${entry.text} ${decisionVote(entry)} ${itemWords(entry)} ${entry.of.title}`;
+    `${decisionLabel(entry)} ${entry.text} ${decisionVote(entry, true)} ${itemWords(entry)} ${entry.of.title}`;
   return entries.filter((entry) => (place === '' || isIn(entry, place)) && holdsAll(entry, words, saidOf));
 }
 
@@ -70,10 +71,14 @@ export function decisionAttendance({ room }: DecisionEntry, reader: Reader | nul
   return describeAttendance(room, (at) => times.time(at) + suffix, shownPhrases());
 }
 
-/** "Moved by Ada · Carried: 5 for, 2 against, 1 abstention"; '' for a decision that is no motion. */
-export function decisionVote({ motion, text, of }: DecisionEntry): string {
+/** "Moved by Ada · Carried: 5 for, 2 against, 1 abstention"; '' for a decision that is no motion. Unless `isWhole`, it omits what the wording says. */
+export function decisionVote({ motion, text, of }: DecisionEntry, isWhole = false): string {
+  if (!motion) return '';
   const nameOf = (id: string): string => of.people.find((person) => person.id === id)?.name ?? '';
-  return motion ? motionFacts(motionWords(motion, shownLanguage(), nameOf, text)) : '';
+  const words = motionWords(motion, shownLanguage(), nameOf, text);
+  return motionFacts(
+    isWhole ? words : { ...words, result: resultBeside(text, motion, words, sayIn(shownLanguage())) },
+  );
 }
 
 /** "D3", and of another meeting "D3 of Platform leads, winter review". */
