@@ -6,6 +6,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { isOwned } from '../../session/access/personal/personal-state.ts';
+import { hasUndelivered } from '../../session/access/undelivered.ts';
 import { updateMemory } from '../../session/library/rooms/shared-meetings.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useSetting } from '../../session/library/use-setting.ts';
@@ -48,6 +49,8 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
     settings.update('secret:replacements', (kept) =>
       kept.map((each) => (each.id === id ? { ...each, names: [] } : each)),
     );
+  const undelivered = (ids: readonly MeetingId[]): ReactNode =>
+    hasUndelivered(all, ids, memoryOf) && ` ${t('app.readOnly.undelivered')}`;
   const named = (title: string): string => title || t('common.untitledMeeting');
   return (
     <>
@@ -70,6 +73,7 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
       {[...affected.lostSeries].map(([name, ids]) => (
         <Notice key={name} onClose={() => forget('lostSeries', ids)}>
           {t('share.lostSeries', { name: named(name) })}
+          {!affected.newRole.has(name) && undelivered(ids)}
         </Notice>
       ))}
       {[...affected.isSplit].map(([name, ids]) => (
@@ -80,7 +84,7 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
       {[...affected.newRole].map(([name, ids]) => (
         <Notice key={name} isCalm onClose={() => forget('newRole', ids)}>
           {t('share.newRole', { name: named(name), role: (ids[0] && memoryOf(ids[0]).room?.newRole) ?? '' })}
-          {ids.some((id) => memoryOf(id).room?.hasUnsendable) && ` ${t('app.readOnly.undelivered')}`}
+          {undelivered(ids)}
         </Notice>
       ))}
       {(personal?.isShutOut || personal?.hasNewCode) && (

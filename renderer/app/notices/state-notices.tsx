@@ -4,6 +4,8 @@ import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { isStranded } from '../../session/access/undelivered.ts';
+import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useSetting } from '../../session/library/use-setting.ts';
 import {
   useAccess,
@@ -29,6 +31,7 @@ export function StateNotices(props: {
   const { state, problem, retry } = useSaveState();
   const { doc, sync } = useOpenMeeting();
   const hasUnsendable = useStore(sync.room, ({ room }) => room?.hasUnsendable);
+  const isShared = useStore(sync.room, ({ room }) => room !== null);
   const hasEnded = useStore(sync.room, ({ room }) => room?.ended !== undefined);
   const isDemoted = useStore(sync.room, ({ room }) => room?.newRole === 'view');
   const isSplit = useStore(sync.room, ({ room }) => room?.isSplit);
@@ -82,6 +85,7 @@ export function StateNotices(props: {
           </Strip>
         </Notice>
       )}
+      {!isShared && access.kind !== 'read-only' && <StrandedNotice />}
       {isSplit && (
         <Notice kind="split">
           <Strip tone="warn" role="status" icon={<TriangleAlert />}>
@@ -95,6 +99,29 @@ export function StateNotices(props: {
         </Notice>
       )}
     </>
+  );
+}
+
+function StrandedNotice(): ReactNode {
+  const { id } = useOpenMeeting();
+  const memoryOf = useSharingStates();
+  const [isClosed, setClosed] = useState(false);
+  if (isClosed || !isStranded(id, memoryOf)) return null;
+  return (
+    <Notice kind="read-only">
+      <Strip
+        tone="warn"
+        role="status"
+        icon={<TriangleAlert />}
+        actions={
+          <Button size="sm" variant="quiet" onPress={() => setClosed(true)}>
+            {t('common.close')}
+          </Button>
+        }
+      >
+        {t('share.stranded')}
+      </Strip>
+    </Notice>
   );
 }
 

@@ -2,6 +2,7 @@ import { CalendarOff, Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { canExtendSeries } from '../../session/access/series-link.ts';
+import { isStranded } from '../../session/access/undelivered.ts';
 import { importedTwice } from '../../session/library/duplicates.ts';
 import { dateMark, pastWhen, whenOf } from '../../session/library/meeting-times.ts';
 import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
@@ -52,7 +53,9 @@ export function MeetingList(props: MeetingListProps) {
             state={stateOf(meeting, props.past, props.meetings)}
             isDuplicate={twice.has(meeting)}
             sharing={sharingOf(meeting.id)}
-            isWaiting={!meeting.isUntouched && isWaiting(sharingOf(meeting.id))}
+            isWaiting={
+              !meeting.isUntouched && (isWaiting(sharingOf(meeting.id)) || isStranded(meeting.id, sharingOf))
+            }
             acts={props.acts}
             // Opening a date of a series creates its meeting, which a viewer may not do.
             href={

@@ -41,8 +41,9 @@ function useWaitsForSeries(isShared: boolean): boolean {
   const [waits, setWaits] = useState(false);
   useEffect(() => {
     if (isShared) return setWaits(false);
-    return library.settings.watch(
-      `room:${id}`,
+    // The room of its series matters too: access may end there while this meeting is open.
+    return library.settings.watchAll(
+      'room:',
       () => void waitsForSeries(library, id).then(setWaits, console.warn),
     );
   }, [library, id, isShared]);
