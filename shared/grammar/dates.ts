@@ -1,6 +1,7 @@
 // Calendar dates as people write them in English, German, French and Spanish.
 
 import { oneLine } from '../base/one-line.ts';
+import { MONTHS } from '../domain/calendar/month-names.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { isCalendarDate } from '../text/rich-text-attrs.ts';
 
@@ -25,20 +26,6 @@ export type ResolveDate = (date: WrittenDate) => WrittenDate;
 export const UNRESOLVED: ResolveDate = (date) => date;
 
 const LONGEST_TEXT = 20_000;
-const MONTHS = [
-  'january|januar|jänner|janvier|enero|janv?\\.?',
-  'february|februar|f[ée]vrier|febrero|(?:feb|févr)\\.?',
-  'march|märz|maerz|mars|marzo|m[aä]r\\.?',
-  'april|avril|abril|a[pvb]r\\.?',
-  'mayo?|mai',
-  'june|junio?|juin|jun\\.?',
-  'july|julio?|juillet|jui?l\\.?',
-  'august|ao[uû]t|agosto|aug\\.?',
-  'september|septi?embre|sept?\\.?',
-  'o[ck]tober|oct[ou]bre|o[ck]t\\.?',
-  'november|novi?embre|nov\\.?',
-  'de[cz]ember|d[ée]cembre|diciembre|(?:de[cz]|déc|dic)\\.?',
-];
 const MONTH_NAMES = MONTHS.map((names) => new RegExp(`^(?:${names})$`, 'i'));
 const MONTH = `(?<month>${MONTHS.join('|')})`;
 /** Source of a pattern for the name of a weekday. */
