@@ -70,6 +70,8 @@ export interface MeetingMeta extends Headcount {
   readonly createdAt: Instant;
   /** Of labels and dates in exports. Where it is missing, it is detected from the texts. */
   readonly language?: Language;
+  /** The language in which its series began. Detection keeps to it unless nearly all lines are in another. */
+  readonly seriesLanguage?: Language;
   /** How it repeats (series/recurrence.ts), in a file and in a meeting that has no series document yet. */
   readonly repeat?: string;
   /** Where its tickets are (tickets/tracker.ts); '' once that was removed. The series' one comes first. */

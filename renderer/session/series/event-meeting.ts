@@ -101,7 +101,7 @@ async function targetOf(services: SeriesServices, event: FeedEvent, calendar: st
   const isFirst = !series && earlier.length === 0 && !event.isLater;
   const model = series ?? named ?? earlier[0];
   const known = model ? await library.read(model.id) : placed;
-  const language = known.meta.language ?? (await languageOfMinutes(services, seriesId));
+  const language = known.meta.language ?? (await languageOfMinutes(services, seriesId, known));
   const record = isFirst ? placed : inLanguage(inSeries(placed, known), language);
   await createDerived(services, id, series?.id ?? null, (doc) => seedRecord(doc, record));
   const members = earlier.map((each) => each.id);

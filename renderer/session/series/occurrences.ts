@@ -36,7 +36,10 @@ async function seedOf(
     date,
     services.now(),
   );
-  const record = inLanguage(planned, planned.meta.language ?? (await languageOfMinutes(services, series)));
+  const record = inLanguage(
+    planned,
+    planned.meta.language ?? (await languageOfMinutes(services, series, planned)),
+  );
   const content = JSON.stringify({ ...record, meta: { ...record.meta, createdAt: 0 } });
   const version = bytesToHex(sha256(utf8ToBytes(content))).slice(0, 16);
   return (doc) => followStandingAgenda(doc, record, version);

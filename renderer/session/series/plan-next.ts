@@ -44,7 +44,7 @@ export async function planNext(
   );
   const { timeZone } = record.meta;
   const language =
-    record.meta.language ?? detectedLanguage(record) ?? (await languageOfMinutes(services, seriesId));
+    record.meta.language ?? detectedLanguage(record) ?? (await languageOfMinutes(services, seriesId, record));
   const series = all.find((each) => each.id === seriesId)?.series ?? choices.series;
   const how = {
     ...choices,
@@ -61,7 +61,8 @@ export async function planNext(
     withReviewItem(again, record, meetingLanguage(record, shownLanguage())),
     language,
   );
-  const meta = { ...planned.meta, seriesId, occurrence: first };
+  const { seriesLanguage } = record.meta;
+  const meta = { ...planned.meta, seriesId, occurrence: first, ...(seriesLanguage && { seriesLanguage }) };
   await createDerived(services, id, seriesId, (doc) => seedRecord(doc, { ...planned, meta }));
   // Exports show the next meetings, and published minutes must read as published.
   if (record.publications.length === 0) announce(from, id, choices);

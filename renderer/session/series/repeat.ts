@@ -101,12 +101,12 @@ export async function ensureSeries(
     members: [...members, id],
     since,
   });
-  const { series } = (await library.read(seriesId)).meta;
+  const { series, seriesLanguage } = (await library.read(seriesId)).meta;
   // Exports show the series' name, and published minutes must read as published.
   const named = {
     seriesId,
     ...(since && { occurrence: since }),
-    ...(record.publications.length === 0 && { series }),
+    ...(record.publications.length === 0 && { series, ...(seriesLanguage && { seriesLanguage }) }),
   };
   doc.transact(() => editMeta(doc, named), IMPORTED);
   return { seriesId, found: null };

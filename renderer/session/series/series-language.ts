@@ -2,16 +2,19 @@
 
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Language } from '../../../shared/domain/language.ts';
-import { detectedLanguage } from '../../../shared/publish/labels/meeting-language.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { detectedLanguage, storedLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { listMeetings } from '../library/read-library.ts';
 import type { SeriesServices } from './series-services.ts';
 
 /** Each meeting is read from disk while the user waits. */
 const MAX_READ = 2;
 
+/** Minutes that store no language are expected to be in that of `model`, which the new meeting is made from. */
 export async function languageOfMinutes(
   { library }: Pick<SeriesServices, 'library'>,
   series: MeetingId,
+  model: MeetingRecord,
 ): Promise<Language | undefined> {
   const latest = (await listMeetings(library))
     .filter(({ seriesId, isHeld, deletedAt }) => seriesId === series && isHeld && deletedAt === null)
@@ -21,7 +24,7 @@ export async function languageOfMinutes(
   for (const { id } of latest) {
     // A damaged meeting must not keep the next one from opening.
     const record = await library.read(id).catch(() => null);
-    const detected = record && detectedLanguage(record);
+    const detected = record && detectedLanguage(record, storedLanguage(record) ?? storedLanguage(model));
     if (detected) return detected;
     stored.push(record?.meta.language);
   }

@@ -46,11 +46,12 @@ export function setStandingAgenda(doc: Y.Doc, record: MeetingRecord): true {
 /** Brings an untouched occurrence up to what its series gives now. `version` stands for `record`. */
 export function followStandingAgenda(doc: Y.Doc, record: MeetingRecord, version: string): void {
   if (metaOf(doc).get('standing') === version) return;
+  const { language, seriesLanguage } = record.meta;
   const isNew = metaOf(doc).size === 0;
   seedRecord(doc, record);
   writeDerived(doc, (to) => {
     if (!isNew) restorePlan(to, record);
-    if (!isNew) patchEntity(metaOf(to), { language: record.meta.language });
+    if (!isNew) patchEntity(metaOf(to), { language, seriesLanguage });
     metaOf(to).set('standing', version);
   });
 }

@@ -33,6 +33,7 @@ export const MEETING: Table<Entity.MeetingMeta> = {
   membersPresent: { ...OPTIONAL, ...ONCE, type: 'headcount', compared: 'voting.headcount.membersPresent' },
   proxies: { ...OPTIONAL, ...ONCE, type: 'headcount', compared: 'voting.headcount.proxies' },
   seriesId: { ...OPTIONAL, ...ONCE, type: 'id', internal: true },
+  seriesLanguage: { ...OPTIONAL, ...ONCE, type: 'choice', options: LANGUAGES, internal: true },
   occurrence: { ...OPTIONAL, ...ONCE, type: 'date', internal: true },
   kind: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['series', 'tasks'], internal: true },
 };

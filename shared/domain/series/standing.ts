@@ -71,7 +71,12 @@ export function standingRecord(source: MeetingRecord, how: StandingChoices): Mee
     },
     derivedIds(`standing/${how.seriesId}`),
   );
-  const meta = { ...record.meta, kind: 'series', seriesId: how.seriesId } as const;
+  const meta = {
+    ...record.meta,
+    kind: 'series',
+    seriesId: how.seriesId,
+    seriesLanguage: how.language,
+  } as const;
   return withReviewItem({ ...record, meta }, source, how.language);
 }
 
@@ -95,7 +100,11 @@ export function occurrenceRecord(
     },
     derivedIds(`plan/${occurrenceId(seriesId, date)}`),
   );
-  return { ...record, meta: { ...record.meta, seriesId, occurrence: date } };
+  const seriesLanguage = series.meta.language ?? series.meta.seriesLanguage;
+  return {
+    ...record,
+    meta: { ...record.meta, seriesId, occurrence: date, ...(seriesLanguage && { seriesLanguage }) },
+  };
 }
 
 /** The series with an item of `source` made standing, after the standing item that it follows there; or no longer. */

@@ -44,7 +44,7 @@ export function mapItems(record: MeetingRecord, map: (item: RecordItem) => Recor
 
 /** These place a meeting in its series or say how it is shown. The rest of `meta` is part of the minutes. */
 const UNSAID: readonly string[] = [
-  ...['series', 'seriesId', 'occurrence', 'kind', 'repeat'],
+  ...['series', 'seriesId', 'seriesLanguage', 'occurrence', 'kind', 'repeat'],
   ...['template', 'createdAt', 'language', 'tracker'],
 ];
 

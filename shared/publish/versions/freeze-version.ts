@@ -33,9 +33,11 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
   } = withoutLaterNotes(record, true);
   const reviewed = updates.filter(({ inReview }) => inReview);
   const dates = record.next.length === 0 && nextDate(record);
+  // Release 0.5 would take a field that it does not know for an amendment.
+  const { seriesLanguage: _language, ...known } = own.meta;
   // Release 0.3 could not open a version with a rule that it does not know.
-  const { repeat, ...unruled } = own.meta;
-  const meta = isNewRule(parseRecurrence(repeat)) ? unruled : own.meta;
+  const { repeat, ...unruled } = known;
+  const meta = isNewRule(parseRecurrence(repeat)) ? unruled : known;
   const frozen = freeze({
     format: FROZEN_FORMAT,
     ...rest,
