@@ -16,6 +16,8 @@ export function createNarrowMode(window: BrowserWindow, screen: Displays, onChan
   let before: (WindowBounds & { readonly fullScreen: boolean }) | null = null;
   /** The size to take as soon as the window is neither maximised nor in full screen, which the system ends in its own time. */
   let wanted: Rectangle | null = null;
+  /** A Wayland compositor may give back the earlier width only after the window has become narrow. */
+  let restored: { readonly width: number; readonly narrow: Rectangle } | null = null;
   const areaAt = (bounds: Rectangle): Rectangle => screen.getDisplayMatching(bounds).workArea;
   const current = (): WindowBounds => ({ ...window.getNormalBounds(), maximized: window.isMaximized() });
 
@@ -24,9 +26,21 @@ export function createNarrowMode(window: BrowserWindow, screen: Displays, onChan
     if (window.isFullScreen()) window.setFullScreen(false);
     else if (window.isMaximized()) window.unmaximize();
     else {
-      window.setBounds(wanted);
+      const narrow = wanted;
       wanted = null;
+      if (before?.maximized || before?.fullScreen) restored = { width: before.width, narrow };
+      window.setBounds(narrow);
     }
+  }
+
+  function stayNarrow(): void {
+    if (!restored || window.isDestroyed() || window.isMaximized() || window.isFullScreen()) return;
+    const { width } = window.getBounds();
+    if (width === restored.narrow.width) return;
+    const { narrow, width: earlier } = restored;
+    restored = null;
+    // A user's drag begins with a small step.
+    if (width > (narrow.width + earlier) / 2) window.setBounds(narrow);
   }
 
   function enter(): void {
@@ -40,6 +54,7 @@ export function createNarrowMode(window: BrowserWindow, screen: Displays, onChan
   function end(): void {
     if (!before) return;
     before = null;
+    restored = null;
     wanted = null;
     window.setAlwaysOnTop(false);
     onChange();
@@ -56,6 +71,7 @@ export function createNarrowMode(window: BrowserWindow, screen: Displays, onChan
   // After the event, because the system applies the window's earlier size along with it.
   const resizeSoon = (): void => void setImmediate(resize);
   window.on('unmaximize', resizeSoon).on('leave-full-screen', resizeSoon);
+  window.on('resize', () => setImmediate(stayNarrow));
   // A window that fills the screen must not stay over the call.
   const onFilled = (): void => {
     if (!wanted) end();

@@ -55,6 +55,20 @@ test('a maximised window becomes narrow, and is maximised again afterwards', asy
   expect(state).toEqual({ bounds: WIDE, isMaximized: true, isOnTop: false });
 });
 
+test.each([
+  ['the earlier width that a compositor gives back late is undone', 1152, 455],
+  ['a width that the user drags to stays', 470, 470],
+])('%s', async (_, width, expected) => {
+  const { state, window, mode } = start();
+  window.maximize();
+  mode.set(true);
+  await setImmediate().then(() => setImmediate());
+  state.bounds = { ...WIDE, width };
+  window.emit('resize');
+  await setImmediate();
+  expect(state.bounds.width).toBe(expected);
+});
+
 test('maximising a narrow window takes it off the top', () => {
   const { state, window, mode } = start();
   mode.set(true);
