@@ -68,6 +68,7 @@ describe('typing', () => {
       'As amended: Lease a van',
       'Lost: 2 for, 6 against, 0 abstentions',
       CARRIED,
+      '“3-3” disagrees with the recorded vote. Correct the text or the vote.',
     ]);
     expect(peer.outline.filter(Boolean)).toEqual(['M Buy a van', 'M Lease a van', '3-3']);
   });
