@@ -65,7 +65,7 @@ const LIMITED_S = 30;
 const CLOSE_MS = 2_000;
 /** TCP connections beside the WebSockets: guests who load the app. */
 const HTTP_CONNECTIONS = 1_000;
-/** Of those, what one address may hold, and open in a second: a hundred browsers. */
+/** One address may hold this many connections, and open as many in a second: enough for a hundred browsers. */
 const VISITS_PER_ADDRESS = 600;
 
 /** Rejects with the system's error when the port is taken. */

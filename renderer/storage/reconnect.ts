@@ -25,7 +25,7 @@ interface Reconnecting {
   readonly onCleared: () => void;
 }
 
-/** With less free space, leaving the old log could fail halfway, and the next opening would delete the database. */
+/** Leaving the old log needs this much free space. With less it could fail halfway, and the next opening would delete the database. */
 const NEEDED_BYTES = 16 * 1024 * 1024;
 const RETRY_MS = 5_000;
 

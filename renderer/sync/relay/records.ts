@@ -44,7 +44,7 @@ export type LogEntry = { readonly kind: RecordKind } & (
   | { readonly type: 'invalid' }
 );
 
-/** With `covers` it is a snapshot, and with `isRepeat` one that current subscribers do not need. */
+/** A record with `covers` is a snapshot. `isRepeat` marks a snapshot that current subscribers do not need. */
 export function writeRecord(
   keys: RelayKeys,
   payload: Payload,

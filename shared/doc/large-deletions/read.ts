@@ -100,7 +100,7 @@ export function lazyLines(doc: Y.Doc): () => readonly string[] {
 
 interface Loss {
   readonly lines: number;
-  /** Those that are not shown elsewhere either. */
+  /** The deleted lines that are not shown elsewhere either. */
   readonly missing: readonly string[];
   readonly isLarge: boolean;
 }

@@ -77,7 +77,7 @@ const FROZEN = 3 * PROBE_EVERY;
 /** In a large room: the time between probes for each member, and while looking for a clock that counts. */
 const PER_MEMBER = 4_000;
 const SEARCH_EVERY = 1_000;
-/** With a larger possible error, in milliseconds, the reference is probed as often as in a small room. */
+/** A clock whose possible error exceeds this many milliseconds probes its reference as often as in a small room. */
 const ROUGH = 150;
 
 /** A peer that is slow to answer is asked less often, or a crowd would keep it slow. */

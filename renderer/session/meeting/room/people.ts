@@ -170,7 +170,7 @@ const RANK: Readonly<Record<Liveness, number>> = { live: 0, doubtful: 0, away: 1
 
 const BY_NAME = new Intl.Collator();
 
-/** Those present, the writers first and then by name, so that nobody moves when in doubt; then the last seen first. */
+/** People who are present sort writers first, then by name, so that a doubtful link moves nobody. The absent follow, latest first. */
 function byPresence(a: PersonHere, b: PersonHere): number {
   const rank = RANK[a.liveness] - RANK[b.liveness];
   if (rank !== 0) return rank;
