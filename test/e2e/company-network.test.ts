@@ -10,6 +10,9 @@ import { saveData, startNow } from './support/offline.ts';
 import { pdfText } from './support/publish.ts';
 import { button, join } from './support/team.ts';
 
+/** What Chromium logs when the proxy interferes. The background download of fonts refuses a sign-in page by its hash. */
+const REFUSED = /^WebSocket connection|net::ERR_|valid digest .*typst-fonts|typst-fonts.* SRI's integrity/;
+
 async function startBehindProxy(keepsApp: boolean) {
   const server = await serveApp(0);
   onTestFinished(server.close);
@@ -18,7 +21,7 @@ async function startBehindProxy(keepsApp: boolean) {
   const app = await startApp({ served, keepsApp });
   onTestFinished(async () => {
     await app.context.close();
-    const unexpected = app.problems.filter((problem) => !/^WebSocket connection|net::ERR_/.test(problem));
+    const unexpected = app.problems.filter((problem) => !REFUSED.test(problem));
     app.problems.splice(0, Infinity, ...unexpected);
     await app.close();
   });
