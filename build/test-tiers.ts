@@ -22,13 +22,16 @@ export const CORE_TESTS: readonly string[] = [
 export const SCENARIO_TESTS: readonly string[] = [
   'test/build/ready.test.ts',
   'test/convergence/{three-peers,follow-up/at-random,real-days/real-days}.test.ts',
+  'test/convergence/{forgotten-next/at-random,leaks/files,sent-numbers}.test.ts',
   'test/renderer/editor/{comments,corrections,typed,typists}/*.test.ts',
-  'test/renderer/editor/merge/{conflicts,large-deletions,motions,undo}.test.ts',
+  'test/renderer/editor/merge/{conflicts,large-deletions,motions,purge,scenarios,undo}.test.ts',
   'test/renderer/features/import/import-archive.test.ts',
-  'test/renderer/session/{access/released-series,access/true-status,markdown-folder/folder,past-meetings}.test.ts',
-  'test/renderer/session/series/{event-meeting,old-copies,people,repeat-changes,series}.test.ts',
+  'test/renderer/session/{access/{released-series,stop-series,true-status,undelivered},markdown-folder/folder,past-meetings}.test.ts',
+  'test/renderer/session/series/{adopt-meetings,event-meeting,language,old-copies,people,repeat-changes,series}.test.ts',
   'test/renderer/sync/direct/{confirmation,convergence,hostile}.test.ts',
   'test/shared/{import/corrections-at-random,import/over-limit,publish/series-review}.test.ts',
+  'test/shared/doc/{duplicates,record,repair-document}.test.ts',
+  'test/shared/{import/own-export,import/own-round-trip,publish/any-document}.test.ts',
 ];
 
 /** Runs in Node with many devices or random edits. `test:slow` runs them. */

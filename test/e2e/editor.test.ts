@@ -516,18 +516,22 @@ describe('typed in a line', () => {
     await expect.poll(stored).toBe('<paragraph>thanks to Jonas Lindqvist and Mara Okafor </paragraph>');
   });
 
-  test.each([
-    ['@mara orders the racks', 'p1', 'orders the racks'],
-    ['@mara ok then', 'p1', 'ok then'],
-    ['@mara and @jonas call Nagoya', 'p1,p2', 'call Nagoya'],
-    ['@mara, @jonas: call Nagoya', 'p1,p2', 'call Nagoya'],
-    ['@mara und @jonas rufen an', 'p1,p2', 'rufen an'],
-    ['call Nagoya, @mara and @jonas, today', 'p1,p2', 'call Nagoya, today'],
-  ])('a first name is enough, and leaves nothing in the words: a: %s', async (typed, assignees, words) => {
-    await type(`a: ${typed}`);
-    const xml = await stored();
-    expect(xml).toContain(`assignees="${assignees}"`);
-    expect(xml).toContain(`<paragraph>${words}</paragraph>`);
+  test('a label, a name and a deadline become fields, and Backspace undoes the last conversion', async () => {
+    await type('d: ');
+    await expect.poll(() => field().ariaSnapshot()).toMatch(/"Decision/);
+    await press('Backspace');
+    await type('plain\na: @jonas fix the chart by Friday\n');
+    const name = () =>
+      field()
+        .getByRole('group', { name: /^Action item/ })
+        .getAttribute('aria-label');
+    await expect.poll(name).toMatch(/Jonas Lindqvist, due Fri/);
+    await press('Backspace');
+    await type('!');
+    await expect
+      .poll(() => field().locator('p').allTextContents())
+      .toEqual(['d: plain', 'fix the chart by Friday!']);
+    expect(await name()).not.toContain('due');
   });
 
   test('a first name is enough before a letter of two keys', async () => {
