@@ -32,7 +32,7 @@ describe.concurrent('sharing over the internet', () => {
       }
     });
 
-    labTest(`the ${role} may have Quorum 0.4.0`, 400_000, async ({ onTestFinished }) => {
+    labTest(`the ${role} may have Quorum 0.5.0`, 400_000, async ({ onTestFinished }) => {
       const pair = await openPair('internet', {}, { [role]: releaseCheckout('d4c33b5c') });
       onTestFinished(pair.lab.close);
       expect(await pair.inStep()).toBe(true);
