@@ -80,7 +80,7 @@ export function LeaveQuestion({
           onChange={setLeavesSeries}
         />
       )}
-      {pending && <p className={styles.wrong}>{pending}</p>}
+      {pending && <p className={styles.wrong}>{t('share.unsentOnLeaving', { pending })}</p>}
       {hosting && <p className={styles.wrong}>{t(`share.leave.${hosting}`)}</p>}
       <p>{t('share.leave.rejoin')}</p>
       {isNeeded && (
