@@ -11,10 +11,10 @@ export function OldLines(props: {
   readonly options: PublishOptions;
 }): ReactNode {
   const {
-    outgoing: { record, today = record },
+    outgoing: { record, today = record, series },
     options,
   } = props;
-  const lines = useMemo(() => oldLinesOf(record, today, options), [record, today, options]);
+  const lines = useMemo(() => oldLinesOf(record, today, options, series), [record, today, options, series]);
   return (['printed', 'withheld'] as const).map(
     (kind) =>
       lines[kind].length > 0 && (

@@ -5,6 +5,7 @@ import type { Attachment, MeetingRecord, Publication } from '../../domain/meetin
 import { isNewRule, parseRecurrence } from '../../domain/series/recurrence.ts';
 import { nextDate } from '../../domain/series/series-schedule.ts';
 import { BY_RULE, FROZEN_FORMAT, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
+import { withoutOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { nextVersion } from '../../domain/versions/versions.ts';
 import { message } from '../../i18n/message.ts';
 import { ExportError } from '../exported.ts';
@@ -30,7 +31,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     followUp: ___,
     updates = [],
     ...own
-  } = withoutLaterNotes(record, true);
+  } = withoutOthersSecrets(withoutLaterNotes(record, true));
   const reviewed = updates.filter(({ inReview }) => inReview);
   const dates = record.next.length === 0 && nextDate(record);
   // Release 0.5 would take a field that it does not know for an amendment.

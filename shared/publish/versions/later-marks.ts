@@ -6,6 +6,7 @@ import { agendaItems } from '../../domain/plan/find-item.ts';
 import { placesOf, thaw, withoutPassages } from '../../domain/versions/frozen.ts';
 import { movedPassages, type Sides } from '../../domain/versions/moved.ts';
 import { passagesIn, withGaps } from '../../domain/versions/passages.ts';
+import { withMissingTasks, withOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { mapItems } from '../../domain/versions/said.ts';
 import { countConfidential, withoutConfidential } from '../without-confidential.ts';
 
@@ -26,10 +27,12 @@ function wordsOf(record: MeetingRecord): Sides {
 }
 
 export function withLaterMarks(
-  version: MeetingRecord,
+  stored: MeetingRecord,
   publication: Publication,
   today: MeetingRecord,
 ): Marked {
+  const frozen = thaw(publication);
+  const version = withOthersSecrets(stored, today, frozen?.format);
   const own = withOwnMarks(today);
   const ids = new Set<string>([
     ...(publication.withheld ?? []),
@@ -46,7 +49,7 @@ export function withLaterMarks(
     attachments: version.attachments.map(mark),
     ...(version.review && { review: { ...version.review, tasks: version.review.tasks.map(mark) } }),
   };
-  const [then, now, frozen] = [wordsOf(byId), wordsOf(today), thaw(publication)];
+  const [then, now] = [wordsOf(byId), wordsOf(withMissingTasks(today, byId))];
   const moved = new Set(movedPassages(byId, then, now));
   for (const [place, words] of frozen ? placesOf(frozen) : [])
     if (ids.has(place) && !now.open.has(words)) moved.add(words);

@@ -1,7 +1,9 @@
 // What a member should see before old wording leaves a meeting that has confidential parts. No rule can tell for certain
 // whether a line was taken out because it is secret (domain/versions/moved.ts).
 
+import { noteText } from '../../domain/follow-up/notes.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
+import type { Series } from '../../domain/series/series-registers.ts';
 import { BY_RULE } from '../../domain/versions/frozen.ts';
 import { GAP, type Passage, passagesIn } from '../../domain/versions/passages.ts';
 import type { PublishOptions } from '../publish-options.ts';
@@ -20,8 +22,31 @@ function passagesOf({ record, pictures }: Copy): ReadonlyMap<string, Passage> {
   return passagesIn({ ...record, next: record.next.filter(({ id }) => id !== BY_RULE) }, pictures);
 }
 
-/** Of a copy of `source`, which is `today` or a version of it. */
-export function oldLinesOf(source: MeetingRecord, today: MeetingRecord, options: PublishOptions): OldLines {
+/** The passages of reviewed action items whose meetings are not on this device, unless today's review has dropped a note. */
+function keptElsewhere(
+  source: MeetingRecord,
+  today: MeetingRecord,
+  series: Series | null,
+): ReadonlyMap<string, Passage> {
+  const written = (today.reviewNotes ?? []).flatMap(({ text }) =>
+    noteText(text, source.meta.language).split('\n'),
+  );
+  const tasks = (source.review?.tasks ?? [])
+    .filter(({ meeting }) => !series?.all.some((each) => each.meeting === meeting))
+    .map((task) => [
+      { ...task, notes: task.notes?.filter(({ from, text }) => from !== 'review' || written.includes(text)) },
+      today.reviewNotes?.filter((note) => note.task === task.id),
+    ]);
+  return passagesIn(tasks, []);
+}
+
+/** Of a copy of `source`, which is `today` or a version of it. A file has no `series` to tell a deleted action item from an unshared one. */
+export function oldLinesOf(
+  source: MeetingRecord,
+  today: MeetingRecord,
+  options: PublishOptions,
+  series?: Series | null,
+): OldLines {
   const withheld = source.asVersion?.withheld ?? [];
   const hasSecrets =
     [source, today].some((each) => countConfidential(each) > 0) ||
@@ -31,8 +56,9 @@ export function oldLinesOf(source: MeetingRecord, today: MeetingRecord, options:
   const open = { ...options, confidential: false };
   const copy = redactWithAmendments(source, open);
   const kept = passagesOf(source === today ? copy : redact(today, open));
+  const elsewhere = series === undefined ? null : keptElsewhere(source, today, series);
   const lost = [...passagesOf(copy).values()]
-    .filter(({ words }) => !kept.has(words))
+    .filter(({ words }) => !kept.has(words) && !elsewhere?.has(words))
     .map(({ words, picture }) => picture || words);
   const amended = copy.amendments.map(({ before }) => before).filter((line) => line !== '' && line !== GAP);
   return { withheld, printed: [...new Set([...lost, ...amended])] };

@@ -5,6 +5,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { MeetingRecord, Publication } from '../../domain/meeting.ts';
 import { FROZEN_FORMAT, keptFiles, thaw } from '../../domain/versions/frozen.ts';
 import { passagesIn } from '../../domain/versions/passages.ts';
+import { withOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { approvedVersions, type NamedVersion, versionsOf } from '../../domain/versions/versions.ts';
 import { type Message, message } from '../../i18n/message.ts';
 import { meetingSchema } from '../../import/formats/quorum/meeting-schema.ts';
@@ -58,7 +59,7 @@ export function openVersion(
     ({ sha256 }) => sha256 === frozen.logo?.sha256,
   );
   return ok({
-    original,
+    original: withOthersSecrets(original, today, format),
     record: {
       ...record,
       people: record.people.map((person) => ({ ...person, email: emails.get(person.id) ?? '' })),
