@@ -48,16 +48,18 @@ function startPair(publisher = '0.5.0') {
   };
   last.load('doc/commands/actions').noteProgress(last.doc, item, id, note);
   old.receive(last);
-  (publisher === '0.5.0' ? last : old).publish();
+  const author = publisher === '0.5.0' ? last : old;
+  author.publish();
   old.receive(last);
   today.receive(old);
-  return { old, today };
+  return { old, author, today };
 }
 
 test.for(['0.5.0', '0.4.0'])(
   'neither a short name nor a later note amends a version that was published by %s',
   (publisher) => {
-    for (const { load, read } of Object.values(startPair(publisher)))
+    const { author, today } = startPair(publisher);
+    for (const { load, read } of [author, today])
       expect(load('publish/published').latestPublished(read()).isAmended).toBe(false);
   },
 );
