@@ -1,4 +1,4 @@
-// Words that contradict a motion's recorded result, usually because its count was corrected after they were typed.
+// Words that contradict a motion's recorded result, or their own figures.
 
 import { plainText } from '../domain/registers/registers.ts';
 import { type Count, countOf, type MotionResult } from '../domain/voting/result.ts';
@@ -6,15 +6,12 @@ import { outcomeOf } from '../domain/voting/tally.ts';
 import type { MotionNode, Paragraph } from '../text/rich-text.ts';
 import { ABSTAINS, COUNTS, SCORE } from './counts.ts';
 import { resultOf, type Vote } from './result.ts';
+import { namedOn, SIDE_ENDS, unanimityIn } from './vote-claims.ts';
 import { isStated, kindsOf } from './vote-clause.ts';
 import { anyOf, NUMBERS, words } from './words.ts';
 import { hasMark, splitAtVote, writtenVotes } from './written-votes.ts';
 
 const NUMBER = `(?<![\\d–:/-])(?:${NUMBERS.map((number) => `(${anyOf(number)})`).join('|')}|(\\d+))`;
-/** In "2 for the hall", the word is no side. */
-const ENDS = `(?=$|[,.;)]| ${anyOf('and')} )`;
-const NOBODY =
-  /^(?:no|nil|zero|without|niemand|kein|ohne|personne|aucun|sans|nadie|ning[uú]n|sin)(?:body|ne|e[rn]?|[ao])?$/i;
 const SIDES = (
   [
     ['yes', 'for'],
@@ -24,10 +21,11 @@ const SIDES = (
 ).map(([side, word]) => ({
   side,
   /** "With one abstention" */
-  counted: words(`${NUMBER} (?:${anyOf('votes')} )?${anyOf(word)}${ENDS}`),
+  counted: words(`${NUMBER} (?:${anyOf('votes')} )?${anyOf(word)}${SIDE_ENDS}`),
   /** "Bob against" */
-  named: new RegExp(`(\\p{Lu}\\p{Ll}+) ${anyOf(word)}${ENDS}`, 'u'),
+  named: namedOn(word),
 }));
+const namedAgainst = namedOn('against');
 
 /** The first words of a motion or of the paragraphs below it that contradict its result; otherwise ''. */
 export function disagreeingWords(motion: MotionNode, below: readonly Paragraph[]): string {
@@ -43,10 +41,28 @@ export function disagreeingWords(motion: MotionNode, below: readonly Paragraph[]
 /** Words that only say less than the result do not disagree with it. */
 export function disagrees(vote: Vote, result: MotionResult): boolean {
   if (hasOtherOutcome(vote, result)) return true;
-  const written = figuresIn(vote);
-  if (result.count === 'unanimous') return vote.outcome !== 'lost' && Boolean(written.no);
+  if (result.count === 'unanimous')
+    return (
+      vote.outcome !== 'lost' &&
+      Boolean(figuresIn(vote).no || namedAgainst(vote.text) || unanimityIn(vote.text) === false)
+    );
   const recorded = countOf(result);
-  if (!recorded) return false;
+  return recorded !== null && hasOtherCount(vote, recorded);
+}
+
+/** Whether a result would lose some of these words: "carried unanimously 4-1", "carried, not unanimously". */
+export function saysMoreThanResult(vote: Vote): boolean {
+  const count = resultOf([vote])?.count;
+  return count && count !== 'unanimous' ? hasOtherCount(vote, count) : unanimityIn(vote.text) === false;
+}
+
+function hasOtherCount(vote: Vote, recorded: Count): boolean {
+  const isDivided = recorded.yes > 0 && recorded.no > 0;
+  const isUnanimous = unanimityIn(vote.text);
+  // With abstentions only, some call a vote unanimous and some do not.
+  if (isDivided ? isUnanimous : isUnanimous === false && recorded.abstain === 0) return true;
+  const written = figuresIn(vote);
+  const beside = SCORE.test(vote.text) ? sidesIn(vote.text.replace(SCORE, ',').replace(' ,', ',')) : {};
   // "Defeated 4-1" puts the majority first.
   const isReversed =
     vote.outcome === 'lost' &&
@@ -54,10 +70,11 @@ export function disagrees(vote: Vote, result: MotionResult): boolean {
     written.yes === recorded.no &&
     written.no === recorded.yes;
   return SIDES.some(({ side, named }) => {
-    if (isReversed && side !== 'abstain') return false;
-    if (written[side] !== undefined) return written[side] !== recorded[side];
-    const name = named.exec(vote.text)?.[1] ?? '';
-    return recorded[side] === 0 && kindsOf(name)[0] === 'other' && !NOBODY.test(name);
+    const figures = [beside[side], isReversed && side !== 'abstain' ? undefined : written[side]];
+    return (
+      figures.some((figure) => figure !== undefined && figure !== recorded[side]) ||
+      named(vote.text) > recorded[side]
+    );
   });
 }
 
@@ -71,17 +88,23 @@ function hasOtherOutcome({ outcome, text }: Vote, result: MotionResult): boolean
 /** Only the sides that the words count: "4-1" says nothing of abstentions. */
 function figuresIn(vote: Vote): Partial<Count> {
   const { text, outcome } = vote;
-  const figures: Partial<Record<keyof Count, number>> = {};
-  for (const [i, { side, counted }] of SIDES.entries()) {
-    const groups = counted.exec(text)?.slice(1);
-    const figure = Number(groups ? (groups.at(-1) ?? groups.findIndex(Boolean)) : labelledIn(text, i));
-    if (!Number.isNaN(figure)) figures[side] = figure;
-  }
+  const figures = sidesIn(text);
   // Abstentions that are only named would hide the other figures.
   const count = resultOf([{ outcome, text: text.replace(ABSTAINS, '') }])?.count;
   if (!count) return figures;
   if (count === 'unanimous') return { [outcome === 'lost' ? 'yes' : 'no']: 0, ...figures };
   return SCORE.exec(text)?.[3] ? count : { ...figures, yes: count.yes, no: count.no };
+}
+
+/** The figures that stand beside the word for their side. */
+function sidesIn(text: string): Partial<Count> {
+  const figures: Partial<Record<keyof Count, number>> = {};
+  for (const [i, { side, counted }] of SIDES.entries()) {
+    const groups = counted.exec(text.replace(/\b(?:no[ -]one|nobody|niemand|nadie)\b/gi, 'none'))?.slice(1);
+    const figure = Number(groups ? (groups.at(-1) ?? groups.findIndex(Boolean)) : labelledIn(text, i));
+    if (!Number.isNaN(figure)) figures[side] = figure;
+  }
+  return figures;
 }
 
 /** The figure of "Against: 2". Without the colon, "for 2" may begin "for 2 years". */

@@ -148,7 +148,7 @@ export function readAlone(text: string): Vote | null {
   const outcome = kinds.length > 0 ? (readClauses(bare, false)?.outcome ?? null) : 'unclear';
   // "Amendment 2-1" is a number.
   const isScore =
-    outcome !== null || ['vote', 'result'].includes(kinds[0] ?? '') || parseCount(bare) !== null;
+    outcome !== null || ['vote', 'result', 'unanimous'].includes(kinds[0] ?? '') || parseCount(bare) !== null;
   const count = countIn(bare, isScore);
   // No figure may be left over.
   const sum = (bare.match(/\d+/g) ?? []).reduce((all, figure) => all + Number(figure), 0);
@@ -206,6 +206,7 @@ function countOf(text: string, outcome: Stated | null): Result['count'] {
       ? !kinds.some((kind) => MORE.includes(kind) || kind === 'about')
       : outcome !== null ||
         text.search(SCORE) === 0 ||
+        kinds[0] === 'unanimous' ||
         kinds.some((kind) => ['vote', 'result', 'abstaining'].includes(kind));
   return countIn(text, isScore) ?? (isUnanimous ? 'unanimous' : null);
 }

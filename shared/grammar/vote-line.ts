@@ -1,5 +1,6 @@
 // What a whole line says of a motion: its movers and its result, sentence by sentence.
 
+import { saysMoreThanResult } from './disagreeing-votes.ts';
 import { readMotionText, sentenceStarts } from './motion-text.ts';
 import { type Place, type Result, readAlone, readEnding, readVote, resultOf } from './result.ts';
 import { kindsOf } from './vote-clause.ts';
@@ -37,7 +38,7 @@ export function readVoteLine(
   const votes = parts.flatMap(({ vote }) => vote ?? []);
   return {
     result: resultOf(place === 'own' && whole && votes.length < 2 ? [whole] : votes),
-    at: leavesFragment(text.slice(0, whole?.at)) ? undefined : whole?.at,
+    at: !whole || saysMoreThanResult(whole) || leavesFragment(text.slice(0, whole.at)) ? undefined : whole.at,
     mover: rival ? undefined : mover,
     seconder: parts.find(({ said }) => said?.seconder)?.said?.seconder,
   };

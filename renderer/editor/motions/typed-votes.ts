@@ -32,7 +32,7 @@ import {
   tellsOutcome,
 } from '../../../shared/grammar/other-vote.ts';
 import { namesMover, readLine } from '../../../shared/grammar/read-line.ts';
-import { mayEndInCount, type Result, readVote } from '../../../shared/grammar/result.ts';
+import { mayEndInCount, type Result } from '../../../shared/grammar/result.ts';
 import { readVoteLine } from '../../../shared/grammar/vote-line.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
@@ -88,7 +88,8 @@ export function applyVote(tr: Transaction, host: Host, writing: Writing, keepsLi
       if (isOwn && cut.to - cut.from === rest().length) break;
       tr.delete(start + cut.from, start + cut.to);
     }
-    if (isHeld && !isOwn && readVote(rest(), 'near')?.at === 0) tr.delete(start, start + rest().length);
+    if (isHeld && !isOwn && readVoteLine(rest(), 'near', writing.isKnown, null)?.at === 0)
+      tr.delete(start, start + rest().length);
   }
   if (change) recordResult(tr, motion.pos, change, host.floor());
 }

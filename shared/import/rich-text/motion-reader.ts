@@ -4,9 +4,11 @@
 import type { DecisionId } from '../../domain/ids.ts';
 import { plainText } from '../../domain/registers/registers.ts';
 import type { MotionResult } from '../../domain/voting/result.ts';
+import { disagreeingWords } from '../../grammar/disagreeing-votes.ts';
 import { isOtherMotion, PROPOSAL } from '../../grammar/motion-text.ts';
 import { answersLead, isOtherVote, opensOtherVote } from '../../grammar/other-vote.ts';
 import { readVote } from '../../grammar/result.ts';
+import { motionPassages } from '../../grammar/written-votes.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { MotionNode, RichBlock, RichInline } from '../../text/rich-text.ts';
@@ -167,6 +169,7 @@ export function createMotionReader(context: TextContext): MotionReader {
 
   function finish(content: readonly RichBlock[]): readonly RichBlock[] {
     const replaced = new Map<RichBlock, RichBlock>();
+    const lines = new Map<string, number>();
     for (const draft of drafts) {
       const block = draft.blocks.at(-1);
       if (block?.type !== 'motion' && block?.type !== 'decision') continue;
@@ -192,9 +195,17 @@ export function createMotionReader(context: TextContext): MotionReader {
       for (const earlier of draft.blocks)
         replaced.set(earlier, { type: 'paragraph', content: (earlier as MotionNode).content ?? [] });
       const motion = motionNode(block.content ?? [], block.attrs.id, result);
+      lines.set(motion.attrs.id, draft.line);
       replaced.set(block, { ...motion, attrs: { ...motion.attrs, mover, seconder } });
     }
-    return mapBlocks({ type: 'doc', content }, (block) => replaced.get(block) ?? block).content;
+    const doc = mapBlocks({ type: 'doc', content }, (block) => replaced.get(block) ?? block);
+    for (const [motion, below] of lines.size > 0 ? motionPassages(doc) : []) {
+      const words = disagreeingWords(motion, below);
+      const line = lines.get(motion.attrs.id) ?? null;
+      if (words)
+        report.find('action', line, plainText(motion), { key: 'voting.disagrees', values: { words } });
+    }
+    return doc.content;
   }
 
   function warn(line: number, text: string, key: MessageKey): void {
