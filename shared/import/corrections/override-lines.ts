@@ -6,9 +6,9 @@ import { NO_OUTCOME } from '../../grammar/markers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
 import { datesOf } from '../recognise/dates/read-dates.ts';
-import { dashedLabel } from '../recognise/doubt-people.ts';
+import { dashedLabel, tellsAbsence } from '../recognise/doubt-people.ts';
 import { labelOf } from '../recognise/outline/label-lines.ts';
-import { personEntries } from '../recognise/people/person-entries.ts';
+import { describesPeople, personEntries } from '../recognise/people/person-entries.ts';
 import { columnOf } from '../recognise/vocabulary.ts';
 import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { type Corrected, ROLES, type Role } from '../tree/corrected.ts';
@@ -177,8 +177,23 @@ function markOf({ role, by, values }: Correction, source: SourceLine, nodes: rea
       : { ...mark, label, isByWords: by === 'text' };
   }
   const label = labelOf({ nodes })?.text ?? dashedLabel(text);
+  const unknown = label ? '' : listLabel(source, marked(nodes, line, mark));
+  // With a bullet, two names would be read as one person and a remark.
+  if (unknown) return { ...mark, label: unknown, bullet: '' };
   const value = [marked(withoutHead(nodes, label), line, mark)];
   const names = personEntries({ nodes: value, line, listed: depth > 0 });
   const isList = text === label || (!text.endsWith(':') && names.some(({ name }) => name !== ''));
   return isList ? { ...mark, label } : { ...mark, role: 'text' };
+}
+
+/** An unknown label that only introduces the names, and would become a remark on each of them; otherwise ''. */
+function listLabel({ text, line, depth }: SourceLine, node: HtmlNode): string {
+  const [head = '', label = ''] = /^([^:]{2,40}?)\s?:(?: \[(?=[^\]]*,))?/.exec(text) ?? [];
+  if (!head || describesPeople(label)) return '';
+  const entries = personEntries({ nodes: [node], line, listed: depth > 0 });
+  const bare = personEntries({ nodes: withoutHead([node], head), line, listed: false });
+  const isShared = entries.every(
+    ({ name, remark }, i) => name !== '' && name === bare[i]?.name && remark.startsWith(label),
+  );
+  return isShared && (entries.length > 1 || tellsAbsence(text)) ? head : '';
 }

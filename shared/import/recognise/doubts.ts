@@ -102,13 +102,15 @@ export function reportDoubts(
     !isDeclared
   )
     warn('import.finding.listedTopics', topics[0]);
-  if (!doubt) return;
+  // Whatever its date and title, a document with an outcome tells who was there.
+  if (!doubt && agendaItems(record.days).every(({ minutes }) => plainText(minutes) === '')) return;
   for (const { text, line, isAbsent } of namesUnderLabels(record, lines)) {
     if (isAbsent) absent.add(text);
     warn('import.finding.unreadNames', text, line);
   }
   const list = unreadAttendees(record, lines);
   if (list) warn('import.finding.unreadNames', list.text, list.line);
+  if (!doubt) return;
   if (topics.length === 1)
     for (const { text, line } of likelyHeadings(lines, topics))
       warn('import.finding.unreadTopic', text, line);

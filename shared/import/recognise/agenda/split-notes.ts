@@ -1,8 +1,19 @@
 // Tells preparation from minutes in the one cell or section where a page keeps both.
 
 import { markerOf } from '../../../grammar/markers.ts';
+import { readVote, resultOf } from '../../../grammar/result.ts';
+import { NEAR, sentencesOf } from '../../rich-text/motion-draft.ts';
 import { printedKind } from '../../rich-text/printed-lines.ts';
-import { hasBlock, headingLevel, isBlank, isElement, isList, oneLine, textOf } from '../../tree/html-text.ts';
+import {
+  hasBlock,
+  headingLevel,
+  isBlank,
+  isElement,
+  isList,
+  linesOf,
+  oneLine,
+  textOf,
+} from '../../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../../tree/html-tree.ts';
 import { textLabel } from '../vocabulary.ts';
 
@@ -21,7 +32,12 @@ export function splitNotes(nodes: readonly HtmlNode[]): SplitNotes {
   if (filled.length === 0) return split([], []);
   const inner = filled.length === 1 && isElement(filled[0], 'div') ? filled[0].children : [];
   const said = byLabels(filled) ?? byRule(filled) ?? byPieces(filled) ?? byLabels(inner) ?? byRule(inner);
-  return said ?? { ...(hasOutcome(nodes) ? split([], nodes) : split(nodes, [])), sure: false };
+  return (
+    said ?? {
+      ...(hasOutcome(nodes) || hasVotedMotion(nodes) ? split([], nodes) : split(nodes, [])),
+      sure: false,
+    }
+  );
 }
 
 /** The text of a meeting that was held: all of it is minutes, unless labels divide it. */
@@ -79,4 +95,18 @@ export function hasOutcome(nodes: readonly HtmlNode[]): boolean {
     const text = textOf([node]);
     return markerOf(text) !== null || printedKind(text) !== undefined || hasOutcome(node.children);
   });
+}
+
+/** An agenda may give notice of a motion, or say that it is withdrawn or postponed, but cannot know its vote. */
+function hasVotedMotion(nodes: readonly HtmlNode[]): boolean {
+  let moved = -1;
+  return linesOf(nodes)
+    .flatMap((line) => sentencesOf(line, () => true))
+    .some(({ sentence, said }, i) => {
+      if (said) moved = i;
+      const vote =
+        moved < 0 ? null : readVote(sentence, said?.hasWording ? 'own' : i - moved > NEAR ? 'far' : 'near');
+      const result = vote && resultOf([vote]);
+      return result !== null && result.stated !== 'withdrawn' && result.stated !== 'postponed';
+    });
 }

@@ -43,6 +43,14 @@ const AND_OR_NO_COMMA = new RegExp(`${AND.source}|(?<=\\)) (?=\\p{Lu}\\S* \\p{Lu
 const AFTER_NAME =
   /\s-|-+\s|-(?=Chair|Clerk|Moderator|President|Secretary|Treasurer|Member)|\s@|[(,;:–—<[|/]/;
 
+/** In what capacity or by what means people took part, or why they did not. */
+const CIRCUMSTANCE =
+  /\b(?:guests?|visitors?|observers?|proxy|late|zoom|teams|video|visio|sick|ill|leave|holiday|vacation|krank|urlaub|malades?|congés?|vacaciones)(?!\p{L})/iu;
+
+/** "Staff" and "On Zoom" say something about each person under them. "Round the table" does not. */
+export const describesPeople = (label: string): boolean =>
+  [GROUP, ROLE, ORGANISATION, CODE, CIRCUMSTANCE].some((words) => words.test(label));
+
 /** Whether the user said that these are names. */
 const isMarkedIn = (nodes: NodeLine['nodes']): boolean =>
   nodes.some((node) => contains(node, ({ corrected }) => corrected !== undefined));

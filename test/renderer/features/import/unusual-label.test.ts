@@ -12,7 +12,14 @@ async function review(head: string, corrections: readonly Correction[] = []) {
   );
   const attendees = record.people.flatMap(({ kind, name }) => (kind === 'attendee' ? name : [])).join();
   const absent = record.people.flatMap(({ kind, name }) => (kind === 'absent' ? name : [])).join();
-  return { asked, absent, attendees, answers: asked.flatMap((one) => suggestedMark(one, lines) ?? []) };
+  const remarks = record.people.map(({ remark }) => remark);
+  return {
+    asked,
+    remarks,
+    absent,
+    attendees,
+    answers: asked.flatMap((one) => suggestedMark(one, lines) ?? []),
+  };
 }
 
 test.each([
@@ -68,4 +75,19 @@ test.each([
 test('one person under a label of absence is proposed as absent, also where the attendees were read', async () => {
   const head = "Present: Ann Lee, Bo Ek\n\nCouldn't make it: Gil Fox";
   expect((await review(head, (await review(head)).answers)).absent).toBe('Gil Fox');
+});
+
+test.each([
+  ['Round the table: Ann Lee, Bo Ek', ['', '']],
+  ['**Crew:** Ann Lee (chair), Bo Ek', ['chair', '']],
+  ['Mit dabei: Ann Lee und Bo Ek', ['', '']],
+  ['Autour de la table : Ann Lee et Bo Ek', ['', '']],
+  ['En la mesa: Ann Lee y Bo Ek', ['', '']],
+  ["Couldn't make it: Gil Fox", ['']],
+  ['- Crew: Ann Lee, Bo Ek\n- On deck: Cy Orr, Di Fox', ['', '', '', '']],
+  ['Kitchen staff: Ann Lee, Bo Ek', ['Kitchen staff', 'Kitchen staff']],
+  ['On Zoom: Ann Lee, Bo Ek', ['On Zoom', 'On Zoom']],
+  ['On leave: Ann Lee, Bo Ek', ['On leave', 'On leave']],
+])('once %j is marked, its people have the remarks %j', async (head, remarks) => {
+  expect((await review(head, (await review(head)).answers)).remarks).toEqual(remarks);
 });
