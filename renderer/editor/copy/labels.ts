@@ -23,7 +23,7 @@ export function labelOf(node: Node): string {
       return head && `${head}: `;
     }
     case 'motion': {
-      const words = motionWords(node.attrs as MotionAttrs, shownLanguage(), copiedName);
+      const words = motionWords(node.attrs as MotionAttrs, shownLanguage(), copiedName, undefined, true);
       return `${[words.kind, motionFacts(words)].filter(Boolean).join(': ')}: `;
     }
     case 'image':

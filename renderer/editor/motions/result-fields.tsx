@@ -44,6 +44,8 @@ function outcomeText(result: MotionResult | null): string {
     { amendment: false, mover: null, seconder: null, result },
     shownLanguage(),
     () => '',
+    undefined,
+    true,
   );
   return [words.result, words.warning].filter(Boolean).join(' · ');
 }

@@ -12,6 +12,7 @@ import type { TimeZone } from '../../../shared/domain/time.ts';
 import { motionWords, sayIn } from '../../../shared/domain/voting/motion-words.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
+import { resultBeside } from '../../../shared/publish/layout/written-results.ts';
 import { cx } from '../../ui/cx.ts';
 import { Chip } from '../../ui/display/chip.tsx';
 import { EditButton } from './edits/edit-button.tsx';
@@ -154,9 +155,10 @@ function ItemLine(props: {
 function outcomesByItem(record: MeetingRecord, namesOf: NamesOf): ReadonlyMap<string, readonly Outcome[]> {
   const { actions, decisions, motions } = collectRegisters(record);
   const results = new Map<string, string>(
-    motions.map(({ motion: { attrs } }) => {
-      const { result, movers } = motionWords(attrs, shownLanguage(), (id) => namesOf([id]));
-      return [attrs.id, [result, movers].filter(Boolean).join(' · ')];
+    motions.map(({ text, motion: { attrs } }) => {
+      const words = motionWords(attrs, shownLanguage(), (id) => namesOf([id]), undefined, true);
+      const result = resultBeside(text, attrs, words, sayIn(shownLanguage()));
+      return [attrs.id, [result, words.movers].filter(Boolean).join(' · ')];
     }),
   );
   const all = [

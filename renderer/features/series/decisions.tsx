@@ -72,7 +72,7 @@ export function DecisionVote({
 }): ReactNode {
   if (!line.motion) return null;
   const nameOf = (id: string): string => people.find((person) => person.id === id)?.name ?? '';
-  const words = motionWords(line.motion, shownLanguage(), nameOf, line.text);
+  const words = motionWords(line.motion, shownLanguage(), nameOf, line.text, true);
   const result = resultBeside(line.text, line.motion, words, sayIn(shownLanguage()));
   return (
     <>

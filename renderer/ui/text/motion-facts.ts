@@ -39,6 +39,8 @@ export function factsOfMotion<M extends { readonly attrs: MotionAttrs }>(
     { ...attrs, result },
     shownLanguage(),
     (id) => findPerson(people, id)?.name ?? '',
+    undefined,
+    true,
   );
   const voted = changedFrom(attrs.result, wording);
   const facts: readonly MotionFact[] = [

@@ -66,7 +66,7 @@ describe('typing', () => {
     peer.type('5-2-1').press('Enter').type('2-6').press('Enter').type('3-3').press('Enter');
     expect(facts(peer)).toEqual([
       'As amended: Lease a van',
-      'Lost: 2 for, 6 against, 0 abstentions',
+      'Lost: 2 for, 6 against, no abstentions recorded',
       CARRIED,
       '“3-3” disagrees with the recorded vote. Correct the text or the vote.',
     ]);

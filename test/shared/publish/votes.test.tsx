@@ -136,14 +136,10 @@ describe.each(['screen', 'pdf', 'docx', 'html'] as const)('%s', (medium) => {
             : buffer.toString();
     }
   }, 60_000);
-  /** An export says that nobody abstained only where everybody present has voted. */
+  /** Minutes say that nobody abstained only where everybody present has voted. */
   const allVoted = /^(?:half of 42|the recused|(?:no )?proxies)/;
   const stated = (text: string): string =>
-    squeezed(
-      medium === 'screen' || allVoted.test(text)
-        ? text
-        : text.replaceAll('0 abstentions', 'no abstentions recorded'),
-    );
+    squeezed(allVoted.test(text) ? text : text.replaceAll('0 abstentions', 'no abstentions recorded'));
   test.each(ROWS)('%s', (title, _, words) =>
     expect(squeezed(shown)).toContain(stated(`${title} ${words} End.`)),
   );

@@ -75,7 +75,7 @@ export function decisionAttendance({ room }: DecisionEntry, reader: Reader | nul
 export function decisionVote({ motion, text, of }: DecisionEntry, isWhole = false): string {
   if (!motion) return '';
   const nameOf = (id: string): string => of.people.find((person) => person.id === id)?.name ?? '';
-  const words = motionWords(motion, shownLanguage(), nameOf, text);
+  const words = motionWords(motion, shownLanguage(), nameOf, text, true);
   return motionFacts(
     isWhole ? words : { ...words, result: resultBeside(text, motion, words, sayIn(shownLanguage())) },
   );

@@ -29,3 +29,15 @@ test('a carried amendment of a lost motion is shown as an amendment', () => {
   const shown = renderToStaticMarkup(<RecordOutline record={record} isDated />).replace(/<.*?>/g, '');
   expect(shown).toMatch(/Motion Fix the roof.* · Lost.*Amendment Fix the roof in May · Carried/);
 });
+
+test('a result that the wording gives is shown once', () => {
+  const { record } = importText(
+    'a.md',
+    '# Minutes\n\n## Fees\n\nMotion: Raise them, carried 2-1 (Bob against)',
+  );
+  expect(
+    renderToStaticMarkup(<RecordOutline record={record} isDated />)
+      .replace(/<.*?>/g, '')
+      .match(/carried|2 for/gi),
+  ).toEqual(['carried']);
+});
