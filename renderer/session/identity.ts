@@ -13,7 +13,13 @@ export interface Identity {
 export const MAX_NAME = 120;
 
 /** The same for all windows, also when two start for the first time at once. */
-export async function loadIdentity(settings: Pick<Settings, 'update'>, newId: NewId): Promise<Identity> {
+export async function loadIdentity(
+  settings: Pick<Settings, 'get' | 'update'>,
+  newId: NewId,
+): Promise<Identity> {
+  // The first screen waits for this, and a write waits for the disk and for every other window's writes.
+  const stored = await settings.get('identity');
+  if (stored.user && stored.device) return { user: stored.user, device: stored.device };
   return settings.update('identity', ({ user = newId(), device = newId() }) => ({ user, device }));
 }
 

@@ -24,3 +24,10 @@ test('a library that was restored in safe mode keeps its user, and gets a device
   await settings.put('identity', { user: 'ines' });
   expect(await loadIdentity(settings, () => 'new')).toEqual({ user: 'ines', device: 'new' });
 });
+
+test('a later start reads the identity without writing', async () => {
+  const settings = createSettings(await openTestDb());
+  const made = await loadIdentity(settings, newId);
+  const update = () => Promise.reject(new Error('The disk is full'));
+  expect(await loadIdentity({ ...settings, update }, newId)).toEqual(made);
+});
