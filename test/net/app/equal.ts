@@ -1,5 +1,7 @@
 // The one check at the end of every scenario: all have the same text and the same document, every word that anybody wrote
 // is there exactly once, and nothing went wrong on the way.
+
+import { SMALL_MEETING } from '../../../renderer/sync/transport.ts';
 import type { Peer } from './peer.ts';
 import { HANG_MS, until } from './until.ts';
 
@@ -41,7 +43,8 @@ export async function untilBothTransports(peers: readonly Peer[]): Promise<void>
   for (const peer of peers) {
     await until(`${peer.name} has direct links and the relay`, HANG_MS, async () => {
       const { directLinks, serverLink } = (await peer.details()).counters;
-      return directLinks === peers.length - 1 && serverLink === 1;
+      // A large meeting has no full mesh. `room/crowd.test.ts` checks its spare links.
+      return (peers.length > SMALL_MEETING || directLinks === peers.length - 1) && serverLink === 1;
     });
   }
 }
