@@ -24,6 +24,12 @@ export type CrowdRelay = Pick<Transport, 'state'> & Pick<Crowd, 'sendSignal'>;
 const SHRINK_MS = 20_000;
 /** Longer than a writer waits before it tries again. */
 const REFUSED_MS = 20_000;
+const READER_BATCH_MS = { perSession: 50, max: 500 } as const;
+
+/** How long a reader collects changes before it paints them. The delay grows gradually, so that a ninth person brings no visible lag. */
+export function readerBatchMs(sessions: number): number {
+  return Math.min(READER_BATCH_MS.max, READER_BATCH_MS.perSession * Math.max(0, sessions - SMALL_MEETING));
+}
 
 /** `presence` is not validated. */
 export function isWriter(presence: unknown): boolean {

@@ -5,7 +5,7 @@ import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import { deriveRoomKeys } from '../../../../shared/invite/room-keys.ts';
 import { encode } from '../../../../shared/relay/codec.ts';
 import { POLICY } from '../../../../shared/relay/messages.ts';
-import { createCrowd } from '../../../sync/crowd.ts';
+import { createCrowd, readerBatchMs } from '../../../sync/crowd.ts';
 import { joinMesh, type Mesh, type MeshOptions } from '../../../sync/direct/mesh.ts';
 import { relayKeysOf } from '../../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../../sync/relay/relay-pool.ts';
@@ -29,9 +29,6 @@ export interface Transports {
   retryNow(): void;
   leave(): Promise<void>;
 }
-
-/** A reader of a large meeting takes changes this often, because each delivery is laid out and painted. */
-const READER_BATCH_MS = 500;
 
 export function openTransports(
   hub: SyncHub | null,
@@ -79,7 +76,7 @@ export function openTransports(
     const isUnvisited = (): boolean => relay.address === via.routes.own && !via.routes.visited.has(stored.id);
     // A desktop app sends each record to everybody over a home's uplink.
     const isNarrow = (): boolean => crowd.isLarge() && relays.some(isPeerAddress);
-    const batchMs = (): number => (crowd.isLarge() && !crowd.isWriting() ? READER_BATCH_MS : 0);
+    const batchMs = (): number => (crowd.isWriting() ? 0 : readerBatchMs(crowd.served().size + 1));
     const isUrgent = (): boolean =>
       !isUnvisited() && !isNarrow() && group.state.getState().peers.some(({ path }) => path === 'server');
     openReplica(via, relay, {
