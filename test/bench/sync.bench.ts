@@ -103,8 +103,8 @@ function benchTen(): Promise<readonly BenchResult[]> {
     return [
       figure('key in one editor to text in the others, 10 peers, p50', quantile(times, 0.5), 'ms'),
       figure('key in one editor to text in the others, 10 peers, p95', quantile(times, 0.95), 'ms', 50),
-      figure('messages a keystroke, 10 peers, one typing', one.messages, 'messages', 12),
-      figure('messages a keystroke, 10 peers, 3 typing', three.messages, 'messages', 12),
+      figure('direct messages a keystroke, 10 peers, one typing', one.messages, 'messages', 12),
+      figure('direct messages a keystroke, 10 peers, 3 typing', three.messages, 'messages', 12),
       figure('CPU of 10 app windows, 3 typing, of one core', three.cpu * 100, '%'),
       figure('CPU of 10 app windows, nobody typing, of one core', idle.cpu * 100, '%'),
     ];
