@@ -113,7 +113,7 @@ export const bench: Bench = async () => {
       figure('desktop: launch to a usable Home', median(quorum, 'ms'), 'ms'),
       figure('desktop: launch, against the empty window', median(quorum, 'ms') / median(empty, 'ms'), 'x', 2),
       figure(`desktop: launch to a usable Home, ${RELEASE}`, median(before, 'ms'), 'ms'),
-      figure(`desktop: launch, against ${RELEASE}`, median(quorum, 'ms') / median(before, 'ms'), 'x', 1.1),
+      figure(`desktop: launch, against ${RELEASE}`, median(quorum, 'ms') / median(before, 'ms'), 'x', 1),
       figure(
         `desktop: a running meeting, memory against ${RELEASE}`,
         median(quorum, 'megabytes') / median(before, 'megabytes'),

@@ -14,7 +14,7 @@ const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 
 export async function bench(): Promise<readonly BenchResult[]> {
   const { medians } = await timeBoth(RELEASE, 3 * ROUNDS, measureOpen);
-  const results = compare('opening a meeting from Home', medians, 'ms');
+  const results = compare('opening a meeting from Home', medians, 'ms', 1);
   const checkouts = [releaseCheckout(RELEASE), ROOT];
   // This size does not depend on timing. The bytes received do, because precaching begins once the meeting is shown.
   const sizes = checkouts.map((each) => initialScriptBytes(each, Object.values(GUEST_STEPS)) / 1_000);
@@ -35,10 +35,15 @@ export async function bench(): Promise<readonly BenchResult[]> {
   return results;
 }
 
-function compare(name: string, [before = 0, now = 0]: readonly number[], unit: string): BenchResult[] {
+function compare(
+  name: string,
+  [before = 0, now = 0]: readonly number[],
+  unit: string,
+  goal = 1.05,
+): BenchResult[] {
   return [
     figure(`${name}, ${RELEASE}`, before, unit),
     figure(name, now, unit),
-    figure(`${name}, ratio`, now / before, 'x', 1.05),
+    figure(`${name}, ratio`, now / before, 'x', goal),
   ];
 }

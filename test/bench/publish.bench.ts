@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { type Bench, type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';
@@ -67,12 +66,7 @@ export function convert(
   output: string,
 ): { seconds: number; megabytes: number } {
   const started = performance.now();
-  const hook = pathToFileURL(join(checkout, 'build/scripts/strip-types.mjs')).href;
-  const program =
-    checkout === ROOT
-      ? [join(ROOT, 'dist/cli/main.js')]
-      : ['--import', hook, join(checkout, 'electron/cli/main.ts')];
-  const args = ['--import', REPORT_MEMORY, ...program, 'convert', input, output];
+  const args = ['--import', REPORT_MEMORY, join(checkout, 'dist/cli/main.js'), 'convert', input, output];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   if (status !== 0) throw new Error(stderr);
   return { seconds: (performance.now() - started) / 1000, megabytes: (Number(stdout) * 1024) / 1e6 };
