@@ -200,7 +200,11 @@ test('week 2: the minutes are corrected and approved, and version 1 exports as i
   await minutesOf(ada).click();
   await ada.keyboard.type('Motion: Thank the secretary 2-1-0\n');
   // Attendance was not taken this week.
-  await motion(ada, 'Thank').getByText(VAN.replace(/\)$/, '; quorum not checked)')).waitFor();
+  await motion(ada, 'Thank')
+    .getByText(
+      VAN.replace('0 abstentions', 'no abstentions recorded').replace(/\)$/, '; quorum not checked)'),
+    )
+    .waitFor();
 
   await approvalStrip(ben)
     .getByText(/locked/)
