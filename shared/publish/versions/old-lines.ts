@@ -40,7 +40,10 @@ function keptElsewhere(
   return passagesIn(tasks, []);
 }
 
-/** Of a copy of `source`, which is `today` or a version of it. A file has no `series` to tell a deleted action item from an unshared one. */
+/**
+ * Lists the old lines in a copy of `source`, which is `today` or a version of it. Without `series`, as on the command line,
+ * an action item from an unshared meeting counts as deleted.
+ */
 export function oldLinesOf(
   source: MeetingRecord,
   today: MeetingRecord,
