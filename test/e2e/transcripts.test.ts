@@ -103,5 +103,8 @@ test('asks for the day of a Teams document, and before its words leave a meeting
     .getByText(/^Page 1 of/)
     .first()
     .waitFor();
-  expect([await page.getByRole('button', { name: 'Cancel' }).count(), saved]).toEqual([0, []]);
+  // The preview has a Cancel of its own whenever it is brought up to date.
+  const panel = page.getByRole('region', { name: 'What to publish' });
+  await panel.waitFor();
+  expect([await panel.getByRole('button', { name: 'Cancel' }).count(), saved]).toEqual([0, []]);
 });
