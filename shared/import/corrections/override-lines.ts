@@ -6,7 +6,7 @@ import { NO_OUTCOME } from '../../grammar/markers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
 import { datesOf } from '../recognise/dates/read-dates.ts';
-import { dashedLabel, tellsAbsence } from '../recognise/doubt-people.ts';
+import { dashedLabel, tellsAbsence, tellsPresence } from '../recognise/doubt-people.ts';
 import { labelOf } from '../recognise/outline/label-lines.ts';
 import { describesPeople, personEntries } from '../recognise/people/person-entries.ts';
 import { columnOf } from '../recognise/vocabulary.ts';
@@ -186,10 +186,10 @@ function markOf({ role, by, values }: Correction, source: SourceLine, nodes: rea
   return isList ? { ...mark, label } : { ...mark, role: 'text' };
 }
 
-/** An unknown label that only introduces the names, and would become a remark on each of them; otherwise ''. */
+/** A label that says only who came or did not; otherwise ''. Any other, such as a company's name, stays as a remark on each person. */
 function listLabel({ text, line, depth }: SourceLine, node: HtmlNode): string {
   const [head = '', label = ''] = /^([^:]{2,40}?)\s?:(?: \[(?=[^\]]*,))?/.exec(text) ?? [];
-  if (!head || describesPeople(label)) return '';
+  if (!head || describesPeople(label) || !(tellsPresence(label) || tellsAbsence(label))) return '';
   const entries = personEntries({ nodes: [node], line, listed: depth > 0 });
   const bare = personEntries({ nodes: withoutHead([node], head), line, listed: false });
   const isShared = entries.every(

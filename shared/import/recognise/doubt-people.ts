@@ -25,6 +25,9 @@ function countNames(text: string): number {
 export const tellsAbsence = (text: string): boolean =>
   words.ABSENCE.test(fold(/^([^:,(]{2,40}?)(?: ?:| [–—-] |$)/u.exec(text)?.[1] ?? ''));
 
+/** Whether a label is one such as "Round the table". */
+export const tellsPresence = (label: string): boolean => words.GATHERING.test(fold(label));
+
 /** "The gang - " before several names; otherwise ''. "Ann Lee - Oakby, Kent" and "Roof - Ann and Bo" have no label. */
 export function dashedLabel(text: string): string {
   const [head = '', label = ''] = /^([^:.,\d]{2,40}?) [–—-] /u.exec(text) ?? [];

@@ -73,6 +73,9 @@ export const MORE_PEOPLE: RegExp =
 /** Words that open a list of those present, also within a sentence. */
 export const PRESENCE: RegExp =
   /^(?:(?!to |will )\S+ ){0,3}(?:present|attend(?:ees|ance|ing|ed)|participants|anwesend\w*|teilnehm\w+|etaient presents|presentes|asistentes)\b|^presents\b/;
+/** A whole label that says no more than that people came. */
+export const GATHERING: RegExp =
+  /^(?:(?:a?round|at) the table|(?:the )?(?:crew|gang|folks|people)|on (?:deck|hand)|(?:who (?:is |was )?)?(?:t?here|came)|with us|(?:mit )?dabei|am tisch|(?:in der )?runde|autour de la table|(?:etaient )?la|en la mesa|estuvieron|vinieron)$/;
 /** A label with one of these words lists people who did not come. */
 export const ABSENCE: RegExp =
   /n['’]t\b|\b(?:not|cannot|unable|unavailable|away|miss(?:ed|ing)|absen\w+|apolog\w+|regrets|excus\w+|declined|sick|ill|on (?:leave|holiday|vacation)|out of (?:office|town)|ooo|nicht|verhindert|(?:ge)?fehl(?:t|en)\w*|abwesen\w+|entschuldig\w+|abgesagt|krank|urlaub|pas|empeche\w*|indisponibles?|malades?|conges?|no|falta\w*|ausen\w+|disculpa\w*|vacaciones)\b(?! (?:vot|stimm|discuss|cover|reach|member|in person|in the room))|^(?:out|off)$/;

@@ -86,6 +86,10 @@ test.each([
   ["Couldn't make it: Gil Fox", ['']],
   ['- Crew: Ann Lee, Bo Ek\n- On deck: Cy Orr, Di Fox', ['', '', '', '']],
   ['Kitchen staff: Ann Lee, Bo Ek', ['Kitchen staff', 'Kitchen staff']],
+  ['Acme: Ann Lee, Bo Ek', ['Acme', 'Acme']],
+  ['From the bakery: Ann Lee, Bo Ek', ['From the bakery', 'From the bakery']],
+  ['Film crew: Ann Lee, Bo Ek', ['Film crew', 'Film crew']],
+  ['- Acme: Ann Lee, Bo Ek\n- Oakby: Cy Orr, Di Fox', ['Acme', 'Acme', 'Oakby', 'Oakby']],
   ['On Zoom: Ann Lee, Bo Ek', ['On Zoom', 'On Zoom']],
   ['On leave: Ann Lee, Bo Ek', ['On leave', 'On leave']],
 ])('once %j is marked, its people have the remarks %j', async (head, remarks) => {
