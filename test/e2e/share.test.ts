@@ -196,6 +196,15 @@ describe('with others played by the test', () => {
       await page.getByText('This computer hosts the meeting.').waitFor();
     });
 
+    test('warns somebody who leaves of changes that are not synced', async () => {
+      await openMeeting({ query: '?shared' });
+      await page.evaluate(() => window.fake.status({ state: 'live', peers: 2, unsent: 3 }));
+      await button('Share').click();
+      await page.getByText('Manage sharing').click();
+      await button('Leave…').click();
+      await page.getByText('3 changes not synced. Only what is synced before you leave').waitFor();
+    });
+
     test('takes the relay of Settings', async () => {
       await openMeeting({ ownRelay: false, query: `?relay=${encodeURIComponent(RELAY)}` });
       await button('Share').click();
