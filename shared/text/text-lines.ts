@@ -61,7 +61,7 @@ export function textLines(
       case 'actionItem':
         return actionLines(block, nameOf, wording);
       case 'motion': {
-        const words = motionWords(block.attrs, wording.language ?? 'en', nameOf);
+        const words = motionWords(block.attrs, wording.language ?? 'en', nameOf, undefined, true);
         const value = [inlineWords(block.content, wording), motionFacts(words)].filter(Boolean).join(' · ');
         return [{ ...labelled(block), words: t('history.labelled', { label: words.kind, value }) }];
       }

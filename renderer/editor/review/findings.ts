@@ -228,7 +228,9 @@ function fieldWords({ fields }: Line, name: string, value: unknown): string {
 function motionFieldWords(line: Line, name: string, value: unknown, people: readonly Person[]): string {
   const nameOf = (id: string): string => findPerson(people, id)?.name ?? '';
   const facts = (fields: Line['fields']): string =>
-    motionFacts(motionWords(attrsOf('motion', fields) as MotionAttrs, shownLanguage(), nameOf));
+    motionFacts(
+      motionWords(attrsOf('motion', fields) as MotionAttrs, shownLanguage(), nameOf, undefined, true),
+    );
   if (name !== 'type' && name !== 'state')
     return facts({ [name]: value }) || t(name === 'result' ? 'voting.noAnswer' : 'editor.action.nobody');
   if (value === 'motion' || value === 'line')

@@ -83,7 +83,8 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
   const key = JSON.stringify([language, ...names]);
   const nameOf = (id: PersonId): string => names.get(id) ?? '';
   const voteOf = (line: RichBlock, wording: string): string => {
-    const facts = line.type === 'motion' && motionFacts(motionWords(line.attrs, language, nameOf, wording));
+    const facts =
+      line.type === 'motion' && motionFacts(motionWords(line.attrs, language, nameOf, wording, true));
     return facts ? ` · ${facts}` : '';
   };
   const words = (doc: RichDoc) => {

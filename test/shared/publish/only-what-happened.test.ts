@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { RecordItem } from '../../../shared/domain/meeting.ts';
 import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
+import { passagesOf } from '../../../shared/domain/search/passages.ts';
 import { freeze } from '../../../shared/domain/versions/frozen.ts';
 import { NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { VOTING_WORDS } from '../../../shared/domain/voting/voting-words.ts';
@@ -20,6 +21,7 @@ import { redact } from '../../../shared/publish/redact.ts';
 import { writeMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
 import { writeTable } from '../../../shared/publish/write-table.ts';
+import { textLines } from '../../../shared/text/text-lines.ts';
 import { present } from '../doc/peers.ts';
 import { withMeta } from './export-samples.ts';
 import { KEYWORDS, SOURCES, type Source } from './phrase-sources.ts';
@@ -322,8 +324,14 @@ test('a guest who was not ticked does not read like one who was', () => {
 test.each([
   [1, '0 abstentions'],
   [2, 'no abstentions recorded'],
-])('a roll call that has the answer of one of %i present says "%s"', (present, words) => {
-  const ballots = [{ id: 'a' as never, name: 'Ann', answer: 'yes' as const }];
-  const line = motion('m', 'Sell', { result: { ...NO_RESULT, count: 'roll-call', ballots, present } });
-  expect(printed([item('Van', { minutes: doc(line) })])).toContain(`1 for, 0 against, ${words}`);
-});
+])(
+  'a roll call that has the answer of one of %i present says "%s" in print, search and history',
+  (present, words) => {
+    const ballots = [{ id: 'a' as never, name: 'Ann', answer: 'yes' as const }];
+    const line = motion('m', 'Sell', { result: { ...NO_RESULT, count: 'roll-call', ballots, present } });
+    expect(printed([item('Van', { minutes: doc(line) })])).toContain(`1 for, 0 against, ${words}`);
+    const record = emptyRecord({ days: [day('d', '2026-03-10', [item('Van', { minutes: doc(line) })])] });
+    expect(JSON.stringify(passagesOf(record))).toContain(words);
+    expect(textLines(doc(line), () => '')[0]?.words).toContain(words);
+  },
+);

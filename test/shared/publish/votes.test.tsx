@@ -209,7 +209,7 @@ describe('a roll call', () => {
 
 test('search finds each motion once, with its tally', () => {
   const found = passagesOf(amended({})).filter(({ kind }) => kind === 'decision' || kind === 'minutes');
-  const text = 'Lease a van · Carried: 5 for, 4 against, 0 abstentions';
+  const text = 'Lease a van · Carried: 5 for, 4 against, no abstentions recorded';
   expect(found.map(({ kind, text }) => [kind, text.trim()])).toEqual([
     ['minutes', text],
     ['decision', text],
