@@ -12,6 +12,21 @@ import { FULL } from './lab/available.ts';
 const open = closedAfterEach(openMeeting);
 const LIMIT = { timeout: 240_000 };
 
+/** The page fetches a meeting's views when it is idle, History last. On a busy machine the network falls quiet before that. */
+async function reloadWithMeetingCode({ page }: Peer): Promise<void> {
+  await page.reload({ waitUntil: 'commit' });
+  const pending = new Set<unknown>();
+  page.on('request', (request) => pending.add(request));
+  page.on('requestfinished', (request) => pending.delete(request));
+  page.on('requestfailed', (request) => pending.delete(request));
+  await page.waitForFunction(() =>
+    ['live-editor', 'history-view'].every((part) =>
+      performance.getEntriesByType('resource').some(({ name }) => name.includes(part)),
+    ),
+  );
+  await expect.poll(() => pending.size).toBe(0);
+}
+
 test(
   'while the relay is dead two go on writing, and who wants to join gets in once it is back',
   LIMIT,
@@ -21,8 +36,7 @@ test(
     const c = await add('C');
     // The relay serves the app as well: the one who waits at the form has its code.
     await c.page.goto(`${relay.url}#/join`);
-    // Changing only the hash would leave the page counting as idle from before.
-    await c.page.reload({ waitUntil: 'networkidle' });
+    await reloadWithMeetingCode(c);
     await c.page.getByRole('textbox', { name: 'Invite' }).waitFor();
     await relay.kill();
     const from = Date.now();
