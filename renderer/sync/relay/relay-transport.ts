@@ -61,6 +61,8 @@ type Subscriber = Heartbeat &
     readonly lastHeard: number;
     readonly activeAt: number;
     readonly files?: readonly string[];
+    /** The session's other connections on which it was quiet, the latest last. */
+    readonly replaced: readonly string[];
   };
 
 const TICK_MS = 500;
@@ -74,6 +76,7 @@ const RENEW_MS = 3_000;
 const ASK_MS = 900;
 const OVERDUE_MS = 2_000;
 const MAX_PEERS = 1_000;
+const MAX_REPLACED = 4;
 
 export function createRelayTransport(
   replica: Replica,
@@ -217,20 +220,29 @@ export function createRelayTransport(
     const lastHeard = performance.now();
     const body = readHeartbeat(heartbeat.presence);
     const changed = JSON.stringify(known?.state) !== JSON.stringify(body.state);
+    const replaced = known?.replaced ?? replaceConnection(session);
     if (!known) {
-      // A session that reconnected replaces its old connection.
-      for (const [id, other] of peers) if (other.hello.session === session) peers.delete(id);
       if (!body.isReply) sendHeartbeat(from);
       if (ownFiles.length > 0) announceFiles(from);
     }
     const { state, activeAt } = known && !changed ? known : { state: body.state, activeAt: lastHeard };
-    peers.set(from, { ...known, ...heartbeat, ...body, lastHeard, state, activeAt });
+    peers.set(from, { ...known, ...heartbeat, ...body, lastHeard, state, activeAt, replaced });
     if (changed) publishChange();
     // Browsers throttle the timers of hidden tabs, but not their messages.
     sendIfDue();
   }
 
+  /** A session that reconnected is listed once. Returns the connections to remember. */
+  function replaceConnection(session: string): readonly string[] {
+    const [id = '', old] = [...peers].find(([, other]) => other.hello.session === session) ?? [];
+    if (!old) return [];
+    peers.delete(id);
+    return isQuiet(old) ? [...old.replaced, id].slice(-MAX_REPLACED) : old.replaced;
+  }
+
   function remove(peer: string): void {
+    // After a drop, a late heartbeat of the old connection can displace the new one, which may not speak for minutes.
+    for (const other of peers.get(peer)?.replaced ?? []) log.send({ type: 'receiptRequest' }, other);
     if (peers.delete(peer)) publishChange();
   }
 
@@ -241,8 +253,7 @@ export function createRelayTransport(
   }
 
   const timer = setInterval(() => {
-    for (const [id, peer] of peers)
-      if (performance.now() - peer.lastHeard > goneAfter(peer)) peers.delete(id);
+    for (const [id, peer] of peers) if (performance.now() - peer.lastHeard > goneAfter(peer)) remove(id);
     if (isUnused() && state.getState().relays.length === 0) return;
     if (hasNews) sendHeartbeat();
     sendIfDue();
