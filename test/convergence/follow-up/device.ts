@@ -18,7 +18,7 @@ import { seriesIn } from '../../../shared/domain/series/series-registers.ts';
 import { REVIEW_ID } from '../../../shared/domain/series/standing.ts';
 import { taskListRecord } from '../../../shared/domain/series/task-list.ts';
 import { withSeries } from '../../../shared/domain/series/with-series.ts';
-import type { Instant } from '../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
@@ -47,8 +47,10 @@ function seed(): readonly Uint8Array[] {
     item('money', { title: 'Money', minutes: doc(line('pay'), line('call')) }),
     item('staff', { title: 'Staff', minutes: doc(line('hire')) }),
   ];
+  // Without a time zone, the meeting's days would be those of the computer that runs the test.
+  const meta = { ...emptyRecord().meta, timeZone: 'UTC' as TimeZone };
   const first = docOf(
-    emptyRecord({ people: [person('marco', 'Marco')], days: [day('d', '2026-02-02', items)] }),
+    emptyRecord({ meta, people: [person('marco', 'Marco')], days: [day('d', '2026-02-02', items)] }),
   );
   const series = weeklySeries(first, ({ id }) => id === 'money');
   const later = [2, 3, 4].map((week) => series.open(dateOf(timeOf(week)))[1]);
