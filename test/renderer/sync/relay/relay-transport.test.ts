@@ -16,7 +16,7 @@ function watchReader() {
   const hear = (connection: string) => {
     const presence = writeHeartbeat({ state: {}, nextMs: 300_000, peerId: undefined, isReply: false });
     const heartbeat = { type: 'heartbeat', hello: helloOf('Ben'), presence, savedSeq: 0 } as const;
-    listener.onEphemeral?.(heartbeat, connection, 'editor');
+    listener.onEphemeral?.(heartbeat, connection, 'reader');
   };
   const log = {
     live: true,
