@@ -31,7 +31,7 @@ import { replayJournals } from './log/unload-journal.ts';
 import { withWhole } from './log/whole-meeting.ts';
 import { type Joining, joinMeeting, joinTables, purgeMeeting } from './meeting-rows.ts';
 import { type FreeBytes, guardConnection, requireSpace } from './reconnect.ts';
-import { keepMemoryCopy } from './safety/memory-copy.ts';
+import { keepMemoryCopy, type MemoryCopy } from './safety/memory-copy.ts';
 import type { BackupReader } from './safety/merge-copies.ts';
 import { openSafetyCopies } from './safety/safety-copies.ts';
 import { createSearch, type Search } from './search/search.ts';
@@ -80,6 +80,7 @@ export interface Library extends Deletions {
   reconnect(): Promise<void>;
   /** After the database was cleared, stores what this window and the copies still have. Nothing is saved until then. */
   storeAgain(): Promise<void>;
+  readonly holdRoom: MemoryCopy['holdRoom'];
   /** Makes the list anew from the documents. */
   rebuildIndex(): Promise<void>;
   close(): void;
@@ -283,6 +284,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     failures,
     reconnect,
     storeAgain,
+    holdRoom: memory.holdRoom,
     rebuildIndex: () => updateIndex(db, now()),
     close: () => {
       connection.stop();

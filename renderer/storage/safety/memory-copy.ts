@@ -5,6 +5,8 @@ import * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { readSetting } from '../../../shared/settings/settings.ts';
+import type { RoomMemory } from '../../../shared/settings/sharing.ts';
 import { keepEarlierKey } from '../keys/signing-keys.ts';
 import { SIGNING_KEY } from '../keys/vault.ts';
 import type { LibraryDb, MeetingRow, SettingRow } from '../library-db.ts';
@@ -14,6 +16,8 @@ import { ROOMS, roomKey } from '../meeting-rows.ts';
 import { watchRows } from '../watch-rows.ts';
 
 export interface MemoryCopy {
+  /** An open meeting shows its link before the disk has it, so its own room is the one to store again. */
+  holdRoom(id: MeetingId, room: () => RoomMemory['room']): Dispose;
   storeIn(target: LibraryDb, open: readonly StoredMeeting[], at: Instant): Promise<void>;
   readonly stop: Dispose;
 }
@@ -40,11 +44,25 @@ export function keepMemoryCopy(db: LibraryDb): MemoryCopy {
     watchRows(db, { tables: [db.settings], read: readSettings }, () => {}, console.warn),
   ];
 
+  const held = new Map<MeetingId, () => RoomMemory['room']>();
+  const holdRoom: MemoryCopy['holdRoom'] = (id, room) => {
+    held.set(id, room);
+    return () => void (held.get(id) === room && held.delete(id));
+  };
+
+  function roomRow(id: MeetingId): SettingRow | undefined {
+    const [key, room] = [roomKey(id), held.get(id)?.()];
+    const stored = settings.get(key);
+    if (!room) return stored;
+    const memory = readSetting(key, db.vault.open(key, stored?.value));
+    return { key, value: db.vault.encrypt(key, { ...memory, room }) };
+  }
+
   const storeIn: MemoryCopy['storeIn'] = (target, open, at) =>
     target.transaction('rw', target.meetings, target.updates, target.settings, async () => {
       for (const id of new Set([...meetings.keys(), ...open.map((each) => each.id)] as MeetingId[])) {
         const key = roomKey(id);
-        const stored = settings.get(key);
+        const stored = roomRow(id);
         const { room } = Object(db.vault.open(key, stored?.value));
         if ((!room || room.ended) && !open.some((each) => each.id === id)) continue;
         const row = { id, createdAt: at, deletedAt: null, ...(room && { invitedAs: room.invite.title }) };
@@ -67,5 +85,5 @@ export function keepMemoryCopy(db: LibraryDb): MemoryCopy {
       }
     });
 
-  return { storeIn, stop: () => stops.forEach((stop) => void stop()) };
+  return { holdRoom, storeIn, stop: () => stops.forEach((stop) => void stop()) };
 }

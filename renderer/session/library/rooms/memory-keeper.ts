@@ -14,11 +14,14 @@ export interface MemoryKeeper {
   change(change: MemoryChange, when: 'now' | 'soon'): Promise<void>;
   /** Writes what waits. */
   flush(): Promise<void>;
-  /** Calls with what is kept now and after each change, in every window. */
+  /** Calls with what is kept now and after each change, in every window. It includes changes that wait for the disk. */
   watch(onChange: (memory: RoomMemory) => void): Dispose;
 }
 
 const SOON = 1_000;
+
+const apply = (changes: readonly MemoryChange[], kept: RoomMemory): RoomMemory =>
+  changes.reduce((memory, change) => change(memory), kept);
 
 export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper {
   const key = `room:${meeting}` as const;
@@ -31,7 +34,7 @@ export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper
     if (waiting.length === 0) return writing;
     const changes = waiting;
     waiting = [];
-    const put = settings.update(key, (kept) => changes.reduce((memory, change) => change(memory), kept));
+    const put = settings.update(key, (kept) => apply(changes, kept));
     // What the disk refused goes with the next writing.
     put.catch(() => {
       waiting = [...changes, ...waiting];
@@ -48,6 +51,6 @@ export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper
       return writing;
     },
     flush,
-    watch: (onChange) => settings.watch(key, onChange),
+    watch: (onChange) => settings.watch(key, (kept) => onChange(apply(waiting, kept))),
   };
 }

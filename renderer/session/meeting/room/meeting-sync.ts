@@ -234,6 +234,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   if (!wholeCopy) {
     lifecycle.start();
     off.add(keeper.watch(follow));
+    off.add(library.holdRoom(id, () => room.getState().room));
   }
   return {
     sync,
