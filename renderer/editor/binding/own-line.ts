@@ -2,6 +2,7 @@
 
 import type { Node } from '@tiptap/pm/model';
 import { type EditorState, Plugin, PluginKey, Selection } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
 import { MERGED, movesCaret, syncKey } from './sync-state.ts';
 
 /** The empty line that the user left the caret in. */
@@ -18,25 +19,31 @@ export function ownLine(): Plugin<Node | null> {
       },
     },
     props: {
-      handleTextInput: ({ state, dispatch }, from, to, text) => {
-        const line = key.getState(state);
-        if (!line || from < to || emptyLineOf(state)?.eq(line)) return false;
-        const { $head } = state.selection;
-        // A decision or an action that is still there is written together.
-        if (line.attrs.id && $head.node(1)?.attrs.id === line.attrs.id) return false;
-        const isItem = !line.attrs.id && $head.depth > 1 && $head.node(-1).type === line.type;
-        const at = $head.after(isItem ? -1 : 1);
-        const tr = state.tr.insert(at, line);
-        dispatch(
-          tr
-            .setSelection(Selection.near(tr.doc.resolve(at)))
-            .insertText(text)
-            .scrollIntoView(),
-        );
-        return true;
-      },
+      handleTextInput: (view, from, to, text) => from === to && beginOwnLine(view, text),
+      handleKeyDown: (view, event) => editsLine(event) && beginOwnLine(view),
+      handlePaste: (view) => void beginOwnLine(view),
     },
   });
+}
+
+/** Enter with a modifier is a command of the meeting. */
+function editsLine({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  return key === 'Backspace' || key === 'Delete' || (key === 'Enter' && !ctrlKey && !metaKey && !altKey);
+}
+
+/** Returns false unless a colleague has taken the empty line that the user waited in. */
+function beginOwnLine({ state, dispatch }: EditorView, text = ''): boolean {
+  const line = key.getState(state);
+  const { $head, empty } = state.selection;
+  if (!line || !empty || emptyLineOf(state)?.eq(line)) return false;
+  // A decision or an action that is still there is written together.
+  if (line.attrs.id && $head.node(1)?.attrs.id === line.attrs.id) return false;
+  const isItem = !line.attrs.id && $head.depth > 1 && $head.node(-1).type === line.type;
+  const at = $head.after(isItem ? -1 : 1);
+  const tr = state.tr.insert(at, line);
+  tr.setSelection(Selection.near(tr.doc.resolve(at)));
+  dispatch((text ? tr.insertText(text) : tr).scrollIntoView());
+  return true;
 }
 
 function emptyLineOf({ selection: { $head, empty } }: EditorState): Node | null {

@@ -92,6 +92,20 @@ describe.each([
     }
   });
 
+  test.each(['Enter', 'Backspace', 'Delete', 'a paste'])(
+    'whoever waits in an empty line and begins with %s leaves the other’s sentence whole',
+    (first) => {
+      for (const sign of ['', '- ']) {
+        const [a, b] = new Room([sign], clients).typists as [Typist, Typist];
+        b.selectRange(sign ? 3 : 1);
+        for (const key of 'Launch costs 5000') b.receive(a.type(key));
+        if (first === 'a paste') b.editor.view.pasteText('Chair');
+        else b.press(first).type('Chair');
+        expect(b.type(' note').outline).toEqual([`${sign}Launch costs 5000`, `${sign}Chair note`]);
+      }
+    },
+  );
+
   test('whoever places the caret after the other’s words have come types right there', () => {
     const [a, b] = new Room([''], clients).typists as [Typist, Typist];
     b.selectRange(1).receive(a.type('approve'));
