@@ -114,6 +114,8 @@ export interface PersonHere {
   readonly item: ItemId | null;
   readonly caret: Caret | null;
   readonly typing: boolean;
+  /** When they last began or stopped typing. */
+  readonly typedAt?: Instant | undefined;
   /** Has edited in the last minutes. */
   readonly isWriter?: boolean | undefined;
   readonly path: 'direct' | 'relayed' | 'through-peer' | 'server' | 'unknown';

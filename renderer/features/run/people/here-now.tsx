@@ -5,6 +5,7 @@ import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useFollow } from '../../../session/meeting/people/follow.ts';
 import { doingWords, doubtWords, itemOf } from '../../../session/meeting/people/people-words.ts';
+import { seatPeople } from '../../../session/meeting/people/seat-people.ts';
 import { markOf, useSeconds } from '../../../session/meeting/people/use-people.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import type { PersonHere } from '../../../session/sync-types.ts';
@@ -17,7 +18,7 @@ import { PersonLine } from './person-line.tsx';
 import { useTitles } from './use-titles.ts';
 
 /** More are counted here, and listed in the top bar. */
-const LISTED = 8;
+const LISTED = 9;
 
 export function HereNow(props: {
   readonly people: readonly PersonHere[];
@@ -31,7 +32,7 @@ export function HereNow(props: {
   const { user, keeps } = useStore(follow.state);
   const now = useSeconds(people.some(({ liveness }) => liveness === 'doubtful'));
   const here = shown?.item.id ?? null;
-  const listed = people.length > LISTED + 1 ? people.slice(0, LISTED) : people;
+  const { shown: listed, rest } = seatPeople(people, LISTED);
   return (
     <section aria-label={t('people.hereNow')} className={styles.section}>
       <div className={styles.sectionHead}>
@@ -75,9 +76,7 @@ export function HereNow(props: {
           );
         })}
       </ul>
-      {listed !== people && (
-        <p className={styles.rest}>{t('people.andOthers', { count: people.length - LISTED })}</p>
-      )}
+      {rest.length > 0 && <p className={styles.rest}>{t('people.andOthers', { count: rest.length })}</p>}
     </section>
   );
 }

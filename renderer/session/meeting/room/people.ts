@@ -106,6 +106,7 @@ function describe(
   const { hello, path, rttMs } = peer;
   const liveness = livenessOf(at - lastHeard, hearing);
   const [low, high] = [schema > hello.schema, schema < hello.schema];
+  const typing = liveness === 'live' && (state?.typing ?? false);
   const next: PersonHere = {
     user: hello.user,
     name: state?.name || cleanName(hello.name) || before?.name || '',
@@ -115,7 +116,8 @@ function describe(
     view: state?.view ?? '',
     item: state?.item ?? null,
     caret: liveness === 'live' ? (state?.caret ?? null) : null,
-    typing: liveness === 'live' && (state?.typing ?? false),
+    typing,
+    typedAt: typing === (before?.typing ?? false) ? before?.typedAt : now,
     isWriter: state?.isWriter,
     path,
     rttMs: steadyRtt(before?.rttMs ?? null, rttMs),

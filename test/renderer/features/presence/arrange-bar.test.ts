@@ -29,6 +29,14 @@ describe('the top bar', () => {
     expect(users(all(9).rest)).toBe('fghi');
   });
 
+  test('seats the connected before those in doubt', () => {
+    const { shown, rest } = arrangeBar([
+      ...[...'abcdefg'].map((user) => person(user, 'doubtful')),
+      person('h'),
+    ]);
+    expect([users(shown), users(rest)]).toEqual(['abcdh', 'efg']);
+  });
+
   test('keeps who is in doubt in their place and leaves out who is away', () => {
     expect(users(arrangeBar([person('a'), person('b', 'doubtful'), person('c', 'away')]).shown)).toBe('ab');
   });

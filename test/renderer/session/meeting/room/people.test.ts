@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { arrangeBar } from '../../../../../renderer/features/presence/arrange-bar.ts';
 import {
   nextPeople,
   type PeopleBook,
@@ -53,6 +54,24 @@ const caret = {
   anchor: Uint8Array.of(1, 2),
   head: Uint8Array.of(1, 2),
 };
+
+test('after a roll call in the minutes, whoever types is in the top bar, and stays there in a pause', () => {
+  const look = room();
+  const bar = (at: number, typists: string) => {
+    const all = [...'abcdefgh'].map((user) =>
+      session(user, { isWriter: true, typing: typists.includes(user) }, { lastHeard: at }),
+    );
+    return arrangeBar(look(at, all))
+      .shown.map(({ user }) => user)
+      .join('');
+  };
+  expect([bar(0, 'abcdefgh'), bar(1000, 'h'), bar(2000, ''), bar(3000, 'g')]).toEqual([
+    'abcde',
+    'abcdh',
+    'abcdh',
+    'abcgh',
+  ]);
+});
 
 test('who comes back is told from this computer coming back', () => {
   const here = followPeople([], START as Instant);
