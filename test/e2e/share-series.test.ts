@@ -82,3 +82,25 @@ test('Repeat brings the members of a shared meeting along', async () => {
     .first()
     .waitFor();
 });
+
+test('the link in the open dialog does not widen when a series arrives, or when the links are reset', async () => {
+  const host = await startMeeting();
+  await button(host, 'Share').click();
+  await button(host, /Can edit/).click();
+  await host.getByRole('option', { name: 'Can view' }).click();
+  const other = await apps[0].open(new URL(host.url()).hash);
+  await button(other, 'Repeat: Does not repeat').click();
+  await button(other, 'Save').click();
+  await button(other, 'Share').click();
+  await button(other, /The series/).waitFor();
+  await host.bringToFront();
+  await host.locator('summary', { hasText: 'Manage' }).click();
+  await button(host, 'Reset links…').click();
+  await button(host, 'Reset links').click();
+  await host.getByText('Links reset.').first().waitFor();
+  await expect
+    .poll(() =>
+      host.getByRole('region', { name: 'Invite' }).locator('[aria-haspopup=listbox]').allInnerTexts(),
+    )
+    .toEqual(['Can view', 'This meeting']);
+});

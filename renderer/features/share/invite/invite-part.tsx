@@ -21,6 +21,7 @@ import { linkReach } from './link-reach.ts';
 import { LinkWarning } from './link-warning.tsx';
 import { ArchiveOffer } from './series-archive.tsx';
 import styles from './share-dialog.module.css';
+import type { ChosenLink } from './use-link-choice.ts';
 import type { SeriesChoice } from './use-series-choice.ts';
 
 const COPIED_MS = 2_500;
@@ -30,14 +31,13 @@ export function InvitePart(props: {
   readonly room: Room;
   readonly own: OwnPage | null;
   readonly series: SeriesChoice;
+  readonly choice: ChosenLink;
   readonly onErase: () => void;
 }) {
   const { room, own, series } = props;
   const sync = useSync();
   const hosted = useLan().state;
-  const [role, setRole] = useState(roleOf(room.invite));
-  const [chosen, setChosen] = useState<LinkChoice['scope']>();
-  const scope = chosen ?? series.scope;
+  const { role, scope, choose } = props.choice;
   const { invite, problem } = useInvite(room.invite, role, scope);
   const [failure, setFailure] = useState('');
   /** A preselected series link gives nothing away until it is handed out. */
@@ -103,7 +103,7 @@ export function InvitePart(props: {
           ]}
           value={role}
           isDisabled={roleOf(room.invite) === 'view'}
-          onChange={setRole}
+          onChange={(next) => choose({ role: next })}
         />
         <Select
           label={t('share.link.scope')}
@@ -114,7 +114,7 @@ export function InvitePart(props: {
           value={scope ?? 'meeting'}
           isDisabled={!series.canChoose}
           onChange={(next) => {
-            setChosen(next);
+            choose({ scope: next });
             handOut(next);
           }}
         />

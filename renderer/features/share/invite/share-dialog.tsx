@@ -23,6 +23,7 @@ import { NetworkDetails, OtherDevices } from '../network/ways-part.tsx';
 import { FirstShare } from './first-share.tsx';
 import { InvitePart } from './invite-part.tsx';
 import styles from './share-dialog.module.css';
+import { useLinkChoice } from './use-link-choice.ts';
 import { useSeriesChoice } from './use-series-choice.ts';
 
 export interface ShareDialogProps extends RelayPreference {
@@ -36,6 +37,7 @@ export function ShareDialog(props: ShareDialogProps) {
   const hint = useStore(useSync().status, ({ hint }) => hint);
   const point = useOwnServer();
   const series = useSeriesChoice(room);
+  const choice = useLinkChoice(room, series);
   const isMeeting = useMeeting(({ meta }) => !meta.kind);
   const [asks, setAsks] = useState<AccessAsk | 'reset' | 'stop' | 'leave' | 'keep' | null>(null);
   const close = () => setAsks(null);
@@ -86,7 +88,13 @@ export function ShareDialog(props: ShareDialogProps) {
             {isUnfinished ? (
               <p role="status">{t('share.change.unfinished')}</p>
             ) : (
-              <InvitePart room={room} own={point.own} series={series} onErase={props.onErase} />
+              <InvitePart
+                room={room}
+                own={point.own}
+                series={series}
+                choice={choice}
+                onErase={props.onErase}
+              />
             )}
             {needsWay && <OtherDevices room={room} relay={relay} onRelay={onRelay} />}
             <MemberList room={room} people={people} onAsk={isOwner(room) && !isUnfinished ? setAsks : null} />

@@ -2,7 +2,7 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
 import { documentsOf, findLink, outsideLink, sharedWith } from '../../../session/access/series-sharing.ts';
 import { isOwner } from '../../../session/library/rooms/room-memory.ts';
-import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
+import { useIsSharingKnown, useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { type KeptMeetings, useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
@@ -12,6 +12,8 @@ import type { LinkChoice, Room } from '../../../session/sync-types.ts';
 export interface SeriesChoice {
   /** What is preselected; `null` until the series is known. */
   readonly scope: LinkChoice['scope'] | null;
+  /** The library has been read. */
+  readonly isKnown: boolean;
   readonly canChoose: boolean;
   readonly seriesId: MeetingId | undefined;
   /** The room that carries the series link, if there is one. */
@@ -28,8 +30,9 @@ export function useSeriesChoice(room: Room | null): SeriesChoice {
   const meta = useMeeting((meeting) => meeting.meta);
   const all = useKeptMeetings()?.all;
   const memoryOf = useSharingStates();
+  const isKnown = useIsSharingKnown() && all !== undefined;
   const own = all?.find((each) => each.id === id);
-  const seriesId = own?.seriesId;
+  const seriesId = own?.seriesId ?? meta.seriesId;
   const documents = documentsOf(all ?? [], seriesId);
   const link = room?.invite.series ? room : findLink(documents, memoryOf);
   const mayGive = room !== null && (link !== null || isOwner(room));
@@ -38,7 +41,8 @@ export function useSeriesChoice(room: Room | null): SeriesChoice {
   const outside = room && mayGive ? outsideLink(documents, memoryOf, link ?? room) : [];
   const joining = new Set(own && sharedWith(own, outside, { isNewLink: !link, now: now() }));
   return {
-    scope: !all && meta.seriesId ? null : mayGive && repeats ? 'series' : 'meeting',
+    scope: !isKnown && meta.seriesId ? null : mayGive && repeats ? 'series' : 'meeting',
+    isKnown,
     canChoose: mayGive && !meta.kind,
     seriesId,
     link,
