@@ -6,6 +6,9 @@ export interface WorkerJob {
   readonly database: string;
 }
 
+/** The worker's script did not load, as happens offline in a browser that has not cached it. */
+export class WorkerStartError extends Error {}
+
 /** Gives `job` to a fresh worker and ends it with the answer. Rejects with an Error that begins with `failure`. */
 export function askWorker<Answer>(worker: Worker, job: WorkerJob, failure: string): Promise<Answer> {
   return new Promise((resolve, reject) => {
@@ -15,7 +18,11 @@ export function askWorker<Answer>(worker: Worker, job: WorkerJob, failure: strin
     };
     worker.onerror = ({ message }) => {
       worker.terminate();
-      reject(new Error(`${failure}: ${message || 'its worker did not start'}`));
+      reject(
+        message
+          ? new Error(`${failure}: ${message}`)
+          : new WorkerStartError(`${failure}: its worker did not start`),
+      );
     };
     worker.postMessage(job);
   });

@@ -14,6 +14,7 @@ import { openSample } from './support/sample-meeting.ts';
 /** Bytes of the safety copies. */
 const copied = (page: Page) =>
   page.evaluate(async () => {
+    if (!isSecureContext) return Object.values(localStorage).join('').length;
     const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle('quorum-safety-copies');
     let size = 0;
     for await (const entry of folder.values())
@@ -21,36 +22,46 @@ const copied = (page: Page) =>
     return size;
   });
 
-test('a meeting is there again after the browser has lost its database, and Home says what happened', async () => {
-  const profile = mkdtempSync(join(tmpdir(), 'quorum-lost-'));
-  const served = await serveApp(0);
-  onTestFinished(async () => {
-    await served.close();
-    rmSync(profile, { recursive: true, force: true });
-  });
-  const before = await startApp({ profile, served });
-  await before.context.clock.install();
-  const page = await before.open();
-  await page.getByRole('heading', { level: 1 }).waitFor();
-  await openSample(page);
-  await page.getByText('Saved on this device').first().waitFor();
-  await page.clock.fastForward(60_000);
-  await expect.poll(() => copied(page)).toBeGreaterThan(10_000);
-  await before.close();
-  rmSync(join(profile, 'Default', 'IndexedDB'), { recursive: true });
+test.each([
+  ['on a secure page', '127.0.0.1', true],
+  ['on plain HTTP', 'host.test', true],
+  ['where no worker loads', '127.0.0.1', false],
+])(
+  'a meeting is there again after the browser has lost its database %s, and Home says what happened',
+  async (_, host, hasWorker) => {
+    const profile = mkdtempSync(join(tmpdir(), 'quorum-lost-'));
+    const server = await serveApp(0);
+    const served = { ...server, url: server.url.replace('127.0.0.1', host) };
+    const flags = ['--host-resolver-rules=MAP host.test 127.0.0.1', '--no-proxy-server'];
+    onTestFinished(async () => {
+      await served.close();
+      rmSync(profile, { recursive: true, force: true });
+    });
+    const before = await startApp({ profile, served, flags });
+    if (!hasWorker) await before.context.route('**/safety-worker-*', (route) => route.abort());
+    await before.context.clock.install();
+    const page = await before.open();
+    await page.getByRole('heading', { level: 1 }).waitFor();
+    await openSample(page);
+    await page.getByText('Saved on this device').first().waitFor();
+    await page.clock.fastForward(60_000);
+    await expect.poll(() => copied(page)).toBeGreaterThan(10_000);
+    await before.close();
+    rmSync(join(profile, 'Default', 'IndexedDB'), { recursive: true });
 
-  const after = await startApp({ profile, served });
-  onTestFinished(() => after.close());
-  const home = await after.open();
-  const notice = home.getByRole('status').filter({ hasText: 'Your meeting was recovered' });
-  await notice.waitFor();
-  await notice.getByRole('button', { name: 'Close' }).click();
-  await notice.waitFor({ state: 'detached' });
-  await home.getByRole('link', { name: /spring review/ }).click();
-  await home.keyboard.press(shortcut('plan'));
-  await home.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
-  expect(after.problems).toEqual([]);
-});
+    const after = await startApp({ profile, served, flags });
+    onTestFinished(() => after.close());
+    const home = await after.open();
+    const notice = home.getByRole('status').filter({ hasText: 'Your meeting was recovered' });
+    await notice.waitFor();
+    await notice.getByRole('button', { name: 'Close' }).click();
+    await notice.waitFor({ state: 'detached' });
+    await home.getByRole('link', { name: /spring review/ }).click();
+    await home.keyboard.press(shortcut('plan'));
+    await home.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
+    expect(after.problems).toEqual([]);
+  },
+);
 
 test('clearing the site’s data under a shared meeting is reported at once, and Save again keeps its words and its link', async () => {
   const app = await startApp();

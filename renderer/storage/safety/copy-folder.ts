@@ -1,17 +1,9 @@
 import { withLock } from '../window-lock.ts';
 import { isWholeCopy } from './copy-format.ts';
+import type { CopyFolder } from './folder-type.ts';
+import { openLocalFolder } from './local-folder.ts';
 
-/** A folder of files outside the database. */
-export interface CopyFolder {
-  names(): Promise<readonly string[]>;
-  /** `null` when there is no such file. */
-  read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;
-  /** All of it or nothing. Only in a worker. */
-  write(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
-  /** Creates an empty file, unless there is one of that name. */
-  touch(name: string): Promise<void>;
-  remove(name: string): Promise<void>;
-}
+export type { CopyFolder };
 
 /** What a worker can open a file as. */
 interface SyncAccess {
@@ -23,7 +15,7 @@ interface SyncAccess {
 
 /**
  * In the file system that a browser keeps for each origin (WHATWG File System, 3), which the database is no part of.
- * `null` where a page has none: a guest's that did not come over https.
+ * A page on plain HTTP has none, and uses localStorage.
  *
  * Safari before 26 can only overwrite a file in place. There a copy goes to a folder of spares first, so that one of the
  * two is whole whenever the writing is cut off.
@@ -32,7 +24,7 @@ export async function openCopyFolder(
   database: string,
   storage: StorageManager | undefined,
 ): Promise<CopyFolder | null> {
-  if (!storage?.getDirectory) return null;
+  if (!storage?.getDirectory) return globalThis.isSecureContext === false ? openLocalFolder(database) : null;
   const root = await storage.getDirectory();
   const folder = await root.getDirectoryHandle(`${database}-safety-copies`, { create: true });
   const sparesName = `${database}-safety-spares`;

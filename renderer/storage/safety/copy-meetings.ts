@@ -16,9 +16,42 @@ import { encodeCopy } from './copy-format.ts';
 /** Settings of these copies themselves: part of none. */
 const OWN = 'safety.';
 
+type Target = Pick<CopyFolder, 'write' | 'remove'>;
+
+/** Copies that a worker has made for a folder that only the page can reach. */
+export interface MadeCopies {
+  readonly files: ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
+  readonly copied: Record<string, string>;
+}
+
 /** Copies what changed since the last time, one meeting after the other. Rejects with the storage's error. */
 export async function copyMeetings(db: LibraryDb, folder: CopyFolder, now?: number): Promise<void> {
-  const there = new Set(await folder.names());
+  const there = folder.isLocal ? null : new Set(await folder.names());
+  await createSettings(db).put('safety.copied', await copyChanged(db, folder, there, now));
+}
+
+export async function makeCopies(db: LibraryDb, now: number): Promise<MadeCopies> {
+  const files = new Map<string, Uint8Array<ArrayBuffer>>();
+  const target: Target = {
+    write: async (name, bytes) => void files.set(name, bytes),
+    remove: async (name) => void files.delete(name),
+  };
+  return { files, copied: await copyChanged(db, target, null, now) };
+}
+
+export async function storeCopies(db: LibraryDb, folder: CopyFolder, made: MadeCopies): Promise<void> {
+  for (const [id, bytes] of made.files)
+    if (await db.meetings.get(id as MeetingId)) await folder.write(id, bytes);
+  await createSettings(db).put('safety.copied', made.copied);
+}
+
+/** Returns the state of each copy. Without `there`, a copy that has given way is made again only after a change. */
+async function copyChanged(
+  db: LibraryDb,
+  folder: Target,
+  there: ReadonlySet<string> | null,
+  now?: number,
+): Promise<MadeCopies['copied']> {
   const before = await createSettings(db).get('safety.copied');
   const copied: Record<string, string> = {};
   for (const meeting of await db.meetings.toArray()) {
@@ -27,16 +60,16 @@ export async function copyMeetings(db: LibraryDb, folder: CopyFolder, now?: numb
     // An encrypted invite changes with every write. The desktop app's backups follow its keys instead.
     const keys = room ? ` ${crc32(encodeAny(room.invite ?? null))}` : '';
     const state = `${await lastChange(db, id)} ${deletedAt}${keys}`;
-    const isCopied = there.has(id) && before[id] === state;
+    const isCopied = (there?.has(id) ?? true) && before[id] === state;
     if (isCopied || (await copyMeeting(db, folder, meeting, now))) copied[id] = state;
   }
-  await createSettings(db).put('safety.copied', copied);
+  return copied;
 }
 
 /** False for a damaged meeting: its last copy may have more of it. */
 async function copyMeeting(
   db: LibraryDb,
-  folder: CopyFolder,
+  folder: Target,
   meeting: MeetingRow,
   copiedAt?: number,
 ): Promise<boolean> {

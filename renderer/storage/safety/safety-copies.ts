@@ -5,10 +5,10 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
 import { watchRows } from '../watch-rows.ts';
-import { askWorker } from '../worker-job.ts';
+import { askWorker, WorkerStartError } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
 import { aloneWithCopies, type CopyFolder, openCopyFolder } from './copy-folder.ts';
-import { copyMeetings } from './copy-meetings.ts';
+import { copyMeetings, type MadeCopies, storeCopies } from './copy-meetings.ts';
 import type { BackupReader } from './merge-copies.ts';
 
 export interface SafetyCopies {
@@ -24,6 +24,20 @@ export interface SafetyCopies {
 }
 
 const EVERY_MS = 60_000;
+
+/** Where no worker runs, the page does the work. */
+async function copyInWorker(db: LibraryDb, folder: CopyFolder, now: number): Promise<void> {
+  if (typeof Worker === 'undefined') return copyMeetings(db, folder, now);
+  const worker = new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
+  const job = { database: db.name, now };
+  try {
+    const made = await askWorker<MadeCopies | undefined>(worker, job, 'Safety copies failed');
+    if (made) await storeCopies(db, folder, made);
+  } catch (error) {
+    if (!(error instanceof WorkerStartError)) throw error;
+    await aloneWithCopies(db.name, () => copyMeetings(db, folder, now));
+  }
+}
 
 /** Brings back what only the copies have, then keeps them. A page that may have none goes on without. */
 export async function openSafetyCopies(
@@ -54,13 +68,7 @@ export async function openSafetyCopies(
     const [last] = await db.updates.reverse().limit(1).primaryKeys();
     const state = `${last} ${changes}`;
     if (last === undefined || state === copied) return;
-    const job = { database: db.name, now: now() };
-    // Node (the tests) has no workers of this kind.
-    if (typeof Worker === 'undefined') await copyMeetings(db, folder, job.now);
-    else {
-      const worker = new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
-      await askWorker(worker, job, 'Safety copies failed');
-    }
+    await copyInWorker(db, folder, now());
     copied = state;
   }
 
@@ -85,10 +93,12 @@ export async function openSafetyCopies(
             await noting;
             await folder?.remove(meeting);
             await purge();
+            // Plain HTTP has no locks, so a copy may have been stored meanwhile.
+            if (folder?.isLocal) await folder.remove(meeting);
           })
         : purge(),
     note: (meeting) => {
-      if (backups) noting = noting.then(() => folder?.touch(meeting)).catch(console.warn);
+      if (backups) noting = noting.then(() => folder?.touch?.(meeting)).catch(console.warn);
     },
     refresh,
     recover,

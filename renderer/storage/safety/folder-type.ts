@@ -1,0 +1,13 @@
+/** A folder of files outside the database. */
+export interface CopyFolder {
+  /** It is in localStorage, which no worker can reach. */
+  readonly isLocal?: true;
+  names(): Promise<readonly string[]>;
+  /** `null` when there is no such file. */
+  read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;
+  /** All of it or nothing. Safari before 26 writes files only in a worker. */
+  write(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
+  /** Creates an empty file, unless there is one of that name. */
+  touch?(name: string): Promise<void>;
+  remove(name: string): Promise<void>;
+}
