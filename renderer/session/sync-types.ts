@@ -120,7 +120,7 @@ export interface PersonHere {
   readonly isWriter?: boolean | undefined;
   readonly path: 'direct' | 'relayed' | 'through-peer' | 'server' | 'unknown';
   readonly rttMs: number | null;
-  /** Has everything that is here; `null` for a reader in a large meeting, who does not say. */
+  /** Has everything that is here; `null` for a reader in a large meeting, who does not say, and while changes are missing. */
   readonly upToDate: boolean | null;
   /** Their app is older (can only read) or newer (we can only read). */
   readonly version: 'same' | 'older' | 'newer';

@@ -27,6 +27,8 @@ export interface Reach {
 
 export interface PeopleFacts extends Reach {
   readonly sessions: readonly SessionHere[];
+  /** A relay has refused somebody's changes, so having all that is here does not make anybody up to date. */
+  readonly lacksChanges?: boolean;
   readonly user: string;
   readonly name: string;
   readonly schema: number;
@@ -97,7 +99,7 @@ function describe(
   sessions: readonly SessionHere[],
   before: PersonHere | undefined,
   lastHeard: number,
-  { hearing, schema, at, now }: PeopleFacts,
+  { hearing, lacksChanges, schema, at, now }: PeopleFacts,
 ): PersonHere {
   const [active] = [...sessions].sort(
     (a, b) => b.activeAt - a.activeAt || (a.peer.hello.session < b.peer.hello.session ? -1 : 1),
@@ -121,7 +123,7 @@ function describe(
     isWriter: state?.isWriter,
     path,
     rttMs: steadyRtt(before?.rttMs ?? null, rttMs),
-    upToDate: peer.isQuiet ? null : sessions.some((session) => session.peer.equal),
+    upToDate: peer.isQuiet || lacksChanges ? null : sessions.some((session) => session.peer.equal),
     version: low ? 'older' : high ? 'newer' : 'same',
   };
   return before && samePerson(before, next) ? before : next;

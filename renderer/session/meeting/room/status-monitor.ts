@@ -102,6 +102,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     const before = state.status;
     const online = navigator.onLine !== false;
     const elsewhere = options.refusals.elsewhere();
+    const lacksChanges =
+      connection?.lacksChanges() || [...options.refusals.here(), ...elsewhere].some(({ isOwn }) => !isOwn);
     state = nextStatus(state, {
       room: current,
       mesh,
@@ -109,8 +111,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       online,
       hosted,
       proxy: proxy.problem(),
-      lacksChanges:
-        connection?.lacksChanges() || [...options.refusals.here(), ...elsewhere].some(({ isOwn }) => !isOwn),
+      lacksChanges,
       isRefusedElsewhere: elsewhere.some(({ isOwn }) => isOwn),
       user: me.user,
       device: me.device,
@@ -133,7 +134,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       unreachable === 'either' ||
       isProxyProblem(unreachable);
     void proxy.look(current && isFailing ? current.invite.relays : null, at);
-    if (current) lookAround(at, mesh?.forwarded);
+    if (current) lookAround(at, mesh?.forwarded, lacksChanges);
     if (reach.hearing) heardAt = at;
     const isApart = heardAt === null ? state.status.state === 'offline' : at - heardAt >= APART_AFTER;
     setOffline(options.doc, !current || current.offline || isApart);
@@ -165,7 +166,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     return list.filter(({ liveness }) => liveness === 'live').map(({ name }) => name);
   }
 
-  function lookAround(at: number, forwarded: boolean | undefined): void {
+  function lookAround(at: number, forwarded: boolean | undefined, lacksChanges: boolean): void {
     const sessions = connection?.sessions() ?? [];
     const before = people.store.getState().people;
     const reachBefore = reach;
@@ -177,6 +178,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     };
     people.update({
       ...reach,
+      lacksChanges,
       sessions,
       user: me.user,
       name: me.name,

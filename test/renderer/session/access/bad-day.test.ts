@@ -83,9 +83,9 @@ function falseClaims(writer: Person, reader: Person, cause: RegExp | null): stri
   const knowing = writer.isFull ? [writer] : [writer, reader];
   return [
     ...knowing.filter((each) => chipOf(each).includes('Synced')).map(({ name }) => `${name} sees Synced`),
-    ...writer.open.sync.people
-      .getState()
-      .people.filter((each) => each.upToDate)
+    ...knowing
+      .flatMap(({ open }) => open.sync.people.getState().people)
+      .filter((each) => each.upToDate)
       .map(({ name }) => `${name} is up to date`),
     ...(namesCause ? [] : [`${writer.name} sees no cause in "${chipOf(writer)}"`]),
   ];
@@ -250,5 +250,6 @@ test.each(SEEDS)(
       '2 online, sync server is full',
       '2 online, changes missing',
     ]);
+    expect(reader.open.sync.people.getState().people.map(({ upToDate }) => upToDate)).toEqual([null]);
   },
 );
