@@ -10,8 +10,10 @@ import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { moveMinutes } from '../../../../shared/doc/commands/move-minutes.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { copyMeeting } from '../../../../shared/doc/copy-meeting.ts';
+import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
 import { rootOf } from '../../../../shared/doc/schema.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
 import { createScene, fork, newId, present, updatesOf } from '../../../shared/doc/peers.ts';
 import { fromOutline } from '../../../shared/text/outline.ts';
 import { Peer, startWith } from './peer.ts';
@@ -29,6 +31,15 @@ describe('D98: the editor', () => {
     peer.clipboard.setData(type, data);
     expect(updatesOf(peer.doc, () => peer.clip('paste'))).toBe(0);
     expect([peer.editor.state.doc.textContent, refusals.getState().limit]).toEqual(['onetwo', 'text']);
+  });
+
+  test('counts deleted text until it is erased', () => {
+    const peer = new Peer(startWith([words(800_000)]), 1).press('Ctrl-a', 'Backspace');
+    peer.clipboard.setData('text/plain', `${words(149_995)}words`);
+    const pasted = () => peer.clip('paste').editor.state.doc.textContent.length;
+    expect(pasted()).toBe(0);
+    eraseDeletedText(peer.doc, 1 as Instant);
+    expect(pasted()).toBe(150_000);
   });
 
   test('refuses typing in a full text, but not deleting', () => {
