@@ -32,7 +32,7 @@ export function listedDates(meeting: MeetingSummary, reader: Reader): string | n
 /** "Mon 18:15–19:00 (10:15 Los Angeles)": after the reader's own time, the meeting's in brackets when they differ. */
 export function whenOf(meeting: MeetingSummary, reader: Reader): string {
   const { firstDay, dayCount, timeZone, startMinutes, endMinutes } = meeting;
-  if (meeting.waiting) return t('library.joined');
+  if (meeting.waiting) return t('library.notDownloaded');
   if (firstDay === null) return t('library.noDate');
   if (dayCount > 1) return `${listedDates(meeting, reader)}, ${t('library.count.days', { count: dayCount })}`;
   const day = listedDay(meeting, firstDay, reader);

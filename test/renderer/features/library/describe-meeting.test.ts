@@ -53,7 +53,7 @@ describe('when a meeting is', () => {
 describe('a meeting that was joined and has not come', () => {
   test('is no empty draft', () => {
     const joined = aSummary({ waiting: true, firstDay: null, lastDay: null, itemCount: 0 });
-    expect(whenOf(joined, berlin)).toBe('Joined with an invite');
+    expect(whenOf(joined, berlin)).toBe('Not downloaded yet');
     expect(contentsOf(joined, false)).toBe('No content yet');
     expect(stateOf(joined, false)?.text).toBe('Waiting to sync');
   });
