@@ -124,17 +124,18 @@ describe('the clock', () => {
 
   test('stands while paused, and says for how long', async () => {
     await open();
+    await page.clock.setFixedTime('2026-03-11T18:31:00Z');
     await page.keyboard.press(shortcut('pause'));
-    await page.getByText('Paused 0:0').waitFor();
+    await page.getByText('Paused 0:00').waitFor();
     await said(/ left of 30, paused\.$/);
     const stood = await numerals();
-    await seconds(200);
-    expect(await numerals()).toBe(stood);
+    await page.clock.setFixedTime('2026-03-11T18:34:20Z');
     await page.getByText('Paused 3:20').waitFor();
+    expect(await numerals()).toBe(stood);
     await page.keyboard.press(shortcut('pause'));
     await said(/ left of 30\./);
-    await seconds(2);
-    expect(await numerals()).not.toBe(stood);
+    await page.clock.setFixedTime('2026-03-11T18:34:22Z');
+    await expect.poll(numerals).toBe('2:58');
     expect((await log()).slice(-2)).toEqual(['pause', 'resume']);
   });
 
