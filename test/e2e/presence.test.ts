@@ -57,16 +57,14 @@ const hasFocus = () => minutes().evaluate((element) => element === document.acti
 
 describe('people who are here', () => {
   test('are listed with what they do and their part, the others as expected', async () => {
+    await page.clock.setFixedTime('2026-03-11T18:31:00Z');
     await put(TOMO, RUYA, LEILA, BEN);
     await list('Here now').getByText('writing here, note-taker').waitFor();
     await list('Here now').getByText('selecting here').waitFor();
     await list('Here now').getByText('reading Archive formats, by phone').waitFor();
-    await list('Here now')
-      .getByText(/^last seen (8|9) s ago, reconnecting$/)
-      .waitFor();
-    await list('Here now')
-      .getByText(/^last seen 1\d s ago, reconnecting$/)
-      .waitFor();
+    await list('Here now').getByText('last seen 8 s ago, reconnecting', { exact: true }).waitFor();
+    await page.clock.setFixedTime('2026-03-11T18:31:04Z');
+    await list('Here now').getByText('last seen 12 s ago, reconnecting', { exact: true }).waitFor();
     const expected = await list('Expected').textContent();
     expect(expected).toContain('Jonas Lindqvist');
     expect(expected).not.toMatch(/Tomo|Rüya|Leila|Mara/);
