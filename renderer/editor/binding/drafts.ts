@@ -114,8 +114,21 @@ function mapChar({ maps }: Mapping, pos: number): number {
   return Number.isNaN(at) ? -1 : at;
 }
 
-function insertsBlocks({ steps }: Transaction): boolean {
-  return steps.some((step) => step instanceof ReplaceStep && step.slice.content.firstChild?.isBlock);
+function insertsBlocks({ steps, docs }: Transaction): boolean {
+  return steps.some(
+    (step, i) =>
+      step instanceof ReplaceStep &&
+      step.slice.content.firstChild?.isBlock &&
+      !isKeyOverLines(step, docs[i] as Node),
+  );
+}
+
+/** A key that is typed over several lines can arrive in a block of its own, as a converted line does. */
+function isKeyOverLines({ from, to, slice: { content } }: ReplaceStep, before: Node): boolean {
+  return (
+    /^.$/u.test(content.textBetween(0, content.size)) &&
+    before.textBetween(from, to, '\n').trim().includes('\n')
+  );
 }
 
 /** Yjs turns half a surrogate pair into a replacement character. */

@@ -83,6 +83,6 @@ test('confidential lines are moved, unmarked and deleted', async () => {
   await check(host, 'deleted', 'history.deletion.restore');
   await pressExactly(host, 'history.deletion.dismiss');
   await host.keyboard.press(shortcut('history'));
-  await byRole(host, 'button', 'history.save.title').waitFor();
+  await host.locator('q', { hasText: own('number 1 / Roof') }).waitFor();
   await check(host, 'deleted-history', 'history.deletion.restore');
 });

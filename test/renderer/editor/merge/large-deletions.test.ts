@@ -131,6 +131,24 @@ describe('D171: restoring a large deletion', () => {
     expect([ben.offered, readLargeDeletions(ben.doc)]).toEqual([[], []]);
   });
 
+  test.each([
+    ['We need a new roof', 'and so on'],
+    ['The vote was 4 to 1', '100 euros'],
+    ['I agree', 'Is this on?'],
+    ['3', '30'],
+  ])('leaves “%s” whole after “%s” was typed over it', (line, typed) => {
+    for (const lines of [
+      [line, ...NOTES],
+      [...NOTES, line],
+    ]) {
+      const [guest, ann] = meeting(lines);
+      const { outline } = ann;
+      sync(guest.press('Ctrl-a').type(typed), ann);
+      restore(ann);
+      expect.soft(ann.marked).toEqual([typed, ...outline]);
+    }
+  });
+
   test('keeps the sentence that the note-taker was typing at that moment', () => {
     const [guest, ann] = meeting();
     const { outline } = ann.after('came up').type(' so we closed');
