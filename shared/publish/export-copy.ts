@@ -15,7 +15,7 @@ import { summarize } from './mail/summary.ts';
 import { unreachableOf, writeEml } from './mail/write-mail.ts';
 import { preparePdf, type ReadAttachment } from './pdf/pdf-job.ts';
 import type { PdfJob } from './pdf/write-pdf.ts';
-import { hasMinutes, isExtract, type PublishOptions } from './publish-options.ts';
+import { hasMinutes, isExtract, type PublishOptions, type PublishWhat } from './publish-options.ts';
 import { latestPublished } from './published.ts';
 import { writeReadable } from './readable/write-readable.ts';
 import { type Copy, lossesOf } from './redact.ts';
@@ -135,7 +135,7 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
   const parts = [
     datedName(record.meta.title, first?.date, t('untitledMeeting')),
     language === 'en' ? content : t(content),
-    hasMinutes(what) && versionInName(record, isRedacted(format), t),
+    hasMinutes(what) && versionInName(record, what, isRedacted(format), t),
     (isRedacted(format)
       ? options.confidential && countConfidential(record) > 0
       : holdsConfidential(record)) && t('confidential').toLowerCase(),
@@ -143,12 +143,14 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
   return `${parts.filter(Boolean).join(', ')}.${extensionOf(format)}`;
 }
 
-function versionInName(record: MeetingRecord, isCopy: boolean, t: Translate): string {
+function versionInName(record: MeetingRecord, what: PublishWhat, isCopy: boolean, t: Translate): string {
   const published = latestPublished(record);
   if (!published) return t('fileDraft');
   const { name, isAmended, publication } = published;
   if (isAmended) return t('fileAmended', name);
-  if (isCopy && !record.asVersion)
-    return t(publication.frozen === undefined ? 'fileUnchecked' : 'fileWorkingCopy', name);
+  if (isCopy && !record.asVersion) {
+    if (publication.frozen === undefined) return t('fileUnchecked', name);
+    return t(isExtract(what) ? 'fileBasedOn' : 'fileWorkingCopy', name);
+  }
   return publication.approval ? t('fileApproved', name) : `v${name}`;
 }

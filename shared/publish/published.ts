@@ -11,7 +11,7 @@ import { canonical, hasOtherApprovals, whatIsSaid } from '../domain/versions/sai
 import { withShortNames } from '../domain/versions/short-names.ts';
 import { type ApprovedVersion, approvedVersions, versionsOf } from '../domain/versions/versions.ts';
 import { type Translate, translator } from './labels/labels.ts';
-import { hasMinutes, type PublishWhat } from './publish-options.ts';
+import { hasMinutes, isExtract, type PublishWhat } from './publish-options.ts';
 import { hiddenLines } from './without-confidential.ts';
 
 export interface Published {
@@ -115,5 +115,7 @@ export function statusWords(
   if (isAmended && !approved) return t('amended', name);
   // A seal leaves out the place and other details.
   if (publication.frozen === undefined) return t('uncheckedVersion', name);
+  // An extract has no versions of its own to be a draft of.
+  if (isExtract(what)) return approved ? t('basedOnApproved', approved.name) : t('basedOn', name);
   return approved ? t('approvedWorkingCopy', approved.name) : t('workingCopy', name);
 }

@@ -26,8 +26,17 @@ const HOST = {
 
 const EMBEDDED_JSON = /\{\n {2}"format": "quorum\.meeting".*?\n\}/s;
 
-/** Leaves out what has changed on purpose: the gap between a web page's columns. */
-const comparable = (text: string): string => text.replace(/^.*margin-right: clamp.*\n/m, '');
+/** Leaves out what has changed on purpose: the gap between a web page's columns, and "draft" in an extract's name. */
+const comparable = (text: string): string =>
+  text
+    .replace(/^.*margin-right: clamp.*\n/m, '')
+    .replace(/(?<=(?:actions|decisions)(?:, |%2C%20))v1( |%20)draft/g, 'based$1on$1v1');
+
+/** 0.4.0 called an extract of published minutes a draft, so it is given today's status. */
+const EXTRACT_STATUS: Readonly<Record<string, string>> = {
+  'Minutes, draft from version 1': 'Minutes, based on version 1',
+  'Approved minutes, draft from version 1': 'Minutes, based on approved version 1',
+};
 
 async function exportsOf(root: string, file: string): Promise<Record<string, unknown>> {
   const load = (path: string) => createRequire(import.meta.url)(join(root, 'shared', `${path}.ts`));
@@ -63,10 +72,12 @@ async function exportsOf(root: string, file: string): Promise<Record<string, unk
       load('publish/export-formats').EXPORT_FORMATS,
     ))
       for (const what of holds) {
+        const said = load('publish/published').statusWords(state.record, what);
+        const status = root !== ROOT && what !== 'minutes' && EXTRACT_STATUS[said];
         const { bytes } = await load('publish/export-copy').exportCopy(
           format,
           state.record,
-          { ...state.options, what },
+          { ...state.options, what, ...(status && { status }) },
           HOST,
         );
         written[`${index} ${what}.${format}`] = comparable(Buffer.from(bytes).toString()).replace(

@@ -47,6 +47,7 @@ export const VERSION_LABELS = {
   ],
   fileUnchecked: ['v{0} unchecked', 'v{0} ungeprüft', 'v{0} non vérifiée', 'v{0} sin comprobar'],
   fileApproved: ['v{0} approved', 'v{0} genehmigt', 'v{0} approuvé', 'v{0} aprobada'],
+  fileBasedOn: ['based on v{0}', 'auf Basis von v{0}', 'selon v{0}', 'según v{0}'],
   fileWorkingCopy: ['v{0} draft', 'v{0} Entwurf', 'v{0} projet', 'v{0} borrador'],
   approvedInMeeting: [
     'Version {0} was approved at the meeting of {1}.',

@@ -15,7 +15,7 @@ export const SOURCES = {
     unlistedTasks rewordedOn disputedDetails`),
   version:
     list(`version amended workingCopy uncheckedVersion fileUnchecked fileWorkingCopy fileAmended versionMarked
-    versionWithheld versionErased basedOn`),
+    versionWithheld versionErased basedOn fileBasedOn`),
   approval:
     list(`approvedVersion approvedWorkingCopy amendedSinceApproval fileApproved approvedInMeeting approvedOnDate
     recordedBy hasAmendments minutesApproved amendments asApproved asAmended otherAmendments basedOnApproved`),

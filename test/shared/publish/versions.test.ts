@@ -31,6 +31,7 @@ import { NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { USUAL_RULES } from '../../../shared/domain/voting/rules.ts';
 import { readBundle } from '../../../shared/import/bundle.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
+import { exportName } from '../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, publicationOf, sealRecord } from '../../../shared/publish/published.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
@@ -411,6 +412,21 @@ test('a working copy names the next meeting as its version does, whatever become
   write(doc, FIRST, 'The lamp is old.');
   editMeta(doc, { repeat: '2026-03-10/weekly/4' });
   expect(next(renderWebPage(readRecord(doc), OPTIONS))).toBe(next(exported(readRecord(doc))));
+});
+
+test.each(['decisions', 'actions'] as const)('the %s of published minutes are no draft', (what) => {
+  const doc = meeting();
+  const options = defaultPublishOptions(what, NOW);
+  const page = () => renderWebPage(readRecord(doc), options);
+  const name = () => exportName('csv', readRecord(doc), options).split(', ').at(-1);
+  expect(name()).toBe('draft.csv');
+  const version = publish(doc);
+  expect(name()).toBe('based on v1.csv');
+  expect(page()).toContain('Minutes, based on version 1');
+  approveMinutes(doc, version, APPROVAL);
+  expect(page()).toContain('Minutes, based on approved version 1');
+  write(doc, FIRST, 'The lamp is old.');
+  expect(page()).toContain('Minutes, amended since approved version 1');
 });
 
 test('an erasure offers what only versions say, and leaves none of what was chosen in the document', () => {
