@@ -72,6 +72,8 @@ const ROOM = fields({
   /** The key rotations that closed the earlier rooms of the meeting and of its series, in base64url. */
   seals: maybe(STRINGS),
   seriesSeals: maybe(STRINGS),
+  /** The ids of the meeting's earlier rooms. `seals` keeps only the latest, and a meeting can move without one. */
+  leftRooms: maybe(STRINGS),
   /** The link of the meeting's series stopped working for this device. A new link brings the series back. */
   lostSeries: MARK,
   /** The role that somebody else gave this device. It is cleared when the user has read the notice. */

@@ -13,26 +13,32 @@ const WORDS: Readonly<Record<CopyHere, MessageKey | null>> = {
   awaited: 'share.join.copy.awaited',
   unshared: 'share.join.copy.unshared',
   'same-room': 'share.join.copy.sameInvite',
+  'earlier-room': 'share.join.copy.earlierInvite',
   'other-room': 'share.join.copy.otherInvite',
 };
 
 /** Which meeting an invite is for, where its people meet, and what of it is here. */
 export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: CopyHere }) {
   const { invite, copy } = props;
-  const blocked = location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(relay));
+  // What an earlier link once gave says nothing about the access that this device has now.
+  const gives = copy !== 'earlier-room';
+  const blocked =
+    gives && location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(relay));
   return (
     <section aria-label={t('share.join.invitedTo')} aria-live="polite" className={styles.meeting}>
       <Calendar />
       <div>
         <p className={styles.title}>{invite.title || t('common.untitledMeeting')}</p>
-        <p className={styles.where}>
-          {t(invite.writeKey ? 'share.join.canView' : 'share.join.canEdit', {
-            servers: invite.relays
-              .map((relay) => (isLoopback(relay) ? t('share.join.localServer') : relayName(relay)))
-              .join(', '),
-          })}
-        </p>
-        {invite.series && (
+        {gives && (
+          <p className={styles.where}>
+            {t(invite.writeKey ? 'share.join.canView' : 'share.join.canEdit', {
+              servers: invite.relays
+                .map((relay) => (isLoopback(relay) ? t('share.join.localServer') : relayName(relay)))
+                .join(', '),
+            })}
+          </p>
+        )}
+        {gives && invite.series && (
           <p className={styles.copy}>
             {t(invite.series.writeKey ? 'share.join.seriesView' : 'share.join.seriesEdit')}
           </p>

@@ -32,7 +32,7 @@ export interface JoinViewProps {
 }
 
 /** Joining does nothing here that the page would warn of. */
-const PLAIN: ReadonlySet<CopyHere> = new Set(['none', 'awaited', 'same-room']);
+const PLAIN: ReadonlySet<CopyHere> = new Set(['none', 'awaited', 'same-room', 'earlier-room']);
 
 export function JoinView(props: JoinViewProps) {
   useEffect(prefetchConnection, []);
@@ -125,7 +125,7 @@ export function JoinView(props: JoinViewProps) {
         )}
         <div className={styles.acts}>
           <Button type="submit" variant="primary" size="lg" icon={<Link2 />} isDisabled={busy}>
-            {copy === 'same-room' ? t('share.join.open') : t('share.join.submit')}
+            {copy === 'same-room' || copy === 'earlier-room' ? t('share.join.open') : t('share.join.submit')}
           </Button>
           {invite && (copy === 'other-room' || copy === 'unshared') && (
             <Button size="lg" onPress={() => props.onJoined(invite.meeting)}>

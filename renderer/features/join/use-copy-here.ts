@@ -3,6 +3,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
 import type { RoomMemory } from '../../../shared/settings/sharing.ts';
 import { isSameRoom } from '../../session/access/with-invite.ts';
+import { fetchEarlierRooms } from '../../session/meeting/room/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 
 /** What of an invite's meeting is on this computer already. */
@@ -16,6 +17,8 @@ export type CopyHere =
   /** A copy that is in no room. */
   | 'unshared'
   | 'same-room'
+  /** The invite is for a room that this copy has moved on from. */
+  | 'earlier-room'
   | 'other-room';
 
 export function useCopyHere(invite: Invite | null): CopyHere {
@@ -55,6 +58,7 @@ async function findCopy(
   const { room } = await kept(invite.meeting);
   if (!room) return entry.waiting ? 'none' : 'unshared';
   if (isSameRoom(room.invite, invite)) return 'same-room';
+  if ((await fetchEarlierRooms()).isEarlierRoom(room, invite)) return 'earlier-room';
   if (room.ended) return entry.waiting ? 'none' : 'unshared';
   return entry.waiting ? 'awaited' : 'other-room';
 }

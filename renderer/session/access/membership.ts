@@ -17,6 +17,7 @@ import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import type { Checkpoint } from './checkpoints.ts';
+import { withRoomLeft } from './earlier-rooms.ts';
 import { addSuccessor } from './lost-keys.ts';
 import { withLatestKeys } from './personal/follow-loss.ts';
 import { afterRotation } from './stand-ins/stand-in-list.ts';
@@ -137,6 +138,7 @@ export async function applyRoomEnd(hub: SyncHub, { invite }: Room, found: RoomEn
       invite: withAccess(remaining.invite, end.next),
       nextAccess: isOnTheWay ? room.nextAccess : undefined,
       seals: withRotation(room.seals, end.rotation),
+      leftRooms: withRoomLeft(room),
       hasUnsendable: roleOf(end.next) === 'view' ? hasUnsendable : undefined,
       isSplit: undefined,
       ...(role !== was && { newRole: was === 'owner' ? undefined : role }),

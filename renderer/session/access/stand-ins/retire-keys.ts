@@ -13,6 +13,7 @@ import { membersAfter } from '../../../sync/relay/rotation-policy.ts';
 import { accessForMeeting, hasRekeyMark } from '../../../sync/relay/series-entry.ts';
 import { updateMemory } from '../../library/rooms/shared-meetings.ts';
 import type { Room } from '../../sync-types.ts';
+import { withRoomLeft } from '../earlier-rooms.ts';
 import { coversInvite } from '../stored-changes.ts';
 import { rotationsOf } from '../stored-rotations.ts';
 import type { SyncHub } from '../sync-hub.ts';
@@ -64,9 +65,8 @@ export function rekeyLater({ library }: SyncHub, id: MeetingId): Dispose {
       // The owner's own device needs the old keys until it has closed their room.
       if (changes.some((change) => coversInvite(change, room.invite))) return {};
       const invite = withAccess(room.invite, room.nextAccess);
-      return {
-        room: { ...room, invite, members: membersAfter(rotation, room.members ?? []), nextAccess: undefined },
-      };
+      const members = membersAfter(rotation, room.members ?? []);
+      return { room: { ...room, invite, members, leftRooms: withRoomLeft(room), nextAccess: undefined } };
     });
   }
   const timer = setInterval(() => rekey().catch(console.warn), POLICY_WAIT_MS);

@@ -1,7 +1,8 @@
 // Joining by an invite, before the meeting is opened: a place for it on this computer, and its room.
 
-import type { Invite } from '../../../../shared/invite/invite.ts';
+import { type Invite, withSeries } from '../../../../shared/invite/invite.ts';
 import { withInvite } from '../../access/with-invite.ts';
+import { readMemory } from '../../library/rooms/shared-meetings.ts';
 import type { Services } from '../../services.tsx';
 import { fetchConnection } from './connection-code.ts';
 
@@ -10,14 +11,25 @@ export function prefetchConnection(): void {
   fetchConnection().catch(() => undefined);
 }
 
-/** Moves a meeting that is here already to the room of the invite; in the same room, the invite adds its relays. */
-export function joinByInvite(
+/** Telling rooms apart takes the code that derives keys, which a guest's first page does not wait for. */
+export function fetchEarlierRooms(): Promise<typeof import('../../access/earlier-rooms.ts')> {
+  return import('../../access/earlier-rooms.ts');
+}
+
+/**
+ * Moves a meeting that is here already to the room of the invite. In the same room, the invite adds its relays. A link to an
+ * earlier room changes nothing.
+ */
+export async function joinByInvite(
   { library, now }: Pick<Services, 'library' | 'now'>,
   invite: Invite,
 ): Promise<void> {
   const id = invite.meeting;
+  const earlier = (await readMemory(library, id)).room && (await fetchEarlierRooms());
   const room: Parameters<typeof library.join>[2] = (kept, had) => {
-    const memory = withInvite(kept, invite, { had, now: now() });
+    if (kept.room && earlier?.isEarlierRoom(kept.room, invite)) return kept;
+    const isStale = kept.room && invite.series && earlier?.isEarlierSeries(kept.room, invite.series);
+    const memory = withInvite(kept, isStale ? withSeries(invite, undefined) : invite, { had, now: now() });
     return { ...memory, room: memory.room && { ...memory.room, offline: false } };
   };
   return library.join(id, invite.title, room);
