@@ -14,6 +14,7 @@ import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { historyPath, type MeetingPlace } from '../routes/paths.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
+import { GuestWarning } from './guest-warning.tsx';
 import { LostFilesNotice } from './lost-files-notice.tsx';
 import { RoundNotices } from './round-notices.tsx';
 import { SeriesNotices } from './series-notices.tsx';
@@ -40,6 +41,10 @@ export function MeetingNotices(props: {
       <NoticeArea placement={floats ? 'floating' : isLive ? 'bottom' : 'top'} />
       <StateNotices onShowHistory={() => go(historyPath(place.id))} onRestore={props.onRestore} />
       <MovedOnStrip shown={place.view === 'run' ? place.item : null} />
+      <GuestWarning
+        shown={place.view === 'run' ? place.item : null}
+        onShare={() => beside.show({ kind: 'share' })}
+      />
       <SyncStrips
         onShowMerge={(id) => beside.show({ kind: 'merge', id })}
         onShowConnection={() => beside.show({ kind: 'connection' })}

@@ -13,6 +13,7 @@ import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
+import { asksAboutGuests } from '../../session/meeting/people/guests.ts';
 import { appendPress } from '../../session/meeting/run/press.ts';
 import { toStart, toWrite } from '../../session/meeting/run/to-write.ts';
 import { readRunners, useRunners } from '../../session/meeting/run/use-runners.ts';
@@ -39,7 +40,7 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
     const { item, label } = first;
     return {
       label,
-      act: () => {
+      act: function act() {
         const { days, meta, run } = read();
         const state = deriveRun(run);
         const reopens = days.some((each) => each.id === day && isReopening(days, each, state));
@@ -47,6 +48,7 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
         // Run asks whether it is meant, or what becomes of the rehearsal's times.
         if (!includesMe || reopens || rehearsed?.id === day)
           return navigate(itemPath(item), { state: toStart(item) });
+        if (asksAboutGuests(open, services, item, act)) return;
         appendPress(open, services, { type: 'start', item });
         holdTyping({ changesView: true });
         navigate(itemPath(item), { state: toWrite(item) });

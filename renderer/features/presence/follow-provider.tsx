@@ -5,12 +5,15 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { type Follow, FollowContext, type FollowState } from '../../session/meeting/people/follow.ts';
+import { readWithheld } from '../../session/meeting/people/guests.ts';
 import { itemOf } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
+import { useRunnerValue } from '../../session/meeting/run/use-runners.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
 import { listen } from '../../stores/listen.ts';
 import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
@@ -22,6 +25,7 @@ const LOOK_FOR = 3000;
 export function FollowProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
   const { people } = open.sync;
+  const withheld = useRunnerValue(readWithheld);
   const [location, navigate] = useLocation();
   const [state] = useState(() => createStore<FollowState>(() => NOBODY));
   const { user, keeps } = useStore(state);
@@ -32,7 +36,7 @@ export function FollowProvider({ children }: { readonly children: ReactNode }) {
 
   const follow = useMemo<Follow>(() => {
     const begin = (whom: string, stays: boolean) => {
-      const path = pathOf(open, find(people.getState().people, whom));
+      const path = pathOf(open, find(people.getState().people, whom), withheld, at.current);
       if (path === null) return;
       taken.current = path;
       state.setState({ user: whom, keeps: stays });
@@ -48,9 +52,11 @@ export function FollowProvider({ children }: { readonly children: ReactNode }) {
         if (now.user === whom && !now.keeps) state.setState(NOBODY);
       },
     };
-  }, [open, people, state, navigate]);
+  }, [open, people, state, navigate, withheld]);
 
-  const path = useStore(people, (now) => (user === null ? null : pathOf(open, find(now.people, user))));
+  const path = useStore(people, (now) =>
+    user === null ? null : pathOf(open, find(now.people, user), withheld, taken.current),
+  );
   useEffect(() => {
     if (!keeps) return;
     if (path === null) follow.stop();
@@ -72,10 +78,16 @@ function find(people: readonly PersonHere[], user: string): PersonHere | undefin
   return people.find((person) => person.user === user && isPresent(person));
 }
 
-/** The address of where somebody is; `null` when that is not known here. */
-function pathOf({ id, meeting }: OpenMeeting, person: PersonHere | undefined): string | null {
+/** The address of where somebody is; `null` when that is not known here. A guest `stays` while they are in a `withheld` item. */
+function pathOf(
+  { id, meeting }: OpenMeeting,
+  person: PersonHere | undefined,
+  withheld: readonly ItemId[],
+  stays: string,
+): string | null {
   if (!person || !VIEWS.includes(person.view)) return null;
   const item = person.view === 'run' ? itemOf(person) : null;
+  if (withheld.some((each) => each === item)) return stays;
   const isKnown = item !== null && findItem(meeting.getState().days, item) !== null;
   return `/m/${id}/${person.view}${isKnown ? `/${item}` : ''}`;
 }

@@ -11,10 +11,11 @@ import { passedOver, previousItem } from '../../../shared/domain/run/next-item.t
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
 import type { Runners } from '../../../shared/domain/run/runners.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { readWithheld } from '../../session/meeting/people/guests.ts';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
-import { useRunners } from '../../session/meeting/run/use-runners.ts';
+import { useRunners, useRunnerValue } from '../../session/meeting/run/use-runners.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
@@ -29,6 +30,8 @@ export interface Run extends RunFacts {
   readonly passed: ReadonlySet<ItemId>;
   /** With the slots of confidential rounds. */
   readonly confidential: ReadonlySet<ItemId>;
+  /** The confidential items that this page does not show by itself, because its user is a guest. */
+  readonly withheld: readonly ItemId[];
   /** What *Back* returns to. */
   readonly previous: RunItem | null;
   /** The item on screen. */
@@ -91,7 +94,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   useEffect(() => {
     if (shown && shown.item.id !== props.item) redirect(`/m/${id}/run/${shown.item.id}`);
   }, [id, shown, props.item, redirect]);
-  useFollowLive(state.item, shownId, show);
+  const withheld = useRunnerValue(readWithheld);
+  useFollowLive(state.item, shownId, show, withheld);
   const focusMinutes = useTypingFocus();
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {
@@ -102,6 +106,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     ...facts,
     passed,
     confidential,
+    withheld,
     previous,
     shown,
     gone,

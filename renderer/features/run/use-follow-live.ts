@@ -1,5 +1,5 @@
 // A reader who is on the current item moves on with the meeting. Someone who is typing, has paused in mid-sentence or is
-// selecting stays.
+// selecting stays. A guest waits out a confidential item, and goes on with the next public one.
 
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
@@ -10,10 +10,18 @@ import { useListen } from '../../stores/listen.ts';
 const TYPING_PAUSE = 20_000;
 const TYPING_EVENTS = ['beforeinput', 'compositionupdate', 'paste'] as const;
 
-export function useFollowLive(live: ItemId | null, shown: ItemId | null, show: (item: ItemId) => void): void {
+export function useFollowLive(
+  live: ItemId | null,
+  shown: ItemId | null,
+  show: (item: ItemId) => void,
+  withheld: readonly ItemId[],
+): void {
   const typedAt = useRef(Number.NEGATIVE_INFINITY);
   const typedIn = useRef<{ readonly field: Element | null; readonly item: ItemId | null }>(null);
   const previous = useRef(live);
+  /** The last item that the page did not follow into. A guest may have gone there by hand. */
+  const skipped = useRef<ItemId | null>(null);
+  const isWithheld = live !== null && withheld.includes(live);
 
   const onInput = (): void => {
     typedAt.current = performance.now();
@@ -27,11 +35,17 @@ export function useFollowLive(live: ItemId | null, shown: ItemId | null, show: (
       (typedIn.current?.item === shown && isInSentence(typedIn.current.field)) ||
       getSelection()?.isCollapsed === false ||
       document.activeElement?.closest('input, textarea, [role$="dialog"], [role="menu"]');
-    if (!isBusy && shown !== to && (from === null || from === shown)) show(to);
+    const wasAlong = from === null || from === shown || (shown !== null && shown === skipped.current);
+    if (!isBusy && shown !== to && wasAlong) show(to);
   });
   useEffect(() => {
+    if (isWithheld) {
+      skipped.current = live;
+      return;
+    }
     const from = previous.current;
     previous.current = live;
     if (live !== null && live !== from) follow(from, live);
-  }, [live]);
+    skipped.current = null;
+  }, [live, isWithheld]);
 }

@@ -14,6 +14,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { isLocked } from '../../session/library/lock.ts';
 import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { asksAboutGuests } from '../../session/meeting/people/guests.ts';
 import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
 import { answerTimers } from '../../session/meeting/run/timer-line.ts';
 import { readRunners } from '../../session/meeting/run/use-runners.ts';
@@ -29,7 +30,7 @@ export function useTimersAnswered(): void {
   useEffect(() => {
     const canControl = (): boolean =>
       open.access.getState().kind === 'edit' && readRunners(open, services).includesMe;
-    const onNext = (from: ItemId | null) => {
+    const onNext = (from: ItemId | null): void => {
       const { days, run, meta } = open.meeting.getState();
       const now = open.sync.clock.now();
       const state = deriveRun(run);
@@ -65,6 +66,11 @@ export function useTimersAnswered(): void {
           text: t('timer.leftRunning'),
           subject: 'meeting',
         });
+        return;
+      }
+      if (asksAboutGuests(open, services, to, () => onNext(from))) {
+        // The small timer has no room for the question, so this window asks.
+        window.focus();
         return;
       }
       const press =

@@ -16,6 +16,7 @@ import { isRemoved } from '../removal.ts';
 import { entityOf, metaOf } from '../schema.ts';
 import { seedEntity } from '../seed-record.ts';
 import { isUntouched } from '../series/read-register.ts';
+import { makeGuest } from './make-guest.ts';
 import { claimsOf, readClaim, readClaims } from './read-claims.ts';
 
 export function followsSeries(doc: Y.Doc): boolean {
@@ -72,9 +73,12 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
     if (before && isNew) release(to, user, before);
     const id = ids.find((each) => entityOf(to, 'people', each)) ?? claim.person;
     claimsOf(to).set(user, { ...claim, person: id });
-    const person = findPerson(readMeeting(to).people, id);
+    const { people } = readMeeting(to);
+    const [person, visitor] = [findPerson(people, id), findPerson(people, own)];
     if (!person) return;
     if (isNew && person.kind === 'named') editPerson(to, person.id, { kind: listedKind(to, kind) });
+    // A guest who then picks a name that was only mentioned, as a speaker's is, stays a guest.
+    if (isNew && person.kind === 'named' && visitor?.kind === 'guest') makeGuest(to, person, visitor.guestOf);
     if (name !== '' && (isNew || before.name !== claim.name)) editPerson(to, person.id, { name });
     const given = isNew && person.id !== own && entityOf(to, 'people', own);
     if (given && !isRemoved(given)) given.set('mergedInto', person.id);

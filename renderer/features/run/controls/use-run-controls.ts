@@ -27,6 +27,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { asksAboutGuests } from '../../../session/meeting/people/guests.ts';
 import {
   appendPress,
   hasJustMoved,
@@ -120,6 +121,7 @@ export function useRunControls(deps: {
     };
     const move = (wanted: Move) => {
       if (blocked()) return;
+      if ('to' in wanted && asksAboutGuests(open, services, wanted.to, () => move(wanted))) return;
       const gap = gapBefore(
         wanted,
         meeting.getState(),
@@ -138,6 +140,7 @@ export function useRunControls(deps: {
       const rehearsed = rehearsedDay(days, state, zone, now);
       const isOffPlan = day && (isOtherDate(day, state, zone, now) || isReopening(days, day, state));
       if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
+      if (asksAboutGuests(open, services, item, () => start(item, true))) return;
       append({ type: 'start', item });
       tell(t('run.toast.started', { title: titleOf(item) }));
       show(item);
@@ -149,8 +152,8 @@ export function useRunControls(deps: {
       // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
       answer: (asked, endedAt) =>
         make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
-      reset: (item) => {
-        if (blocked()) return;
+      reset: function reset(item) {
+        if (blocked() || (item && asksAboutGuests(open, services, item, () => reset(item)))) return;
         const timed = sittingsByDay(days, state, zone).at(-1)?.day;
         doc.transact(() => {
           resetPresses(open, services, pressesToReset(meeting.getState(), zone));

@@ -12,6 +12,7 @@ import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { useIsFinding } from '../item/find-in-run.tsx';
+import { GuestCover } from '../item/guest-cover.tsx';
 import { ItemPage } from '../item/item-page.tsx';
 import { useRun } from '../run-context.tsx';
 import { AllNotes } from './all-notes.tsx';
@@ -28,7 +29,8 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { focusMinutes, isReading, stopReading, days, readOnly, show } = useRun();
+  const { focusMinutes, isReading, stopReading, days, readOnly, show, withheld } = useRun();
+  const { id } = props.found.item;
   useListen(window, { [SHOW_ITEM]: ({ detail }) => flushSync(() => show(detail)) });
   const [splitAt, setSplitAt] = useState<MinutesLine | null>(null);
   if (splitAt && readOnly) setSplitAt(null);
@@ -66,7 +68,13 @@ export function MinutesPage(props: {
         </div>
       )}
       <NextItemContext value={runOrder(days).length > 1 ? setSplitAt : null}>
-        {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}
+        {isAll ? (
+          <AllNotes scroller={props.scroller} />
+        ) : (
+          <GuestCover item={id} isWithheld={withheld.includes(id)} isPage focusMinutes={focusMinutes}>
+            <ItemPage found={props.found} />
+          </GuestCover>
+        )}
       </NextItemContext>
       {splitAt && (
         <LazyDialog

@@ -16,6 +16,7 @@ import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
 import type { FocusMinutes } from '../controls/use-typing-focus.ts';
+import { GuestCover } from '../item/guest-cover.tsx';
 import { ItemTitle } from '../item/item-title.tsx';
 import { Preparation } from '../item/preparation.tsx';
 import { useCaretSource } from '../item/use-caret-source.ts';
@@ -27,6 +28,7 @@ interface SectionProps {
   readonly isSelected: boolean;
   readonly isLive: boolean;
   readonly isConfidential: boolean;
+  readonly isWithheld: boolean;
   readonly scroller: RefObject<HTMLElement | null>;
   readonly onSelect: (item: ItemId) => void;
   readonly focusMinutes: FocusMinutes;
@@ -70,7 +72,9 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       style={isMounted ? undefined : { height: height.current }}
       onFocusCapture={() => !isSelected && onSelect(item.id)}
     >
-      {isMounted ? <SectionBody {...props} /> : <h2>{shownTitle(item)}</h2>}
+      <GuestCover item={item.id} isWithheld={props.isWithheld} focusMinutes={focusMinutes}>
+        {isMounted ? <SectionBody {...props} /> : <h2>{shownTitle(item)}</h2>}
+      </GuestCover>
     </div>
   );
 });

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { setGuestOf } from '../../../../shared/doc/commands/people.ts';
 import { OFF_AND_ON } from '../../../../shared/domain/attendance/attendance-phrases.ts';
 import { formatTimes, readTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
@@ -6,12 +6,14 @@ import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useListen } from '../../../stores/listen.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/overlays/menu.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './attendance.module.css';
 import type { Sitting } from './sitting.ts';
@@ -26,11 +28,15 @@ export function AttendanceRow(props: {
   readonly item: AgendaItem | null;
   /** Enter in the field of names is about this person. */
   readonly isNext: boolean;
+  /** They joined by link and are on no list, so making them a guest is offered without opening the menu. */
+  readonly mayBeGuest: boolean;
   readonly onToggle: () => void;
 }) {
   const { person, sitting, taking, item } = props;
   const { times: format } = useRun();
-  const { doc } = useOpenMeeting();
+  const { doc, undo } = useOpenMeeting();
+  const tell = useUndoToast(undo);
+  const row = useRef<HTMLLIElement>(null);
   const toasts = useToasts();
   // The menu gives the focus back to its button; only then can the field for the reason take it.
   const [excusing, setExcusing] = useState<'no' | 'asked' | 'typing'>('no');
@@ -88,9 +94,15 @@ export function AttendanceRow(props: {
         ),
     });
   }
+  const guestLabel = t(item ? 'people.addGuest' : 'plan.person.kind.guest');
+  const asGuest = (): void => {
+    taking.asGuest(person, item?.id ?? null);
+    tell(t('people.guests.made', { name: person.name }), { subject: 'guest' });
+  };
+  if (person.kind !== 'guest') entries.push({ label: guestLabel, onAction: asGuest });
   const part = person.kind === 'guest' ? t('people.role.guest') : person.role || person.remark;
   return (
-    <li className={cx(styles.row, props.isNext && styles.next)}>
+    <li ref={row} className={cx(styles.row, props.isNext && styles.next)}>
       <Checkbox
         label={person.name}
         className={styles.who}
@@ -117,6 +129,19 @@ export function AttendanceRow(props: {
         <span className={styles.about}>
           {note === OFF_AND_ON ? t('people.attended.offAndOn') : note || part}
         </span>
+      )}
+      {props.mayBeGuest && (item || person.kind !== 'guest') && (
+        <Button
+          size="sm"
+          className={styles.offer}
+          aria-label={t('people.guests.offer', { label: guestLabel, name: person.name })}
+          onPress={() => {
+            row.current?.querySelector('input')?.focus();
+            asGuest();
+          }}
+        >
+          {guestLabel}
+        </Button>
       )}
       {person.apology !== null && (
         <span className={cx(styles.about, styles.apology)}>

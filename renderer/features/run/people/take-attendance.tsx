@@ -26,6 +26,7 @@ import { RollCall, type Since } from './roll-call.tsx';
 import { useRoom } from './room-context.tsx';
 import { presencesIn, type Sitting } from './sitting.ts';
 import { useConnected } from './use-connected.ts';
+import { useMayBeGuest } from './use-may-be-guest.ts';
 import { type Taking, useTaking } from './use-taking.ts';
 
 /** So soon after the start, whoever is ticked was there from the start. */
@@ -39,6 +40,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   const people = usePeople();
   const hintId = useId();
   const connected = useConnected();
+  const mayBeGuest = useMayBeGuest(sitting);
   const [typed, setText] = useState('');
   const [picked, setPicked] = useState<PersonId>();
   const [leaving, setLeaving] = useState<Person | null>(null);
@@ -159,6 +161,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
             taking={taking}
             item={item}
             isNext={person === chosen}
+            mayBeGuest={mayBeGuest(person)}
             onToggle={() => toggle(person)}
           />
         ))}

@@ -10,6 +10,7 @@ import {
 } from '../../../../shared/doc/commands/people.ts';
 import { noteActivity } from '../../../../shared/doc/commands/run.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { makeGuest } from '../../../../shared/doc/people/make-guest.ts';
 import { countVotes } from '../../../../shared/doc/read-floor.ts';
 import type { Presence } from '../../../../shared/domain/attendance/attendance.ts';
 import {
@@ -43,6 +44,8 @@ export interface Taking {
   readonly allHere: (people: readonly Person[], names: readonly string[]) => void;
   /** Somebody who is on no list: an attendee, or a guest for the items `guestOf`, or for the whole meeting if that is empty. */
   readonly newcomer: (name: string, guestOf: readonly ItemId[] | null) => void;
+  /** Somebody who is listed turns out to be a guest: for `item`, or for the whole meeting. It ticks them if they were not. */
+  readonly asGuest: (person: Person, item: ItemId | null) => void;
   /** Takes back the departure that ended one of their presences. */
   readonly stayOn: (person: Person, index: number) => void;
   readonly setTimes: (person: Person, typed: TypedTimes) => void;
@@ -132,6 +135,16 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     newcomer: (name, guestOf) => {
       doc.transact(() => add(parseTypedPerson(name), guestOf), LOCAL);
       announce(t('people.arrived', { name }));
+    },
+    asGuest: (person, item) => {
+      const [at, tick] = [sync.clock.now(), ticked.current.get(person.id)];
+      // A guest for an item did not sit through those before it, even if a tick has just counted from the start.
+      const isJustTicked = isSlip(tick, at, countVotes(doc)) && tick.before.length === 0;
+      doc.transact(() => {
+        makeGuest(doc, person, item ? [item] : []);
+        if (presencesOf(person).length === 0) record(person, () => arrive([], at, item ? at : (since ?? at)));
+        else if (item && isJustTicked) record(person, (now) => now.map((one) => ({ ...one, from: tick.at })));
+      }, LOCAL);
     },
     stayOn: (person, index) => record(person, (now) => stayOn(now, index)),
     setTimes: (person, typed) => record(person, (now) => retime(now, typed)),
