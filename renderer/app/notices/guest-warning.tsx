@@ -38,7 +38,8 @@ export function GuestWarning(props: GuestWarningProps): ReactNode {
 function Warning({ shown, onShare, room }: GuestWarningProps & { readonly room: Room }): ReactNode {
   const [open, services] = [useOpenMeeting(), useServices()];
   const store = guestStateOf(open);
-  const { accepted, pending } = useStore(store);
+  const accepted = useStore(store, (state) => state.accepted);
+  const pending = useStore(store, (state) => state.pending);
   const seriesMembers = useSeriesMembers(room.invite.series);
   useEffect(() => store.setState({ seriesMembers }), [store, seriesMembers]);
   const [days, run] = [useMeeting(({ days }) => days), useMeeting(({ run }) => run)];
@@ -49,7 +50,7 @@ function Warning({ shown, onShare, room }: GuestWarningProps & { readonly room: 
   const [{ includesMe }, isLocked] = [useRunners(), useLocked()];
   // A guest is known by their claim, which may arrive after their membership.
   useClaims();
-  const guests = guestsWithAccess(open, services);
+  const guests = guestsWithAccess(open, services, seriesMembers);
 
   // Once the meeting has moved, a waiting press is out of date. After a public item, the guests are named again.
   useEffect(() => {

@@ -43,10 +43,14 @@ function asGuest({ doc, meeting }: OpenMeeting, { user, name }: User): Person | 
 }
 
 /** The guests who have joined and were not removed, online or not. The user is never among them. */
-export function guestsWithAccess(open: OpenMeeting, { me }: Pick<Services, 'me'>): readonly Person[] {
+export function guestsWithAccess(
+  open: OpenMeeting,
+  { me }: Pick<Services, 'me'>,
+  seriesMembers: readonly Member[],
+): readonly Person[] {
   const { room } = open.sync.room.getState();
   if (!room || room.ended || !open.meeting.getState().people.some(({ kind }) => kind === 'guest')) return [];
-  const members = [...(room.members ?? []), ...guestStateOf(open).getState().seriesMembers];
+  const members = [...(room.members ?? []), ...seriesMembers];
   return [...new Set(members.flatMap((member) => (member.user !== me.user && asGuest(open, member)) || []))];
 }
 
@@ -59,8 +63,8 @@ export function asksAboutGuests(
 ): boolean {
   if (!confidentialItems(open.meeting.getState().days).has(item)) return false;
   const store = guestStateOf(open);
-  const { accepted } = store.getState();
-  if (guestsWithAccess(open, services).every(({ id }) => accepted.includes(id))) return false;
+  const { accepted, seriesMembers } = store.getState();
+  if (guestsWithAccess(open, services, seriesMembers).every(({ id }) => accepted.includes(id))) return false;
   store.setState({ pending: { item, proceed } });
   return true;
 }
