@@ -3,7 +3,12 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import type { CalendarDate } from '../../shared/domain/time.ts';
 import { inEnglish } from '../../shared/i18n/message.ts';
-import { IMPORT_EXTENSIONS, importAdvice, importFormatOf } from '../../shared/import/import-formats.ts';
+import {
+  hasExtension,
+  IMPORT_EXTENSIONS,
+  importAdvice,
+  importFormatOf,
+} from '../../shared/import/import-formats.ts';
 import type { ImportOptions } from '../../shared/import/recognise/read-record.ts';
 import { isCalendarDate } from '../../shared/text/rich-text-attrs.ts';
 
@@ -17,7 +22,7 @@ export function readInputArguments(
   path: string,
   values: { date?: string; 'date-order'?: string },
 ): Result<InputArguments, string> {
-  if (importFormatOf(path) === null) {
+  if (importFormatOf(path) === null && (hasExtension(path) || path === '-')) {
     const advice = importAdvice(path);
     return fail(
       `${path}: ${advice ? inEnglish(advice) : `cannot read this kind of file. It must end in one of ${INPUT_ENDINGS}`}`,

@@ -9,7 +9,7 @@ export const USAGE = `Quorum on the command line.
   quorum convert --schema            prints the JSON Schema of the json format
   quorum relay --help                the sync server
 
-convert reads a meeting from IN (${INPUT_ENDINGS})
+convert reads a meeting from IN (${INPUT_ENDINGS}, or no ending)
 and writes it to OUT (${FORMATS.map((id) => `.${id}`).join(' ')}).
 OUT may be - for standard output; then --to says the format.
 

@@ -38,6 +38,11 @@ export function importFormatOf(name: string): ImportFormat | null {
   return BY_EXTENSION.get(/\.(\w+)$/.exec(name)?.[1]?.toLowerCase() ?? '') ?? null;
 }
 
+/** False for "Minutes" and "Minutes 25.02.2020". Such a file is read only if it is chosen by itself, and then by its content. */
+export function hasExtension(name: string): boolean {
+  return /\.\d*[a-z]\w*$/i.test(name);
+}
+
 /** What to do with a well-known kind of file that cannot be imported; `null` for any other. */
 export function importAdvice(name: string): Message | null {
   const key = ADVICE.find(([pattern]) => pattern.test(name))?.[1];

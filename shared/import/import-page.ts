@@ -13,7 +13,8 @@ import {
 } from './formats/quorum/meeting-markdown.ts';
 import { isOwnMarkdown, withPlainActions } from './formats/quorum/own-markdown.ts';
 import { readCsvPage } from './formats/sheet-page.ts';
-import { importFormatOf } from './import-formats.ts';
+import { isProse, sniffText, type TextFormat } from './formats/sniff-text.ts';
+import { hasExtension, importFormatOf } from './import-formats.ts';
 import { type ImportProblem, NO_MEETING, refuse, TOO_COMPLEX } from './import-problem.ts';
 import { finish, type ImportedMeeting, readMeetings } from './read-meetings.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
@@ -26,7 +27,7 @@ import { unwrapLines } from './tree/unwrap.ts';
 export type { ImportedMeeting };
 
 export interface PageSource {
-  /** File name; its ending says how to read the text where the text itself does not. */
+  /** File name; its ending says how to read the text. Without one, or with `.txt`, the content does. */
   readonly name: string;
   readonly text: string;
 }
@@ -51,10 +52,10 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
     const own = MEETING_MARKDOWN.exec(text)?.[1];
     if (own !== undefined) return readOwn(source, Number(own), options);
     const budget = { nodes: MAX_NODES };
-    const format = importFormatOf(name);
-    if (isHtml(source)) return importPages([readHtmlPage(text, budget)], name, options);
+    const format = formatOf(source);
+    if (format === 'html') return importPages([readHtmlPage(text, budget)], name, options);
     if (format === 'csv') return importPages([readCsvPage(text)], name, options);
-    const isOwn = format !== 'text' && isOwnMarkdown(text);
+    const isOwn = format === 'markdown' && isOwnMarkdown(text);
     const page = readMarkdownPage(isOwn ? withPlainActions(text) : text, budget, format === 'text');
     return importPages([{ ...page, isOwn, source: text }], name, options);
   });
@@ -95,10 +96,14 @@ function readOwn(source: PageSource, version: number, options: ImportOptions): I
   return ok(finish(readMeetingMarkdown(source.text, report, options), source.name, report));
 }
 
-function isHtml({ name, text }: PageSource): boolean {
+function formatOf({ name, text }: PageSource): TextFormat | 'html' {
   const format = importFormatOf(name);
-  if (format === 'html' || /^\s*<(?:!doctype html|html)[\s>]/i.test(text)) return true;
-  if (format === 'markdown' || format === 'text')
-    return /^\s*</.test(text) && (text.includes('</ac:') || (format === 'text' && text.includes('</p>')));
-  return /^\s*<(?:\?xml|!doctype|head|body|div|table|h[1-6]|article|section|main|p|ac:)\b/i.test(text);
+  if (format === 'html' || /^\s*<(?:!doctype html|html)[\s>]/i.test(text)) return 'html';
+  if (format === 'markdown' || format === 'text') {
+    const isPage = text.includes('</ac:') || (format === 'text' && text.includes('</p>') && !isProse(text));
+    if (isPage && /^\s*</.test(text)) return 'html';
+  } else if (/^\s*<(?:\?xml|!doctype|head|body|div|table|h[1-6]|article|section|main|p|ac:)\b/i.test(text))
+    return 'html';
+  if (format === 'text' || !hasExtension(name)) return sniffText(text);
+  return format === 'csv' ? format : 'markdown';
 }

@@ -205,6 +205,7 @@ describe('bad input', () => {
       () => ['convert', file('d.xyz', 'x'), out('x.json')],
       /d\.xyz: cannot read this kind/u,
     ],
+    ['a missing file without an ending', () => ['convert', out('notes'), out('x.json')], /notes: /u],
     ['a damaged PDF', () => ['convert', file('d.pdf', 'x'), out('x.json')], /This PDF is damaged/u],
     ['an unknown output', () => ['convert', input, out('x.odt')], /x\.odt: cannot write this kind/u],
     ['a pack as Word', () => ['convert', input, out('x.docx'), '--pack'], /cannot be written as docx/u],

@@ -1,6 +1,6 @@
 // Rows of a spreadsheet as a page: a title and facts above the column headings, then the table.
 
-import { type Row, readCells, tableOf } from '../paste/paste-rows.ts';
+import { MOST_COLUMNS, type Row, readCells, tableOf } from '../paste/paste-rows.ts';
 import { findHeader, headerOf, zoneOfTable } from '../recognise/columns.ts';
 import { isDateLine } from '../recognise/dates/read-dates.ts';
 import { namesMeeting } from '../recognise/outline/find-title.ts';
@@ -9,20 +9,24 @@ import { MAX_NODES, TooComplex } from '../tree/html-tree.ts';
 import type { Page, PagePart, PageRow } from '../tree/page.ts';
 import { headingPart, textPart } from '../tree/sections.ts';
 
-const SEPARATORS = ['\t', ';', ',', '|'];
+export const SEPARATORS: readonly string[] = ['\t', ';', ',', '|'];
 /** What the exporting program says of the file: a comment with a label, or a stamp. */
 const REMARK =
   /^(?:#|\/\/)[^:]{1,30}:|^[#/ ]*(?:exported|generated|printed|downloaded|exportiert|exporté|exportado)(?: ?:| (?:by|on|at|from|am|le|el) )/i;
 
-export function readCsvPage(written: string): Page {
-  // Excel's "sep=;" line and a code fence keep their places, so that lines keep their numbers.
-  const text = written
+/** Empties Excel's "sep=;" line and a code fence around the rows. Lines keep their numbers. */
+export function withoutWrapping(written: string): string {
+  return written
     .replace(/\r\n?/g, '\n')
     .replace(/^"?sep=."?$/im, '')
     .replace(/^```\w*(\n.*\n)```\n?$/s, '$1');
+}
+
+export function readCsvPage(written: string): Page {
+  const text = withoutWrapping(written);
   const score = (separator: string): number => {
     const rows = readCells(text.slice(0, 20_000), separator).filter(
-      ({ cells }) => cells.length > 1 && cells.length <= 200,
+      ({ cells }) => cells.length > 1 && cells.length <= MOST_COLUMNS,
     );
     return rows.length + (rows.some(isHeader) ? 20_000 : 0);
   };
@@ -54,7 +58,8 @@ function asHead(row: PageRow): PageRow {
   return { ...row, cells: row.cells.map((cell) => ({ ...cell, head: true })) };
 }
 
-function isHeader(row: Row): boolean {
+export function isHeader(row: Row): boolean {
+  if (row.cells.length > MOST_COLUMNS) return false;
   const columns = tableOf([row]).rows.flatMap((one) => headerOf(asHead(one)) ?? []);
   return (
     (['topic', 'name', 'action', 'actions'] as const).some((column) => columns.includes(column)) &&

@@ -75,7 +75,7 @@ export function readCells(text: string, separator: string): readonly Row[] {
   return rows.filter(({ cells }) => cells.some(Boolean));
 }
 
-const MOST_COLUMNS = 200;
+export const MOST_COLUMNS = 200;
 
 export function tableOf(rows: readonly Row[]): PageTable {
   if (rows.some(({ cells }) => cells.length > MOST_COLUMNS))

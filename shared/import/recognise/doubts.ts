@@ -11,6 +11,7 @@ import type { TextContext } from '../rich-text/action-node.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { contains, isList, textOf } from '../tree/html-text.ts';
 import { bodyLines } from '../tree/sections.ts';
+import { doubtMarkup } from './doubt-markup.ts';
 import { doubtAttendees, namesUnderLabels, tellsAbsence, unreadAttendees } from './doubt-people.ts';
 import { doubtTitle, type Warn } from './doubt-title.ts';
 import { doubtNumbering, type Line, likelyHeadings, numberOf } from './doubt-topics.ts';
@@ -85,6 +86,7 @@ export function reportDoubts(
   if (repeated && record.days.length === 1)
     warn('import.finding.secondList', textOf(repeated.nodes), repeated.line);
   const lines = parts.flatMap(linesOf);
+  doubtMarkup(page, warn);
   // Without a heading, a number or a column's name, nothing in the document says that a line is a topic.
   const isDeclared = lines.some(
     (one) =>
