@@ -17,8 +17,9 @@ export const CHECK = '[✔✅]\\uFE0F?';
 /** What a form or a cell holds where there is no action or decision. */
 export const NO_OUTCOME: RegExp = only(`${anyOf('nothing')}(?:\\.(?: .*)?)?|[-–—]*`);
 
+/** "☒" is Word's ticked box. Before a number such as "A3" it is from an export of Quorum, and means cancelled. */
 const TICK = new RegExp(
-  `^\\s*(?:(?<done>[☑✓🗹]\\uFE0F?|☐ ${CHECK}|\\[[xX]\\])|(?<open>[☐□▢⬜]|\\[ ?\\]))\\s*`,
+  `^\\s*(?:(?<done>[☑✓🗹]\\uFE0F?|☒(?!\\s*A\\d+[b-z]*\\b)|☐ ${CHECK}|\\[[xX]\\])|(?<open>[☐□▢⬜]|\\[ ?\\]))\\s*`,
   'u',
 );
 /** A dash labels only a sentence: "Action - Plan 2027" is a title. */

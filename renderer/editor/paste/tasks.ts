@@ -28,7 +28,7 @@ function stateOf(line: Element): boolean | null {
   // Its own box, and not that of a task below it.
   if (box && (box.closest('li') ?? box.closest('p')) === line) return box.hasAttribute('checked');
   const first = firstText(line);
-  const typed = first && tickOf(first.data.replace('☒', '☑'));
+  const typed = first && tickOf(first.data);
   if (!first || !typed) return null;
   first.data = first.data.slice(typed.length);
   return typed.done;

@@ -20,7 +20,7 @@ const MOST_MARKS = 400_000;
 const BREAK = '<br data-source-break>';
 /** A speaker, a label or a check box begins a new line even inside a paragraph. */
 const OPENS_LINE =
-  /^(?:[\p{L}\d@_.'-]{1,30}(?: \p{L}{1,20})? ?: |\.\.\.|…|<\w+>|\[[ xX]\]|[☐☑]|(?:ACTION|DECISION|RESOLVED|AGREED)\b)/u;
+  /^(?:[\p{L}\d@_.'-]{1,30}(?: \p{L}{1,20})? ?: |\.\.\.|…|<\w+>|\[[ xX]\]|[☐☑☒]|(?:ACTION|DECISION|RESOLVED|AGREED)\b)/u;
 /** Elements for which the HTML parser has no special rule. */
 const MORE_TAGS = /^(?:abbr|audio|bdi|canvas|cite|del|dfn|ins|kbd|mark|picture|q|samp|time|video)$/i;
 

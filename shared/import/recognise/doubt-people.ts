@@ -21,17 +21,26 @@ function countNames(text: string): number {
   return people.length * 2 >= names.length + rest.length ? people.length : 0;
 }
 
+/** "Round the table (2):" and "Away [1 of 7] - Ann" without the number of people. */
+const withoutCount = (text: string): string =>
+  text.replace(/^([^:,([]{2,40}?) ?[([]\d{1,3}(?:[ /][^()[\]]{1,12})?[)\]](?= ?:| [–—-] |$)/u, '$1');
+
 /** Whether a line begins with a label such as "Couldn't make it". */
 export const tellsAbsence = (text: string): boolean =>
-  words.ABSENCE.test(fold(/^([^:,(]{2,40}?)(?: ?:| [–—-] |$)/u.exec(text)?.[1] ?? ''));
+  words.ABSENCE.test(fold(/^([^:,(]{2,40}?)(?: ?:| [–—-] |$)/u.exec(withoutCount(text))?.[1] ?? ''));
 
 /** Whether a label is one such as "Round the table". */
-export const tellsPresence = (label: string): boolean => words.GATHERING.test(fold(label));
+export const tellsPresence = (label: string): boolean => words.GATHERING.test(fold(withoutCount(label)));
 
 /** "The gang - " before several names; otherwise ''. "Ann Lee - Oakby, Kent" and "Roof - Ann and Bo" have no label. */
 export function dashedLabel(text: string): string {
-  const [head = '', label = ''] = /^([^:.,\d]{2,40}?) [–—-] /u.exec(text) ?? [];
-  if (!head || looksLikeName(label) || words.DETAIL.test(`${fold(label).split(' ').at(-1)}: ${text}`))
+  const [head = '', counted = ''] = /^([^:.,]{2,50}?) [–—-] /u.exec(text) ?? [];
+  const label = withoutCount(counted);
+  if (
+    !/^\D{2,40}$/.test(label) ||
+    looksLikeName(label) ||
+    words.DETAIL.test(`${fold(label).split(' ').at(-1)}: ${text}`)
+  )
     return '';
   const least = tellsAbsence(label) ? 1 : label.includes(' ') ? 2 : 3;
   return countNames(text.slice(head.length)) >= least ? head : '';
@@ -67,7 +76,7 @@ const isUnread = ({ zone, part }: Line): boolean => ['other', 'agenda'].includes
 function namesAt(line: Line, next: readonly Line[], items: number, least: number): readonly Line[] {
   if (!isUnread(line)) return [];
   if (line.zone === 'other' && dashedLabel(line.text)) return [line];
-  const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(line.text) ?? [];
+  const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(withoutCount(line.text)) ?? [];
   if (!label || zoneOf(label)) return [];
   if (countNames(beside) >= least) return [line];
   if (beside || (items > 0 && line.role !== 'item')) return [];

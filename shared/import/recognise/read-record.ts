@@ -8,6 +8,7 @@ import type { Day, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import { calendarDate } from '../../grammar/dates.ts';
+import { markerOf } from '../../grammar/markers.ts';
 import { message } from '../../i18n/message.ts';
 import type { Correction } from '../corrections/corrections.ts';
 import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
@@ -156,7 +157,10 @@ function isMinutes({ title, fileName, page, parts, lines }: PlacedPage, isPast: 
     if (/minutes|notes|protokoll|niederschrift|compte.rendu|proces.verbal|\bacta\b/.test(name)) return true;
     if (/agenda|tagesordnung|einladung|ordre du jour|orden del dia/.test(name)) return false;
   }
-  if (lines.length > 0) return false;
+  if (lines.length > 0)
+    return (
+      isPast && parts.some(({ zone }) => zone === 'attendees') && lines.some(({ text }) => markerOf(text))
+    );
   const agenda = parts.flatMap(({ zone, part }) =>
     zone === 'agenda' && part.kind !== 'heading' ? [part] : [],
   );

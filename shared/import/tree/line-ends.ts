@@ -5,7 +5,7 @@ const UNFINISHED =
   /(?:,| (?:the|an?|of|to|for|from|with|by|at|and|or|that|is|are|will|der|die|das|den|dem|vo[mn]|zu[mr]|für|und|les?|la|des?|du|et|el|los|del|que))$/;
 /** A bullet, a number, a label or a speaker. */
 const NEW_LINE =
-  /^\s*(?:[-–—•*+>#=<[☐☑…]|\.{3}|\(?(?:\d{1,3}|\p{L}|[ivxIVX]+)[.)] |\d+[.:]\d|\p{Lu}[^.:,]{0,30}:(?: |$)|\p{Lu}{4})/u;
+  /^\s*(?:[-–—•*+>#=<[☐☑☒…]|\.{3}|\(?(?:\d{1,3}|\p{L}|[ivxIVX]+)[.)] |\d+[.:]\d|\p{Lu}[^.:,]{0,30}:(?: |$)|\p{Lu}{4})/u;
 const STOP = /(?<!(?:^|\s)\d\d?)[.!?](?: |$)|[.!?]$/;
 const LOWER_CASE = /^\p{Ll}/u;
 

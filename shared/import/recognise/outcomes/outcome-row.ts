@@ -16,7 +16,7 @@ import type { Columns } from '../columns.ts';
 import type { Column } from '../vocabulary.ts';
 
 const DONE =
-  /^(?:done|completed?|closed|finished|erledigt|fait|terminé|hecho|yes|true|wahr|vrai|100 ?%|x|[✓✔☑✅])(?!\p{L}| ?\?| (?:by|when|once))/iu;
+  /^(?:done|completed?|closed|finished|erledigt|fait|terminé|hecho|yes|true|wahr|vrai|100 ?%|x|[✓✔☑☒✅])(?!\p{L}| ?\?| (?:by|when|once))/iu;
 
 export function outcomeRow(
   row: PageRow,

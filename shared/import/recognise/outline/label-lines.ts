@@ -17,6 +17,8 @@ import { type Zone, zoneOf } from '../vocabulary.ts';
 
 export const PEOPLE_ZONES: readonly Zone[] = ['attendees', 'guests', 'apologies', 'moderators', 'note-taker'];
 
+const ROLL_ZONES: readonly Zone[] = ['attendees', 'guests', 'apologies'];
+
 /** After this much text below the attendees, in characters, the head of a page is over. */
 const LONGEST_GAP = 200;
 const HEAD_ZONES: readonly Zone[] = ['date', 'place', 'join'];
@@ -42,7 +44,7 @@ interface Label {
 /** A label alone in its line covers the lines after it for as long as they fit. Parts without labels stay whole. */
 export function placeLabelled(body: readonly BodyPart[], context: LabelContext): Placed[] {
   const { zone, under, report } = context;
-  const split = body.map((part) => bodyLines([part]).flatMap(splitAtAbsent));
+  const split = body.map((part) => bodyLines([part]).flatMap(unfoldRoll).flatMap(splitAtAbsent));
   let open: { readonly label: Label; last?: NodeLine } | null = null;
   const seen = new Set<Zone>();
   let gap = 0;
@@ -112,6 +114,22 @@ export function placeLabelled(body: readonly BodyPart[], context: LabelContext):
       }),
     );
   });
+}
+
+/** Whether one of these lines has a label such as "Directors present:". */
+export function holdsRoll(nodes: readonly HtmlNode[]): boolean {
+  return linesWithin(nodes, 0).some((line) => {
+    const label = labelOf(line);
+    return label !== null && label.text !== label.name && ROLL_ZONES.includes(label.zone);
+  });
+}
+
+/** "Present:" and "Absent:" keep their own meanings where they are nested in an entry such as "Roll call". */
+function unfoldRoll(line: NodeLine): NodeLine[] {
+  if (!line.listed || labelOf(line)?.zone !== 'attendees') return [line];
+  const { first, rest } = firstLine(line.nodes);
+  if (!holdsRoll(rest)) return [line];
+  return [{ ...line, nodes: first.nodes }, ...linesWithin(rest, line.line)];
 }
 
 /** "Present: Ann Lee Absent: Bo Ek" is two lists. */

@@ -9,12 +9,13 @@ import { firstLine } from '../../tree/first-line.ts';
 import { isElement } from '../../tree/html-text.ts';
 import type { NodeLine } from '../../tree/lines.ts';
 import { isPlanned, topicKey } from '../agenda/item-line.ts';
+import { hasOutcome } from '../agenda/split-notes.ts';
 import { isDateLine } from '../dates/read-dates.ts';
 import { LABEL, USUAL_TOPIC } from '../doubt-words.ts';
 import { CLOSING, type Zone, zoneOf } from '../vocabulary.ts';
 import { isCode, LABELLED_TITLE, STAMP } from './find-title.ts';
 import { TOPIC } from './forms.ts';
-import { labelOf, PEOPLE_ZONES } from './label-lines.ts';
+import { holdsRoll, labelOf, PEOPLE_ZONES } from './label-lines.ts';
 
 export interface Line extends NodeLine {
   readonly text: string;
@@ -49,10 +50,13 @@ export function findTitles(lines: readonly Line[], start: number): Map<Line, str
     const hasText =
       !(line.listed || line.text.endsWith('.')) ||
       (next?.kind === 'paragraph' && !run.has(next)) ||
+      holdsText(line) ||
       /: .+\.$/.test(line.text.slice(0, 2000));
     return run.has(line) && (line.lead !== '' || (hasText && (!hasAgenda || others.length > 0)));
   });
-  if (minuted.length > 1 && minuted.length * 2 >= run.size && run.size >= others.length)
+  const hasRoll =
+    run.size > 1 && minuted.some(({ nodes, listed }) => listed && holdsRoll(firstLine(nodes).rest));
+  if ((hasRoll || (minuted.length > 1 && minuted.length * 2 >= run.size)) && run.size >= others.length)
     for (const line of run) titles.set(line, titleOf(line));
   else if (others.length === 0 && !hasAgenda) {
     const leads = lines.filter(
@@ -66,6 +70,12 @@ export function findTitles(lines: readonly Line[], start: number): Map<Line, str
     for (const line of leads.length > 2 ? leads : []) titles.set(line, labelIn(line));
   }
   return titles;
+}
+
+/** In a list, the text below an entry may be indented, and is then part of that entry. */
+function holdsText({ nodes, listed }: Line): boolean {
+  const rest = listed ? firstLine(nodes).rest : [];
+  return rest.some((node) => isElement(node, 'p')) || hasOutcome(rest) || holdsRoll(rest);
 }
 
 /** Without emphasis: "Parking:" alone, and what most meetings have, such as "Old business". */
@@ -165,7 +175,8 @@ function numberedRun(lines: readonly Line[]): Set<Line> {
   const isRoman = roman.includes(2) && roman.includes(3);
   const numbered = lines.flatMap((line, index) => {
     const number = Number(isRoman ? roman[index] : NUMBER.exec(starts[index] ?? '')?.[1]);
-    return number >= 0 && !markerOf(line.text) ? [{ line, index, number }] : [];
+    const isNumber = number >= 0 && !markerOf(line.text) && (line.listed || !isDateLine(line.text));
+    return isNumber ? [{ line, index, number }] : [];
   });
   const bold = numbered.filter(({ line }) => line.lead !== '');
   const run: typeof numbered = [];

@@ -24,7 +24,7 @@ const EXCUSED =
   /(?<!\b(?:not?|non|nicht|without|sans|sin)[ -])\b(?:apolog|regret|e[xs]cus|entschuldig|justifica|disculpa|declined)/;
 const OFFICE =
   /(?:^|[ -])(?:chair(?:man|woman|person)?|president|secretary|treasurer|officer|director|coordinator|rep)$/i;
-const YES = /^(?:x|y|yes|p|ja|oui|si|[✓✔✅☑]|\[x\])$/u;
+const YES = /^(?:x|y|yes|p|ja|oui|si|[✓✔✅☑☒]|\[x\])$/u;
 const NO = /^(?:no?|nein|non|false|0|a|[-–✗✘❌☐]|\[ \])$/u;
 
 interface Reading {
