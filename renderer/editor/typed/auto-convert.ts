@@ -14,6 +14,7 @@ import { type LineHost, writingIn } from './line-choices.ts';
 import { convertPrefix, findPrefix, fitsLabel, hasPrefix, restoreFirstOption } from './line-prefix.ts';
 import { assignNewPerson, type PeopleHost } from './people-choices.ts';
 import { applyReading, wordsOf } from './read-lines.ts';
+import { typedAnswer } from './typed-answer.ts';
 import { trackDeadline } from './typed-deadline.ts';
 
 type Host = LineHost & PeopleHost;
@@ -36,7 +37,7 @@ export const AutoConvert = Extension.create<{ readonly host: Host | null }>({
   addOptions: () => ({ host: null }),
   addProseMirrorPlugins() {
     const { host } = this.options;
-    return host ? [autoConvert(this.editor, host)] : [];
+    return host ? [autoConvert(this.editor, host), typedAnswer()] : [];
   },
 });
 

@@ -94,7 +94,7 @@ export function hasPrefix($at: ResolvedPos): boolean {
 }
 
 /** The nearest line above that has text. */
-function lineAbove($at: ResolvedPos): ResolvedPos | undefined {
+export function lineAbove($at: ResolvedPos): ResolvedPos | undefined {
   let $above: ResolvedPos | undefined = $at;
   do $above = Selection.findFrom($at.doc.resolve($above.before()), -1, true)?.$from;
   while ($above?.parent.content.size === 0);

@@ -4,7 +4,7 @@ import type { DecisionId } from '../../domain/ids.ts';
 import { lineName } from '../../domain/registers/line-numbers.ts';
 import { VOTING_WORDS } from '../../domain/voting/voting-words.ts';
 import { LINE_KINDS, SIMPLE_KINDS, type SimpleKind } from '../../text/line-kinds.ts';
-import { simpleLine } from '../../text/line-nodes.ts';
+import { choicesOf, simpleLine } from '../../text/line-nodes.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import type { TextContext } from './action-node.ts';
 import { inlineText, isBoldInline, joinInline, sliceInline } from './rich-inline.ts';
@@ -39,11 +39,19 @@ export function printedLine(
   report.read(at, label, kind);
   printed.set(lineName(LINE_KINDS[kind].letter, id), number);
   if (kind === 'decision') return { type: kind, attrs: { id, replaces: null }, content };
-  if (kind !== 'motion') return simpleLine(kind, id, content);
+  if (kind !== 'motion') return withChoice(kind, id, content);
   const amendment = AMENDMENTS.includes(head);
   return {
     type: kind,
     attrs: { id, amendment, amends: null, mover: null, seconder: null, result: null },
     content,
   };
+}
+
+/** "Who pays? · answered" is a ticked question. */
+function withChoice(kind: SimpleKind, id: string, content: readonly RichInline[]): RichBlock {
+  const text = inlineText(content).trimEnd();
+  const at = text.lastIndexOf(' · ');
+  const chosen = choicesOf(kind).filter(({ words }) => at >= 0 && words.includes(text.slice(at + 3)));
+  return simpleLine(kind, id, chosen.length > 0 ? sliceInline(content, 0, at) : content, chosen);
 }

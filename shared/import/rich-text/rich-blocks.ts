@@ -12,6 +12,7 @@ import { charactersOf, type HtmlElement, type HtmlNode } from '../tree/html-tree
 import { idsOf } from '../tree/line-ids.ts';
 import { linesWithin } from '../tree/lines.ts';
 import type { TextContext } from './action-node.ts';
+import { withAnsweredQuestions } from './answered-questions.ts';
 import { correctedLine } from './corrected-line.ts';
 import { withoutDoubtfulDecisions } from './doubtful-decisions.ts';
 import { createMotionReader } from './motion-reader.ts';
@@ -39,7 +40,7 @@ export function richDoc(nodes: readonly HtmlNode[], line: number, context: TextC
 export function richBlocks(nodes: readonly HtmlNode[], line: number, context: TextContext): RichBlock[] {
   const motions = createMotionReader(context);
   const content = createBuilder(nodes, { ...context, motions })(nodes, line, 1);
-  const finished = motions.finish(content);
+  const finished = withAnsweredQuestions(motions.finish(content));
   const blocks = context.printed
     ? withPrintedResults(finished, line, context)
     : withoutDoubtfulDecisions(finished, context);
