@@ -26,7 +26,7 @@ const PARTS: Readonly<Record<Part, PartSwitch>> = {
   placeholders: {
     label: 'publish.option.placeholders',
     hint: 'publish.option.placeholdersHint',
-    formats: [...LAID_OUT, 'readable'],
+    formats: [...LAID_OUT, 'readable', 'ics'],
     when: (_, { days }) => confidentialItems(days).size > 0,
   },
   summary: {

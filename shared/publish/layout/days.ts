@@ -166,15 +166,21 @@ export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Bl
 
 /** One line for each item, for a mail or a calendar entry. */
 export function agendaList(day: Day<RecordItem>, context: Context): readonly (readonly Span[])[] {
-  return agendaItems([day])
-    .filter((item) => item.cancelled === null && !isBreakNotTaken(item, day, context))
-    .map((item) =>
-      joined(' ', [
-        plannedTime(item, day, context),
-        titleOf(item, context),
-        dim(inBrackets(context.namesOf(item.presenters))),
-      ]),
-    );
+  const withheld = (id: string): readonly (readonly Span[])[] =>
+    placeholdersAfter(id, context.placeholders).map(() => spans(context.t('confidentialItem')));
+  const lines = (item: RecordItem): readonly (readonly Span[])[] => {
+    const isListed = item.cancelled === null && !isBreakNotTaken(item, day, context);
+    const line = joined(' ', [
+      plannedTime(item, day, context),
+      titleOf(item, context),
+      dim(inBrackets(context.namesOf(item.presenters))),
+    ]);
+    return [...(isListed ? [line] : []), ...withheld(item.id)];
+  };
+  return [
+    ...withheld(day.id),
+    ...day.blocks.flatMap((block) => [...withheld(block.id), ...agendaLines(block).flatMap(lines)]),
+  ];
 }
 
 export function dayHeading(day: Day, oneDayTitle: string, context: Context): HeadingBlock {
