@@ -170,6 +170,9 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
       isOpen: false,
     };
   };
+  // Without a timer, only the minutes show how far the meeting came.
+  const isUntimed = run.phase === 'before';
+  const lastMinuted = isUntimed ? items.findLastIndex(hasMinutes) : -1;
   const shown = new Set<string>([...agendaItems(days), ...proposals].map(({ id }) => id));
   const removed = (['items', 'proposals'] as const).flatMap((root) =>
     [...rootOf(doc, root).keys()]
@@ -194,12 +197,13 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
         isOpen: state === 'open',
       };
     }),
-    ...items.map((item): TopicLine => {
+    ...items.map((item, index): TopicLine => {
       const took = run.done.get(item.id)?.spent;
-      const isReached = took !== undefined || item.id === run.item || hasMinutes(item);
+      const isReached = took !== undefined || item.id === run.item || hasMinutes(item) || index < lastMinuted;
       return {
         ...topic('items', item.id, hidden.has(item.id)),
         ...{ kind: 'item', title: item.title, estimate: item.duration, ...(took && { took }) },
+        ...(isUntimed && { isUntimed }),
         isOpen: item.kind === 'topic' && item.cancelled === null && !isReviewItem(item) && !isReached,
       };
     }),

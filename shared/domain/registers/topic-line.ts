@@ -14,6 +14,8 @@ export interface TopicLine {
   readonly wasUnmarked?: boolean;
   /** It has not been dealt with here. */
   readonly isOpen: boolean;
+  /** The timer never ran, so an open item is only known to have no minutes. */
+  readonly isUntimed?: true;
   /** The topic's planned length, as written. */
   readonly estimate?: string;
   /** Who asked for a proposal. */

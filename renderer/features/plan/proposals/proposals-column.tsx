@@ -110,8 +110,7 @@ export function ProposalsColumn(props: {
         </>
       )}
       <div className={styles.scroll}>
-        <SeriesInbox day={props.day} />
-        {listed.length > 0 ? (
+        {listed.length > 0 && (
           <ProposalList
             listed={listed}
             isSorted={wanted.sort !== 'order'}
@@ -120,10 +119,10 @@ export function ProposalsColumn(props: {
             onDialog={setDialog}
             onDay={props.onDay}
           />
-        ) : (
-          !proposing && (
-            <NothingHere shown={wanted.shown} isFound={wanted.find === ''} hasAny={proposals.length > 0} />
-          )
+        )}
+        <SeriesInbox day={props.day} />
+        {listed.length === 0 && !proposing && (
+          <NothingHere shown={wanted.shown} isFound={wanted.find === ''} hasAny={proposals.length > 0} />
         )}
       </div>
       <ProposalDialogs open={dialog} day={props.day} onDay={props.onDay} onClose={closeDialog} />

@@ -2,10 +2,13 @@ import { type ClipboardEvent, useState } from 'react';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { addProposal } from '../../../../shared/doc/commands/proposals.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { addTyped } from '../../../session/meeting/people/add-typed.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
@@ -21,7 +24,11 @@ const SEVERAL = lazyCode(async () => (await import('./paste-proposals.tsx')).Pas
 export function ProposeForm(props: { readonly onClose: () => void }) {
   const { doc, newId } = usePlan();
   const { list } = usePlanPeople();
-  const [[title = '', estimate = '', who = ''], keep] = useKeptEntry('proposal');
+  const { me } = useServices();
+  const own = personOfUser(doc, list, me.user)?.name ?? me.name;
+  // The field begins with the writer's name, which can be replaced or deleted.
+  const [[title = '', estimate = '', ...typedWho], keep] = useKeptEntry('proposal');
+  const [who = own] = typedWho;
   const onClose = () => {
     keep([]);
     props.onClose();
@@ -29,7 +36,8 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
   const [pasted, setPasted] = useState<string | null>(null);
   const add = () => {
     doc.transact(() => {
-      const requestedBy = names(who).map((name) => {
+      const requestedBy = (own !== '' && who === own ? [who] : names(who)).map((name) => {
+        if (name === own) return addTyped(doc, newId, { name: 'me', kind: 'named' }, me);
         const [found, another] = searchPeople(list, name);
         return found && !another ? found.id : addPerson(doc, newId, { name, kind: 'named' });
       });
@@ -59,7 +67,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
         <TextField
           label={t('common.title')}
           value={title}
-          onChange={(typed) => keep([typed, estimate, who])}
+          onChange={(typed) => keep([typed, estimate, ...typedWho])}
           onPaste={onPaste}
           autoFocus
         />
@@ -67,7 +75,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
           <TextField
             label={t('proposals.estimate.label')}
             value={estimate}
-            onChange={(typed) => keep([title, typed, who])}
+            onChange={(typed) => keep([title, typed, ...typedWho])}
             placeholder={t('proposals.estimate.example')}
             description={understood ? undefined : t('proposals.estimate.invalid')}
             className={styles.short}

@@ -1,5 +1,5 @@
-import { Plus } from 'lucide-react';
-import { type ReactNode, useId, useState } from 'react';
+import { Plus, X } from 'lucide-react';
+import { type ReactNode, useId, useRef, useState } from 'react';
 import { entityOf } from '../../../../shared/doc/schema.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -10,12 +10,12 @@ import { editOpen } from '../../../session/library/edit-stored.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { scheduleTopic } from '../../../session/series/edit-series.ts';
+import { dismissTopic, scheduleTopic } from '../../../session/series/edit-series.ts';
 import { useInbox } from '../../../session/series/use-inbox.ts';
 import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/controls/button.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { TopicFacts } from '../../../ui/display/topic-facts.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -24,6 +24,8 @@ import { usePlan } from '../plan-context.tsx';
 import styles from './proposals.module.css';
 
 const [FEW, MORE] = [5, 50];
+
+const titleOf = ({ title }: InboxTopic): string => title || t('common.untitledItem');
 
 /** The topics that wait in the series, for a meeting that is still to come. Nothing while there are none. */
 export function SeriesInbox({ day }: { readonly day: DayId | null }): ReactNode {
@@ -40,6 +42,7 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
   const services = useServices();
   const { show } = useToasts();
   const heading = useId();
+  const section = useRef<HTMLElement>(null);
   const today = useToday(useMeeting(({ meta }) => meta.timeZone));
   const listed = useListedDays();
   const inbox = useInbox(series, today, useKeptMeetings()?.all ?? []);
@@ -52,24 +55,31 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
   const own = series.all.find(({ meeting }) => meeting === id);
   const topics = inbox.filter((topic) => topic.of !== own && !taken.includes(topic.id));
   if (topics.length === 0 || (own && isPast(own, today))) return null;
+  const warn = (error: unknown): void => void show({ text: errorText(error), tone: 'warn' });
+  const dismiss = (topic: InboxTopic): void => {
+    // The button is about to go, and the focus must not go with it.
+    section.current?.closest('aside')?.querySelector<HTMLElement>('[data-propose]')?.focus();
+    const undo = (): void => void dismissTopic(services, series.id, topic.id, false).catch(warn);
+    dismissTopic(services, series.id, topic.id).then(
+      () => show({ text: t('series.inbox.dismissed', { title: titleOf(topic) }), undo }),
+      warn,
+    );
+  };
   const add = (topic: InboxTopic): void => {
     if (adding.includes(topic.id)) return;
     setAdding([...adding, topic.id]);
     void scheduleTopic(services, series.id, topic, id, editOpen(doc), day)
-      .then(
-        () => announce(t('proposals.addedToAgenda', { title: topic.title })),
-        (error: unknown) => show({ text: errorText(error), tone: 'warn' }),
-      )
+      .then(() => announce(t('proposals.addedToAgenda', { title: topic.title })), warn)
       .finally(() => setAdding((ids) => ids.filter((each) => each !== topic.id)));
   };
   return (
-    <section aria-labelledby={heading} className={styles.inbox}>
+    <section ref={section} aria-labelledby={heading} className={styles.inbox}>
       <h3 id={heading}>{t('series.inbox')}</h3>
       <ul className={styles.cards}>
         {topics.slice(0, count).map((topic) => (
           <li key={topic.id} className={styles.card}>
             <h4 className={styles.cardTitle}>
-              <TicketText text={topic.title || t('common.untitledItem')} />
+              <TicketText text={titleOf(topic)} />
             </h4>
             <p className={styles.asked}>
               <TopicFacts topic={topic} today={today} dayOf={listed} />
@@ -83,6 +93,12 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
               >
                 {t('proposals.addToAgenda')}
               </Button>
+              <IconButton
+                size="sm"
+                label={t('series.inbox.dismiss', { title: titleOf(topic) })}
+                icon={<X size={14} />}
+                onPress={() => dismiss(topic)}
+              />
             </div>
           </li>
         ))}

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { writeRecord } from '../../../shared/doc/record.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { day, doc, emptyRecord, item, para } from '../publish/sample-record.ts';
+
+test('a meeting that was never timed leaves over only the items after its last minutes', () => {
+  const items = [item('Welcome'), item('Budget', { minutes: doc(para('Fine.')) }), item('Roof')];
+  const written = new Y.Doc();
+  writeRecord(written, emptyRecord({ days: [day('d', '2026-03-10', items)] }));
+  const { topics = [] } = readRegister('m' as MeetingId, written);
+  expect(topics.filter(({ isOpen }) => isOpen)).toMatchObject([{ title: 'Roof', isUntimed: true }]);
+});
