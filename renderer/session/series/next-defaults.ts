@@ -6,7 +6,7 @@ import { isWorkingDay, spreadDays } from '../../../shared/domain/plan/shift-date
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
 import type { AgendaTaken } from '../../../shared/domain/series/plan-again.ts';
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
-import { undatedName } from '../../../shared/domain/series/undated-name.ts';
+import { namesAnnounced, undatedName } from '../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type SeriesMeeting, type Span, spanOf } from './neighbours.ts';
@@ -36,7 +36,7 @@ export function defaultChoices(
   const first = span?.first ?? nextFirstDay(held, today);
   return {
     entry,
-    title: entry?.title || undatedName(meta.title),
+    title: entry && namesAnnounced(entry.title) ? entry.title : undatedName(meta.title),
     series: meta.series || undatedName(meta.title) || t('common.meeting'),
     dates: spreadDays(dates, first, span ? daysOf(span, dates) : Math.max(1, dates.length)),
     agenda: 'all',

@@ -33,3 +33,13 @@ export function undatedName(name: string): string {
     .replace(/^[\s,;:–—-]+|[\s,;:–—-]+$/g, '');
   return bare === '' ? name : bare;
 }
+
+const GATHERING =
+  /meeting|retreat|workshop|review|planning|conference|summit|session|call|board|committee|\bagm\b|sitzung|treffen|tagung|versammlung|klausur|r[ée]uni[oó]n|assembl[ée]|asamblea/i;
+const NEXT = /^(?:next meeting|nächstes meeting|prochaine réunion|próxima reunión)$/i;
+
+/** Whether an announcement's title can name a meeting. "Seattle" and "Virtual" only say where or how it is held. */
+export function namesAnnounced(title: string): boolean {
+  const isProperName = /^(?:\p{Lu}[\p{L}.'’-]*(?:,? |$)){1,3}$/u.test(title) && !GATHERING.test(title);
+  return title !== '' && !isProperName && !NEXT.test(title);
+}
