@@ -52,6 +52,8 @@ export interface PublishOptions {
   readonly detailsAsWays?: boolean;
   /** For versions that were published with planned dates in place of actual times, and with tasks overdue on that day. */
   readonly legacyDates?: boolean;
+  /** For versions that were published with each line dated by its item's day, and that call fewer items not reached. */
+  readonly legacyDays?: boolean;
   /** For versions that were published with the quorum that the list of attendance alone gives. */
   readonly quorumByTicks?: boolean;
   /** For versions that were published with "Quorum" or "online" twice in a line, and with separators after empty parts. */

@@ -238,7 +238,8 @@ describe('moving on', () => {
     await button(/^Next:/).click();
     await expect.poll(() => page.getByLabel('Ended at').inputValue()).toBe('11:34');
     await button('Save and continue').click();
-    await button(/^Next: Early loans/).waitFor();
+    // Wednesday's item has started Thursday, which goes on with its own agenda.
+    await button(/^Next: Plans for the year/).waitFor();
     await timer().getByText('30:00').waitFor();
     await page.getByRole('link', { name: 'Planned vs. actual' }).click();
     await page.getByRole('row', { name: /Search index trial 30 30 0/ }).waitFor();
@@ -328,13 +329,13 @@ describe('moving on', () => {
       'Break',
       'Archive days for schools',
       'Summer hours',
-      'Close',
     ]) {
       await button(new RegExp(`^Next: ${name}`)).click();
       await seconds(60);
     }
     await button(/^End day/).click();
     await button(/^Start: Plans for the year/).waitFor();
+    await page.getByRole('link', { name: /Close.*Done/ }).waitFor();
     await page.getByText('Starts Thu 12 Mar 09:00').waitFor();
     await page.keyboard.press('ControlOrMeta+Enter');
     await page.getByRole('alertdialog', { name: 'Start Thursday 12 March today?' }).waitFor();
@@ -342,6 +343,37 @@ describe('moving on', () => {
     await button('Start today').click();
     await button(/^End day/).waitFor();
     expect((await log()).at(-1)).toBe('start');
+  });
+
+  test('a day hands its left-over items and its roll to the next, which can resume one of its items', async () => {
+    await open();
+    const agenda = page.getByRole('navigation', { name: 'Agenda' });
+    await button(/^Take attendance/).click();
+    await button('Everyone is here').click();
+    await page.getByRole('region', { name: 'Attendance' }).getByRole('button', { name: 'Done' }).click();
+    const everybody = await page.getByText(/^\d+ of \d+$/).textContent();
+    await button('More controls').click();
+    await page.getByRole('menuitem', { name: 'End day' }).click();
+    const offer = page.getByRole('region', { name: 'Items not reached' });
+    await offer.getByText(/^Not reached: Recovery rehearsals, .* and Summer hours$/).waitFor();
+    await button('Move to Thu 12 Mar').click();
+    await offer.waitFor({ state: 'detached' });
+
+    await page.clock.setFixedTime('2026-03-12T16:00:00Z');
+    await button('Resume this item').click();
+    await button(/^Next: Plans for the year/).waitFor();
+    await button(/^Take attendance/).click();
+    await page.getByLabel('Find or add a person').fill('Sten');
+    await page.keyboard.press('Enter');
+    await button('As yesterday').waitFor();
+    expect(await violations()).toEqual([]);
+    await button('As yesterday').click();
+    await page.getByText(everybody ?? '', { exact: true }).waitFor();
+
+    await page.clock.setFixedTime('2026-03-12T16:10:00Z');
+    await button(/^Next: Plans for the year/).click();
+    await agenda.getByRole('link', { name: /Summer hours/ }).waitFor();
+    await button(/^Next: Recovery rehearsals/).waitFor();
   });
 
   test('a day that was left running ended when somebody says it did, and that can be corrected', async () => {
@@ -601,7 +633,9 @@ describe('accessibility', () => {
     await look(/^Paused/);
     await moveOnTo(/Break/);
     await look(/^Break until/);
-    await moveOnTo(/Close/);
+    await page.getByRole('textbox', { name: 'New agenda item' }).fill('Open floor');
+    await page.keyboard.press('Enter');
+    await moveOnTo(/Open floor/);
     await look('Elapsed');
     await page.clock.setFixedTime('2026-03-11T18:40:00Z');
     // What was jumped over is still to come: the day ends before it.

@@ -10,6 +10,7 @@ import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts'
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { freePlace } from '../../../shared/domain/plan/free-time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { dayPlan, plannedDay } from '../../session/meeting/agenda/day-plan.ts';
@@ -42,7 +43,7 @@ export function useSchedule(): (proposal: ProposalId, place: BlockPlace) => Item
   );
 }
 
-/** In one press: behind what the day has, before its close. Says where it went; where it cannot, why. */
+/** In one press: into free time, or else behind what the day has, before its close. Says where it went; where it cannot, why. */
 export function useAddToDay(): (proposal: ProposalId, day: DayId | null) => ItemId | null {
   const { doc, newId, read, undoable } = usePlan();
   const schedule = useSchedule();
@@ -58,7 +59,9 @@ export function useAddToDay(): (proposal: ProposalId, day: DayId | null) => Item
       const act = () =>
         doc.transact(() => {
           const block = day.blocks.length === 0 ? addBlock(doc, newId, day.id) : null;
-          const place = block === null ? usualPlace(day, []) : { block, index: 0 };
+          const duration = read().proposals.find(({ id }) => id === proposal)?.estimate ?? '';
+          const usual = freePlace(read(), day, { duration }) ?? usualPlace(day, []);
+          const place = block === null ? usual : { block, index: 0 };
           item = place && schedule(proposal, place);
           return item !== null;
         }, LOCAL);

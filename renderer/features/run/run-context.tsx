@@ -74,7 +74,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const order = useMemo(() => runOrder(days), [days]);
   const passed = useMemo(() => passedOver(days, state), [days, state]);
   const confidential = useMemo(() => confidentialItems(days), [days]);
-  const previous = useMemo(() => previousItem(order, live, state), [order, live, state]);
+  const previous = useMemo(() => previousItem(runOrder(live ? [live.day] : []), live, state), [live, state]);
   const asked = useMemo(() => findItem(days, props.item ?? null), [days, props.item]);
   // Whoever writes in an item that somebody removes would go on writing in another one.
   const gone = useMemo(() => {

@@ -3,7 +3,6 @@
 
 import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { loadMarkdownParser } from '../../editor/paste/markdown-parser.ts';
 import { preloadEditor } from '../../editor/text-editor.tsx';
@@ -144,7 +143,7 @@ function applies(question: RunQuestion, { state, live, readOnly, canControl }: R
 
 /** The timer's controls in the desktop app's Meeting menu. */
 function useRunMenu(): void {
-  const { state, days, live, next, previous, readOnly, canControl, controls } = useRun();
+  const { state, days, limit, next, previous, readOnly, canControl, controls } = useRun();
   const isLive = canControl && state.item !== null;
   const canStart = state.phase === 'before' ? !readOnly : canControl && !isLive;
   useMenuCommands(useServices().host, {
@@ -153,7 +152,7 @@ function useRunMenu(): void {
     'run-back': isLive && previous && controls.back,
     'run-pause': isLive && state.phase !== 'paused' && controls.pauseOrResume,
     'run-resume': isLive && state.phase === 'paused' && controls.pauseOrResume,
-    'run-extend': isLive && live && itemEstimate(live.item) && (() => controls.extend(5)),
+    'run-extend': isLive && limit !== null && (() => controls.extend(5)),
     'run-end': isLive && days.length <= 1 && controls.endDay,
     'run-end-day': isLive && days.length > 1 && controls.endDay,
   });

@@ -9,6 +9,7 @@ import { nextItem } from '../../../shared/domain/run/next-item.ts';
 import { gapBefore, isOtherDate, isReopening, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { daysAsRun } from '../../../shared/domain/run/running-day.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isLocked } from '../../session/library/lock.ts';
@@ -42,7 +43,7 @@ export function useTimersAnswered(): void {
         return;
       }
       const zone = meta.timeZone ?? services.ownZone;
-      const turn = nextItem(runOrder(days), state, wallTime(now, zone).date);
+      const turn = nextItem(runOrder(daysAsRun(days, state, zone)), state, wallTime(now, zone).date);
       if (!turn) return;
       const to = turn.item.id;
       if (rehearsedDay(days, state, zone, now)) {

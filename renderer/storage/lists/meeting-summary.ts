@@ -8,10 +8,13 @@ import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../../shared/d
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
+import { liveLength } from '../../../shared/domain/run/fixed-starts.ts';
 import { datesOfMeeting, listedZone, type MeetingDates } from '../../../shared/domain/run/held-dates.ts';
 import { heldTimes } from '../../../shared/domain/run/held-times.ts';
+import { isTopic } from '../../../shared/domain/run/left-over.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../../shared/domain/run/run-state.ts';
+import { daysAsRun } from '../../../shared/domain/run/running-day.ts';
 import type { SeriesFacts } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { latestPublished } from '../../../shared/publish/published.ts';
@@ -129,16 +132,13 @@ function minutesState(record: MeetingRecord): MinutesState {
     : 'none';
 }
 
-function isTopic({ kind, cancelled }: AgendaItem): boolean {
-  return (kind === 'topic' || kind === 'round') && cancelled === null;
-}
-
-function findLive({ days }: MeetingRecord, run: RunState): LiveItem | null {
+function findLive({ days, meta }: MeetingRecord, run: RunState): LiveItem | null {
   if (run.item === null || run.phase === 'ended') return null;
-  for (const day of days) {
+  const zone = listedZone({ meta });
+  for (const day of daysAsRun(days, run, zone)) {
     const items = day.blocks.flatMap((block) => block.items);
     const item = items.flatMap(withSlots).find(({ id }) => id === run.item);
-    if (item) return describeLive(day, item, items, run);
+    if (item) return { ...describeLive(day, item, items, run), planned: liveLength(days, run, zone) };
   }
   // The item was deleted while it ran, and the meeting goes on.
   const day = run.stays.flatMap(({ item }) => findItem(days, item)?.day ?? []).at(-1) ?? days[0];
@@ -146,12 +146,16 @@ function findLive({ days }: MeetingRecord, run: RunState): LiveItem | null {
   return day ? { ...untimed, itemId: run.item, date: day.date, run } : null;
 }
 
-function describeLive(day: Day, item: AgendaItem, items: readonly AgendaItem[], run: RunState): LiveItem {
+function describeLive(
+  day: Day,
+  item: AgendaItem,
+  items: readonly AgendaItem[],
+  run: RunState,
+): Omit<LiveItem, 'planned'> {
   return {
     item: item.title,
     itemId: item.id,
     kind: item.kind,
-    planned: itemEstimate(item)?.low ?? null,
     date: day.date,
     run,
     line: items

@@ -17,6 +17,7 @@ export const NOTICE_ORDER = [
   'repeat-change',
   'calendar-event',
   'off-plan',
+  'left-over',
   'twin-slots',
   'edited-apart',
   'duplicate-meeting',

@@ -5,7 +5,8 @@ import { pick } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
-import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
+import { confidentialItems, isClosedSession, marked } from '../../domain/plan/confidential.ts';
+import { freePlace } from '../../domain/plan/free-time.ts';
 import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
 import { isBareLength } from '../../domain/versions/passages.ts';
 import type { CharId } from '../../text/crdt/char-ids.ts';
@@ -22,16 +23,20 @@ import { addBlock } from './blocks.ts';
 import { editItem, moveItem, removeItem } from './items.ts';
 import { addProposal, type ProposalFields, removeProposal } from './proposals.ts';
 
-/** Moves the item to the end of another day, before its close; a pinned start was meant for the day it leaves. */
+/** Moves the item to another day: into free time, or else before its close. A pinned start was meant for the day it leaves. */
 export function postponeItem(doc: Y.Doc, newId: NewId, item: ItemId, to: DayId): boolean {
-  const day = findDay(readMeeting(doc), to);
-  if (!day) return false;
+  const meeting = readMeeting(doc);
+  const [day, moved] = [findDay(meeting, to), findItem(meeting, item)];
+  if (!day || !moved) return false;
+  const free = freePlace(meeting, day, moved, {
+    isAllowed: (block) => moved.confidential || !isClosedSession(block),
+  });
   return command(doc, () => {
     const last = day.blocks.at(-1);
     const block = last?.id ?? addBlock(doc, newId, to, {});
     if (block === null) return false;
     const index = (last?.items ?? []).findLastIndex(({ id, kind }) => kind !== 'close' && id !== item) + 1;
-    return moveItem(doc, item, { block, index }) && editItem(doc, item, { start: null });
+    return moveItem(doc, item, free ?? { block, index }) && editItem(doc, item, { start: null });
   });
 }
 

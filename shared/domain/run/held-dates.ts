@@ -23,17 +23,22 @@ export interface MeetingDates {
 }
 
 /** The real date of a day, of some of its items, or of a line in them. Items have that of the day if they had time then, or had none. */
-function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone) {
+function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, ownDayOnly = false) {
   const known = meta.timeZone ?? ownZone;
   const zone = known ?? ('UTC' as TimeZone);
   const held = run.length === 0 ? null : heldTimes(days, deriveRun(run), zone);
   // The date in UTC may be one off the local one.
   const tolerance = known ? 0 : 1;
   return (day: Day, items: readonly AgendaItem[] = [], line = ''): CalendarDate => {
-    const { date: ofDay = day.date, sittings = [] } = held?.get(day.id) ?? {};
-    const own = sittings
-      .filter(({ stays }) => items.some(({ id }) => stays.some(({ item }) => item === id)))
-      .map(({ start }) => ({ start, date: sittingDate(day, start, zone) }));
+    const ofDay = held?.get(day.id)?.date ?? day.date;
+    // An item of a day that was held may have been taken up on another day too.
+    const own = (ownDayOnly || !held?.has(day.id) ? [day] : days)
+      .flatMap((on) =>
+        (held?.get(on.id)?.sittings ?? [])
+          .filter(({ stays }) => items.some(({ id }) => stays.some(({ item }) => item === id)))
+          .map(({ start }) => ({ start, date: sittingDate(on, start, zone) })),
+      )
+      .sort((a, b) => a.start - b.start);
     const sitting = sittingOfLine(own, line) ?? own.find(({ date }) => date === ofDay) ?? own[0];
     const date = sitting?.date ?? ofDay;
     return Math.abs(daysBetween(day.date, date)) > tolerance ? date : day.date;
@@ -55,9 +60,9 @@ export function listedZone({ meta }: Pick<Meeting, 'meta'>): TimeZone {
 /** The date of an item or, given its id, of a line in it. */
 export type DateIn = (line?: string) => CalendarDate;
 
-/** A day, and an item too, may have been continued on another date. */
-export function datesOfItems(meeting: Timed<Day>): ReadonlyMap<ItemId, DateIn> {
-  const dateOf = readDates(meeting, listedZone(meeting));
+/** A day, and an item too, may have been continued on another date. `ownDayOnly` is for versions that did not say so. */
+export function datesOfItems(meeting: Timed<Day>, ownDayOnly = false): ReadonlyMap<ItemId, DateIn> {
+  const dateOf = readDates(meeting, listedZone(meeting), ownDayOnly);
   return new Map(
     meeting.days.flatMap((day) =>
       agendaItems([day]).map(

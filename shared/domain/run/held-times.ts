@@ -69,6 +69,25 @@ export function sittingsOf(day: Day, { stays }: Run): readonly Sitting[] {
   return splitStays(stays.filter(({ item }) => own.has(item)));
 }
 
+/** The later day whose date it is at `at`, if `day` was held before that. What `day` left is then taken up on that one. */
+export function laterDayAt(
+  days: readonly Day[],
+  day: Day,
+  run: Run,
+  zone: TimeZone,
+  at: Instant,
+): Day | undefined {
+  const date = sittingDate(day, at, zone);
+  if (date <= day.date) return undefined;
+  const wasHeld = sittingsOf(day, run).some(({ start }) => {
+    const held = sittingDate(day, start, zone);
+    return held >= day.date && held < date;
+  });
+  return wasHeld
+    ? days.slice(days.indexOf(day) + 1).find((each) => sittingDate(each, at, zone) === each.date)
+    : undefined;
+}
+
 /** All sittings in order, each with its day: that of an item in it, preferably the one planned for its date. */
 export function sittingsByDay(
   days: readonly Day[],
@@ -92,9 +111,15 @@ export function sittingsByDay(
   return sittings.flatMap((sitting) => {
     const own = sitting.stays.flatMap(({ item }) => dayOf.get(item) ?? []);
     const due = own.find((day) => isDue(day, sitting.start));
+    // A day may begin with an item that is resumed from the day before.
+    const later =
+      !due && own[0] && sitting.end === null
+        ? laterDayAt(days, own[0], { stays }, zone, sitting.start)
+        : undefined;
     // All its items may have been deleted.
     const day =
       due ??
+      later ??
       own[0] ??
       days.findLast((each) => sittingDate(each, sitting.start, zone) >= each.date) ??
       days[0];

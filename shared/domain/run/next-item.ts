@@ -5,8 +5,9 @@ import type { AgendaItem, Day } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import type { CalendarDate } from '../time.ts';
 import type { RunItem } from './run-order.ts';
-import { placeOf } from './run-order.ts';
+import { isDayEnd, placeOf } from './run-order.ts';
 import { isOpen, type RunState, type Stay } from './run-state.ts';
+import { sinceStart } from './running-day.ts';
 
 /** An item whose turn is still to come. */
 export interface Turn extends RunItem {
@@ -17,7 +18,7 @@ export interface Turn extends RunItem {
 /**
  * What *Next* or *Start* would make live. While a day runs, that is of this day; once it was ended, of a later one, that of
  * `today` before all others, though something was left of it. What was left comes when no later day has anything, and what was passed over when nothing else
- * is left at all.
+ * is left at all. The Close that marks a day's end never comes next. While a day runs, `order` is that of `daysAsRun`.
  */
 export function nextItem(
   order: readonly RunItem[],
@@ -25,21 +26,20 @@ export function nextItem(
   today: CalendarDate | null = null,
 ): RunItem | null {
   const { stays } = state;
-  // Until a day is ended, one stay begins when the one before it ends.
-  const began = stays.findLastIndex(({ begunBy }, i) => begunBy !== stays[i - 1]?.endedBy);
-  const here = state.item === null ? null : lastPlace(order, stays.slice(began));
-  if (here) return turnsToCome(order, here, state)[0] ?? null;
-  const day = lastPlace(order, stays)?.day.id;
+  const here = state.item === null ? null : lastPlace(order, sinceStart(state));
+  if (here) return turnsToCome(order, here, state).find((turn) => !isDayEnd(turn)) ?? null;
+  // A day may have ended with an item that was resumed from an earlier one.
+  const latest = new Set(sinceStart(state).map(({ item }) => placeOf(order, item)?.day.id));
+  const day = (order.findLast((each) => latest.has(each.day.id)) ?? lastPlace(order, stays))?.day.id;
   const later = order.slice(order.findLastIndex((each) => each.day.id === day) + 1);
   const passed = passedOver([...new Set(order.map(({ day }) => day))], state);
-  const isNext = ({ item }: RunItem) => isOpen(state, item.id) && !passed.has(item.id);
+  const isNext = (each: RunItem) =>
+    isOpen(state, each.item.id) && !passed.has(each.item.id) && !isDayEnd(each);
+  // A break or a Close is over with its day.
+  const left = order.filter(({ item }) => item.kind !== 'break' && item.kind !== 'close');
   const due = later.find((each) => each.day.date === today && isNext(each));
   return (
-    due ??
-    later.find(isNext) ??
-    order.find(isNext) ??
-    order.find(({ item }) => isOpen(state, item.id)) ??
-    null
+    due ?? later.find(isNext) ?? left.find(isNext) ?? left.find(({ item }) => isOpen(state, item.id)) ?? null
   );
 }
 
@@ -68,7 +68,7 @@ function lastPlace(order: readonly RunItem[], stays: readonly Stay[]): RunItem |
 
 /**
  * What is still to come on the day of `from`, in the order in which *Next* takes it: all that follows, then what was jumped
- * over, but for breaks. A round that is live itself is followed by its first sub-slot.
+ * over, but for breaks, and last its end. A round that is live itself is followed by its first sub-slot.
  */
 export function turnsToCome(
   order: readonly RunItem[],
@@ -83,7 +83,9 @@ export function turnsToCome(
   return [
     ...today.slice(start).map((each) => ({ ...each, isLate: false })),
     ...jumped.map((each) => ({ ...each, isLate: true })),
-  ].filter(({ item }) => isOpen(run, item.id) && !passed.has(item.id));
+  ]
+    .filter(({ item }) => isOpen(run, item.id) && !passed.has(item.id))
+    .sort((a, b) => Number(isDayEnd(a)) - Number(isDayEnd(b)));
 }
 
 /** What *Back* returns to: of the live day, the item that was left last, other than by going back itself. */

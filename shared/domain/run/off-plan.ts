@@ -7,13 +7,14 @@ import type { ItemId } from '../ids.ts';
 import type { Day, Meeting } from '../meeting.ts';
 import { findItem } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
-import { type Instant, MINUTE, type TimeZone } from '../time.ts';
+import { type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
 import { announcedPlan } from './announced-plan.ts';
+import { liveLength } from './fixed-starts.ts';
 import { heldOn, latestSitting, sittingDate, sittingsByDay } from './held-times.ts';
 import { isMeetingOver } from './meeting-over.ts';
-import { lengthInRun } from './run-length.ts';
 import { standingActs } from './run-log.ts';
 import { deriveRun, type RunState } from './run-state.ts';
+import { daysAsRun } from './running-day.ts';
 import { LONG_GAP } from './sittings.ts';
 
 /** Whether a start now would put `day` on another date than it is planned for, or has been held on. */
@@ -86,10 +87,12 @@ export function gapBefore(
   const run = deriveRun(events);
   const { startedAt: since, pausedAt } = run;
   if (since === null) return null;
-  const found = findItem(days, run.item);
-  const length = found ? lengthInRun(found.item, run).low : 0;
+  const found = findItem(daysAsRun(days, run, zone), run.item);
+  const added = found ? minutes(run.extended.get(found.item.id) ?? 0) : 0;
+  const length = Math.max(0, (liveLength(days, run, zone) ?? 0) + added);
   const itemEnd = since + run.pausedFor + length;
-  const to = found && move.type === 'end' ? announcedPlan(found.day, run, zone).to : null;
+  const day = days.find(({ id }) => id === found?.day.id);
+  const to = day && move.type === 'end' ? announcedPlan(day, run, zone).to : null;
   const dayEnd = found && to !== null ? momentOf(heldOn(found.day, run, zone), to, zone) : 0;
   // Whoever ends the day may have gone through its other items without a press.
   const due = Math.max(itemEnd, dayEnd);

@@ -6,8 +6,9 @@ import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { type DayPlan, itemEstimate } from '../plan/plan-times.ts';
 import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
+import { type FixedTurn, turnsAhead } from './fixed-starts.ts';
 import { heldOn } from './held-times.ts';
-import { passedOver, turnsToCome } from './next-item.ts';
+import { passedOver } from './next-item.ts';
 import { lengthInRun, restOfLive } from './run-length.ts';
 import { placeOf, type RunItem, runOrder } from './run-order.ts';
 import { isOpen, type RunState } from './run-state.ts';
@@ -55,7 +56,7 @@ export interface DayProjection {
   readonly stop: BreakAhead | null;
 }
 
-const NOTHING: DayProjection = {
+export const NO_PROJECTION: DayProjection = {
   items: new Map(),
   behind: null,
   dayOver: null,
@@ -77,7 +78,7 @@ export function projectDay(
 ): DayProjection {
   const order = runOrder([day]);
   const current = placeOf(order, run.item);
-  if (!current) return NOTHING;
+  if (!current) return NO_PROJECTION;
   const date = heldOn(day, run, zone);
   // By real minutes: in the night in which clocks go back, what they show is no moment.
   const at = (elapsed: number | null | undefined) =>
@@ -87,18 +88,18 @@ export function projectDay(
     return due === null ? null : ((end - due) as Duration);
   };
 
-  const rest = restOfLive(current.item, run, now);
+  const { turns, breakEnd } = turnsAhead(current, plan, run, zone);
+  const rest = restOfLive(current.item, run, now, 0, breakEnd);
   const ends = (length: Duration) => (now + length) as Instant;
   let cursor: Expected = { low: ends(rest.low), likely: ends(rest.low), high: ends(rest.high) };
-  const isTimed = itemEstimate(current.item) !== null;
+  const isTimed = breakEnd !== null || itemEstimate(current.item) !== null;
   let isOpenEnded = !isTimed && current.item.kind !== 'close';
   let stop: BreakAhead | null = null;
   const behind = isTimed ? late(cursor.likely, plan.slots.get(current.item.id)?.to) : null;
+  const most = mostBehind(turns, cursor.likely, run);
   const items = new Map<ItemId, ProjectedItem>();
   let waiting: { readonly id: ItemId; readonly start: Instant }[] = [];
-  for (const { item, isLate } of turnsToCome(order, current, run)) {
-    const slot = plan.slots.get(item.id);
-    const pin = slot?.pinned && !isLate ? at(slot.from) : null;
+  for (const { item, pin } of turns) {
     const kept = pin !== null && pin >= now;
     const short = kept ? Math.max(0, Math.round((cursor.likely - pin) / MINUTE)) : 0;
     if (pin !== null && item.kind === 'break') stop ??= { at: pin, short };
@@ -122,12 +123,28 @@ export function projectDay(
     behind:
       behind === null
         ? null
-        : wholeMinutes(behind + outOfTurn(order, current, run) - untimed(order, current, plan, run)),
+        : wholeMinutes(
+            Math.min(most, behind + outOfTurn(order, current, run) - untimed(order, current, plan, run)),
+          ),
     dayOver: late(cursor.likely, plan.to),
     end: isOpenEnded ? null : joined(cursor),
     notReached: [...items.values()].filter((item) => !item.reached).length,
     stop,
   };
+}
+
+/** Free time absorbs a delay: a day is no more behind than it will be at its next fixed start, plus what was jumped over. */
+function mostBehind(turns: readonly FixedTurn[], liveEnd: Instant, run: RunState): number {
+  const index = turns.findIndex(({ announced }) => announced !== null);
+  const due = turns[index]?.announced;
+  if (!due) return Infinity;
+  const lengthOf = (some: readonly FixedTurn[]): number =>
+    some.reduce(
+      (sum, { item }) => sum + Math.max(0, lengthInRun(item, run).low - (run.done.get(item.id)?.spent ?? 0)),
+      0,
+    );
+  const jumped = turns.slice(index).filter(({ isLate }) => isLate);
+  return Math.max(0, liveEnd + lengthOf(turns.slice(0, index)) - due) + lengthOf(jumped);
 }
 
 /** Clocks drop their seconds, so a delay does too: it is then the difference of the times on screen. */

@@ -6,8 +6,8 @@ import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { type DayPlan, hasPlannedLength } from '../plan/plan-times.ts';
 import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
+import { turnsAhead } from './fixed-starts.ts';
 import { heldOn } from './held-times.ts';
-import { turnsToCome } from './next-item.ts';
 import type { LengthChange } from './run-event.ts';
 import { lengthInRun, restOfLive } from './run-length.ts';
 import { placeOf, runOrder } from './run-order.ts';
@@ -79,22 +79,20 @@ interface Part {
 /** `null` while nothing of the day is live. */
 export function replanDay(running: RunningDay, { extend, shorten, without }: Wish): Replan | null {
   const { day, plan, run, zone, now, pace } = running;
-  const order = runOrder([day]);
-  const live = placeOf(order, run.item);
+  const live = placeOf(runOrder([day]), run.item);
   if (!live) return null;
   const date = heldOn(day, run, zone);
   const at = (elapsed: number | null | undefined) =>
     elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
 
-  const toCome = turnsToCome(order, live, run).filter(({ item }) => item.id !== without);
-  const parts = toCome.map(({ item, isLate }): Part => {
-    const slot = plan.slots.get(item.id);
-    const pin = slot?.pinned && !isLate ? at(slot.from) : null;
+  const { turns, breakEnd } = turnsAhead(live, plan, run, zone, extend);
+  const toCome = turns.filter(({ item }) => item.id !== without);
+  const parts = toCome.map(({ item, pin }): Part => {
     const rest = lengthInRun(item, run).low - (run.done.get(item.id)?.spent ?? 0);
     const was = Math.max(0, Math.round(rest / MINUTE));
     return { item, pin: pin !== null && pin >= now ? pin : null, was, minutes: was };
   });
-  const liveEnd = (now + restOfLive(live.item, run, now, extend).low) as Instant;
+  const liveEnd = (now + restOfLive(live.item, run, now, extend, breakEnd).low) as Instant;
 
   const lasts = ({ item, minutes }: Part) =>
     Math.round(minutes * MINUTE * (item.kind === 'break' ? 1 : pace.likely));
@@ -131,7 +129,7 @@ export function replanDay(running: RunningDay, { extend, shorten, without }: Wis
 }
 
 /** What leaves the day gives its time and what was free before it. A slot gives it to its round. */
-function takeOut(day: Day, { slots }: DayPlan, without: ItemId | null): readonly LengthChange[] {
+export function takeOut(day: Day, { slots }: DayPlan, without: ItemId | null): readonly LengthChange[] {
   const items = day.blocks.flatMap((block) => block.items);
   const after = items[items.findIndex(({ id }) => id === without) - 1]?.id;
   const slot = without === null ? null : slots.get(without);

@@ -18,9 +18,19 @@ export function lengthInRun(item: AgendaItem, run: Pick<RunState, 'extended'>): 
 
 /**
  * What is left of the live item when it gets `more` minutes. In a round that got sub-slots while it was live, their time is
- * still to come.
+ * still to come. A break that has a fixed `end` lasts until then.
  */
-export function restOfLive(live: AgendaItem, run: RunState, now: Instant, more = 0): Length {
+export function restOfLive(
+  live: AgendaItem,
+  run: RunState,
+  now: Instant,
+  more = 0,
+  end: Instant | null = null,
+): Length {
+  if (end !== null) {
+    const left = Math.max(0, end - now) as Duration;
+    return { low: left, high: left };
+  }
   const { low, high } = lengthInRun(live, run);
   const slots = live.slots.filter(({ id, cancelled }) => cancelled === null && isOpen(run, id));
   const toCome = slots.reduce((sum, slot) => sum + lengthInRun(slot, run).low, 0);

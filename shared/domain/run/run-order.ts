@@ -1,6 +1,7 @@
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Block, Day } from '../meeting.ts';
 import { agendaLines } from '../plan/find-item.ts';
+import { itemEstimate } from '../plan/plan-times.ts';
 
 export interface RunItem<I extends AgendaItem = AgendaItem> {
   readonly item: I;
@@ -26,6 +27,15 @@ export function placeOf(order: readonly RunItem[], id: ItemId | null): RunItem |
   if (!place || place.item.id === id) return place ?? null;
   const round = agendaLines(place.block).find((line) => line.id === id);
   return round ? { ...place, item: round, round: null } : null;
+}
+
+/** Whether this is a Close without a duration after the rest of its day. It marks the end, and is not timed. */
+export function isDayEnd({ item, day }: Pick<RunItem, 'item' | 'day'>): boolean {
+  const isMark = (each: AgendaItem): boolean => each.kind === 'close' && !itemEstimate(each)?.low;
+  if (!isMark(item)) return false;
+  const items = runOrder([day]).map((each) => each.item);
+  const index = items.findIndex(({ id }) => id === item.id);
+  return index > 0 && items.slice(index).every(isMark);
 }
 
 function leaves<I extends AgendaItem>(

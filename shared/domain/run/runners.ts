@@ -6,7 +6,7 @@ import type { Meeting, Person } from '../meeting.ts';
 import { findPerson } from '../people/aliases.ts';
 import type { User } from '../people/known-people.ts';
 import { findItem } from '../plan/find-item.ts';
-import type { CalendarDate, Instant } from '../time.ts';
+import type { CalendarDate, Instant, TimeZone } from '../time.ts';
 import { nextItem } from './next-item.ts';
 import type { RunRole } from './run-event.ts';
 import { runOrder } from './run-order.ts';
@@ -14,6 +14,7 @@ import type { RunState } from './run-state.ts';
 import { deriveRun } from './run-state.ts';
 import type { RunStep } from './run-steps.ts';
 import { isReset, isStepOf, standingIds, standingSteps } from './run-steps.ts';
+import { daysAsRun } from './running-day.ts';
 
 /** A person's role is free text. */
 export const ROLE_WORDS: Readonly<Record<RunRole, RegExp>> = {
@@ -33,6 +34,7 @@ export interface RunnerFacts {
   readonly takeOvers: readonly TakeOver[];
   readonly personOf: (user: string) => Person | undefined;
   readonly today: CalendarDate;
+  readonly zone: TimeZone;
 }
 
 export interface Runners {
@@ -78,7 +80,10 @@ function startsOf(steps: readonly RunStep[]): readonly RunStep[] {
   return current.length > 0 ? current : starts(new Set(cleared));
 }
 
-function roleHolders({ meeting: { days, people }, today }: RunnerFacts, state: RunState): readonly Person[] {
+function roleHolders(
+  { meeting: { days, people }, today, zone }: RunnerFacts,
+  state: RunState,
+): readonly Person[] {
   const holders = (role: RunRole, handedTo: PersonId | null): readonly PersonId[] =>
     handedTo
       ? [handedTo]
@@ -86,7 +91,7 @@ function roleHolders({ meeting: { days, people }, today }: RunnerFacts, state: R
           each.kind !== 'absent' && ROLE_WORDS[role].test(each.role.trim()) ? each.id : [],
         );
   const section = (
-    findItem(days, state.item) ??
+    findItem(daysAsRun(days, state, zone), state.item) ??
     nextItem(runOrder(days), state, today) ??
     findItem(days, state.stays.at(-1)?.item ?? null)
   )?.block;

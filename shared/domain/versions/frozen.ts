@@ -26,6 +26,8 @@ export interface Frozen {
   readonly layout: unknown;
   /** Without it, copies list the meeting's other details among the ways to join. */
   readonly hasDetailsApart?: boolean;
+  /** Without it, copies read as those of 0.6.0: see `legacyDays`. A new format would lock that release out. */
+  readonly hasDayEnds?: boolean;
   readonly logo?: Attachment;
   /** The item in which each reviewed task stood, in its own meeting. */
   readonly taskItems?: Readonly<Record<string, string>>;

@@ -93,7 +93,7 @@ export function createContext(copy: Copy): Context {
   const timed = attendedByDay(attendance, record.people, held, dayZone, isOld);
   const sittings = isOld ? timed : rollCall(record, attendance, timed, dayZone);
   const hasRoll = isOld || sittings.some((day) => isFullRoll(day, record.people));
-  const dates = datesOfItems(record);
+  const dates = datesOfItems(record, copy.options.legacyDays);
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);

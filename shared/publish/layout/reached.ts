@@ -4,6 +4,7 @@ import type { ItemId } from '../../domain/ids.ts';
 import type { Day, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { isClosed } from '../../domain/registers/tasks.ts';
+import { isDayEnd } from '../../domain/run/run-order.ts';
 import { MINUTE } from '../../domain/time.ts';
 import { isEmptyText } from '../cut-record.ts';
 import { predates } from '../publish-options.ts';
@@ -27,11 +28,15 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   const untimed = (items: readonly RecordItem[]): readonly RecordItem[] =>
     items.flatMap((item) => (run.done.has(item.id) ? [] : [item, ...untimed(item.slots)]));
   const items = untimed(day.blocks.flatMap((block) => block.items)).filter(
-    ({ cancelled }) => cancelled === null,
+    (item) => item.cancelled === null && (options.legacyDays || !isDayEnd({ item, day })),
   );
   // The timer says nothing of what came before it was started, nor of a meeting that went on without it.
   const order = [...(context.days.get(day.id)?.plan.slots.keys() ?? [])];
   const since = new Set(order.slice(order.findIndex((id) => run.done.has(id))));
+  // The plan lacks the items that were added on the day.
+  const lines = options.legacyDays ? [] : agendaItems([day]).map(({ id }) => id);
+  const first = lines.findIndex((id) => run.done.has(id) || since.has(id));
+  for (const id of first < 0 ? [] : lines.slice(first)) since.add(id);
   const wasLeftBehind = items.some(
     (item) => since.has(item.id) && item.slots.length === 0 && wasReached(item),
   );

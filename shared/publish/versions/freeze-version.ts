@@ -45,6 +45,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     ...(logo && { logo }),
     layout: layoutOptions(options),
     hasDetailsApart: true,
+    hasDayEnds: true,
     record: {
       ...own,
       meta: { ...meta, language: meetingLanguage(record, options.fallbackLanguage) },

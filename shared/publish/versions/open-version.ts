@@ -84,6 +84,7 @@ export function openVersion(
       ...defaultPublishOptions('minutes', publication.at),
       ...layoutOptions(frozen.layout),
       ...(!frozen.hasDetailsApart && { detailsAsWays: true }),
+      ...(!frozen.hasDayEnds && { legacyDays: true }),
       versionFormat: format,
       ...(format < 3 && { roomCounts: true, placeholders: false }),
       ...(format === 1 && { legacyDates: true, quorumByTicks: true, legacyWords: true }),

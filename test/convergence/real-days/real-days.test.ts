@@ -1,11 +1,12 @@
 // Days of random presses by two chairs, with sleeps, clock steps, nights, corrections, resets and agenda edits: the timer
 // (checked in play.ts), Planned vs. actual and the exports say what really happened. Accidents that were taken back change
-// nothing in the minutes.
+// nothing in the minutes. Meetings of consecutive days are played in several-days.ts.
 
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { minutesOf, reportRun } from '../../../shared/domain/run/run-report.ts';
@@ -17,7 +18,9 @@ import { type ExportHost, exportCopy } from '../../../shared/publish/export-copy
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { present } from '../../shared/doc/peers.ts';
+import { para, doc as richDoc } from '../../shared/publish/sample-record.ts';
 import { play } from './play.ts';
+import { playDays } from './several-days.ts';
 import { aroundPauses, lengthOf, MINUTE, meetingsOf, spentOn } from './truth.ts';
 
 type Played = ReturnType<typeof play>;
@@ -25,9 +28,10 @@ type Played = ReturnType<typeof play>;
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
 const COUNT = Number(process.env.QUORUM_DAYS ?? 30);
 
-test.each(Array.from({ length: COUNT }, (_, index) => FIRST + index))('seed %i', async (seed) => {
-  const story: string[] = [];
-  try {
+const SEEDS = Array.from({ length: COUNT }, (_, index) => FIRST + index);
+
+test.each(SEEDS)('seed %i', (seed) =>
+  withStory(async (story) => {
     const played = play(seed, story);
     const [record, twin] = played.docs.map(readRecord);
     expect(deriveRun(present(twin).run)).toEqual(deriveRun(present(record).run));
@@ -36,11 +40,33 @@ test.each(Array.from({ length: COUNT }, (_, index) => FIRST + index))('seed %i',
     story.push('The same again, with accidents:');
     const careful = await minutesText(present(record));
     for (const doc of play(seed, story, true).docs) expect(await minutesText(readRecord(doc))).toBe(careful);
+  }),
+);
+
+test.each(SEEDS)('several days with breaks, Close and left-over items, seed %i', (seed) =>
+  withStory(async (story) => {
+    const { docs, closes, notReached } = playDays(seed, story);
+    const [own, twin] = docs.map(readRecord);
+    expect(await minutesText(present(twin))).toBe(await minutesText(present(own)));
+    const doc = present(docs[0]);
+    for (const close of closes)
+      writeRichText(present(itemText(doc, close, 'minutes')), richDoc(para('Thanks')));
+    const text = await minutesText(readRecord(doc));
+    expect(text.match(/Thanks/g), 'the notes under Close').toHaveLength(closes.length);
+    expect(text.match(/Not reached/g) ?? []).toHaveLength(notReached);
+  }),
+);
+
+/** A failure also tells the steps that led to it. */
+async function withStory(run: (story: string[]) => Promise<void>): Promise<void> {
+  const story: string[] = [];
+  try {
+    await run(story);
   } catch (error) {
     if (error instanceof Error) error.message += `\n${story.join('\n')}`;
     throw error;
   }
-});
+}
 
 function checkReport(record: MeetingRecord, { truth, zone, watch, starts }: Played): void {
   const report = reportRun(record.days, deriveRun(record.run), zone);

@@ -18,6 +18,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
+import { freePlace } from '../../../../shared/domain/plan/free-time.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
@@ -110,8 +111,9 @@ const AddButtons = memo(function AddButtons({ day }: { readonly day: DayId }) {
     const start = shown ? firstStart(days, shown, meta.timeZone) : null;
     doc.transact(() => {
       const last = shown?.blocks.at(-1);
-      const block = last?.id ?? addBlock(doc, newId, day);
-      const index = beforeClose(last?.items ?? []);
+      const free = shown && freePlace(read(), shown, { kind, duration: '' });
+      const block = free?.block ?? last?.id ?? addBlock(doc, newId, day);
+      const index = free?.index ?? beforeClose(last?.items ?? []);
       if (!block) return;
       if (kind === 'topic') startTitle(addItem(doc, newId, block, { start }, index));
       else addItem(doc, newId, block, { kind, start, duration: BREAK_MINUTES }, index);

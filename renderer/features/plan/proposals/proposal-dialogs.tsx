@@ -80,6 +80,7 @@ function ScheduleForm(
   return (
     <PlaceForm
       moving={[]}
+      duration={proposal.estimate}
       startDay={props.day}
       verb={t('common.add')}
       onPlace={(place, day) => {

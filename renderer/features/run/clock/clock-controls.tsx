@@ -1,7 +1,6 @@
 import { Pause, Play, Send, Square, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
@@ -20,10 +19,10 @@ import styles from './clock.module.css';
 
 /** The controls: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls() {
-  const { state, days, live, next, readOnly, runners, controls } = useRun();
+  const { state, days, limit, next, readOnly, runners, controls } = useRun();
   const acts = useRunCommands();
   const paused = state.phase === 'paused';
-  const isTimed = live !== null && itemEstimate(live.item) !== null;
+  const isTimed = limit !== null;
   if (!runners.includesMe) return <AttendeeControls />;
   return (
     <div className={styles.controls}>

@@ -3,7 +3,6 @@
 import { ListTree, LocateFixed, PanelRight, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isOver } from '../../../session/meeting/run/moment-words.ts';
@@ -13,6 +12,7 @@ import { useRun } from '../run-context.tsx';
 import type { Columns } from '../use-columns.ts';
 import { MainPress } from './clock-controls.tsx';
 import { ClockLine } from './clock-face.tsx';
+import { LeftOver } from './left-over.tsx';
 import { Pace } from './pace.tsx';
 import styles from './run-bar.module.css';
 
@@ -66,13 +66,14 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
         onPress={() => columns.toggle('side')}
       />
       {leads && <Pace only="off-plan" />}
+      <LeftOver asNotice />
     </section>
   );
 }
 
 /** Pause and +5 are hidden where the bar has no room for them, but never Resume. The sidebar has them all. */
 function TimeControls(): ReactNode {
-  const { state, live, readOnly, controls } = useRun();
+  const { state, limit, readOnly, controls } = useRun();
   const isPaused = state.phase === 'paused';
   return (
     <>
@@ -85,7 +86,7 @@ function TimeControls(): ReactNode {
         isDisabled={readOnly}
         onPress={controls.pauseOrResume}
       />
-      {live && itemEstimate(live.item) && (
+      {limit !== null && (
         <Button
           aria-label={t('run.minutes', { count: '+5' })}
           className={styles.extend}

@@ -9,6 +9,7 @@ import type { Gap, Move } from '../../../../shared/domain/run/off-plan.ts';
 import { isOtherDate, isReopening } from '../../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -24,11 +25,12 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
   const { state, days, zone, times, runners, controls } = useRun();
   const { now } = useSync().clock;
   const found = findItem(days, item);
-  if (!found) return null;
-  const day = plannedDay(times, found.day).date('weekday');
+  const held = dayOfTurn(days, state, zone, { item, now: now(), goesOn: false });
+  if (!found || !held) return null;
+  const day = plannedDay(times, held).date('weekday');
   const unit = runUnit(days);
-  const reopens = isReopening(days, found.day, state);
-  const isOther = isOtherDate(found.day, state, zone, now());
+  const reopens = isReopening(days, held, state);
+  const isOther = isOtherDate(held, state, zone, now());
   const [title, label] = reopens
     ? [t('run.reopen.title', { unit }), t('run.reopen.confirm')]
     : isOther

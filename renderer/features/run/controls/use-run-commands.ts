@@ -1,7 +1,6 @@
 // The rarer things that can be done to the run right now, once for the clock's menu and for the palette.
 
 import { useMemo } from 'react';
-import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
@@ -16,11 +15,12 @@ import { useRun } from '../run-context.tsx';
 import { TIMES } from '../times/times-view.tsx';
 
 export function useRunCommands(): readonly ViewCommand[] {
-  const { state, days, plans, zone, live, next, previous, readOnly, canControl, controls, ask, show } =
+  const { state, days, plans, zone, live, limit, next, previous, readOnly, canControl, controls, ask, show } =
     useRun();
   const hasHistory = useRunnerValue(hasOthersSteps);
   const plan = live && plans.get(live.day.id);
   const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
+  const hasLength = limit !== null;
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
     const takeOver = { id: 'run-take-over', label: t('run.takeOver.open'), run: () => ask('take-over') };
@@ -44,12 +44,7 @@ export function useRunCommands(): readonly ViewCommand[] {
         keys: KEYS.skip,
         run: () => controls.skip(next.item.id),
       },
-      live &&
-        itemEstimate(live.item) && {
-          id: 'run-length',
-          label: t('run.duration.open'),
-          run: () => ask('length'),
-        },
+      hasLength ? { id: 'run-length', label: t('run.duration.open'), run: () => ask('length') } : null,
       live && { id: 'run-replan', label: t('run.replan.open'), run: () => ask('replan') },
       live && offset !== null
         ? { id: 'run-shift', label: t('run.pace.move'), run: () => controls.shift(live.day.id, offset) }
@@ -63,6 +58,7 @@ export function useRunCommands(): readonly ViewCommand[] {
     state.phase,
     days,
     live,
+    hasLength,
     offset,
     next,
     previous,
@@ -81,8 +77,8 @@ function hasOthersSteps(open: OpenMeeting, { me }: Services): boolean {
 
 /** For the palette only: the clock has buttons for these. */
 export function useClockCommands(): readonly ViewCommand[] {
-  const { state, live, canControl, controls } = useRun();
-  const hasLength = live !== null && itemEstimate(live.item) !== null;
+  const { state, limit, canControl, controls } = useRun();
+  const hasLength = limit !== null;
   return useMemo(() => {
     if (!canControl || state.phase === 'ended') return [];
     const command = (name: 'next' | 'pause' | 'addFive', run: () => void): ViewCommand => ({

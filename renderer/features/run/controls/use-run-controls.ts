@@ -6,7 +6,6 @@ import { useMemo } from 'react';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { DayId, EventId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { pressesToReset } from '../../../../shared/domain/run/corrections.ts';
 import { sittingsByDay } from '../../../../shared/domain/run/held-times.ts';
 import {
@@ -22,12 +21,14 @@ import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import type { Runners } from '../../../../shared/domain/run/runners.ts';
+import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { asksAboutGuests } from '../../../session/meeting/people/guests.ts';
+import { takeUp } from '../../../session/meeting/run/change-day.ts';
 import {
   appendPress,
   hasJustMoved,
@@ -112,7 +113,10 @@ export function useRunControls(deps: {
     const make = (move: Move, endedAt?: Instant) => {
       if (blocked() || state.item === null) return;
       focusMinutes(move.type !== 'resume');
-      makeMove(open, services, state.item, move, endedAt);
+      const from = state.item;
+      const press = () => makeMove(open, services, from, move, endedAt);
+      if (move.type === 'next') takeUp(open, services, { item: move.to, zone, goesOn: !endedAt, press });
+      else press();
       if (move.type === 'end') tellMove(t('run.toast.ended', { unit: runUnit(days) }));
       else if ('to' in move) {
         tellMove(t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }));
@@ -136,12 +140,13 @@ export function useRunControls(deps: {
       // Anybody can start a meeting whose host is away.
       if ((state.phase === 'before' ? isReadOnly() : blocked()) || item === state.item) return;
       if (state.item !== null) return move({ type: 'next', to: item });
-      const [day, now] = [findItem(days, item)?.day, sync.clock.now()];
+      const now = sync.clock.now();
+      const day = dayOfTurn(days, state, zone, { item, now, goesOn: false });
       const rehearsed = rehearsedDay(days, state, zone, now);
       const isOffPlan = day && (isOtherDate(day, state, zone, now) || isReopening(days, day, state));
       if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
       if (asksAboutGuests(open, services, item, () => start(item, true))) return;
-      append({ type: 'start', item });
+      takeUp(open, services, { item, zone, goesOn: false, press: () => append({ type: 'start', item }) });
       tell(t('run.toast.started', { title: titleOf(item) }));
       show(item);
     };

@@ -3,7 +3,6 @@
 
 import { useEffect } from 'react';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
-import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { clockAt } from '../../../../shared/domain/run/run-clock.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -37,12 +36,7 @@ export function useRunKeys(columns: Columns): void {
       controls.pauseOrResume();
       if (!live || !run.canControl) return;
       const { item } = live;
-      const clock = clockAt(
-        deriveRun(meeting.getState().run),
-        itemEstimate(item)?.low ?? null,
-        item.kind,
-        now(),
-      );
+      const clock = clockAt(deriveRun(meeting.getState().run), run.limit, item.kind, now());
       announce(`${timerName(clock)}.`);
     };
     const key = (act: () => void) => (event: KeyboardEvent) => {

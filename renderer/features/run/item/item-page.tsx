@@ -6,7 +6,7 @@ import { itemText } from '../../../../shared/doc/texts.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
 import { itemSpans } from '../../../../shared/domain/run/item-spans.ts';
-import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { isDayEnd, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
@@ -146,7 +146,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
 function StartThis({ found }: { readonly found: FoundItem }) {
   const { item, day } = found;
   const { state, next, canControl, controls } = useRun();
-  const canRun = runOrder([day]).some((each) => each.item.id === item.id);
+  const canRun = runOrder([day]).some((each) => each.item.id === item.id && !isDayEnd(each));
   if (!canControl || !canRun || item.id === state.item || item.id === next?.item.id) return null;
   const again = state.done.has(item.id);
   return (

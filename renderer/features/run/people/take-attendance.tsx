@@ -26,6 +26,7 @@ import { RollCall, type Since } from './roll-call.tsx';
 import { useRoom } from './room-context.tsx';
 import { presencesIn, type Sitting } from './sitting.ts';
 import { useConnected } from './use-connected.ts';
+import { useFirstTick } from './use-first-tick.tsx';
 import { useMayBeGuest } from './use-may-be-guest.ts';
 import { type Taking, useTaking } from './use-taking.ts';
 
@@ -55,7 +56,8 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   });
   const isBefore = sitting.state === 'before';
   const fromStart = sitting.state === 'over' || (since === 'start' && !isBefore);
-  const taking = useTaking(sitting, fromStart ? sitting.from : null);
+  const ticking = useTaking(sitting, fromStart ? sitting.from : null);
+  const [taking, question] = useFirstTick(sitting, ticking, () => setTyped(typed));
 
   const item = sitting.state === 'live' ? (live?.item ?? null) : null;
   const listed = people.filter(
@@ -93,7 +95,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
       aria-label={t('people.attendance')}
       className={clock.section}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape' || event.defaultPrevented || leaving) return;
+        if (event.key !== 'Escape' || event.defaultPrevented || leaving || question) return;
         event.stopPropagation();
         if (typed === '') done();
         else setTyped('');
@@ -184,6 +186,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
           </div>
         </>
       )}
+      {question}
       {leaving && (
         <Dialog
           title={t(sitting.state === 'over' ? 'people.untick.absent' : 'people.untick.left', {

@@ -40,8 +40,8 @@ export interface Taking {
   readonly isHere: (person: Person) => boolean;
   /** Says that they are here, or, for one who is, that they leave. */
   readonly toggle: (person: Person) => void;
-  /** Those of the lists, and names that are on none. */
-  readonly allHere: (people: readonly Person[], names: readonly string[]) => void;
+  /** Those of the lists, and names that are on none. With `from`, the former count from then. */
+  readonly allHere: (people: readonly Person[], names: readonly string[], from?: Instant) => void;
   /** Somebody who is on no list: an attendee, or a guest for the items `guestOf`, or for the whole meeting if that is empty. */
   readonly newcomer: (name: string, guestOf: readonly ItemId[] | null) => void;
   /** Somebody who is listed turns out to be a guest: for `item`, or for the whole meeting. It ticks them if they were not. */
@@ -71,15 +71,15 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     const now = presencesOf(person);
     recordAttendance(doc, newId, person.id, now, change(now));
   };
-  const come = (person: Person, votes: number) => {
+  const come = (person: Person, votes: number, from = since) => {
     const at = sync.clock.now();
     ticked.current.set(person.id, { at, before: presencesOf(person), votes });
     // Who turns up is no longer somebody who is only named, or expected to be absent.
     if (person.kind === 'named') editPerson(doc, person.id, { kind: hasVoting ? 'guest' : 'attendee' });
     if (person.kind === 'absent') editPerson(doc, person.id, { kind: 'attendee' });
     const missedVote = votes > (votesAtLeaving.current.get(person.id) ?? 0);
-    record(person, (now) => arrive(now, at, since ?? at, missedVote));
-    if (since === null || presencesOf(person).length > 0) noteActivity(doc, at);
+    record(person, (now) => arrive(now, at, from ?? at, missedVote));
+    if (from === null || presencesOf(person).length > 0) noteActivity(doc, at);
   };
   const add = (person: ReturnType<typeof parseTypedPerson>, guestOf: readonly ItemId[] | null) => {
     const id = addPerson(doc, newId, { ...person, kind: guestOf ? 'guest' : 'attendee' });
@@ -124,10 +124,10 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
       doc.transact(() => come(person, countVotes(doc)), LOCAL);
       announce(t('people.arrived', { name: person.name }));
     },
-    allHere: (people, names) => {
+    allHere: (people, names, from) => {
       doc.transact(() => {
         const votes = countVotes(doc);
-        for (const person of people) come(person, votes);
+        for (const person of people) come(person, votes, from);
         for (const name of names) add({ name }, hasVoting ? [] : null);
       }, LOCAL);
       announce(t('people.markedPresent', { count: people.length + names.length }));

@@ -8,7 +8,7 @@ import { itemEstimate, type PlannedSlot } from '../../../../shared/domain/plan/p
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../../shared/domain/run/run-length.ts';
 import { isOpen, type RunState } from '../../../../shared/domain/run/run-state.ts';
-import { MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
+import { type Instant, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { expectedAt } from '../../../session/meeting/run/pace-words.ts';
@@ -36,6 +36,8 @@ interface RailFacts {
   readonly passed: ReadonlySet<ItemId>;
   readonly zone: TimeZone;
   readonly projected: ProjectedItem | undefined;
+  /** For the Close that marks the end of a day: when that day was ended. */
+  readonly endedAt?: Instant | null | undefined;
 }
 
 export function railLine(facts: RailFacts): RailLine {
@@ -56,6 +58,7 @@ export function railLine(facts: RailFacts): RailLine {
   if (item.id === state.item && state.startedAt !== null)
     return { ...plain, state: 'live', time: format.time(done?.start ?? state.startedAt) };
   if (done && !isOpen(state, item.id)) return { ...plain, state: 'done', time: format.time(done.start) };
+  if (facts.endedAt) return { ...plain, state: 'done', time: format.time(facts.endedAt) };
   if (passed.has(item.id)) {
     const note = item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen');
     return { ...plain, state: 'skipped', note };
@@ -69,7 +72,7 @@ function timeToCome({ item, format, isTimed, slot, zone, projected }: RailFacts)
   const { from = null, pinned = false } = slot ?? {};
   if (projected && !projected.isOpenEnded) {
     const planned = from === null ? null : momentOf(format.meetingDate, from, zone);
-    return format.time(expectedAt(projected.start, planned));
+    return format.time(projected.kept ? projected.start.likely : expectedAt(projected.start, planned));
   }
   // A round is run slot by slot, and they have the times.
   const isKnown = item.slots.length === 0 && (pinned || (isTimed && !projected));

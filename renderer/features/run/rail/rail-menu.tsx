@@ -1,7 +1,7 @@
 // What can be done with the agenda item that one looks at, apart from writing: at its row in the rail.
 
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { isDayEnd, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
@@ -55,5 +55,5 @@ export function canSkip(run: Run, item: ItemId): boolean {
 /** What could be live and had no time yet. */
 function canStart({ state, days }: Run, item: ItemId): boolean {
   if (item === state.item || state.done.has(item)) return false;
-  return runOrder(days).some((each) => each.item.id === item);
+  return runOrder(days).some((each) => each.item.id === item && !isDayEnd(each));
 }

@@ -5,6 +5,7 @@ import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
 import { lastBlockOf } from '../../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
+import { freePlace } from '../../../../shared/domain/plan/free-time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
@@ -26,7 +27,7 @@ export interface AgendaEdits {
 }
 
 export function useAgendaEdits(): AgendaEdits {
-  const { doc, meeting } = useOpenMeeting();
+  const { doc, meeting, sync } = useOpenMeeting();
   const { newId, me } = useServices();
   const times = useTimeFormat();
   return {
@@ -36,14 +37,17 @@ export function useAgendaEdits(): AgendaEdits {
       if (!day) return null;
       const { kind, duration, title, tickets, ...named } = parseQuickEntry(text, people);
       const last = day.blocks.at(-1);
-      const place = { block: last?.id, index: beforeClose(last?.items ?? []), duration };
+      const now = sync.clock.now();
+      const free =
+        named.start === null ? freePlace(meeting.getState(), day, { kind, duration }, { now }) : null;
+      const place = { block: last?.id, index: free?.index ?? beforeClose(last?.items ?? []), duration };
       const typed =
         named.start === null ? null : typedStart(meeting.getState(), times, day, place, named.start);
       if (typed && !typed.ok) return typed.error;
       const start = typed?.value.start ?? null;
       command(doc, () => {
         if (typed) moveDay(doc, day, typed.value.date);
-        const block = lastBlockOf(doc, newId, day);
+        const block = free?.block ?? lastBlockOf(doc, newId, day);
         const added = named.newPeople.map((name) => addTyped(doc, newId, { name, kind: 'named' }, me));
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
         if (block) addItem(doc, newId, block, fields, place.index);

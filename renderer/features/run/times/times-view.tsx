@@ -5,8 +5,10 @@ import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
 import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { datesOfMeeting } from '../../../../shared/domain/run/held-dates.ts';
+import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import {
   deltaWord,
   heldDays,
@@ -163,14 +165,14 @@ function Line(props: {
   const over = hasPlannedLength(day) ? line.over : null;
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
   const isOver = over !== null && over > 0;
+  const found = findItem([day], line.item);
+  const untimed = found && isDayEnd(found) ? '' : t('run.times.notStarted');
   return (
     <tr className={cx(spent === null && styles.open)}>
       <td>{start !== null && format.time(start)}</td>
       <th scope="row">{itemTitle([day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
-      <td>
-        {isLive ? t('run.times.running') : spent === null ? t('run.times.notStarted') : minutesOf(spent)}
-      </td>
+      <td>{isLive ? t('run.times.running') : spent === null ? untimed : minutesOf(spent)}</td>
       <td className={cx(over !== null && (isOver ? styles.over : styles.ok))}>
         {over !== null && deltaWord(over)}
       </td>

@@ -4,9 +4,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
-import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
+import { liveInPlan } from '../../../../shared/domain/run/fixed-starts.ts';
 import { projectDay } from '../../../../shared/domain/run/project-day.ts';
-import { placeOf, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
@@ -46,16 +45,9 @@ export function startsToCome(
   now: Instant,
 ): ReadonlyMap<ItemId, Instant> {
   const state = deriveRun(run);
-  const day = placeOf(runOrder(days), state.item)?.day;
-  if (!day) return new Map();
-  const { items } = projectDay(
-    day,
-    announcedPlan(day, state, zone),
-    state,
-    zone,
-    now,
-    usualPace(days, state),
-  );
+  const found = liveInPlan(days, state, zone);
+  if (!found) return new Map();
+  const { items } = projectDay(found.live.day, found.plan, state, zone, now, usualPace(days, state));
   return new Map(
     [...items].flatMap(([id, { start, reached, isOpenEnded }]) =>
       reached && !isOpenEnded ? [[id, start.low] as const] : [],

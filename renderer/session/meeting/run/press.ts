@@ -37,7 +37,7 @@ export interface Pressed {
   readonly sync: { readonly clock: Pick<SharedClock, 'now'> };
 }
 
-type Presser = Pick<Services, 'newId' | 'me'>;
+export type Presser = Pick<Services, 'newId' | 'me'>;
 
 /** A second press within this time is the other half of a double click. */
 const ONE_CLICK = 700;

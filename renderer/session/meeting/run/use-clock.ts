@@ -11,10 +11,15 @@ export interface LiveClock extends Clock {
 }
 
 /** The clock of the live item, or of the one that is to be started. Renders once a second. */
-export function useClock({ state, live, next }: Pick<RunFacts, 'state' | 'live' | 'next'>): LiveClock {
+export function useClock({
+  state,
+  live,
+  limit,
+  next,
+}: Pick<RunFacts, 'state' | 'live' | 'limit' | 'next'>): LiveClock {
   // An item that was deleted or cancelled while live has no length any more.
   const item = (state.item === null ? next : live)?.item;
-  const planned = useMemo(() => (item ? (itemEstimate(item)?.low ?? null) : null), [item]);
+  const planned = state.item === null && item ? (itemEstimate(item)?.low ?? null) : limit;
   const kind = item?.kind ?? 'topic';
   const shown = useTick((now) => {
     const clock = clockAt(state, planned, kind, now);

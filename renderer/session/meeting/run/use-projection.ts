@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import { type DayProjection, projectDay } from '../../../../shared/domain/run/project-day.ts';
+import { type DayProjection, NO_PROJECTION, projectDay } from '../../../../shared/domain/run/project-day.ts';
 import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { RunFacts } from './use-run-facts.ts';
@@ -17,14 +16,15 @@ export function useProjectionTime(): Instant {
 
 /** Where a day is heading; empty for a day on which nothing is live. */
 export function useProjection(
-  { state, days, plans, zone }: Pick<RunFacts, 'state' | 'days' | 'plans' | 'zone'>,
+  { state, days, live, plans, zone }: Pick<RunFacts, 'state' | 'days' | 'live' | 'plans' | 'zone'>,
   day: Day,
 ): DayProjection {
   const at = useProjectionTime();
   const plan = plans.get(day.id);
   const pace = useMemo(() => usualPace(days, state), [days, state]);
   return useMemo(
-    () => projectDay(day, plan ?? planDay(day, zone), state, zone, at, pace),
-    [day, plan, state, zone, at, pace],
+    () =>
+      live?.day.id === day.id && plan ? projectDay(live.day, plan, state, zone, at, pace) : NO_PROJECTION,
+    [day.id, live, plan, state, zone, at, pace],
   );
 }

@@ -7,18 +7,22 @@ import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
+import { liveLength } from '../../../../shared/domain/run/fixed-starts.ts';
 import { nextItem } from '../../../../shared/domain/run/next-item.ts';
 import { placeOf, type RunItem, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
-import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import { daysAsRun } from '../../../../shared/domain/run/running-day.ts';
+import type { Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
 
 export interface RunFacts {
   readonly state: RunState;
   readonly days: Meeting['days'];
   /** As they were announced: without what re-planning did to them. */
   readonly plans: ReadonlyMap<string, DayPlan>;
-  /** `null` also when what is live was cancelled or removed. */
+  /** In the day that is running, whichever it was planned for. `null` also when it was cancelled or removed. */
   readonly live: RunItem | null;
+  /** What the live item's timer counts down from, without added minutes; `null` if it has no time limit. */
+  readonly limit: Duration | null;
   /** What *Next* (or *Start*) would make live: of the live day, or of the one that is due. */
   readonly next: RunItem | null;
   /** Zone that planned times are read in: the meeting's, or where it has none this computer's. */
@@ -35,17 +39,29 @@ export function useRunFacts(
   now: () => Instant,
 ): RunFacts {
   const state = useMemo(() => deriveRun(events), [events]);
-  const order = useMemo(() => runOrder(days), [days]);
   const clocks = times.meetingZone ?? times.ownZone;
+  const asRun = useMemo(() => daysAsRun(days, state, clocks), [days, state, clocks]);
+  const order = useMemo(() => runOrder(asRun), [asRun]);
   const plans = useMemo(
     () => new Map(days.map((day) => [day.id, announcedPlan(day, state, clocks)])),
     [days, state, clocks],
   );
   const live = useMemo(() => placeOf(order, state.item), [order, state.item]);
+  const limit = useMemo(() => live && liveLength(days, state, clocks), [live, days, state, clocks]);
   const today = wallTime(now(), clocks).date;
   const next = useMemo(() => nextItem(order, state, today), [order, state, today]);
   return useMemo(
-    () => ({ state, days, plans, live, next, zone: clocks, floating: times.meetingZone === null, times }),
-    [state, days, plans, live, next, clocks, times],
+    () => ({
+      state,
+      days,
+      plans,
+      live,
+      limit,
+      next,
+      zone: clocks,
+      floating: times.meetingZone === null,
+      times,
+    }),
+    [state, days, plans, live, limit, next, clocks, times],
   );
 }

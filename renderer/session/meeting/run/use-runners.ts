@@ -22,12 +22,14 @@ export function readRunners(
   const { room } = sync.room.getState();
   if (!room || room.ended) return { names: [], includesMe: true };
   const meeting = store.getState();
+  const zone = meeting.meta.timeZone ?? ownZone;
   const facts: RunnerFacts = {
     meeting,
     steps: readRunSteps(doc),
     takeOvers: readTakeOvers(doc),
     personOf: (user) => personOfUser(doc, meeting.people, user),
-    today: wallTime(sync.clock.now(), meeting.meta.timeZone ?? ownZone).date,
+    today: wallTime(sync.clock.now(), zone).date,
+    zone,
   };
   // The owner's second device joined by invite too.
   return findRunners(facts, me, !room.guest || (Boolean(room.invite.owner) && isOwner(room)));

@@ -6,7 +6,8 @@ import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { AgendaItem, Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
+import { liveLength } from '../../../../shared/domain/run/fixed-starts.ts';
+import { listedZone } from '../../../../shared/domain/run/held-dates.ts';
 import { type Clock, clockAt, wrapUpAt } from '../../../../shared/domain/run/run-clock.ts';
 import { deriveRun, elapsedAt } from '../../../../shared/domain/run/run-state.ts';
 import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
@@ -26,12 +27,12 @@ export function watchPhases(
 
   function look(): void {
     lookAgain.cancel();
-    const { days, run } = meeting.getState();
+    const { days, run, meta } = meeting.getState();
     const state = deriveRun(run);
     const item = findItem(days, state.item)?.item;
     if (!item || state.phase !== 'running') return;
     const at = now();
-    const clock = clockAt(state, itemEstimate(item)?.low ?? null, item.kind, at);
+    const clock = clockAt(state, liveLength(days, state, listedZone({ meta })), item.kind, at);
     const phase = `${state.startEvent} ${clock.phase}`;
     // What is so when the meeting is opened is on the screen; only what begins is told.
     const isNew = seen !== null && seen !== phase;

@@ -54,6 +54,7 @@ function scene(
       days,
       plans,
       live,
+      limit: live && planned,
       next: coming,
       zone: PHOENIX,
       floating: false,

@@ -16,7 +16,7 @@ import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import type { RunnerFacts } from '../../../../shared/domain/run/runners.ts';
 import { findRunners } from '../../../../shared/domain/run/runners.ts';
-import type { Instant } from '../../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { createScene, fork, meet, newId, present } from '../../doc/peers.ts';
 
 const USERS = ['host', 'ben', 'cleo', 'dan'];
@@ -49,6 +49,7 @@ function scene(roles: Readonly<Record<string, string>> = {}) {
       takeOvers: readTakeOvers(doc),
       personOf: (user) => people.find(({ id }) => id === user),
       today: present(days[0]).date,
+      zone: 'UTC' as TimeZone,
     };
     return USERS.filter((user) => findRunners(facts, { user, name: user }, user === 'host').includesMe);
   };

@@ -13,6 +13,8 @@ import { PlaceSelect, useUsualPlace } from './place-select.tsx';
 export function PlaceForm(props: {
   /** The items that are moved; none for one that comes new. */
   readonly moving: readonly ItemId[];
+  /** The length of the one that comes new, as written. */
+  readonly duration?: string;
   readonly startDay: DayId | null;
   readonly verb: string;
   readonly onPlace: (place: BlockPlace, day: DayId | null) => void;
@@ -22,7 +24,7 @@ export function PlaceForm(props: {
   const days = useMeeting((meeting) => meeting.days);
   const [day, setDay] = useState(props.startDay);
   const [chosen, setChosen] = useState<BlockPlace | null>(null);
-  const usual = useUsualPlace(day, moving);
+  const usual = useUsualPlace(day, moving, props.duration);
   const place = chosen ?? usual;
   return (
     <Form verb={props.verb} onSubmit={place && (() => props.onPlace(place, day))}>

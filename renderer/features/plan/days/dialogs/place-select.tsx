@@ -3,6 +3,7 @@ import type { DayId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../../shared/domain/people/person-search.ts';
 import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
+import { freePlace } from '../../../../../shared/domain/plan/free-time.ts';
 import { shownTitle } from '../../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
@@ -13,16 +14,24 @@ import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { Select } from '../../../../ui/controls/select.tsx';
 import { previewMove } from '../../logic/drag-preview.ts';
 import { usualPlace } from '../../logic/usual-place.ts';
-import { usePlanPeople } from '../../plan-context.tsx';
+import { usePlan, usePlanPeople } from '../../plan-context.tsx';
 
 function useDay(id: DayId | null): Day | null {
   return useMeeting((meeting) => meeting.days.find((day) => day.id === id) ?? null);
 }
 
-/** The place that is chosen until another one is. */
-export function useUsualPlace(day: DayId | null, moving: readonly ItemId[]): BlockPlace | null {
+/** The place that is chosen until another one is. An item that comes new has a `duration`, and goes into free time. */
+export function useUsualPlace(
+  day: DayId | null,
+  moving: readonly ItemId[],
+  duration?: string,
+): BlockPlace | null {
   const chosen = useDay(day);
-  return chosen && usualPlace(chosen, moving);
+  const { read } = usePlan();
+  if (!chosen) return null;
+  return (
+    (duration === undefined ? null : freePlace(read(), chosen, { duration })) ?? usualPlace(chosen, moving)
+  );
 }
 
 /** The places of one day, each named by what stands before it and the time it would start. */

@@ -4,9 +4,11 @@ import { editBlock } from '../../../../../shared/doc/commands/blocks.ts';
 import { addItem } from '../../../../../shared/doc/commands/items.ts';
 import { setModerators } from '../../../../../shared/doc/commands/people.ts';
 import type { BlockId, DayId } from '../../../../../shared/domain/ids.ts';
-import type { Block } from '../../../../../shared/domain/meeting.ts';
+import type { Block, Meeting } from '../../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
+import { freePlace } from '../../../../../shared/domain/plan/free-time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { beforeClose } from '../../../../session/meeting/agenda/before-close.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Avatar } from '../../../../ui/display/avatar.tsx';
 import { Ellipsis } from '../../../../ui/display/dots-icons.tsx';
@@ -171,7 +173,7 @@ const BlockMenu = memo(function BlockMenu(props: {
         {
           label: t('plan.block.addItem'),
           icon: <Plus />,
-          onAction: () => startTitle(addItem(doc, newId, block, {})),
+          onAction: () => startTitle(addItem(doc, newId, block, {}, usualIndex(read(), block))),
         },
         {
           label: t('plan.block.addBreak'),
@@ -203,3 +205,11 @@ const BlockMenu = memo(function BlockMenu(props: {
     />
   );
 });
+
+/** Where an item without a duration goes in a section: into free time, or else last before the close. */
+function usualIndex(meeting: Meeting, block: BlockId): number | undefined {
+  const isOwn = ({ id }: { readonly id: BlockId }): boolean => id === block;
+  const day = meeting.days.find(({ blocks }) => blocks.some(isOwn));
+  const free = day && freePlace(meeting, day, { duration: '' }, { isAllowed: isOwn });
+  return free?.index ?? beforeClose(day?.blocks.find(isOwn)?.items ?? []);
+}

@@ -11,6 +11,7 @@ import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
+import { freePlace } from '../../../../../shared/domain/plan/free-time.ts';
 import { MINUTE } from '../../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../../shared/i18n/translate.ts';
 import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
@@ -56,7 +57,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
   const { times } = props.format;
   // A slot follows the one before it, whatever start is typed.
-  const start = entry && !isSlot ? placeEntry(read(), times, props.block, entry).start : null;
+  const placed = entry && !isSlot ? placeEntry(read(), times, props.block, entry) : null;
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Escape' && lines.join('') !== '') {
@@ -120,7 +121,12 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       </td>
       {entry && (
         <td className={styles.chips} aria-live="polite">
-          <EntryChips entry={entry} start={start} format={props.format} to={props.to} />
+          <EntryChips
+            entry={entry}
+            start={placed?.start ?? null}
+            format={props.format}
+            to={placed?.free ?? props.to}
+          />
         </td>
       )}
     </tr>
@@ -175,15 +181,22 @@ interface Placed {
   readonly index: number | undefined;
   /** `null` if none was typed. */
   readonly start: Result<TypedStart, string> | null;
+  /** When the free time that it goes into begins. */
+  readonly free?: number;
 }
 
 function placeEntry(
   meeting: Meeting,
   times: TimeFormat,
   block: BlockId,
-  { start, duration }: Pick<QuickEntry, 'start' | 'duration'>,
+  { start, duration, kind }: Pick<QuickEntry, 'start' | 'duration' | 'kind'>,
 ): Placed {
   const day = meeting.days.find(({ blocks }) => blocks.some(({ id }) => id === block));
+  const free =
+    day &&
+    start === null &&
+    freePlace(meeting, day, { duration, kind }, { isAllowed: ({ id }) => id === block });
+  if (free) return { day, index: free.index, start: null, free: free.from };
   const index = day && indexByTime(day, times, block, start);
   if (!day || start === null) return { day, index, start: null };
   return { day, index, start: typedStart(meeting, times, day, { block, index, duration }, start) };

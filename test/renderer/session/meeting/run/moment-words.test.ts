@@ -27,6 +27,7 @@ function facts(presses: readonly RunEvent[], ...days: readonly Day[]): RunFacts 
     days,
     plans,
     live: null,
+    limit: null,
     next,
     zone: ZONE,
     floating: false,

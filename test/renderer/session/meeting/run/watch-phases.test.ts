@@ -17,7 +17,9 @@ afterEach(() => {
 /** One item of 30 minutes, begun at minute 0, and what is told of it as "minute phase". */
 function watch(...log: readonly RunEvent[]) {
   const days = [day('d', [item('a', { duration: '30' })])];
-  const meeting = createStore(() => ({ days, run: [start('1', at(0), A), ...log] }) as unknown as Meeting);
+  const meeting = createStore(
+    () => ({ meta: { timeZone: 'UTC' }, days, run: [start('1', at(0), A), ...log] }) as unknown as Meeting,
+  );
   const told: string[] = [];
   const now = () => Date.now() as Instant;
   const off = watchPhases(meeting, now, ({ phase }) => told.push(`${Math.floor(now() / 60_000)} ${phase}`));

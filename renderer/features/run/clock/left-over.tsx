@@ -1,0 +1,92 @@
+// After End day: the items that were not reached, and one press that moves them to the next day.
+
+import { type ReactNode, useState } from 'react';
+import { readOwnLines } from '../../../../shared/doc/read-minutes.ts';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { leftOver } from '../../../../shared/domain/run/left-over.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { formatList, t } from '../../../../shared/i18n/translate.ts';
+import { isEmptyText } from '../../../../shared/publish/cut-record.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { moveLeftOver } from '../../../session/meeting/run/change-day.ts';
+import { useTick } from '../../../session/meeting/run/use-tick.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
+import { Notice } from '../../../ui/notices/notice.tsx';
+import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
+import { useRun } from '../run-context.tsx';
+import styles from './pace.module.css';
+
+interface Props {
+  /** A narrow window has no room for it beside the timer. */
+  readonly asNotice?: boolean;
+}
+
+export function LeftOver(props: Props): ReactNode {
+  const { state, days, canControl } = useRun();
+  return canControl && state.phase === 'ended' && days.length > 1 && <Offer {...props} />;
+}
+
+function Offer({ asNotice }: Props): ReactNode {
+  const { state, days, zone, times, focusMinutes } = useRun();
+  const open = useOpenMeeting();
+  const services = useServices();
+  const tell = useUndoToast(open.undo);
+  const [isDismissed, setDismissed] = useState(false);
+  const today = useTick((now) => wallTime(now, zone).date);
+  const find = (): ReturnType<typeof leftOver> =>
+    leftOver(days, state, zone, today, ({ id }) => {
+      const minutes = itemText(open.doc, id, 'minutes');
+      return minutes !== null && !isEmptyText(readOwnLines(minutes));
+    });
+  const left = find();
+  if (!left || (asNotice && isDismissed)) return null;
+
+  const date = plannedDay(times, left.to).date('short');
+  const move = (): void => {
+    // A colleague's notes may have arrived since this was rendered.
+    const items = find()?.items.map(({ id }) => id) ?? [];
+    focusMinutes(false);
+    if (items.length === 0) {
+      tell(t('run.leftOver.hasNotes'), { step: null });
+      return;
+    }
+    moveLeftOver(open, services, { items, from: left.from.id, to: left.to.id });
+    tell(t('run.leftOver.moved', { count: items.length, date }));
+  };
+  const words = t('run.leftOver.text', { titles: formatList(left.items.map(shownTitle)) });
+  const action = (
+    <Button size="sm" onPress={move}>
+      {t('run.leftOver.move', { date })}
+    </Button>
+  );
+  if (!asNotice)
+    return (
+      <section aria-label={t('run.leftOver.title')} className={styles.pace}>
+        <p>{words}</p>
+        {action}
+      </section>
+    );
+  const dismiss = (
+    <Button size="sm" variant="quiet" onPress={() => setDismissed(true)}>
+      {t('history.deletion.dismiss')}
+    </Button>
+  );
+  return (
+    <Notice kind="left-over" label={t('run.leftOver.title')}>
+      <Strip
+        actions={
+          <>
+            {action}
+            {dismiss}
+          </>
+        }
+      >
+        {words}
+      </Strip>
+    </Notice>
+  );
+}

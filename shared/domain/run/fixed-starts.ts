@@ -1,0 +1,80 @@
+// The fixed starts that are still ahead of a running day. The timer, the agenda and the warning all read them here, so
+// that they tell one schedule: a break lasts until the fixed start that follows it. Knows no clock.
+
+import { momentOf } from '../calendar/day-clock.ts';
+import type { Day } from '../meeting.ts';
+import { findItem } from '../plan/find-item.ts';
+import { type DayPlan, itemEstimate } from '../plan/plan-times.ts';
+import { type Duration, type Instant, minutes, type TimeZone } from '../time.ts';
+import { announcedPlan } from './announced-plan.ts';
+import { heldOn } from './held-times.ts';
+import { type Turn, turnsToCome } from './next-item.ts';
+import { placeOf, type RunItem, runOrder } from './run-order.ts';
+import type { RunState } from './run-state.ts';
+import { daysAsRun } from './running-day.ts';
+
+export interface FixedTurn extends Turn {
+  /** Its fixed start as it was announced, also when that has passed. */
+  readonly announced: Instant | null;
+  /** The same, moved by the minutes that the break before it was given. */
+  readonly pin: Instant | null;
+}
+
+export interface TurnsAhead {
+  readonly turns: readonly FixedTurn[];
+  /** When the live break ends. `null` for any other item, and for a break that keeps its own length. */
+  readonly breakEnd: Instant | null;
+}
+
+/** What is still to come after `live`, if that gets `more` minutes. */
+export function turnsAhead(
+  live: RunItem,
+  plan: DayPlan,
+  run: RunState,
+  zone: TimeZone,
+  more = 0,
+): TurnsAhead {
+  const date = heldOn(live.day, run, zone);
+  const turns = turnsToCome(runOrder([live.day]), live, run).map((turn): FixedTurn => {
+    const from = fixedFrom(turn, plan);
+    const announced = from === null ? null : momentOf(date, from, zone);
+    return { ...turn, announced, pin: announced };
+  });
+  const [next] = turns;
+  if (live.item.kind !== 'break' || !next?.announced || next.announced <= (run.startedAt ?? Infinity))
+    return { turns, breakEnd: null };
+  const pin = (next.announced + minutes((run.extended.get(live.item.id) ?? 0) + more)) as Instant;
+  return { turns: turns.with(0, { ...next, pin }), breakEnd: pin };
+}
+
+/** The first slot of a round has the round's fixed start. */
+function fixedFrom({ item, round, block, isLate }: Turn, { slots }: DayPlan): number | null {
+  const own = slots.get(item.id);
+  const first = block.items.find(({ id }) => id === round)?.slots.find(({ cancelled }) => cancelled === null);
+  const slot = !own?.pinned && round !== null && first === item ? slots.get(round) : own;
+  return slot?.pinned && !isLate ? slot.from : null;
+}
+
+/** The live item in the day that is running, with that day's plan. `null` also if it was cancelled or removed. */
+export function liveInPlan(
+  days: readonly Day[],
+  run: RunState,
+  zone: TimeZone,
+): { readonly live: RunItem; readonly plan: DayPlan } | null {
+  const live = placeOf(runOrder(daysAsRun(days, run, zone)), run.item);
+  const day = days.find(({ id }) => id === live?.day.id);
+  return live && day ? { live, plan: announcedPlan(day, run, zone) } : null;
+}
+
+const SECOND = 1000;
+
+/** The length that the live item's timer counts down from, without the minutes that were added on the way. */
+export function liveLength(days: readonly Day[], run: RunState, zone: TimeZone): Duration | null {
+  const item = findItem(days, run.item)?.item;
+  const found = item?.kind === 'break' ? liveInPlan(days, run, zone) : null;
+  const ahead = found && turnsAhead(found.live, found.plan, run, zone);
+  const end = ahead?.breakEnd ? ahead.turns[0]?.announced : null;
+  if (!item || !end || run.startedAt === null) return (item && itemEstimate(item)?.low) ?? null;
+  const length = end - run.startedAt - run.pausedFor + (run.done.get(item.id)?.spent ?? 0);
+  return (Math.max(1, Math.ceil(length / SECOND)) * SECOND) as Duration;
+}
