@@ -5,6 +5,8 @@ import { formatTimes, readTimes } from '../../../../shared/domain/attendance/att
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { spreadGuest } from '../../../session/meeting/people/spread-guest.ts';
+import { useServices } from '../../../session/services.tsx';
 import { useListen } from '../../../stores/listen.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
@@ -34,7 +36,8 @@ export function AttendanceRow(props: {
 }) {
   const { person, sitting, taking, item } = props;
   const { times: format } = useRun();
-  const { doc, undo } = useOpenMeeting();
+  const { id: meeting, doc, undo } = useOpenMeeting();
+  const services = useServices();
   const tell = useUndoToast(undo);
   const row = useRef<HTMLLIElement>(null);
   const toasts = useToasts();
@@ -97,6 +100,9 @@ export function AttendanceRow(props: {
   const guestLabel = t(item ? 'people.addGuest' : 'plan.person.kind.guest');
   const asGuest = (): void => {
     taking.asGuest(person, item?.id ?? null);
+    const spread = spreadGuest(services, meeting, person.id);
+    spread.catch(console.warn);
+    undo.whenUndone(() => void spread.then((takeBack) => takeBack()).catch(console.warn));
     tell(t('people.guests.made', { name: person.name }), { subject: 'guest' });
   };
   if (person.kind !== 'guest') entries.push({ label: guestLabel, onAction: asGuest });

@@ -9,6 +9,7 @@ import {
   sayWhoIAm,
   type Visit,
 } from '../../../../renderer/session/meeting/people/join-people.ts';
+import { spreadGuest } from '../../../../renderer/session/meeting/people/spread-guest.ts';
 import { spreadMerges } from '../../../../renderer/session/meeting/people/spread-merges.ts';
 import { setVotingRules } from '../../../../renderer/session/series/edit-series.ts';
 import { spreadClaims } from '../../../../renderer/session/series/keep-listed.ts';
@@ -26,12 +27,14 @@ import {
   separatePerson,
 } from '../../../../shared/doc/commands/people.ts';
 import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
+import { makeGuest } from '../../../../shared/doc/people/make-guest.ts';
 import { watchMerges } from '../../../../shared/doc/people/watch-merges.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import { arrive } from '../../../../shared/domain/attendance/attendance-ticks.ts';
-import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { EventId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
 import { dueActions } from '../../../../shared/domain/registers/due-actions.ts';
 import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
@@ -337,4 +340,55 @@ test('joining a board gives no vote in any of its meetings, unless one is a list
   }
   await ben.say(FIRST, MARCO);
   expect((await ben.library.read(FIRST)).people.map(({ kind }) => kind)).toEqual(['attendee', 'attendee']);
+});
+
+/** Gus has joined Dana's series by its link, and she has made him a guest for the running item. */
+async function teamWithGuest() {
+  const all = await team();
+  const gus = await device('u-gus', 'Gus');
+  await all.dana.visit(all.second, ({ doc }) => editItem(doc, NEWS, { title: 'Changed' }));
+  await send(all.dana, gus);
+  await gus.enter(FIRST);
+  await send(gus, all.dana);
+  const start = {
+    type: 'start',
+    item: NEWS,
+    id: newId() as EventId,
+    at: gus.services.now(),
+    by: 'Dana',
+  } as const;
+  await all.dana.visit(FIRST, ({ doc }) => appendRunEvent(doc, start, 'u-dana'));
+  await all.dana.visit(FIRST, ({ doc, meeting }) => {
+    for (const person of meeting.people) if (person.name === 'Gus') makeGuest(doc, person, [NEWS]);
+  });
+  return { ...all, gus };
+}
+
+test('a guest who joined by the series’ link attends no later meeting, until that is undone', async () => {
+  const { dana, gus, series, second, third } = await teamWithGuest();
+  const lists = async () => {
+    await send(dana, gus);
+    for (const id of [second, third]) await gus.enter(id);
+    await send(gus, dana);
+    await dana.enter(third);
+    return Promise.all([series, second, third].map(dana.attendees));
+  };
+  const takeBack = await spreadGuest(dana.services, FIRST, ownPersonId('u-gus'));
+  await spreadGuest(dana.services, FIRST, MARCO);
+  expect(await lists()).toEqual(Array(3).fill(['Dana', 'Marco']));
+  await takeBack();
+  expect(await lists()).toEqual(Array(3).fill(['Dana', 'Gus', 'Marco']));
+});
+
+test('a guest who afterwards picks a name that was only mentioned stays a guest for his item', async () => {
+  const { dana, gus } = await teamWithGuest();
+  const speaker = await dana.visit(FIRST, ({ doc }) =>
+    addPerson(doc, newId, { name: 'Dr Ek', kind: 'named' }),
+  );
+  await send(dana, gus);
+  await gus.say(FIRST, speaker);
+  const { people } = await gus.library.read(FIRST);
+  expect(people.filter(({ id }) => id !== DANA && id !== MARCO)).toMatchObject([
+    { name: 'Dr Ek', kind: 'guest', guestOf: [NEWS] },
+  ]);
 });
