@@ -65,6 +65,28 @@ test('a repeating meeting shares its series by default, and the earlier meetings
   await Promise.all([host.close(), guest.close()]);
 });
 
+test('a link to the next meeting says what it lacks, and its review shares the earlier one', async () => {
+  const host = await startMeeting();
+  await button(host, 'Meeting details').click();
+  await button(host, 'Plan the next one…').click();
+  await button(host, 'Create meeting').click();
+  await host.getByText('1 open action item', { exact: true }).waitFor();
+  const review = new URL(host.url()).hash.replace(/plan$/, 'run/review');
+  await button(host, 'Share').click();
+  await host.getByText(/^This link lacks the earlier meetings/).waitFor();
+  const guest = await apps[1].open(await copyLink(host));
+  await button(guest, 'Join').click();
+  await go(host, review);
+  await host.getByText('Ben has only this meeting, and can’t see this action item.').waitFor();
+  await button(host, 'Share earlier meetings…').click();
+  const meetings = host.getByRole('list', { name: 'Meetings to share' }).getByRole('listitem');
+  await expect.poll(() => meetings.count()).toBe(2);
+  await button(host, 'Share all').click();
+  await go(guest, review);
+  await guest.getByRole('checkbox', { name: /renew the lease/ }).waitFor();
+  await Promise.all([host.close(), guest.close()]);
+});
+
 test('Repeat brings the members of a shared meeting along', async () => {
   const host = await startMeeting();
   await button(host, 'Share').click();

@@ -7,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { useMeeting } from '../../session/meeting/meeting-context.tsx';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
+import type { OpenReview } from '../../session/meeting/use-review.ts';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { FollowUpContext, type FollowUpStore, NO_FOLLOW_UP } from '../../ui/text/follow-up.ts';
@@ -25,12 +26,18 @@ import { useRecord } from './use-record.ts';
 const REVIEW = lazyCode(
   async () => (await import('../../features/actions/lists/review-tasks.tsx')).ReviewTasks,
 );
+const SHARING = lazyCode(
+  async () => (await import('../../features/share/invite/review-sharing.tsx')).ReviewSharing,
+);
+const renderSharing = (review: OpenReview): ReactNode => (
+  <LazyView code={SHARING} props={{ review }} waiting={null} />
+);
 const APPROVAL = lazyCode(
   async () => (await import('../../features/publish/approval/approval-panel.tsx')).ApprovalPanel,
 );
 const minutesHref = (meeting: MeetingId): string => `#${meetingPath(meeting, 'publish')}`;
 const review = {
-  tasks: <LazyView code={REVIEW} props={{ lineHref }} waiting={null} />,
+  tasks: <LazyView code={REVIEW} props={{ lineHref, renderSharing }} waiting={null} />,
   minutes: <LazyView code={APPROVAL} props={{ minutesHref }} waiting={null} />,
 };
 

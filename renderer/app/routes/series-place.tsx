@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { SeriesTasks } from '../../features/actions/lists/series-tasks.tsx';
 import type { SeriesLinks } from '../../features/series/series-context.ts';
 import { SeriesView, type SeriesViewProps } from '../../features/series/series-view.tsx';
+import { LinkGaps } from '../../features/share/invite/link-gaps.tsx';
 import { SeriesArchive } from '../../features/share/invite/series-archive.tsx';
 import { SeriesTickets } from '../../features/tickets/series-tickets.tsx';
 import { SeriesVoting } from '../../features/voting/series-voting.tsx';
@@ -25,6 +26,7 @@ export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'a
       onPlan: (id) => go(meetingPath(id, 'plan')),
       onErase: () => setErasing(true),
       onDeleted: () => go(HOME),
+      renderGaps: (seriesId, joining) => <LinkGaps seriesId={seriesId} joining={joining} />,
     }),
     [go],
   );

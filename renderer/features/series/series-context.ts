@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { DayFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
@@ -13,6 +14,8 @@ export interface SeriesLinks {
   readonly onPlan: (id: MeetingId) => void;
   readonly onErase: () => void;
   readonly onDeleted: () => void;
+  /** Says who lacks meetings of a merged series, or will once `joining` is merged into it. */
+  readonly renderGaps: (series: MeetingId, joining?: MeetingId) => ReactNode;
 }
 
 export interface SeriesPage extends SeriesLinks {

@@ -2,18 +2,26 @@ import { type ReactNode, useState } from 'react';
 import { daysBetween } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
+import { hasStandingItems } from '../../../shared/domain/series/inbox.ts';
+import { withOwnAgenda } from '../../../shared/domain/series/own-agenda.ts';
 import { movedRule } from '../../../shared/domain/series/recurrence.ts';
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
 import { currentRule, regularDates, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
 import { nextDates } from '../../../shared/domain/series/series-registers.ts';
+import { undatedName } from '../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
-import { changeRule, mergeSeries, skipMeeting } from '../../session/series/edit-series.ts';
+import { addRegularMeeting } from '../../session/meeting/agenda/regular-meeting.ts';
+import { changeRule, skipMeeting } from '../../session/series/edit-series.ts';
+import { mergeSeries } from '../../session/series/merge-series.ts';
 import { addMeeting } from '../../session/series/occurrences.ts';
+import { planExtra } from '../../session/series/plan-next.ts';
 import { type ListedSeries, listSeries, type MeetingSummary } from '../../session/series/series-list.ts';
+import { useSeriesOf } from '../../session/series/use-series.ts';
 import { useServices } from '../../session/services.tsx';
 import { Form } from '../../ui/controls/form.tsx';
+import { RegularMeetingDialog } from '../../ui/controls/regular-meeting-dialog.tsx';
 import { useRuleField } from '../../ui/controls/rule-field.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -29,6 +37,9 @@ interface Props {
   readonly all: readonly MeetingSummary[];
   readonly onClose: () => void;
 }
+
+/** So many earlier meetings are offered to plan another from. */
+const MODELS = 5;
 
 /** While a year is typed, the field passes through ones like 0002. */
 function dateOf(text: string): CalendarDate | null {
@@ -87,13 +98,51 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
   );
 }
 
+export function RegularDialog({ listed, onClose }: Props): ReactNode {
+  const { id, today, dayOn } = useSeriesPage();
+  const services = useServices();
+  const report = useReport();
+  const latest = listed.meetings.flatMap(({ firstDay }) => (firstDay && firstDay <= today ? firstDay : []));
+  const series = useSeriesOf(id, id);
+  return (
+    <RegularMeetingDialog
+      {...{ today, dayOn, onClose }}
+      suggested={nextFirstDay(latest.sort().slice(-1), today)}
+      replaces={Boolean(series && hasStandingItems(series))}
+      onAdd={async (meeting) => {
+        const undo = await addRegularMeeting(services, id, meeting);
+        await report(Promise.resolve(), {
+          text: t('series.inbox.addedNamed', { title: meeting.title }),
+          undo,
+        });
+      }}
+    />
+  );
+}
+
 export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
   const { id, today, dayOn, onPlan } = useSeriesPage();
   const services = useServices();
   const repeats = currentRule(plan) !== null;
   const [text, setText] = useState<string>(() => (repeats ? today : likelyDate(listed, today)));
   const date = dateOf(text);
+  const series = useSeriesOf(id, id);
+  // The latest of each title, the latest first.
+  const models = [
+    ...new Map((series ? withOwnAgenda(series) : []).map((each) => [undatedName(each.title), each])),
+  ]
+    .slice(-MODELS)
+    .reverse();
+  const [agenda, setAgenda] = useState('standing');
+  const [typed, setTitle] = useState<string | null>(null);
+  const [name = '', like] = models.find(([, { meeting }]) => meeting === agenda) ?? [];
+  const title = typed ?? name;
+  const isExtra = agenda !== 'standing';
   const add = async (on: CalendarDate): Promise<void> => {
+    if (isExtra)
+      return onPlan(
+        await planExtra(services, id, { title: title.trim(), date: on, like: like?.meeting ?? null }),
+      );
     if (plan.skipped.includes(on)) await skipMeeting(services, id, on, false);
     onPlan(await addMeeting(services, id, on));
   };
@@ -101,7 +150,7 @@ export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
     <ChangeDialog
       title={t(repeats ? 'series.add.title' : 'series.planNext')}
       action={t('plan.next.create')}
-      submit={date && (() => add(date))}
+      submit={date && (!isExtra || title.trim()) ? () => add(date) : null}
       onClose={onClose}
     >
       <TextField
@@ -109,25 +158,43 @@ export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
         type="date"
         value={text}
         onChange={setText}
-        description={t('series.add.hint')}
+        description={repeats ? '' : t('series.add.hint')}
         autoFocus
       />
+      {repeats && (
+        <Select
+          label={t('common.agenda')}
+          items={[
+            { id: 'standing', label: t('series.add.standing') },
+            ...models.map(([title, { meeting }]) => ({
+              id: meeting,
+              label: t('series.add.like', { title }),
+            })),
+            { id: 'own', label: t('series.add.own') },
+          ]}
+          value={agenda}
+          onChange={setAgenda}
+        />
+      )}
+      {isExtra && <TextField label={t('common.title')} value={title} onChange={setTitle} />}
     </ChangeDialog>
   );
 }
 
 export function MergeDialog({ listed, all, onClose }: Props): ReactNode {
-  const { id } = useSeriesPage();
+  const { id, renderGaps } = useSeriesPage();
   const services = useServices();
   const report = useReport();
   const others = listSeries(all).filter(({ key, document }) => document && key !== id);
   const [chosen, setChosen] = useState<string | null>(null);
   const other = others.find(({ key }) => key === chosen);
-  const merge = ({ key, name }: ListedSeries): Promise<boolean> =>
-    report(mergeSeries(services, id, key as MeetingId), {
+  const merge = async ({ key, name }: ListedSeries): Promise<void> => {
+    const undo = await mergeSeries(services, id, key as MeetingId);
+    await report(Promise.resolve(), {
       text: t('series.merge.done', { other: name, name: listed.name }),
-      undo: () => mergeSeries(services, id, key as MeetingId, false),
+      undo,
     });
+  };
   return (
     <ChangeDialog
       title={t('series.merge.title')}
@@ -150,6 +217,7 @@ export function MergeDialog({ listed, all, onClose }: Props): ReactNode {
       <p className={styles.quiet}>
         {others.length > 0 ? t('series.merge.hint', { name: listed.name }) : t('series.merge.none')}
       </p>
+      {other && renderGaps(id, other.key as MeetingId)}
     </ChangeDialog>
   );
 }

@@ -97,6 +97,7 @@ function SeriesContent({ listed, all, links, tasks, sharing }: SeriesViewProps):
                 </Strip>
               )}
               {document?.plan && <RuleConflict plan={document.plan} meetings={meetings} />}
+              {mayEdit && <div className={styles.gaps}>{links.renderGaps(id)}</div>}
               <div className={styles.pair}>
                 <UpcomingMeetings listed={listed} all={all} />
                 {series?.document && <StandingItems series={series} />}

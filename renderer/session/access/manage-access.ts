@@ -5,7 +5,7 @@ import { equalBytes } from '@noble/ciphers/utils.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { type Invite, type RoomAccess, withAccess, withSeries } from '../../../shared/invite/invite.ts';
+import { type Invite, type RoomAccess, withSeries } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { fixedRelays, isStandIn, usesStandIns } from '../../../shared/invite/stand-in.ts';
 import { ownerSigner, relayKeysOf, rosterKeysOf } from '../../sync/relay/keys.ts';
@@ -19,6 +19,7 @@ import { isInSeries, replaceSeries } from './series-keys.ts';
 import { offerSeries, shareSeries } from './share-series.ts';
 import { rotationsOf } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
+import { viewInvite } from './view-invite.ts';
 
 const ANNOUNCE_MS = 30_000;
 
@@ -33,11 +34,7 @@ export async function inviteFor(
     scope === 'meeting'
       ? withSeries(room.invite, undefined)
       : await (how === 'preview' ? offerSeries(hub, room) : shareSeries(hub, room, now));
-  if (role === 'edit') return invite;
-  return withSeries(
-    withAccess(invite, relayKeysOf(invite).viewAccess),
-    invite.series && relayKeysOf(invite.series).viewAccess,
-  );
+  return role === 'edit' ? invite : viewInvite(invite);
 }
 
 /** The series' watcher sends the keys once a relay has confirmed them. */

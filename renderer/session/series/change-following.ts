@@ -9,6 +9,7 @@ import { setInboxSince } from '../../../shared/doc/series/plan.ts';
 import { firstDate, type PlanChange } from '../../../shared/doc/series/plan-rows.ts';
 import { setRules } from '../../../shared/doc/series/rules.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { hasOwnAgenda } from '../../../shared/domain/series/own-agenda.ts';
 import { occurrences } from '../../../shared/domain/series/schedule.ts';
 import type { RulePeriod } from '../../../shared/domain/series/series-plan.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
@@ -38,7 +39,8 @@ export async function changeFollowing(
   const from = [place.date, firstDate(change.after) ?? place.date].sort()[0] ?? place.date;
   await keepEarlier(services, place, from);
   // Notes that were taken ahead of its day do not make a meeting a held one.
-  const later = series.all.filter(
+  const regular = series.all.filter((each) => !hasOwnAgenda(each, series));
+  const later = regular.filter(
     ({ kind, meeting, firstDay, isHeld, isFinal }) =>
       !kind &&
       meeting !== id &&

@@ -5,12 +5,7 @@ import { addProposal, editProposal } from '../../../shared/doc/commands/proposal
 import { command } from '../../../shared/doc/entity.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
-import {
-  setHandled,
-  setMembership,
-  setSkipped,
-  setSkippedMeetings,
-} from '../../../shared/doc/series/plan.ts';
+import { setHandled, setSkipped, setSkippedMeetings } from '../../../shared/doc/series/plan.ts';
 import { setRule, setRules } from '../../../shared/doc/series/rules.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { DayId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
@@ -105,22 +100,6 @@ export async function skipMeeting(
 
 function skippedIds(meetings: readonly MeetingSummary[]): readonly MeetingId[] {
   return meetings.flatMap(({ id, isSkipped, isUntouched }) => (isSkipped && !isUntouched ? id : []));
-}
-
-/** `into` keeps its rule and standing agenda, and gets the meetings, tasks and topics of `other`. */
-export async function mergeSeries(
-  services: SeriesServices,
-  into: MeetingId,
-  other: MeetingId,
-  isMerged = true,
-): Promise<void> {
-  const joining = (await listMeetings(services.library)).filter(({ seriesId }) => seriesId === other);
-  await editDocument(services, into, (doc) =>
-    command(
-      doc,
-      () => setSkippedMeetings(doc, skippedIds(joining), true) && setMembership(doc, [other], isMerged),
-    ),
-  );
 }
 
 export function addTopic(

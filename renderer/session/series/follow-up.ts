@@ -7,6 +7,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
+import { isSameLink, linkOf } from '../access/series-parts.ts';
 import { editStored } from '../library/edit-stored.ts';
 import { readRegisters } from '../library/read-library.ts';
 import { registerStoreOf } from '../library/register-store.ts';
@@ -36,6 +37,23 @@ async function editableSeries(
 const isSharedWithSeries = ({ room, follows }: RoomMemory): boolean =>
   Boolean(room?.invite.series ?? follows);
 
+/** Whether a meeting is private, or has the link of a series that was merged into this one. */
+async function membersLack(
+  { library }: SeriesServices,
+  series: RoomMemory,
+  own: RoomMemory,
+): Promise<boolean> {
+  if (!isSharedWithSeries(series)) return false;
+  if (!isSharedWithSeries(own)) return true;
+  const [ours, theirs] = await Promise.all(
+    [series, own].map(async (memory) => {
+      const followed = memory.follows ? await readMemory(library, memory.follows) : memory;
+      return linkOf(memory, () => followed);
+    }),
+  );
+  return Boolean(ours && theirs) && !isSameLink(ours, theirs);
+}
+
 /** Lookups run one after the other, so that changes are written in the order in which they were made. */
 let last: Promise<unknown> = Promise.resolve();
 
@@ -49,8 +67,7 @@ export function homeOfUpdates(services: SeriesServices, meeting: MeetingId): Pro
       editableSeries(services, meeting),
       readMemory(services.library, meeting),
     ]);
-    if (!series || isReadOnly(own.room) || (isSharedWithSeries(series.memory) && !isSharedWithSeries(own)))
-      return meeting;
+    if (!series || isReadOnly(own.room) || (await membersLack(services, series.memory, own))) return meeting;
     const list = taskListId(series.document.meeting);
     const isThere = series.all.registers.some((each) => each.meeting === list && each.kind);
     return isThere ? list : ensureTaskList(services, series.document.meeting);

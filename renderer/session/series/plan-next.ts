@@ -1,14 +1,24 @@
-// Plans the meeting after this one by hand, in a series that has no rule.
+// Plans a meeting by hand: in a series that has no rule, or beside the regular meetings of one that has.
 
 import { addNextMeeting, removeNextMeeting } from '../../../shared/doc/commands/next-meetings.ts';
 import { command } from '../../../shared/doc/entity.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { seedRecord } from '../../../shared/doc/seed-record.ts';
 import { formatDateRange } from '../../../shared/domain/calendar/zones.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { derivedIds, occurrenceId, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { spreadDays } from '../../../shared/domain/plan/shift-dates.ts';
+import {
+  derivedIds,
+  extraMeetingId,
+  occurrenceId,
+  unusedMeetingId,
+} from '../../../shared/domain/series/next-id.ts';
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
+import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { inLanguage, withReviewItem } from '../../../shared/domain/series/standing.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { shownLanguage } from '../../../shared/i18n/translate.ts';
 import { detectedLanguage, meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { listMeetings } from '../library/read-library.ts';
@@ -24,21 +34,57 @@ export async function planNext(
   from: Held,
   choices: NextChoices,
 ): Promise<MeetingId> {
-  const { entry, dates } = choices;
-  const [first] = dates;
+  const [first] = choices.dates;
   if (!first) throw new RangeError('The next meeting needs a date');
   const { seriesId } = await ensureSeries(services, from, {
     name: choices.series,
     rules: [],
     repeats: ({ kind }) => kind === 'round',
   });
-  const all = await listMeetings(services.library);
   const record = readRecord(from.doc);
+  const id = await planFrom(services, seriesId, { id: from.id, record }, first, choices);
+  // Exports show the next meetings, and published minutes must read as published.
+  if (record.publications.length === 0) announce(from, id, choices);
+  return id;
+}
+
+/** A meeting with its own agenda: that of `like`, or with `null` an empty one for the people of the series. */
+export async function planExtra(
+  services: SeriesServices,
+  seriesId: MeetingId,
+  {
+    title,
+    date,
+    like,
+  }: { readonly title: string; readonly date: CalendarDate; readonly like: MeetingId | null },
+): Promise<MeetingId> {
+  const id = like ?? seriesId;
+  const stored = labelDisputes(await services.library.read(id));
+  const record = like ? stored : { ...stored, days: [], logistics: [] };
+  const had = record.days.map((day) => day.date);
+  const dates = spreadDays(had, date, Math.max(1, had.length));
+  const choices = { entry: null, title, series: record.meta.series, dates, agenda: 'all' } as const;
+  return planFrom(services, seriesId, { id, record }, date, choices);
+}
+
+async function planFrom(
+  services: SeriesServices,
+  seriesId: MeetingId,
+  from: { readonly id: MeetingId; readonly record: MeetingRecord },
+  first: CalendarDate,
+  choices: NextChoices,
+): Promise<MeetingId> {
+  const [{ record }, { entry }] = [from, choices];
+  const all = await listMeetings(services.library);
+  const plan = all.find((each) => each.id === seriesId)?.plan;
+  // The id of an occurrence would merge it with the regular meeting of that date.
+  const isExtra = plan !== undefined && currentRule(plan) !== null;
+  const wanted = isExtra ? extraMeetingId(from.id, first) : occurrenceId(seriesId, first);
   const used = all.filter(
     ({ id, deletedAt, firstDay, isUntouched }) =>
       id === from.id || isUntouched || deletedAt !== null || firstDay !== first,
   );
-  const id = unusedMeetingId(occurrenceId(seriesId, first), new Set(used.map((each) => each.id)));
+  const id = unusedMeetingId(wanted, new Set(used.map((each) => each.id)));
   const next = record.next.filter(
     (other) => other.id !== entry?.id && (spanOf(other.dates)?.first ?? '') > first,
   );
@@ -62,10 +108,13 @@ export async function planNext(
     language,
   );
   const { seriesLanguage } = record.meta;
-  const meta = { ...planned.meta, seriesId, occurrence: first, ...(seriesLanguage && { seriesLanguage }) };
+  const meta = {
+    ...planned.meta,
+    seriesId,
+    ...(!isExtra && { occurrence: first }),
+    ...(seriesLanguage && { seriesLanguage }),
+  };
   await createDerived(services, id, seriesId, (doc) => seedRecord(doc, { ...planned, meta }));
-  // Exports show the next meetings, and published minutes must read as published.
-  if (record.publications.length === 0) announce(from, id, choices);
   return id;
 }
 

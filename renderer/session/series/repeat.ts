@@ -3,6 +3,7 @@
 import type * as Y from 'yjs';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { IMPORTED } from '../../../shared/doc/origins.ts';
+import { readPeopleList } from '../../../shared/doc/people/join-lists.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { setStandingAgenda } from '../../../shared/doc/series/agenda.ts';
@@ -28,6 +29,7 @@ import { type Place, redate } from './change-following.ts';
 import { createSeries, type NewSeries, standingOf } from './create-series.ts';
 import { keepUpdates } from './follow-up.ts';
 import { keepMarks } from './keep-marks.ts';
+import { linkPeople } from './merge-series.ts';
 import { editDocument, type SeriesServices, todayIn } from './series-services.ts';
 
 /** A meeting that is open for editing. */
@@ -189,5 +191,6 @@ export async function nameSeries(services: SeriesServices, { id, doc }: Held, na
   const found = alike.find(({ series }) => series === name) ?? alike[0];
   if (!found) return;
   editMeta(doc, { series: found.series });
+  await linkPeople(services, found.id, readPeopleList(doc));
   await editDocument(services, found.id, (to) => setMembership(to, [id], true));
 }

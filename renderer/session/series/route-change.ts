@@ -17,7 +17,9 @@ import type { AgendaItem, Meeting, MeetingRecord } from '../../../shared/domain/
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { wasStarted } from '../../../shared/domain/run/run-log.ts';
 import { standingItems } from '../../../shared/domain/series/inbox.ts';
+import { hasOwnAgenda } from '../../../shared/domain/series/own-agenda.ts';
 import { movedRules, regularDates } from '../../../shared/domain/series/series-plan.ts';
+import { hoursOf } from '../../../shared/domain/series/series-schedule.ts';
 import { mapItems } from '../../../shared/domain/versions/said.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import { sameValue } from '../../../shared/text/flatten.ts';
@@ -43,6 +45,8 @@ export async function routeChange(editing: Editing, before: Meeting, after: Meet
   const { services, offer } = editing;
   const place = await placeOf(services, editing, before);
   if (!place || regularDates(place.series.plan, place.today).next().done) return;
+  if (hasOwnAgenda({ title: before.meta.title, hours: hoursOf(before as MeetingRecord) }, place.series))
+    return;
   // If the series cannot be written now, the offer lets the user try again and says why.
   if (place.isSettingUp && (await setUp(services, place, before, after).catch(console.warn))) {
     if (offer.getState().parts.length === 0) offer.setState(offer.getInitialState());

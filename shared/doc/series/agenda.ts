@@ -18,21 +18,16 @@ import { command, patchEntity } from '../entity.ts';
 import { findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { restoreVersion } from '../restore-version.ts';
-import { entityOf, metaOf } from '../schema.ts';
+import { type EntityRoot, entityOf, metaOf } from '../schema.ts';
 import { seedRecord } from '../seed-record.ts';
 import { itemText, writeRichText } from '../texts.ts';
 
-function restorePlan(doc: Y.Doc, record: MeetingRecord): void {
+const PLAN: readonly EntityRoot[] = ['logistics', 'people', 'days', 'blocks', 'items', 'attachments'];
+
+function restorePlan(doc: Y.Doc, record: MeetingRecord, roots = PLAN): void {
   const version = new Y.Doc();
   seedRecord(version, record);
-  restoreVersion(doc, version, derivedIds('plan'), [
-    'logistics',
-    'people',
-    'days',
-    'blocks',
-    'items',
-    'attachments',
-  ]);
+  restoreVersion(doc, version, derivedIds('plan'), roots);
   version.destroy();
 }
 
@@ -41,6 +36,16 @@ export function setStandingAgenda(doc: Y.Doc, record: MeetingRecord): true {
   seedRecord(doc, { ...record, proposals: [], comments: [] });
   restorePlan(doc, record);
   return true;
+}
+
+/** Gives a series document the agenda and details of `record`. Its people and its inbox stay. */
+export function setStandingItems(doc: Y.Doc, record: MeetingRecord): void {
+  seedRecord(doc, { ...record, people: [], proposals: [], comments: [] });
+  restorePlan(
+    doc,
+    record,
+    PLAN.filter((root) => root !== 'people'),
+  );
 }
 
 /** Brings an untouched occurrence up to what its series gives now. `version` stands for `record`. */

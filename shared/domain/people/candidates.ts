@@ -57,13 +57,15 @@ const RANK = { exact: 0, similar: 1, none: 2 } as const;
  */
 export function findCandidates(rosters: readonly Roster[], { user, name }: User): readonly Candidate[] {
   const own = ownPersonId(user);
+  // An entry that one list has merged into the user's own is the user in the other lists too.
+  const merged = new Set(rosters.flatMap(({ people }) => people.find(({ id }) => id === own)?.aliases ?? []));
   const isListed = ({ of }: Entry): boolean => of === rosters[0] || of.kind === 'series';
   const hasTask = ({ of, person }: Entry): boolean =>
     (of.actions ?? []).some((line) => !isClosed(line) && line.assignees.includes(person.id));
   const ofOthers = rosters.map((roster) => ({
     ...roster,
     claims: Object.fromEntries(Object.entries(roster.claims ?? {}).filter(([each]) => each !== user)),
-    people: roster.people.filter(({ id }) => id !== own),
+    people: roster.people.filter(({ id }) => id !== own && !merged.has(id)),
   }));
   const origins = new Map<Roster, Roster | undefined>(ofOthers.map((roster, at) => [roster, rosters[at]]));
   return findIndividuals(ofOthers)

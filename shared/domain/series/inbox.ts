@@ -31,14 +31,19 @@ export function inboxOf(
   deleted: ReadonlySet<string>,
 ): readonly InboxTopic[] {
   const { plan, all } = series;
-  const standing = standingItems(series).map(({ id }) => id);
+  // A series that was merged into this one still says which of its topics repeat, and since when its meetings leave any.
+  const documents = new Map(all.flatMap((each) => (each.kind === 'series' ? [[each.meeting, each]] : [])));
+  const standing = [...documents.values()].flatMap((document) =>
+    standingItems({ document }).map(({ id }) => id),
+  );
   const here = new Set<string>(all.map(({ meeting }) => meeting));
   const handled = new Map(all.flatMap((of) => Object.entries(of.plan?.handled ?? {})));
   const latest = new Map<string, InboxTopic>();
   const secret = new Set<string>();
   for (const of of all) {
     if (of.kind === 'tasks') continue;
-    const counts = of.kind !== undefined || (of.firstDay ?? today) >= (plan.since ?? '');
+    const { since } = (of.mergedFrom && documents.get(of.mergedFrom)?.plan) || plan;
+    const counts = of.kind !== undefined || (of.firstDay ?? today) >= (since ?? '');
     // What was parked under a topic is as confidential as that topic, also before a late mark has been written here.
     const marked = (of.topics ?? []).filter(
       ({ id, wasUnmarked }) => secret.has(id) && !wasUnmarked && !standing.includes(id),
@@ -63,6 +68,11 @@ export function inboxOf(
 
 export function standingItems({ document }: Pick<Series, 'document'>): readonly TopicLine[] {
   return document?.topics?.filter(({ kind }) => kind === 'item') ?? [];
+}
+
+/** Whether anything repeats besides the review, breaks and the close. */
+export function hasStandingItems(series: Pick<Series, 'document'>): boolean {
+  return standingItems(series).some(({ isOpen }) => isOpen);
 }
 
 const RECENT = 6;

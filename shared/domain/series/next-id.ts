@@ -19,6 +19,11 @@ export function occurrenceId(series: MeetingId, date: CalendarDate): MeetingId {
   return derive(`occurrence/${series}/${date}`) as MeetingId;
 }
 
+/** Of a meeting that is planned from another, beside the regular ones. It is shorter, so that it is taken for no occurrence. */
+export function extraMeetingId(from: MeetingId, date: CalendarDate): MeetingId {
+  return derive(`extra/${from}/${date}`).slice(0, 24) as MeetingId;
+}
+
 /** Of the meeting of a calendar event, or the series of a repeating one. Colleagues with the same event each get their own. */
 export function calendarEventId(user: string, uid: string, kind: 'meeting' | 'series'): MeetingId {
   return derive(`event/${kind}/${user}/${uid}`) as MeetingId;

@@ -4,13 +4,23 @@
 import { addDays } from '../calendar/zones.ts';
 import { defaultsOf, ONCE, type Table, TEXT, VALUE } from '../fields/field.ts';
 import type { MeetingId } from '../ids.ts';
-import type { CalendarDate, Instant } from '../time.ts';
+import type { CalendarDate, Instant, TimeOfDay } from '../time.ts';
 import { advance, movedRule, type Recurrence } from './recurrence.ts';
 
 /** A rule holds until the next one begins. Without `rule` the series does not repeat. */
 export interface RulePeriod {
   readonly from: CalendarDate;
   readonly rule: Recurrence | null;
+}
+
+/** What a user says of the regular meeting that they add to a series. */
+export interface RegularMeeting {
+  readonly title: string;
+  readonly date: CalendarDate;
+  readonly start: TimeOfDay | null;
+  readonly rule: Recurrence;
+  /** One item on each line, which may end with its length. */
+  readonly agenda: string;
 }
 
 export interface SeriesPlan {

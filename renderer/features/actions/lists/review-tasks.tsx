@@ -18,13 +18,24 @@ import { TaskList, TaskSection } from './task-list.tsx';
 
 const FIRST = 100;
 
-export function ReviewTasks({ lineHref }: { readonly lineHref: LineHref }): ReactNode {
+export function ReviewTasks(props: {
+  readonly lineHref: LineHref;
+  /** Says who cannot see the action items. It is asked for only where something is shared. */
+  readonly renderSharing: (review: OpenReview) => ReactNode;
+}): ReactNode {
   const review = useReview();
+  const sharingOf = useSharingStates();
   // The copies that an older release wrote into the minutes are that meeting's review.
   const hasCopies = review?.own.actions.some(({ carriedFrom }) => carriedFrom !== null);
   if (!review || ((hasCopies || review.own.isReviewWritten) && review.tasks.length + review.missing === 0))
     return null;
-  return <ReviewList review={review} title={t('actions.openTasks')} lineHref={lineHref} />;
+  const isShared = [review.own.meeting, review.series.id].some((id) => sharingOf(id).room);
+  return (
+    <>
+      {isShared && review.tasks.length > 0 && props.renderSharing(review)}
+      <ReviewList review={review} title={t('actions.openTasks')} lineHref={props.lineHref} />
+    </>
+  );
 }
 
 export function ReviewList(props: {

@@ -1,6 +1,7 @@
 // Many meetings imported as one step: all of them, or none.
 
 import { groupBy } from '../../../../shared/base/group-by.ts';
+import { setMembership } from '../../../../shared/doc/series/plan.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
@@ -9,6 +10,8 @@ import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { withoutDates } from '../../../../shared/grammar/dates.ts';
 import { listMeetings } from '../../../session/library/read-library.ts';
 import { adoptMeetings } from '../../../session/series/adopt-meetings.ts';
+import { linkPeople } from '../../../session/series/merge-series.ts';
+import { editDocument } from '../../../session/series/series-services.ts';
 import type { Services } from '../../../session/services.tsx';
 import { makeMeeting } from '../make-meeting.ts';
 import type { Candidate } from '../use-duplicates.ts';
@@ -139,7 +142,11 @@ export async function importArchive(
   const store = async (entry: ArchiveEntry, index: number): Promise<MeetingId> => {
     const { opened, source, sharesFile } = entry;
     const record = linked.get(named[index]) ?? named[index] ?? opened.record;
+    // Only the user's choice gives a page the id of a series.
+    const chosen = opened.kind === 'page' && !isCopy(entry) && record.meta.seriesId;
+    if (chosen) await linkPeople(services, chosen, record);
     const id = await makeMeeting(services, { ...opened, record }, sharesFile ? null : source, isCopy(entry));
+    if (chosen) await editDocument(services, chosen, (doc) => setMembership(doc, [id], true));
     options.onProgress?.(++done);
     return id;
   };

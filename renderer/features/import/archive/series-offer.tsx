@@ -5,10 +5,12 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../../shared/import/open-file.ts';
+import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { type ListedSeries, listSeries } from '../../../session/series/series-list.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { PageNotice } from '../import-page.tsx';
 import { isSameSeries, seriesName } from './import-archive.ts';
@@ -35,6 +37,9 @@ export function newSeries(all: ListedSeries['meetings'], { meta, days }: Meeting
   return meta.series !== '' || isTaken ? '' : seriesName(meta.title);
 }
 
+/** The choices besides the key of a series, which is its id or a trimmed name. */
+const [NONE, FRESH] = [' none', ' fresh'];
+
 /** Once the user has chosen it, `children` gets the meeting with the series, and the meetings that are to join too. */
 export function SeriesOffer(props: {
   readonly opened: OpenedMeeting;
@@ -43,34 +48,63 @@ export function SeriesOffer(props: {
   const { opened } = props;
   const all = useKeptMeetings()?.all;
   const sharingOf = useSharingStates();
-  const [chosen, setChosen] = useState('');
-  // Meetings join by name, and a name never leads into somebody else's series.
-  const own = listSeries(all ?? []).filter(({ document, meetings }) =>
+  const [chosen, setChosen] = useState(NONE);
+  const listed = listSeries(all ?? []);
+  // A likeness of names never leads into somebody else's series.
+  const own = listed.filter(({ document, meetings }) =>
     (document ? [document] : meetings).every(({ id }) => !sharingOf(id).room?.guest),
   );
-  const existing = opened.kind === 'page' ? likelySeries(own, opened.record) : '';
-  const fresh = opened.kind === 'page' && !existing ? newSeries(all ?? [], opened.record) : '';
+  const isPage = opened.kind === 'page';
+  const existing = isPage ? likelySeries(own, opened.record) : '';
+  const fresh = isPage && !existing ? newSeries(all ?? [], opened.record) : '';
   const siblings = useJoinable(fresh, ({ title }) => isSameSeries(title, opened.record.meta.title));
-  const name = siblings.length > 0 ? fresh : existing;
-  const series = chosen === name ? name : '';
+  const offered = listed.filter(
+    (each) =>
+      isPage &&
+      opened.record.meta.series === '' &&
+      (each.document ? !isReadOnly(sharingOf(each.document.id).room) : own.includes(each)),
+  );
+  const likely = existing ? own.find(({ name }) => name === existing) : offered.length === 1 && offered[0];
+  const ticked = siblings.length > 0 ? { key: FRESH, name: fresh } : likely;
+  const target = offered.find(({ key }) => key === chosen);
+  const series = target?.name ?? (ticked && ticked.key === chosen ? ticked.name : '');
+  const seriesId = target?.document?.id;
   const joined = useMemo(() => {
     const { record } = opened;
-    return series ? { ...opened, record: { ...record, meta: { ...record.meta, series } } } : opened;
-  }, [opened, series]);
-  const offer = name && (
+    const meta = { ...record.meta, series, ...(seriesId && { seriesId }) };
+    return series || seriesId ? { ...opened, record: { ...record, meta } } : opened;
+  }, [opened, series, seriesId]);
+  const offer = (ticked || offered.length > 0) && (
     <section className={styles.offer} aria-label={t('common.series')}>
       <Strip>
-        <Checkbox
-          label={
-            existing
-              ? t('library.addToSeries', { name })
-              : t('import.startSeries', { name, count: siblings.length })
-          }
-          checked={series !== ''}
-          onChange={(isChosen) => setChosen(isChosen ? name : '')}
-        />
+        <div className={styles.choices}>
+          {ticked && (
+            <Checkbox
+              label={
+                ticked.key === FRESH
+                  ? t('import.startSeries', { name: fresh, count: siblings.length })
+                  : t('library.addToSeries', { name: ticked.name })
+              }
+              checked={chosen === ticked.key}
+              onChange={(isChosen) => setChosen(isChosen ? ticked.key : NONE)}
+            />
+          )}
+          {offered.some(({ key }) => !ticked || key !== ticked.key) && (
+            <Select
+              label={t('plan.series.add')}
+              size="sm"
+              className={styles.series}
+              items={[
+                { id: NONE, label: t('import.noSeries') },
+                ...offered.map(({ key, name }) => ({ id: key, label: name || t('common.untitledMeeting') })),
+              ]}
+              value={target ? chosen : NONE}
+              onChange={setChosen}
+            />
+          )}
+        </div>
       </Strip>
     </section>
   );
-  return <PageNotice value={offer}>{props.children(joined, series ? siblings : [])}</PageNotice>;
+  return <PageNotice value={offer}>{props.children(joined, chosen === FRESH ? siblings : [])}</PageNotice>;
 }

@@ -1,13 +1,15 @@
 // How this meeting goes on: the next ones as announced, each planned with one press, and the way to those of the series
 // that are on this computer.
 
-import { CalendarPlus, Pencil, Plus, Trash2 } from 'lucide-react';
+import { CalendarPlus, Pencil, Plus, Repeat, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
 import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
+import { withOwnAgenda } from '../../../../shared/domain/series/own-agenda.ts';
+import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
@@ -24,6 +26,7 @@ import {
 import { seriesDocumentOf } from '../../../session/series/repeat.ts';
 import { meetingAfter } from '../../../session/series/series-list.ts';
 import { todayIn } from '../../../session/series/series-services.ts';
+import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
@@ -34,8 +37,10 @@ import facts from './facts.module.css';
 import styles from './next-panel.module.css';
 import { modeLabel, NextMeetingDialog } from './next-panel-form.tsx';
 import { PlanNextDialog } from './next-panel-plan.tsx';
+import { AddRegularMeeting } from './regular-meeting.tsx';
 
 type Asked =
+  | { readonly kind: 'regular' }
   | { readonly kind: 'edit'; readonly entry: NextMeeting | null }
   | { readonly kind: 'plan'; readonly entry: NextMeeting | null };
 
@@ -46,21 +51,33 @@ export function NextPanel() {
   const announced = useMeeting((meeting) => meeting.next);
   const firstDay = useMeeting((meeting) => meeting.days[0]?.date ?? null);
   const lastDay = useMeeting((meeting) => meeting.days.at(-1)?.date ?? null);
-  const { meetings = [], all = [] } = useKeptMeetings() ?? {};
+  const { meetings: kept = [], all = [] } = useKeptMeetings() ?? {};
   const services = useServices();
   const isGuest = useStore(sync.room, ({ room }) => room?.guest === true && !room.invite.series);
   const [asked, setAsked] = useState<Asked | null>(null);
   const close = () => setAsked(null);
   const own = { ...meta, ...all.find((each) => each.id === id), id, firstDay, lastDay };
   const document = seriesDocumentOf(all, id);
+  const series = useSeriesOf(id, meta.seriesId);
+  const editable = useEditableDocument(series);
+  // A quarterly goes on in the next quarterly, and not in the weekly calls between them.
+  const extras = new Set(
+    series && currentRule(series.plan) ? withOwnAgenda(series).map((each) => each.meeting) : [],
+  );
+  const meetings = extras.has(id) ? kept.filter((each) => extras.has(each.id)) : kept;
   const coming =
-    document && lastDay && meetingAfter(document, all, lastDay, todayIn(services, meta.timeZone));
+    document && lastDay && !extras.has(id)
+      ? meetingAfter(document, all, lastDay, todayIn(services, meta.timeZone))
+      : null;
   const { before, next } = neighboursOf(
     own,
     announced,
     coming?.isUntouched ? [...meetings, coming] : meetings,
   );
   const mayPlan = !readOnly && !isGuest;
+  const mayAddRegular = series?.document
+    ? editable && series.plan.rules.length === 0
+    : !series && !meta.repeat;
   if (meta.template || (readOnly && next.length === 0 && !before)) return null;
   return (
     <Section title={t('plan.next.title')}>
@@ -99,8 +116,19 @@ export function NextPanel() {
               {t('plan.next.open')}
             </Button>
           )}
+          {firstDay !== null && mayPlan && mayAddRegular && (
+            <Button
+              size="sm"
+              variant="quiet"
+              icon={<Repeat size={14} />}
+              onPress={() => setAsked({ kind: 'regular' })}
+            >
+              {t('series.regular.open')}
+            </Button>
+          )}
         </div>
       )}
+      {asked?.kind === 'regular' && <AddRegularMeeting onClose={close} />}
       {asked?.kind === 'edit' && <NextMeetingDialog entry={asked.entry} onClose={close} />}
       {asked?.kind === 'plan' && (
         <PlanNextDialog entry={asked.entry} others={othersInSeries(own, meetings)} onClose={close} />

@@ -8,6 +8,7 @@ import { nextDates, type Series } from '../../../../shared/domain/series/series-
 import { isOptional, reviewItemOf } from '../../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { repeatForTeam } from '../../../session/meeting/agenda/regular-meeting.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import { skipMeeting } from '../../../session/series/edit-series.ts';
@@ -24,11 +25,14 @@ import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { useSubmit } from '../../../ui/use-submit.ts';
 import { useBringAlong } from './bring-along.tsx';
 import styles from './facts.module.css';
+import { useTeamField } from './regular-meeting.tsx';
 
 export function RepeatForm(props: {
   readonly date: CalendarDate;
   readonly current: Recurrence | null;
   readonly series: Series | null;
+  /** The user wants another meeting to repeat, with the people of this one. */
+  readonly onRegular: () => void;
   readonly onDone: () => void;
 }): ReactNode {
   const { date, current, series, onDone } = props;
@@ -47,6 +51,9 @@ export function RepeatForm(props: {
   const { busy, problem, submit } = useSubmit();
   const { field, rule } = useRuleField(calendar(date), current);
   const { offer, bring } = useBringAlong();
+  const teams = useTeamField();
+  const team = series || current ? undefined : teams.team;
+  const isLong = useMeeting(({ days }) => days.length > 1);
   const own = series?.all.find(({ meeting }) => meeting === open.id);
   const hasStarted = useMeeting(({ run }) => wasStarted(run));
   const regular = useMeeting(({ meta }) => meta.occurrence) ?? own?.occurrence ?? date;
@@ -61,7 +68,8 @@ export function RepeatForm(props: {
     });
   const save = async (): Promise<void> => {
     const standing = new Set(topics.flatMap(({ id }) => (once.includes(id) ? [] : id)));
-    if (rule !== undefined && rule !== current) await setRepeat(services, open, rule, standing);
+    if (rule && team) await repeatForTeam(services, open, team, rule, standing);
+    else if (rule !== undefined && rule !== current) await setRepeat(services, open, rule, standing);
     if (rule && !current) await bring();
   };
   const skip = async ({ id }: Series): Promise<void> => {
@@ -72,8 +80,22 @@ export function RepeatForm(props: {
   };
   return (
     <Form className={styles.form} onSubmit={rule !== undefined && !busy && (() => run(save))}>
+      {isLong && !current && !series?.plan.rules.length && (
+        <>
+          <p>{t('plan.repeat.orRegular')}</p>
+          <Button
+            onPress={() => {
+              onDone();
+              props.onRegular();
+            }}
+          >
+            {t('series.regular.open')}
+          </Button>
+        </>
+      )}
       {field}
       <p aria-live="polite">{next && t('plan.repeat.next', { date: calendar(next).date('weekday') })}</p>
+      {rule && !current && !series && teams.field}
       {rule && !current && topics.length > 0 && (
         <fieldset className={styles.standing}>
           <legend>{t('plan.repeat.standing')}</legend>

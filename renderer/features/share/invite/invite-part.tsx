@@ -8,11 +8,13 @@ import { copyText } from '../../../platform/copy-text.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from '../../../platform/invite-address.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
+import { useReview } from '../../../session/meeting/use-review.ts';
 import type { LinkChoice, Room } from '../../../session/sync-types.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { QrCode } from '../../../ui/display/qr-code.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
 import { keyNames } from '../../../ui/keyboard/kbd.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useDebouncedEffect } from '../../../ui/use-debounced-effect.ts';
@@ -128,10 +130,12 @@ export function InvitePart(props: {
           </button>
         )}
       </p>
+      {scope === 'meeting' && series.seriesId && <LackedReview canChoose={series.canChoose} />}
       {scope === 'series' && series.seriesId && (
         <ArchiveOffer
           seriesId={series.seriesId}
           archive={series.archive}
+          holder={series.link}
           link={async () => {
             const shared = await sync.inviteFor({ role: 'edit', scope });
             return series.link ?? { ...room, invite: shared };
@@ -148,6 +152,18 @@ export function InvitePart(props: {
         </details>
       )}
     </section>
+  );
+}
+
+/** A link to one meeting lacks the action items that it reviews, which are stored in the earlier ones. */
+function LackedReview({ canChoose }: { readonly canChoose: boolean }) {
+  const count = useReview()?.tasks.length ?? 0;
+  return (
+    count > 0 && (
+      <Strip boxed role="status">
+        {t('share.link.lacksReview', { count })} {canChoose && t('share.link.chooseSeries')}
+      </Strip>
+    )
   );
 }
 

@@ -4,8 +4,12 @@ import { type ReactNode, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { isClosed, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { formatList, t } from '../../../../shared/i18n/translate.ts';
+import { notAmong } from '../../../session/access/series-parts.ts';
 import { addToLink, documentsOf, findLink, outsideLink } from '../../../session/access/series-sharing.ts';
+import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
+import { listedDates } from '../../../session/library/meeting-times.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { type KeptMeetings, useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
@@ -27,6 +31,7 @@ export function SeriesArchive({ seriesId }: { readonly seriesId: MeetingId }): R
     <ArchiveOffer
       seriesId={seriesId}
       archive={outsideLink(documents, memoryOf, link)}
+      holder={link}
       link={async () => link}
     />
   );
@@ -35,6 +40,8 @@ export function SeriesArchive({ seriesId }: { readonly seriesId: MeetingId }): R
 interface ArchiveOfferProps {
   readonly seriesId: MeetingId;
   readonly archive: KeptMeetings['all'];
+  /** The room that carries the series link, if there is one yet. */
+  readonly holder: Room | null;
   /** Shares the series, if that is still to do. */
   readonly link: () => Promise<Room>;
 }
@@ -43,7 +50,7 @@ export function ArchiveOffer(props: ArchiveOfferProps): ReactNode {
   return props.archive.some(({ isUntouched }) => !isUntouched) && <Offer {...props} />;
 }
 
-function Offer({ seriesId, archive, link }: ArchiveOfferProps): ReactNode {
+function Offer({ seriesId, archive, holder, link }: ArchiveOfferProps): ReactNode {
   const { library } = useServices();
   const { show } = useToasts();
   const registers = useRegisters();
@@ -82,9 +89,38 @@ function Offer({ seriesId, archive, link }: ArchiveOfferProps): ReactNode {
           }}
         >
           <p>{facts}</p>
+          <MeetingList meetings={archive} />
+          <Recipients link={holder} />
           <p>{t('share.archive.effect')}</p>
         </Question>
       )}
     </>
   );
+}
+
+/** The meetings that are about to be shared, the latest first. */
+export function MeetingList({ meetings }: { readonly meetings: KeptMeetings['all'] }): ReactNode {
+  const services = useServices();
+  const listed = meetings
+    .filter(({ kind, isUntouched }) => !kind && !isUntouched)
+    .toSorted((a, b) => (b.firstDay ?? '').localeCompare(a.firstDay ?? ''));
+  return (
+    listed.length > 0 && (
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long list
+      <ul className={styles.meetings} tabIndex={0} aria-label={t('share.archive.list')}>
+        {listed.map((each) => (
+          <li key={each.id}>
+            {each.title || t('common.untitledMeeting')} · {listedDates(each, services) ?? t('library.noDate')}
+          </li>
+        ))}
+      </ul>
+    )
+  );
+}
+
+/** Names those who have joined by the series link. */
+export function Recipients({ link }: { readonly link: Room | null }): ReactNode {
+  const members = notAmong(useSeriesMembers(link?.invite.series), [], useServices().me.user);
+  const names = formatList(members.map(({ name }) => shownName(name)));
+  return members.length > 0 && <p>{t('plan.repeat.sharedWith', { names })}</p>;
 }

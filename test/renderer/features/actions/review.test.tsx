@@ -59,7 +59,7 @@ async function secondWeek() {
     >
       <ToastProvider>
         <MeetingProvider open={open}>
-          <ReviewTasks lineHref={(...parts) => `#${parts.join('/')}`} />
+          <ReviewTasks renderSharing={() => null} lineHref={(...parts) => `#${parts.join('/')}`} />
         </MeetingProvider>
       </ToastProvider>
     </ServicesProvider>,

@@ -18,11 +18,11 @@ import {
   addTopic,
   changeRule,
   deleteSeries,
-  mergeSeries,
   rewordTopic,
   scheduleTopic,
   skipMeeting,
 } from '../../../../renderer/session/series/edit-series.ts';
+import { mergeSeries } from '../../../../renderer/session/series/merge-series.ts';
 import { addMeeting } from '../../../../renderer/session/series/occurrences.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { countMovableTasks, rescueTasks } from '../../../../renderer/session/series/rescue-tasks.ts';

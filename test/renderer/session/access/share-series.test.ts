@@ -9,7 +9,7 @@ import {
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { readMemories } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
-import { mergeSeries } from '../../../../renderer/session/series/edit-series.ts';
+import { mergeSeries } from '../../../../renderer/session/series/merge-series.ts';
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
 import { writeGrants } from '../../../../renderer/sync/relay/records.ts';
 import { post, readEntries } from '../../../../renderer/sync/relay/room-admin.ts';

@@ -13,12 +13,12 @@ import {
   changeRule,
   deleteSeries,
   dismissTopic,
-  mergeSeries,
   renameSeries,
   scheduleTopic,
   skipMeeting,
 } from '../../../../renderer/session/series/edit-series.ts';
 import { keepMarks } from '../../../../renderer/session/series/keep-marks.ts';
+import { mergeSeries } from '../../../../renderer/session/series/merge-series.ts';
 import { defaultChoices } from '../../../../renderer/session/series/next-defaults.ts';
 import { addMeeting } from '../../../../renderer/session/series/occurrences.ts';
 import { planNext } from '../../../../renderer/session/series/plan-next.ts';
