@@ -1,4 +1,4 @@
-// The page of a series with 520 meetings beside release 0.5.0, and a key in a long review beside one in the minutes.
+// The page and a review of a series with 520 meetings beside release 0.6.0, and a key in a long review beside one in the minutes.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
@@ -19,42 +19,65 @@ import { STEPS, type Times, timeRound, watchPage } from './series.bench.ts';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 15);
 const TODAY = new Date().toISOString().slice(0, 10) as CalendarDate;
 const REVIEWED = 60;
+const MEETINGS = Number(process.env.QUORUM_BENCH_WEEKS ?? 520);
+const MEASURED = { ...STEPS, review: 'opening the next meeting’s review from the series page' } as const;
 
 export async function bench(): Promise<readonly BenchResult[]> {
   return [...(await seriesPage()), ...(await keys())];
 }
 
-/** Each build has the finished action items as it would have stored them: in their lines, or as updates. */
+/** Each build stores the series with its own code. */
 async function seriesPage(): Promise<readonly BenchResult[]> {
-  const subjects: { page: Page; times: Times }[] = [];
+  const subjects: { page: Page; times: Times & { review: number[] } }[] = [];
   const running: { close(): Promise<void> }[] = [];
   try {
-    for (const checkout of [releaseCheckout('d4c33b5c'), ROOT]) {
+    for (const checkout of [releaseCheckout('2e3fbcd7'), ROOT]) {
       const served = await serveApp(0, join(checkout, 'dist', 'renderer'));
       const app = await startApp({ served });
       running.unshift(app, served);
       const page = await app.open();
       await page.locator('main h1').waitFor();
       const own = await import(pathToFileURL(join(checkout, 'test/bench/long-series.ts')).href);
-      await own.putSeries(page, 520, 5_000, TODAY, 7, true);
+      await own.putSeries(page, MEETINGS, Math.round((MEETINGS * 5_000) / 520), TODAY, 7, true);
       await page.addInitScript(watchPage);
       await page.goto(`${app.url}#/series/${SERIES_ID}`);
-      subjects.push({ page, times: { load: [], open: [], tick: [], stored: [] } });
+      subjects.push({ page, times: { load: [], open: [], tick: [], stored: [], review: [] } });
     }
     for (let round = 0; round < ROUNDS; round += 1)
-      for (const { page, times } of round % 2 ? subjects : subjects.toReversed())
+      for (const { page, times } of round % 2 ? subjects : subjects.toReversed()) {
         await timeRound(page, times);
+        times.review.push(await timeReview(page));
+      }
   } finally {
     for (const each of running) await each.close();
   }
-  return (Object.keys(STEPS) as (keyof Times)[]).flatMap((step) => {
+  return (Object.keys(MEASURED) as (keyof typeof MEASURED)[]).flatMap((step) => {
     const [before = 0, now = 0] = subjects.map(({ times }) => quantile(times[step], 0.5));
     return [
-      figure(`${STEPS[step]}, median, 0.5.0`, before, 'ms'),
-      figure(`${STEPS[step]}, median`, now, 'ms'),
-      figure(`${STEPS[step]}, ratio`, now / before, 'x', 1.1),
+      figure(`${MEASURED[step]}, median, 0.6.0`, before, 'ms'),
+      figure(`${MEASURED[step]}, median`, now, 'ms'),
+      figure(`${MEASURED[step]}, ratio`, now / before, 'x', 1.1),
     ];
   });
+}
+
+/** Starts and ends on the series page. The time ends with the first frame after the one that has an action item's note field. */
+async function timeReview(page: Page): Promise<number> {
+  const series = page.url();
+  const took = await page.evaluate(
+    async (hash) => {
+      const start = performance.now();
+      location.hash = hash;
+      do await new Promise(requestAnimationFrame);
+      while (!document.querySelector('[aria-label^="Note on"]'));
+      await new Promise(requestAnimationFrame);
+      return performance.now() - start;
+    },
+    `#/m/${occurrenceId(SERIES_ID, addDays(TODAY, 4))}/run/${REVIEW_ID}`,
+  );
+  await page.goto(series);
+  await page.getByRole('region', { name: 'Open action items' }).waitFor();
+  return took;
 }
 
 /** Every action item has a note. The minutes are those of another item of the same meeting. */

@@ -11,6 +11,7 @@ const COMMITS = {
   '881e2861': '881e28611e6596dbff0678ac90ec3ff1b1a44bf8',
   d6bd50ea: 'd6bd50ea93e8027f5dbe47fb470ee688bfed1b7e',
   d4c33b5c: 'd4c33b5ce42934ea1d721312e8250d92455403f3',
+  '2e3fbcd7': '2e3fbcd7908c52a54e0175724c6b3b58c4fa8a09',
 };
 export type Release = keyof typeof COMMITS;
 
