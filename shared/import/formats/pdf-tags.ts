@@ -98,16 +98,28 @@ function earlyBreaks(items: TextContent['items']): ReadonlySet<TextItem> {
   const edge = pieces.reduce((most, piece) => Math.max(most, rightOf(piece)), 0);
   const early = new Set<TextItem>();
   let [right, lineEnd] = [0, null as TextItem | null];
-  for (const piece of pieces) {
+  for (const [at, piece] of pieces.entries()) {
     if (piece.str.trim() !== '') {
       const word = (piece.width * piece.str.search(/ |$/)) / piece.str.length;
-      const hasRoom = right + Math.max(word * 1.3, PHRASE_POINTS) < edge;
+      const bound = lineEnd ? boundWidth(pieces, at) : 0;
+      const hasRoom = right + Math.max(word * 1.3, PHRASE_POINTS, bound) < edge;
       if (lineEnd && (hasRoom || /^\p{Lu}\p{L}+:\s/u.test(piece.str))) early.add(lineEnd);
       [right, lineEnd] = [rightOf(piece), null];
     }
     if (piece.hasEOL) lineEnd = piece;
   }
   return early;
+}
+
+/** A word before a "·" moves to the next line with what follows it. This is the width of a line that starts so, or else 0. */
+function boundWidth(pieces: readonly TextItem[], start: number): number {
+  let [text, width] = ['', 0];
+  for (let at = start; at < pieces.length; at += 1) {
+    text += pieces[at]?.str;
+    width += pieces[at]?.width ?? 0;
+    if (pieces[at]?.hasEOL) break;
+  }
+  return /^\S+(?:\s\S+){0,3}\s·\s/u.test(text) ? width * 1.05 : 0;
 }
 
 /** pdf.js prefixes the id of an annotation in the tree. */

@@ -14,6 +14,7 @@ import {
   SCRIPT_FONTS,
   TEXT_FONT,
 } from './font-packages.ts';
+import type { Measure } from './line-breaks.ts';
 
 /** Reads a font package's file by its module path; `null` where it cannot be had now, as in a browser that is offline. */
 export type ReadFont = (path: string) => Promise<Uint8Array | null>;
@@ -26,6 +27,8 @@ export interface FontRun {
 
 export interface FontPicker {
   readonly textFont: string;
+  /** Characters of other fonts than the text font get a generous estimate. */
+  readonly measure: Measure;
   /** `lang` decides the shapes of Han characters. */
   split(text: string, isCode: boolean, lang?: string): Promise<readonly FontRun[]>;
   /** The files of all families that were handed out. */
@@ -104,9 +107,19 @@ export async function createFontPicker(read: ReadFont): Promise<FontPicker> {
     return null;
   });
   // Without it there is no text at all.
-  const textFont = (await load(TEXT_FONT, '', '400-normal')) && (await find('a', TEXT_FONT));
-  if (!textFont) throw new ExportError(message('publish.error.notLoaded'));
+  const regular = await load(TEXT_FONT, '', '400-normal');
+  const textFont = regular && (await find('a', TEXT_FONT));
+  if (!regular || !textFont) throw new ExportError(message('publish.error.notLoaded'));
   used.set(textFont.id, textFont);
+
+  const measure: Measure = (text) => {
+    let width = 0;
+    for (const character of text) {
+      const code = character.codePointAt(0) ?? 0;
+      width += regular.advance(code) ?? (code >= 0x2100 ? 1.1 : COMBINING.test(character) ? 0.3 : 0.8);
+    }
+    return width;
+  };
 
   const fontFor = async (cluster: string, previous: Font, usual: FontFamily, lang: string) => {
     if (EMOJI.test(cluster)) return find(cluster, EMOJI_FONT);
@@ -166,7 +179,7 @@ export async function createFontPicker(read: ReadFont): Promise<FontPicker> {
       ({ name }): ExportWarning => ({ code: 'font-not-loaded', subject: displayName(name) }),
     ),
   ];
-  return { textFont: textFont.id, split, files, shapedFonts, warnings };
+  return { textFont: textFont.id, measure, split, files, shapedFonts, warnings };
 }
 
 const isPlain = (text: string, font: Font): boolean =>

@@ -1,8 +1,9 @@
 // The Typst program that draws a document. It reads JSON files (typst-data.ts) and evaluates none of them: a string in Typst
 // is text, never markup. It is kept as a string so that Node and the bundler load it the same way.
 
-import { COLUMN_GAP, TABLE_POINTS } from '../layout/fit-table.ts';
+import { TABLE_POINTS } from '../layout/fit-table.ts';
 import { MARGIN } from '../layout/pages.ts';
+import { CONTENTS } from './contents.ts';
 
 export const TEMPLATE: string = `
 #let doc = json("data.json")
@@ -14,8 +15,12 @@ export const TEMPLATE: string = `
 #set par(leading: 0.44em, spacing: 0.8em)
 #set strong(delta: 200)
 #set underline(stroke: 0.5pt + luma(150), offset: 0.16em, evade: false)
-#set list(indent: 0.3em, body-indent: 0.6em, spacing: 0.5em, marker: ("•", "–"))
-#set enum(indent: 0.1em, body-indent: 0.5em, spacing: 0.5em)
+// Typst lays out each entry of a list three times, at every level, and each cell of a table twice. It reuses the first result
+// only for a block of the same size. So entries and cells are such blocks, and a marker takes no width from them.
+#let reusable(tall, body) = block(width: 100%, breakable: tall, body)
+#let marker(it) = block(width: 0pt, breakable: false, it)
+#set list(indent: 0.3em, body-indent: 1.16em, spacing: 0.5em, marker: ("•", "–").map(marker))
+#set enum(body-indent: 0.5em, spacing: 0.5em, numbering: number => marker(str(number) + "."))
 #show heading: set text(weight: 600, size: 10pt)
 #show heading.where(level: 1): set text(size: 21pt, tracking: -0.015em)
 #show heading.where(level: 1): set par(leading: 0.2em)
@@ -34,6 +39,9 @@ export const TEMPLATE: string = `
   }
 })
 
+// Typst's first pass knows no anchors, and would leave a link's words out. The pages would then change, at the cost of a third pass.
+#let link-to(anchor, body) = context if query(label(anchor)) == () { body } else { link(label(anchor), body) }
+
 #let inline(spans) = [] + for span in spans {
   if type(span) == str { span } else if "tick" in span { tick(span.tick); h(1.5pt) } else {
     // The pieces of a very long word, with a chance to break between them.
@@ -51,20 +59,29 @@ export const TEMPLATE: string = `
     if "dim" in span { it = text(dim, it) }
     if "note" in span { it = super(typographic: false, size: 0.68em, text(dim, it)) }
     if "href" in span { it = link(span.href, underline(it)) }
-    if "to" in span { it = link(label(span.to), it) }
+    if "to" in span { it = link-to(span.to, it) }
     it
   }
 }
 
 #let anchored(node, it) = if "anchor" in node [#it#label(node.anchor)] else { it }
 
+// Makes a paragraph's last line deeper by "reserve", and takes that space back below it. Typst has no other way to keep a
+// table's row, or the end of a list, with what follows.
+#let draw-lines(node, body) = if "reserve" not in node { par(body) } else {
+  let depth = node.reserve * 1pt
+  par(body + box(height: depth, baseline: depth))
+  v(0.22em - depth)
+}
+
 #let paragraphs = (
-  subtitle: it => block(below: 1.3em, text(dim, it)),
-  small: it => text(0.9em, dim, it),
-  links: it => text(0.78em, dim, it),
-  label: it => block(sticky: true, below: 0.55em, text(0.95em, dim, weight: 600, it)),
-  section: it => block(sticky: true, above: 1.3em, it),
-  "break": it => block(width: 100%, above: 1.3em, inset: (y: 0.5em), stroke: (y: hairline), breakable: false, text(0.93em, dim, it)),
+  body: (it, sticky) => if sticky { block(sticky: true, width: 100%, it) } else { it },
+  subtitle: (it, sticky) => block(sticky: sticky, below: 1.3em, text(dim, it)),
+  small: (it, sticky) => text(0.9em, dim, block(sticky: sticky, width: 100%, it)),
+  links: (it, sticky) => text(0.78em, dim, block(sticky: sticky, width: 100%, it)),
+  label: (it, sticky) => block(sticky: sticky, below: 0.55em, text(0.95em, dim, weight: 600, it)),
+  section: (it, sticky) => block(sticky: sticky, above: 1.3em, it),
+  "break": (it, sticky) => block(sticky: sticky, width: 100%, above: 1.3em, inset: (y: 0.5em), stroke: (y: hairline), breakable: false, text(0.93em, dim, it)),
 )
 
 #let bars = (
@@ -73,7 +90,7 @@ export const TEMPLATE: string = `
 )
 #let draw-box(node, body) = {
   let side = if "rtl" in node { "right" } else { "left" }
-  let frame = block.with(width: 100%, breakable: node.tall, below: 8pt)
+  let frame = block.with(width: 100%, breakable: node.tall, sticky: "sticky" in node, below: 8pt)
   if node.style == "task" {
     set par(hanging-indent: 12.3pt)
     set list(indent: 12.3pt)
@@ -88,81 +105,113 @@ export const TEMPLATE: string = `
 #let draw-heading(node) = {
   let title = anchored(node, heading(level: node.level, inline(node.spans)))
   let aside = align(if "rtl" in node { right } else { left }, text(9pt, dir: ltr, par(inline(node.aside))))
-  let above = (14pt, 20pt, 14pt).at(node.level - 1, default: 11pt)
-  block(sticky: true, breakable: node.tall, width: 100%, above: above, below: 7pt, {
+  let day = node.at("day", default: ()) != ()
+  let above = if day { 28pt } else { (14pt, 20pt, 14pt).at(node.level - 1, default: 11pt) }
+  let ruled = if day { (stroke: (top: 1.5pt + ink), inset: (top: 8pt)) } else { (:) }
+  show heading: set text(size: 14pt) if day
+  block(sticky: "sticky" in node, breakable: node.tall, width: 100%, above: above, below: 7pt, ..ruled, {
+    if "day" in node [#metadata(node.day)<day-boundary>]
     if node.aside == () { title }
     else if node.beside { grid(columns: (1fr, auto), column-gutter: 1em, align: bottom, title, aside) }
     else { stack(spacing: 4pt, title, aside) }
   })
 }
 
-#let draw-table(node, cells) = {
+// Sets the notes of a row across the table. They stay in its first cell, below the tallest of its cells.
+#let with-notes(node, bodies, notes) = context {
+  let height = calc.max(..bodies.zip(node.inner).map(((body, width)) => measure(body, width: width * 1pt).height))
+  block(sticky: true, breakable: false, width: 100%, height: height, bodies.first())
+  pad(right: -(node.inner.slice(1).sum() + node.gaps.slice(0, -1).sum()) * 1pt, notes)
+}
+
+#let draw-table(node, draw) = {
   let boxed = node.style == "grid"
   let count = node.widths.len()
-  let rows = node.rows.zip(cells).enumerate().map(((y, (row, bodies))) => {
+  let rows = node.rows.enumerate().map(((y, row)) => {
+    let bodies = row.cells.map(draw)
+    if "notes" in row { bodies.at(0) = with-notes(node, bodies, draw(row.notes)) }
     let head = node.header and y == 0
     bodies.enumerate().map(((x, body)) => table.cell(
       colspan: if bodies.len() == 1 { count } else { 1 },
-      breakable: row.tall,
+      breakable: true,
       fill: if row.shaded or (boxed and head) { soft },
-      if head { text(weight: 600, body) } else if x == 0 and "anchor" in row { anchored(row, block(body)) } else { body },
+      if head { reusable(row.tall, text(weight: 600, body)) } else if x == 0 { anchored(row, reusable(row.tall, body)) } else { reusable(row.tall, body) },
     ))
   })
   if node.header and rows.len() > 1 { rows.at(0) = table.header(repeat: node.repeat, ..rows.first()) }
   set text(${TABLE_POINTS}pt * node.scale)
   set par(spacing: 0.6em)
-  let gaps = node.widths.slice(0, -1).map(width => width * ${COLUMN_GAP.perPercent})
-  let gap(x) = calc.clamp(gaps.at(x, default: 0), ${COLUMN_GAP.least}, ${COLUMN_GAP.most}) * 1em
-  block(breakable: node.tall, table(
+  block(breakable: node.tall, sticky: "sticky" in node, table(
     columns: node.widths.map(width => width * 1%),
-    align: node.numeric.map(numeric => if numeric { end } else { start }),
-    inset: if boxed { 0.5em } else { (x, y) => (left: 0pt, right: gap(x), bottom: 0.55em, top: if node.style == "form" { 2.4em } else { 0.55em }) },
+    align: if boxed { node.numeric.map(numeric => if numeric { end } else { start }) } else { start },
+    inset: if boxed { 0.5em } else { (x, y) => (left: 0pt, right: node.gaps.at(x) * 1pt, bottom: 0.55em, top: if node.style == "form" { 2.4em } else { 0.55em }) },
     stroke: if boxed { hairline } else { (x, y) => (bottom: if node.header and y == 0 { 0.9pt + ink } else { hairline }) },
     ..rows.flatten(),
   ))
 }
 
-#let draw-contents(entries) = {
+#let draw-contents((entries, half)) = {
   set text(${TABLE_POINTS}pt)
   let column(part) = for entry in part {
-    let target = label(entry.anchor)
     let (weight, above, indent) = if entry.level == 1 { (600, 0.95em, 0em) } else { (400, 0.5em, 1em) }
-    block(above: above, below: 0em, inset: (left: indent), breakable: false, grid(
-      columns: (1fr, 2.2em), align: (start, end),
-      par(link(target, text(weight: weight, inline(entry.spans)))),
-      par(text(dim, context str(locate(target).page()))),
-    ))
+    let number = ${CONTENTS.pageNumber}em
+    block(width: 100%, above: above, below: 0em, inset: (left: indent, right: number), breakable: false, sticky: entry.sticky, {
+      par(hanging-indent: entry.hang * 1em, link-to(entry.anchor, text(weight: weight, inline(entry.spans))))
+      place(top + right, dx: number, par(text(dim, context for target in query(label(entry.anchor)) { str(target.location().page()) })))
+    })
   }
-  let half = calc.ceil(entries.len() / 2)
-  if half > 25 { columns(2, gutter: 2.4em, column(entries)) }
-  else { grid(columns: (1fr, 1fr), column-gutter: 2.4em, column(entries.slice(0, half)), column(entries.slice(half))) }
+  let gutter = ${CONTENTS.gutter}em
+  if half == none { columns(2, gutter: gutter, column(entries)) }
+  else { block(breakable: false, grid(columns: (1fr, 1fr), column-gutter: gutter, column(entries.slice(0, half)), column(entries.slice(half)))) }
 }
+
+// All lines but the first hang, so each line of the source steps back.
+#let draw-code(node) = block(width: 100%, fill: soft, inset: 0.8em, sticky: "sticky" in node, {
+  let hang = node.hang * 1em
+  set par(hanging-indent: hang)
+  draw-lines(node, node.lines.map(inline).join(linebreak() + h(-hang)))
+})
 
 #let draw(nodes) = [] + for node in nodes {
   if type(node) == str { par(node); continue }
   set text(dir: if "rtl" in node { rtl } else { ltr }) if "rtl" in node or "ltr" in node
   let kind = node.type
-  if kind == "paragraph" {
-    let it = par(inline(node.spans))
-    if node.style == "body" { it } else { paragraphs.at(node.style)(it) }
-  } else if kind == "list" {
-    let items = node.items.map(draw)
-    block(width: 100%, above: 0.5em, if node.start == none { list(tight: false, ..items) } else { enum(tight: false, start: node.start, ..items) })
+  if kind == "paragraph" { paragraphs.at(node.style)(draw-lines(node, inline(node.spans)), "sticky" in node) }
+  else if kind == "list" {
+    let items = node.items.map(item => reusable(item.tall, draw(item.blocks)))
+    block(width: 100%, above: 0.5em, sticky: "sticky" in node, if node.start == none { list(tight: false, ..items) } else {
+      enum(tight: false, start: node.start, indent: 0.38em + 0.62em * str(node.start + items.len() - 1).len(), ..items)
+    })
   }
   else if kind == "box" { draw-box(node, draw(node.blocks)) }
   else if kind == "heading" { draw-heading(node) }
-  else if kind == "table" { draw-table(node, node.rows.map(row => row.cells.map(draw))) }
-  else if kind == "contents" { draw-contents(node.entries) }
-  else if kind == "image" { image(node.path, alt: node.alt, width: node.width * 1pt) }
-  else if kind == "code" { block(width: 100%, fill: soft, inset: 0.8em, par(inline(node.spans))) }
-  else if kind == "rule" { line(length: 100%, stroke: hairline) }
+  else if kind == "table" { draw-table(node, draw) }
+  else if kind == "contents" { draw-contents(node) }
+  else if kind == "image" { block(sticky: "sticky" in node, width: 100%, image(node.path, alt: node.alt, width: node.width * 1pt)) }
+  else if kind == "code" { draw-code(node) }
+  else if kind == "rule" { block(sticky: "sticky" in node, line(length: 100%, stroke: hairline)) }
   else { panic("Unknown block", kind) }
+}
+
+// Names the days on a page: the one that goes on from the page before, and those that begin. The title page has no head.
+#let running-head = context if here().page() > 1 {
+  let (boundary, days) = (selector(<day-boundary>), ())
+  let continued = query(boundary.before(here())).last(default: none)
+  for mark in query(boundary.after(here())) {
+    let (page, y) = mark.location().position()
+    if page > here().page() { break }
+    if y < ${MARGIN}pt + 15pt { continued = none }
+    days.push(mark.value)
+  }
+  if continued != none { days.insert(0, continued.value) }
+  days.filter(day => day != ()).map(inline).join("\u00a0·\u00a0")
 }
 
 // Typst lays a paragraph out again whenever a style around it changes, and the footer is such a style. So the footer reads
 // its words, which include the time, only when it is drawn.
 #set page(width: doc.width * 1pt, height: doc.height * 1pt, footer-descent: 14pt,
   margin: (rest: ${MARGIN}pt, bottom: if json("footer.json").lines.last() == () { 60pt } else { 78pt }),
+  header: align(end, text(8.2pt, dim, lang: doc.language, running-head)),
   footer: block(width: 100%, stroke: (top: hairline), inset: (top: 6pt), text(8.2pt, dim, lang: doc.language, context {
     let footer = json("footer.json")
     inline(footer.lines.first())
@@ -173,7 +222,7 @@ export const TEMPLATE: string = `
 )
 
 #for (index, run) in doc.runs.enumerate() {
-  page(flipped: run.landscape, header: align(end, text(8.2pt, dim, lang: doc.language, inline(run.runningHead))), {
+  page(flipped: run.landscape, {
     set text(lang: doc.language)
     if index == 0 {
       if doc.embedded != none { pdf.attach(doc.embedded.name, mime-type: doc.embedded.type, description: doc.title, relationship: "source") }

@@ -10,10 +10,12 @@ import { LOGO_ROOM } from '../images.ts';
 import { translator } from '../labels/labels.ts';
 import { descendants } from '../layout/blocks.ts';
 import type { Printable } from '../layout/model.ts';
-import { PAPER_SIZES, paginate } from '../layout/pages.ts';
+import { PAPER_SIZES } from '../layout/pages.ts';
 import type { PackPaper } from './append-papers.ts';
 import { declareAccessible } from './declare-accessible.ts';
 import { createFontPicker, type ReadFont } from './fonts.ts';
+import { findKeeps } from './page-breaks.ts';
+import { pageRuns } from './page-runs.ts';
 import { EMBEDDED_FILE, openPdf } from './pdf-objects.ts';
 import { TEMPLATE } from './template.ts';
 import { rebuildTextLayer } from './text-layer/rebuild-text-layer.ts';
@@ -70,7 +72,7 @@ async function typeset(
   const fonts = await createFontPicker(typesetter.readFont);
   const probe = (path: string, bytes: Uint8Array) =>
     typesetter.compile(`#image("${path}")`, new Map([[path, bytes]]), []).catch(() => null);
-  const data = createTypstData(fonts, doc.mainLanguage, async (picture, alt) => {
+  const data = createTypstData(fonts, doc, async (picture, alt) => {
     const path = `picture-${files.size}.${picture?.type}`;
     if (picture && (!probePictures || (await probe(path, picture.bytes)))) {
       files.set(path, picture.bytes);
@@ -97,10 +99,9 @@ async function typeset(
     logo: await data.blocks(doc.logo ? [doc.logo] : [], LOGO_ROOM),
     masthead: await mapInOrder(doc.masthead, line),
     footer: { lines: await mapInOrder(doc.footer, line), page: t('page'), pageOf: t('pageOf'), pagesAfter },
-    runs: await mapInOrder(paginate(doc), async (run) => ({
-      landscape: run.landscape,
-      runningHead: await line(run.runningHead),
-      blocks: await data.blocks(run.blocks, run),
+    runs: await mapInOrder(pageRuns(doc, fonts.measure), async ({ landscape, width, height, blocks }) => ({
+      landscape,
+      blocks: await data.blocks(blocks, { width, height, keeps: findKeeps(blocks, width) }),
     })),
   };
   files.set('data.json', strToU8(JSON.stringify(json)));

@@ -1,7 +1,7 @@
 // Quorum's Word and PDF exports, imported again.
 
 import { readFileSync } from 'node:fs';
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { gunzipSync, strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -139,6 +139,23 @@ describe.each([
     ]);
     expect(JSON.stringify(record.logistics)).not.toMatch(/Draft|Page/);
   });
+});
+
+test('a PDF that 0.6.0 set is read as it was', async () => {
+  const packed = readFileSync(new URL('../../fixtures/export/spring-review-0.6.0.pdf.gz', import.meta.url));
+  expect(outcomes((await importDocument('minutes.pdf', gunzipSync(packed))).record)).toEqual(
+    outcomes(spring),
+  );
+});
+
+test('an action item whose last word wraps with its date and state comes back from a PDF as one line', async () => {
+  const facts = { due: '2026-04-01', status: 'done' } as never;
+  const record = minuted(
+    ...Array.from({ length: 12 }, (_, at) =>
+      action(`a${at}`, `${'we ask '.repeat(7)}${'it '.repeat(at)}everybody`, facts),
+    ),
+  );
+  expect(outcomes((await fromPdf(record)).record).actions).toEqual(outcomes(record).actions);
 });
 
 test('a row that was added to the summary in Word is kept', async () => {
