@@ -1,4 +1,4 @@
-// The command line's PDF beside the release's: whole processes, in turn, on the sample meeting and on ten times its days.
+// The command line's PDF and import beside the release's: whole processes, in turn, on the sample meeting and on ten times it.
 // QUORUM_BENCH_MEETING names another meeting to use; QUORUM_BENCH_QUICK makes one run of the sample alone.
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,8 @@ import { pagesOf } from '../cli/pdf-reading.ts';
 import { REPORT_MEMORY } from './peak-memory.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'd4c33b5c';
+const RELEASE = '2e3fbcd7';
+const GOAL = 1.1;
 export const BENCH_MEETING =
   process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json');
 
@@ -25,37 +26,71 @@ export const bench: Bench = async () => {
     copyFileSync(BENCH_MEETING, page);
     convert(ROOT, page, sample);
     writeFileSync(tenfold, JSON.stringify(repeated(JSON.parse(readFileSync(sample, 'utf8')), 10)));
-    if (process.env.QUORUM_BENCH_QUICK) return compare('sample', page, 1, release);
+    const text = markdownOf(page, join(folder, 'readable.md'));
+    const runs = process.env.QUORUM_BENCH_QUICK ? 1 : 5;
+    const once = [
+      ...comparePdf('sample', page, runs, release),
+      ...compareImport('sample', text, join(folder, 'once'), runs, release),
+    ];
+    if (process.env.QUORUM_BENCH_QUICK) return once;
     return [
-      ...compare('sample', page, 5, release, 1),
-      ...compare('ten times the sample', tenfold, 3, release),
+      ...once,
+      ...comparePdf('ten times the sample', tenfold, 3, release),
+      ...compareImport('ten times the sample', `${text}\n`.repeat(10), join(folder, 'ten'), 3, release),
     ];
   } finally {
     rmSync(folder, { recursive: true });
   }
 };
 
-function compare(
-  name: string,
-  input: string,
-  runs: number,
-  release: string,
-  goal = 1.2,
-): readonly BenchResult[] {
+type Run = ReturnType<typeof convert>;
+
+/** The meeting as a page that has to be recognised, which JSON is not. */
+function markdownOf(page: string, scratch: string): string {
+  if (/\.(?:md|txt)$/.test(page)) return readFileSync(page, 'utf8');
+  convert(ROOT, page, scratch, '--readable');
+  return readFileSync(scratch, 'utf8');
+}
+
+function comparePdf(name: string, input: string, runs: number, release: string): readonly BenchResult[] {
   const [oldPdf, newPdf] = [`${input}.old.pdf`, `${input}.new.pdf`];
   const pairs = Array.from({ length: runs }, () => ({
     before: convert(release, input, oldPdf),
     now: convert(ROOT, input, newPdf),
   }));
-  const median = (side: 'before' | 'now', unit: 'seconds' | 'megabytes' = 'seconds'): number =>
-    pairs.map((pair) => pair[side][unit]).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
-  const memory = median('now', 'megabytes') / median('before', 'megabytes');
   return [
-    figure(`PDF, ${name}: ${RELEASE}, ${pagesOf(oldPdf).length} pages`, median('before'), 's'),
-    figure(`PDF, ${name}: now, ${pagesOf(newPdf).length} pages`, median('now'), 's'),
-    figure(`PDF, ${name}: time relative to ${RELEASE}`, median('now') / median('before'), 'ratio', goal),
-    figure(`PDF, ${name}: memory relative to ${RELEASE}`, memory, 'ratio', 1.2),
+    ...compare(`PDF, ${name}`, pairs),
+    figure(`PDF, ${name}: pages in ${RELEASE}`, pagesOf(oldPdf).length, 'pages'),
+    figure(`PDF, ${name}: pages now`, pagesOf(newPdf).length, 'pages'),
     figure(`PDF, ${name}: peak memory`, Math.max(...pairs.map(({ now }) => now.megabytes)), 'MB', 500),
+  ];
+}
+
+/** Today's code gets the page as `.txt`, so its time includes telling that it is Markdown. The release needs `.md` for that. */
+function compareImport(
+  name: string,
+  text: string,
+  path: string,
+  runs: number,
+  release: string,
+): readonly BenchResult[] {
+  for (const ending of ['md', 'txt']) writeFileSync(`${path}.${ending}`, text);
+  const pairs = Array.from({ length: runs }, () => ({
+    before: convert(release, `${path}.md`, `${path}.old.json`),
+    now: convert(ROOT, `${path}.txt`, `${path}.new.json`),
+  }));
+  return compare(`import, ${name}`, pairs);
+}
+
+function compare(name: string, pairs: readonly { before: Run; now: Run }[]): readonly BenchResult[] {
+  const median = (side: 'before' | 'now', unit: keyof Run): number =>
+    pairs.map((pair) => pair[side][unit]).sort((a, b) => a - b)[pairs.length >> 1] ?? Number.NaN;
+  const ratio = (unit: keyof Run): number => median('now', unit) / median('before', unit);
+  return [
+    figure(`${name}: ${RELEASE}`, median('before', 'seconds'), 's'),
+    figure(`${name}: now`, median('now', 'seconds'), 's'),
+    figure(`${name}: time relative to ${RELEASE}`, ratio('seconds'), 'ratio', GOAL),
+    figure(`${name}: memory relative to ${RELEASE}`, ratio('megabytes'), 'ratio', GOAL),
   ];
 }
 
@@ -64,10 +99,11 @@ export function convert(
   checkout: string,
   input: string,
   output: string,
+  ...options: readonly string[]
 ): { seconds: number; megabytes: number } {
   const started = performance.now();
   const args = ['--import', REPORT_MEMORY, join(checkout, 'dist/cli/main.js'), 'convert', input, output];
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...args, ...options], { encoding: 'utf8' });
   if (status !== 0) throw new Error(stderr);
   return { seconds: (performance.now() - started) / 1000, megabytes: (Number(stdout) * 1024) / 1e6 };
 }
