@@ -30,7 +30,7 @@ export function TopicFacts(props: {
 }
 
 function topicOrigin(
-  { id, kind, of, requestedBy: name }: InboxTopic,
+  { id, kind, of, requestedBy: name, isUntimed }: InboxTopic,
   today: CalendarDate,
   dayOf: DayOf,
 ): string {
@@ -41,5 +41,6 @@ function topicOrigin(
     return t(remark.kind === 'question' ? 'series.inbox.question' : 'series.inbox.parked', { date });
   if (kind === 'proposal')
     return name ? t('series.inbox.proposedBy', { name, date }) : t('series.inbox.proposed', { date });
-  return t(of.isSkipped ? 'series.inbox.skipped' : 'series.inbox.notReached', { date });
+  if (of.isSkipped) return t('series.inbox.skipped', { date });
+  return t(isUntimed ? 'series.inbox.noMinutes' : 'series.inbox.notReached', { date });
 }
