@@ -9,6 +9,7 @@ import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { spreadDays } from '../../../shared/domain/plan/shift-dates.ts';
+import { withDayOpenings } from '../../../shared/domain/series/day-openings.ts';
 import {
   derivedIds,
   extraMeetingId,
@@ -103,8 +104,12 @@ async function planFrom(
     createdAt: services.now(),
   };
   const again = planAgain(record, how, derivedIds(`plan/${id}`));
+  const spoken = meetingLanguage(record, shownLanguage());
+  const reviewed = withReviewItem(again, record, spoken);
   const planned = inLanguage(
-    withReviewItem(again, record, meetingLanguage(record, shownLanguage())),
+    choices.agenda === 'frame'
+      ? withDayOpenings(reviewed, record, language ?? spoken, derivedIds(`openings/${id}`))
+      : reviewed,
     language,
   );
   const { seriesLanguage } = record.meta;

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { withDayOpenings } from '../../../../shared/domain/series/day-openings.ts';
+import { planAgain } from '../../../../shared/domain/series/plan-again.ts';
+import { withReviewItem } from '../../../../shared/domain/series/standing.ts';
+import { namesAnnounced } from '../../../../shared/domain/series/undated-name.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { countingIds, importFixture, NOW } from '../../import/import-fixture.ts';
+import { at, day, emptyRecord, item } from '../../publish/sample-record.ts';
+
+function structureOf(source: ReturnType<typeof emptyRecord>) {
+  const dates = source.days.map((_, i) => `2026-06-0${i + 1}` as CalendarDate);
+  const how = { ...source.meta, dates, prep: false, proposals: false, next: [], createdAt: NOW };
+  const frame = planAgain(source, { ...how, agenda: 'frame' }, countingIds('frame'));
+  return withDayOpenings(withReviewItem(frame, source, 'de'), source, 'de', countingIds('first'));
+}
+
+test.each(['fleet-council.md', 'spring-review.md'])(
+  'every day of the structure of %s keeps its start',
+  (name) => {
+    const { record } = importFixture(name);
+    const starts = ({ days }: typeof record) => days.map((each) => planDay(each, null).start);
+    expect(starts(record).filter((start) => start !== null).length).toBeGreaterThan(1);
+    expect(starts(structureOf(record))).toEqual(starts(record));
+  },
+);
+
+test('only a day that lost its first line gets a welcome, which fits before the next line', () => {
+  const pause = (id: string, start: number) => item(id, { kind: 'break', start: start as never });
+  const { days } = structureOf(
+    emptyRecord({
+      days: [
+        day('one', '2026-03-10', [item('news', { start: at(9) }), pause('tea', at(10))]),
+        day('two', '2026-03-11', [item('talk', { start: at(9), duration: '2' }), pause('tea 2', at(9, 2))]),
+        day('three', '2026-03-12', [pause('breakfast', at(8)), item('plans')]),
+        day('four', '2026-03-13', [item('only', { start: at(14) })]),
+        day('five', '2026-03-14', [item('whenever')]),
+      ],
+    }),
+  );
+  expect(days.map(({ blocks }) => blocks[0]?.items[0])).toMatchObject([
+    { title: 'Stand der Aufgaben', start: at(9) },
+    { title: 'Begrüßung', start: at(9), duration: '2 min' },
+    { title: 'breakfast', start: at(8) },
+    { title: 'Begrüßung', start: at(14), duration: '5 min' },
+    undefined,
+  ]);
+});
+
+test.each([
+  ['Seattle', false],
+  ['San Francisco, CA', false],
+  ['Virtual', false],
+  ['Next meeting', false],
+  ['', false],
+  ['Budget retreat', true],
+  ['Annual General Meeting', true],
+  ['Q3 kick-off', true],
+])('the announced title %j names the next meeting: %s', (title, isName) => {
+  expect(namesAnnounced(title)).toBe(isName);
+});
