@@ -4,8 +4,9 @@ import * as Y from 'yjs';
 import { pick } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId } from '../../domain/ids.ts';
-import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import type { Block, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { isClosedSession } from '../../domain/plan/confidential.ts';
+import { freePlace } from '../../domain/plan/free-time.ts';
 import type { InboxTopic } from '../../domain/series/inbox.ts';
 import { derivedIds } from '../../domain/series/next-id.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
@@ -72,7 +73,10 @@ export function applyLateMarks(doc: Y.Doc, ids: readonly string[]): void {
   });
 }
 
-/** Puts a topic of the inbox on `day` or the last one, before the close. `source` is where it was written, if that can be read. */
+/**
+ * Puts a topic of the inbox on `day` or the last one: into free time, or else before the close. `source` is where it was
+ * written, if that can be read.
+ */
 export function addTopicItem(
   doc: Y.Doc,
   newId: NewId,
@@ -81,9 +85,12 @@ export function addTopicItem(
   day: DayId | null = null,
 ): ItemId | null {
   const meeting = readMeeting(doc);
-  const blocks = (meeting.days.find(({ id }) => id === day) ?? meeting.days.at(-1))?.blocks ?? [];
+  const target = meeting.days.find(({ id }) => id === day) ?? meeting.days.at(-1);
+  const blocks = target?.blocks ?? [];
   // A public item would make the title and moderators of a closed session public.
-  const block = blocks.findLast((each) => topic.confidential || !isClosedSession(each)) ?? blocks.at(-1);
+  const isAllowed = (each: Block): boolean => topic.confidential || !isClosedSession(each);
+  const free = target && freePlace(meeting, target, { duration: topic.estimate ?? '' }, { isAllowed });
+  const block = blocks.find(({ id }) => id === free?.block) ?? blocks.findLast(isAllowed) ?? blocks.at(-1);
   if (!block) return null;
   const item = source && (findItem(source, topic.entity as ItemId) as RecordItem | null);
   const proposal = source?.proposals.find(({ id }) => id === topic.entity);
@@ -104,7 +111,7 @@ export function addTopicItem(
       confidential: topic.confidential || isClosedSession(block),
       presenters,
     };
-    const index = block.items.findLastIndex(({ kind }) => kind !== 'close') + 1;
+    const index = free?.index ?? block.items.findLastIndex(({ kind }) => kind !== 'close') + 1;
     const id = addItem(doc, newId, block.id, fields, index);
     const prep = id && itemText(doc, id, 'prep');
     if (!id || !prep) return null;

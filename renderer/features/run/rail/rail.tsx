@@ -31,7 +31,8 @@ export function Rail() {
   const { days, shown } = useRun();
   const [picked, setPicked] = useState<{ readonly day: DayId; readonly at: DayId | undefined } | null>(null);
   // A day that was picked stays until the item on screen changes day.
-  const wanted = picked && picked.at === shown?.day.id ? picked.day : shown?.day.id;
+  if (picked && picked.at !== shown?.day.id) setPicked(null);
+  const wanted = picked?.day ?? shown?.day.id;
   const day = days.find(({ id }) => id === wanted) ?? days[0];
   if (!day) return null;
   return (
