@@ -14,6 +14,7 @@ import {
   MINUTE,
   type TimeZone,
 } from '../time.ts';
+import { ownStays } from './carried-over.ts';
 import { runOrder } from './run-order.ts';
 import type { RunState } from './run-state.ts';
 import { realSittings, type Sitting, splitStays } from './sittings.ts';
@@ -63,10 +64,9 @@ export function latestSitting(day: Day, run: Run): Sitting | undefined {
   return sittingsOf(day, run).at(-1);
 }
 
-/** Of the items that the day has now. */
-export function sittingsOf(day: Day, { stays }: Run): readonly Sitting[] {
-  const own = new Set(agendaItems([day]).map(({ id }) => id));
-  return splitStays(stays.filter(({ item }) => own.has(item)));
+/** The sittings of the items that the day has now, without the time that they had on an earlier day. */
+export function sittingsOf(day: Day, run: Run): readonly Sitting[] {
+  return splitStays(ownStays(day, run));
 }
 
 /** The later day whose date it is at `at`, if `day` was held before that. What `day` left is then taken up on that one. */

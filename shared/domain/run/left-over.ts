@@ -2,6 +2,7 @@
 
 import type { AgendaItem, Day } from '../meeting.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
+import { ownStays } from './carried-over.ts';
 import { passedOver } from './next-item.ts';
 import type { RunState } from './run-state.ts';
 import { runningDay } from './running-day.ts';
@@ -35,9 +36,7 @@ export function leftOver(
   const from = run.phase === 'ended' ? runningDay(days, run, zone) : undefined;
   if (!from) return null;
   const linesOf = (day: Day): readonly AgendaItem[] => day.blocks.flatMap((block) => block.items);
-  const later = days
-    .slice(days.indexOf(from) + 1)
-    .filter((day) => !linesOf(day).some((line) => hadTime(line, run)));
+  const later = days.slice(days.indexOf(from) + 1).filter((day) => ownStays(day, run).length === 0);
   const to = later.find(({ date }) => date === today) ?? later[0];
   const before = passedOver([from], { ...run, skipped: new Map() });
   const items = linesOf(from).filter(

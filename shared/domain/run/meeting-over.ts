@@ -1,9 +1,13 @@
 import type { Meeting } from '../meeting.ts';
-import { hadTime } from './left-over.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { carriedItems } from './carried-over.ts';
 import type { RunState } from './run-state.ts';
 
 /** Whether its last day was run and ended: what is left is minutes and follow-up, whatever the date. */
 export function isMeetingOver(days: Meeting['days'], state: RunState): boolean {
-  const items = days.at(-1)?.blocks.flatMap((block) => block.items) ?? [];
-  return state.phase === 'ended' && items.some((item) => hadTime(item, state));
+  const last = days.at(-1);
+  if (state.phase !== 'ended' || !last) return false;
+  // A meeting of one day has nothing to carry over from.
+  const carried = days.length > 1 ? carriedItems([last], state) : new Set();
+  return agendaItems([last]).some(({ id }) => state.done.has(id) && !carried.has(id));
 }

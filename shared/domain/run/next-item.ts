@@ -4,6 +4,7 @@ import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import type { CalendarDate } from '../time.ts';
+import { carriedItems } from './carried-over.ts';
 import type { RunItem } from './run-order.ts';
 import { isDayEnd, placeOf } from './run-order.ts';
 import { isOpen, type RunState, type Stay } from './run-state.ts';
@@ -29,12 +30,18 @@ export function nextItem(
   const here = state.item === null ? null : lastPlace(order, sinceStart(state));
   if (here) return turnsToCome(order, here, state).find((turn) => !isDayEnd(turn)) ?? null;
   // A day may have ended with an item that was resumed from an earlier one.
-  const latest = new Set(sinceStart(state).map(({ item }) => placeOf(order, item)?.day.id));
+  const days = [...new Set(order.map(({ day }) => day))];
+  const carried = carriedItems(days.slice(1), state);
+  const latest = new Set(
+    sinceStart(state).map(({ item }) => (carried.has(item) ? undefined : placeOf(order, item)?.day.id)),
+  );
   const day = (order.findLast((each) => latest.has(each.day.id)) ?? lastPlace(order, stays))?.day.id;
   const later = order.slice(order.findLastIndex((each) => each.day.id === day) + 1);
-  const passed = passedOver([...new Set(order.map(({ day }) => day))], state);
+  const passed = passedOver(days, state);
   const isNext = (each: RunItem) =>
-    isOpen(state, each.item.id) && !passed.has(each.item.id) && !isDayEnd(each);
+    (isOpen(state, each.item.id) || carried.has(each.item.id)) &&
+    !passed.has(each.item.id) &&
+    !isDayEnd(each);
   // A break or a Close is over with its day.
   const left = order.filter(({ item }) => item.kind !== 'break' && item.kind !== 'close');
   const due = later.find((each) => each.day.date === today && isNext(each));
@@ -49,11 +56,13 @@ export function nextItem(
  */
 export function passedOver(
   days: readonly Day[],
-  { item, done, skipped }: Pick<RunState, 'item' | 'done' | 'skipped'>,
+  run: Pick<RunState, 'item' | 'done' | 'skipped' | 'stays'>,
 ): ReadonlySet<ItemId> {
+  const { item, done, skipped } = run;
+  const carried = carriedItems(days, run);
   const before = days.flatMap((day) => {
     const lines = agendaItems([day]);
-    const first = lines.findIndex(({ id }) => id === item || done.has(id));
+    const first = lines.findIndex(({ id }) => id === item || (done.has(id) && !carried.has(id)));
     const hasFirst = (round: AgendaItem) => round.slots.some(({ id }) => id === lines[first]?.id);
     return lines.slice(0, Math.max(0, first)).filter((line) => !hasFirst(line));
   });
@@ -73,18 +82,19 @@ function lastPlace(order: readonly RunItem[], stays: readonly Stay[]): RunItem |
 export function turnsToCome(
   order: readonly RunItem[],
   from: RunItem,
-  run: Pick<RunState, 'item' | 'done' | 'waiting' | 'skipped'>,
+  run: Pick<RunState, 'item' | 'done' | 'waiting' | 'skipped' | 'stays'>,
 ): readonly Turn[] {
   const today = order.filter(({ day }) => day.id === from.day.id);
   const index = today.findIndex(({ item }) => item.id === from.item.id);
   const start = index < 0 ? today.findIndex(({ round }) => round === from.item.id) : index + 1;
   const passed = passedOver([from.day], run);
+  const carried = carriedItems([from.day], run);
   const jumped = today.slice(0, start).filter(({ item }) => item.kind !== 'break');
   return [
     ...today.slice(start).map((each) => ({ ...each, isLate: false })),
     ...jumped.map((each) => ({ ...each, isLate: true })),
   ]
-    .filter(({ item }) => isOpen(run, item.id) && !passed.has(item.id))
+    .filter(({ item }) => (isOpen(run, item.id) || carried.has(item.id)) && !passed.has(item.id))
     .sort((a, b) => Number(isDayEnd(a)) - Number(isDayEnd(b)));
 }
 

@@ -4,6 +4,7 @@ import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { findItem } from '../plan/find-item.ts';
 import type { Instant, TimeZone } from '../time.ts';
+import { carriedItems } from './carried-over.ts';
 import { laterDayAt, sittingDate } from './held-times.ts';
 import type { RunState, Stay } from './run-state.ts';
 
@@ -17,7 +18,8 @@ export function sinceStart({ stays }: Pick<Run, 'stays'>): readonly Stay[] {
 /** The day that is running, or was ended last: the latest one with an item since the last Start. */
 export function runningDay(days: readonly Day[], run: Run, zone: TimeZone): Day | undefined {
   const stays = sinceStart(run);
-  const own = new Set(stays.map(({ item }) => findItem(days, item)?.day));
+  const carried = carriedItems(days.slice(1), run);
+  const own = new Set(stays.map(({ item }) => (carried.has(item) ? undefined : findItem(days, item)?.day)));
   const day = days.findLast((each) => own.has(each));
   return day && stays[0] && (laterDayAt(days, day, run, zone, stays[0].start) ?? day);
 }
