@@ -5,12 +5,12 @@ import { momentOf } from '../calendar/day-clock.ts';
 import type { DayId, ItemId } from '../ids.ts';
 import type { AgendaItem, Block, Day } from '../meeting.ts';
 import { parseEstimate } from '../plan/estimate.ts';
-import { titleOf } from '../plan/find-item.ts';
+import { agendaItems, titleOf } from '../plan/find-item.ts';
 import { hasPlannedLength, itemEstimate } from '../plan/plan-times.ts';
 import { type CalendarDate, type Duration, type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
 import { announcedPlan, shiftOf, takenOutOf } from './announced-plan.ts';
 import { type HeldTimes, heldTimes } from './held-times.ts';
-import { isOpen, type RunState } from './run-state.ts';
+import { isOpen, type RunState, type Stay } from './run-state.ts';
 
 /** Of what is over; once the day is, also of what was not run. */
 export interface Totals {
@@ -41,7 +41,7 @@ export interface ReportBlock extends Totals {
 }
 
 export interface ReportSum extends Totals {
-  readonly kind: 'postponed' | 'removed' | 'unused' | 'soFar' | 'total';
+  readonly kind: 'postponed' | 'removed' | 'otherDays' | 'unused' | 'soFar' | 'total';
 }
 
 export interface ReportDay {
@@ -61,13 +61,24 @@ export interface ReportDay {
   readonly late: Duration | null;
 }
 
-/** `heldByDay` is given where `days` are only a part of the meeting. */
+/**
+ * `heldByDay` is given where `days` are only a part of the meeting. Time counts on the day on which it was spent, unless
+ * `ownDayOnly` asks for the day on which its item stands, as versions of 0.6.0 have it.
+ */
 export function reportRun(
   days: readonly Day[],
   run: RunState,
   zone: TimeZone,
   heldByDay: ReadonlyMap<DayId, HeldTimes> = heldTimes(days, run, zone),
+  ownDayOnly = false,
 ): readonly ReportDay[] {
+  const dayOf = new Map(days.flatMap((day) => agendaItems([day]).map(({ id }) => [id, day.id] as const)));
+  const awayOn = (day: DayId): readonly Stay[] =>
+    (ownDayOnly ? [] : (heldByDay.get(day)?.sittings ?? []))
+      .flatMap(({ stays }) => stays)
+      .filter(({ item }) => (dayOf.get(item) ?? day) !== day);
+  const away = new Set([...heldByDay.keys()].flatMap(awayOn).map(({ begunBy }) => begunBy));
+  const atHome = run.stays.filter(({ begunBy }) => !away.has(begunBy));
   return days.map((day) => {
     const held = heldByDay.get(day.id) ?? null;
     const date = held?.date ?? day.date;
@@ -80,7 +91,7 @@ export function reportRun(
     const blocks = day.blocks.map((block) => {
       const lines = plannedAsOne(block.items, run).map((item): ReportLine => {
         const planned = itemEstimate(item)?.low ?? null;
-        const had = timeOf(item, run);
+        const had = timeOf(item, atHome);
         const counts = (isOver || !mayGoOn(item, run)) && (had.spent ?? planned) !== null;
         return {
           ...{ item: item.id, title: titleOf(item), planned, ...had },
@@ -98,6 +109,7 @@ export function reportRun(
     const others = [
       sumOf('postponed', gone, 0),
       sumOf('removed', 0, wholeMinutes(held?.removed ?? (0 as Duration))),
+      sumOf('otherDays', 0, wholeMinutes(spentIn(awayOn(day.id)))),
       sumOf('unused', free, wholeMinutes(held?.paused ?? (0 as Duration))),
     ].filter(({ planned, spent }) => planned > 0 || spent > 0);
     const plannedEnd = hasPlannedLength(day) ? at(plan.to) : null;
@@ -124,16 +136,22 @@ function plannedAsOne(items: readonly AgendaItem[], run: RunState): readonly Age
 }
 
 /** What an item had, with its slots. */
-function timeOf(item: AgendaItem, run: RunState): Pick<ReportLine, 'start' | 'isLive' | 'spent'> {
+function timeOf(item: AgendaItem, all: readonly Stay[]): Pick<ReportLine, 'start' | 'isLive' | 'spent'> {
   const own = new Set(withSlots(item).map(({ id }) => id));
-  const stays = run.stays.filter((stay) => own.has(stay.item));
-  const lengths = stays.flatMap(({ start, end, paused }) => (end === null ? [] : end - start - paused));
-  const spent = lengths.reduce((sum, length) => sum + length, 0);
+  const stays = all.filter((stay) => own.has(stay.item));
   return {
     start: stays[0]?.start ?? null,
-    isLive: lengths.length < stays.length,
-    spent: lengths.length === 0 ? null : wholeMinutes(spent as Duration),
+    isLive: stays.some(({ end }) => end === null),
+    spent: stays.every(({ end }) => end === null) ? null : wholeMinutes(spentIn(stays)),
   };
+}
+
+/** The time of the stays that are over. */
+function spentIn(stays: readonly Stay[]): Duration {
+  return stays.reduce(
+    (sum, { start, end, paused }) => sum + (end === null ? 0 : end - start - paused),
+    0,
+  ) as Duration;
 }
 
 /** Whether it, or a slot of it, is live or still to come. */
@@ -150,8 +168,10 @@ function withSlots(item: AgendaItem): readonly AgendaItem[] {
 /** Days on which something is over already: what is still live has taken nothing yet. */
 export function heldDays(report: readonly ReportDay[]): readonly ReportDay[] {
   return report.filter(
-    ({ blocks, held }) =>
-      held?.removed || blocks.some(({ lines }) => lines.some(({ spent }) => spent !== null)),
+    ({ blocks, held, sums }) =>
+      held?.removed ||
+      sums.some(({ kind }) => kind === 'otherDays') ||
+      blocks.some(({ lines }) => lines.some(({ spent }) => spent !== null)),
   );
 }
 

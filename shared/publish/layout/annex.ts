@@ -179,26 +179,28 @@ export function timesTable(context: Context): readonly Block[] {
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
-  const rows = heldDays(reportRun(days, run, zone, context.held)).flatMap(({ day, blocks, sums }) => [
-    {
-      shaded: true,
-      cells: cells(joined(' · ', [bold(dayName(day, context, 'weekday')), dayTimes(day, context)])),
-    },
-    ...blocks
-      .flatMap(({ lines }) => lines)
-      .filter(({ item, start }) => start !== null || !isAdded(item, day))
-      .map(({ item, start, planned, spent, over }) => ({
-        cells: cells(
-          clockIn(day, start, context),
-          joined(' ', [itemLink(item, context), titles.get(item) ?? '']),
-          minutes(planned),
-          minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
-          delta(planned === null && !isOld ? null : over),
-        ),
-      })),
-    ...sumRow(t('otherTime'), sums.slice(0, -1), day),
-    ...sumRow(t('total'), sums.slice(-1), day),
-  ]);
+  const rows = heldDays(reportRun(days, run, zone, context.held, options.legacyDays)).flatMap(
+    ({ day, blocks, sums }) => [
+      {
+        shaded: true,
+        cells: cells(joined(' · ', [bold(dayName(day, context, 'weekday')), dayTimes(day, context)])),
+      },
+      ...blocks
+        .flatMap(({ lines }) => lines)
+        .filter(({ item, start }) => start !== null || !isAdded(item, day))
+        .map(({ item, start, planned, spent, over }) => ({
+          cells: cells(
+            clockIn(day, start, context),
+            joined(' ', [itemLink(item, context), titles.get(item) ?? '']),
+            minutes(planned),
+            minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
+            delta(planned === null && !isOld ? null : over),
+          ),
+        })),
+      ...sumRow(t('otherTime'), sums.slice(0, -1), day),
+      ...sumRow(t('total'), sums.slice(-1), day),
+    ],
+  );
   const columns: readonly Column[] = [
     [t('started'), 11],
     [t('item'), 46],

@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
+import { minutesOf, reportRun } from '../../../shared/domain/run/run-report.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { freeze, thaw } from '../../../shared/domain/versions/frozen.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -59,4 +61,13 @@ test('a version that 0.6.0 published reads as it did, and does not count as chan
   expect(copy).toContain('Buy the van');
   expect(copy).not.toMatch(ON_THURSDAY);
   expect(copy).not.toContain('Not reached');
+});
+
+test('planned against actual counts the resumed item on each day that it took time from', () => {
+  const spent = (ownDayOnly: boolean) =>
+    reportRun(draft.days, deriveRun(draft.run), 'UTC' as TimeZone, undefined, ownDayOnly).map(({ sums }) =>
+      sums.flatMap((sum) => (sum.spent > 0 ? `${sum.kind} ${minutesOf(sum.spent)}` : [])),
+    );
+  expect(spent(false)).toEqual([['total 60'], ['otherDays 30', 'total 60']]);
+  expect(spent(true)).toEqual([['total 90'], ['total 30']]);
 });
