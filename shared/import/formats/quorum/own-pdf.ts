@@ -72,8 +72,15 @@ export function readOwnPdf(pages: readonly TaggedPage[]): Page {
   };
 }
 
-/** Joins a table or a sentence that goes on over the page. */
+/** Joins a table, a nested list or a sentence that goes on over the page. */
 function joinPages(before: string, after: string): string {
+  // A page that begins inside a nested list opens the lists around it again.
+  const opened = /^(?:<[uo]l[^>]*>){2,}/.exec(after)?.[0].match(/<[^>]+>/g) ?? [];
+  const closed = (/(?:<\/[uo]l>)+$/.exec(before.slice(-500))?.[0].match(/<[^>]+>/g) ?? []).reverse();
+  const other = opened.findIndex((tag, at) => closed[at] !== `</${tag.slice(1, 3)}>`);
+  const depth = other < 0 ? opened.length : other;
+  if (depth > 0)
+    return before.slice(0, -depth * '</ul>'.length) + after.slice(opened.slice(0, depth).join('').length);
   if (before.endsWith('</table>') && after.startsWith('<table><tr>'))
     return before.slice(0, -'</table>'.length) + after.slice('<table>'.length);
   const goesOn = before.endsWith('</p>') && /^<p>\p{Ll}/u.test(after) && !/[.:!?]/.test(before.at(-5) ?? '');
