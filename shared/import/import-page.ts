@@ -56,7 +56,12 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
     if (format === 'html') return importPages([readHtmlPage(text, budget)], name, options);
     if (format === 'csv') return importPages([readCsvPage(text)], name, options);
     const isOwn = format === 'markdown' && isOwnMarkdown(text);
-    const page = readMarkdownPage(isOwn ? withPlainActions(text) : text, budget, format === 'text');
+    const page = readMarkdownPage(
+      isOwn ? withPlainActions(text) : text,
+      budget,
+      format === 'text',
+      isTextFile(name) && !isOwn,
+    );
     return importPages([{ ...page, isOwn, source: text }], name, options);
   });
 }
@@ -96,6 +101,8 @@ function readOwn(source: PageSource, version: number, options: ImportOptions): I
   return ok(finish(readMeetingMarkdown(source.text, report, options), source.name, report));
 }
 
+const isTextFile = (name: string): boolean => importFormatOf(name) === 'text' || !hasExtension(name);
+
 function formatOf({ name, text }: PageSource): TextFormat | 'html' {
   const format = importFormatOf(name);
   if (format === 'html' || /^\s*<(?:!doctype html|html)[\s>]/i.test(text)) return 'html';
@@ -104,6 +111,6 @@ function formatOf({ name, text }: PageSource): TextFormat | 'html' {
     if (isPage && /^\s*</.test(text)) return 'html';
   } else if (/^\s*<(?:\?xml|!doctype|head|body|div|table|h[1-6]|article|section|main|p|ac:)\b/i.test(text))
     return 'html';
-  if (format === 'text' || !hasExtension(name)) return sniffText(text);
+  if (isTextFile(name)) return sniffText(text);
   return format === 'csv' ? format : 'markdown';
 }

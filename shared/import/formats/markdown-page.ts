@@ -10,6 +10,7 @@ import { continues, fullLines, mayBeApart } from '../tree/line-ends.ts';
 import { type Page, type PageRow, pageCell, partsOf } from '../tree/page.ts';
 import { readFrontMatter } from './front-matter.ts';
 import { keepFigures } from './markdown-figures.ts';
+import { escapeMentionedTags } from './mentioned-tags.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
 
 /** Marks in a paragraph take time that grows with its square: longer ones, and all once the sum is spent, are read as HTML only. */
@@ -24,8 +25,16 @@ const OPENS_LINE =
 /** Elements for which the HTML parser has no special rule. */
 const MORE_TAGS = /^(?:abbr|audio|bdi|canvas|cite|del|dfn|ins|kbd|mark|picture|q|samp|time|video)$/i;
 
-/** With `isPlain` the text is not Markdown: lists and underlined headings count, but tags are text and lines stay lines. */
-export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = false): Page {
+/**
+ * With `isPlain` the text is not Markdown: lists and underlined headings count, but tags are text and lines stay lines.
+ * `isTextFile` alone is for Markdown in a text file: its markup is read, but its lines and indentation count as in plain text.
+ */
+export function readMarkdownPage(
+  text: string,
+  budget: TreeBudget,
+  isPlain = false,
+  isTextFile = isPlain,
+): Page {
   checkMarkdownSize(text);
   // Pandoc's title block
   const written = text
@@ -34,7 +43,8 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
   const { title, parts, start } = readFrontMatter(written);
   const lines = written.map((line, index) => tidyLine(line, written[index - 1] ?? '', isPlain));
   const isFull = fullLines(lines);
-  const markdown = createMarkdown(isPlain, lines, isFull);
+  const showMentioned = escapeMentionedTags(isPlain ? [] : lines, isTextFile);
+  const markdown = createMarkdown(isPlain, lines, isFull, { keepsLines: isTextFile, showMentioned });
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
@@ -55,7 +65,8 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
     const kind: string = fence !== null ? 'prose' : isPiped ? 'pipes' : isTabbed ? 'tabs' : 'prose';
     const opens = kind !== inside;
     inside = kind;
-    if (kind === 'prose') prose.push(line);
+    // At the start of a line, such a tag would turn Markdown off for what follows.
+    if (kind === 'prose') prose.push(fence === null ? line.replace(/^ {0,3}<[^<>]*>/, showMentioned) : line);
     if (kind === 'prose' || (isPiped && !opens && isDelimiterRow(line))) continue;
     if (opens) {
       flush(index);
@@ -66,7 +77,7 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
       // Between tabs, cells hold HTML; one that has Markdown's links instead is read as that.
       const isMarkdown =
         cell.length <= LONGEST_PARAGRAPH && (isPiped || (cell.includes('](') && !cell.includes('<')));
-      const html = isMarkdown || (isPlain && !isPiped) ? markdown.renderInline(cell) : cell;
+      const html = isMarkdown || (isPlain && !isPiped) ? markdown.renderInline(cell) : showMentioned(cell);
       return pageCell(parseHtmlFragment(html, index + 1, budget), index + 1, isPiped && opens);
     });
     rows.push({ line: index + 1, cells });
@@ -141,16 +152,18 @@ export function createMarkdown(
   isPlain: boolean,
   lines: readonly string[],
   isFull: readonly boolean[],
+  { keepsLines = isPlain, showMentioned = (html: string): string => html } = {},
 ): MarkdownIt {
   const markdown = createMarkdownIt({ html: !isPlain, linkify: false, typographer: false });
   // What is nested deeper markdown-it leaves out without a word. This is more than a page may have (html-tree.ts).
   markdown.set({ maxNesting: 300 });
   // Tables are taken row by row before (pipe-rows.ts).
   markdown.disable('table');
-  if (isPlain) markdown.disable(['code', 'backticks', 'reference', 'escape', 'entity']);
+  if (keepsLines) markdown.disable('code');
+  if (isPlain) markdown.disable(['backticks', 'reference', 'escape', 'entity']);
   // In minutes, "<ann> I agree" quotes a chat: only real elements are tags.
   const showUnknownTags = (html: string): string =>
-    html.replace(/<(?=([a-z][\w-]*))/gi, (open, tag: string) =>
+    showMentioned(html).replace(/<(?=([a-z][\w-]*))/gi, (open, tag: string) =>
       html5.getTagID(tag.toLowerCase()) === html5.TAG_ID.UNKNOWN && !MORE_TAGS.test(tag) ? '&lt;' : open,
     );
   markdown.renderer.rules.html_inline = (tokens, index) => showUnknownTags(tokens[index]?.content ?? '');
@@ -180,10 +193,9 @@ export function createMarkdown(
       if (token.type !== 'inline' || (token.content.length <= LONGEST_PARAGRAPH && work <= MOST_WORK))
         continue;
       const html = new state.Token('html_inline', '', 0);
-      html.content = (isPlain ? markdown.utils.escapeHtml(token.content) : token.content).replaceAll(
-        '\n',
-        BREAK,
-      );
+      html.content = (
+        isPlain ? markdown.utils.escapeHtml(token.content) : showMentioned(token.content)
+      ).replaceAll('\n', BREAK);
       token.children = [html];
       token.content = '';
     }
@@ -195,7 +207,7 @@ export function createMarkdown(
       .map((token) => (token.type === 'softbreak' ? '\n' : token.content))
       .join('');
     const goesOn = continues(tokens[index - 1]?.content ?? '', next, 'line');
-    const isHard = tokens[index]?.type === 'hardbreak' || OPENS_LINE.test(next) || (isPlain && !goesOn);
+    const isHard = tokens[index]?.type === 'hardbreak' || OPENS_LINE.test(next) || (keepsLines && !goesOn);
     return `<br ${isHard ? '' : 'data-soft '}data-source-break="${tokens[index]?.info}">`;
   };
   markdown.renderer.rules.hardbreak = markdown.renderer.rules.softbreak;

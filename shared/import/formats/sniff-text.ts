@@ -2,6 +2,7 @@
 // its indentation and anything that looks like a tag.
 
 import { readCells } from '../paste/paste-rows.ts';
+import { CODE_SPAN, outsideFences } from './mentioned-tags.ts';
 import { isDelimiterRow } from './pipe-rows.ts';
 import { isOwnMarkdown } from './quorum/own-markdown.ts';
 import { isHeader, SEPARATORS, withoutWrapping } from './sheet-page.ts';
@@ -15,11 +16,10 @@ const CSV_SAMPLE = 20_000;
 /** The elements that wikis and people put into Markdown. */
 const TAG =
   /<(\/?)(a|b|i|u|s|em|strong|del|ins|sub|sup|code|span|div|p|[uo]l|li|h[1-6]|table|t[rdh]|details|summary|blockquote|pre)(?:\s[^<>\n]{0,2000})?>/gi;
-/** Without headings, fewer pairs of tags than this may be quoted. */
-const FEWEST_PAIRS = 3;
-const HEADING = /^#{1,6} +\S/;
-/** Some keyboards type a backtick for an apostrophe, and some writers for an opening quote. */
-const CODE_SPAN = /(?<![\p{L}\d])`[^`'\n]{1,200}`(?![\p{L}\d])/gu;
+/** Without headings, it takes this many links or blocks. Tags for bold words and the like may be quoted. */
+const FEWEST_BLOCKS = 3;
+const BLOCK = /^(?:a|div|p|[uo]l|li|h\d|table|t[rdh])$/;
+const HEADING = /^#{1,6} +(?!of )\S/;
 /** What the plain reader would leave in the text: an escape, an entity, a break, a comment or a link's definition. */
 const OTHER_MARKUP = /(?<![\w:\\])\\[*_#[\]().-]|&(?:nbsp|amp|[lg]t|#\d+);|<br ?\/?>|<!--|^\[[^\]]+\]: \S/;
 /** "<ada> use <b>this</b>" quotes its tags. */
@@ -36,9 +36,9 @@ export function sniffText(text: string): TextFormat {
 
 /** Headings, lists and emphasis alone do not decide, because the plain reader understands them too. */
 function isMarkdown(text: string): boolean {
-  let [headings, marks, pairs, tags] = [0, 0, 0, 0];
+  let [headings, marks, pairs, blocks, tags] = [0, 0, 0, 0, 0];
   const open = new Map<string, number>();
-  for (const written of outsideFences(text)) {
+  for (const written of linesOf(text)) {
     const line = written.replace(CODE_SPAN, '');
     if (HEADING.test(written)) headings += 1;
     if (line !== written || OTHER_MARKUP.test(line)) marks += 1;
@@ -50,16 +50,17 @@ function isMarkdown(text: string): boolean {
       if (isQuoted || (slash && depth === 0)) continue;
       open.set(name, depth + (slash ? -1 : 1));
       if (slash) pairs += 1;
+      if (slash && BLOCK.test(name)) blocks += 1;
     }
   }
   // Markdown would swallow a tag that is only mentioned.
   if (tags - pairs * 2 > pairs / 2) return false;
-  return pairs >= FEWEST_PAIRS || (headings > 1 && pairs + marks > 0);
+  return blocks >= FEWEST_BLOCKS || (headings > 1 && pairs + marks > 0);
 }
 
 /** Whether a text that begins with "<" is a chat or Markdown, and so no web page. */
 export function isProse(text: string): boolean {
-  const lines = outsideFences(text.slice(0, MARKDOWN_SAMPLE).trimStart());
+  const lines = linesOf(text.slice(0, MARKDOWN_SAMPLE).trimStart());
   return isChat(lines[0] ?? '') || lines.filter((line) => HEADING.test(line)).length > 1;
 }
 
@@ -68,15 +69,7 @@ function isChat(line: string): boolean {
   return speaker !== undefined && `<${speaker}>`.search(TAG) < 0;
 }
 
-function outsideFences(text: string): string[] {
-  let fence: string | null = null;
-  return text.split(/\r\n?|\n/).filter((line) => {
-    const mark = /^\s{0,8}(`{3,}|~{3,})/.exec(line)?.[1];
-    const wasInside = fence !== null;
-    if (mark && (fence === null || mark.startsWith(fence))) fence = fence === null ? mark : null;
-    return !wasInside && fence === null;
-  });
-}
+const linesOf = (text: string): string[] => outsideFences(text.split(/\r\n?|\n/));
 
 /** The whole text is one table: its rows are equally wide, under known column headings or without the spaces of prose. */
 function isCsv(text: string, isCut: boolean): boolean {
@@ -89,7 +82,9 @@ function isCsv(text: string, isCut: boolean): boolean {
       .findIndex((row) => row.cells.length > 1 && isHeader(row));
     const [first, ...rows] = all.slice(Math.max(header, 0));
     const width = first?.cells.length ?? 0;
-    const even = rows.filter(({ cells }) => cells.length === width).length;
+    // Under known headings, a row may leave out its last cells.
+    const least = header >= 0 && separator !== '\t' ? 2 : width;
+    const even = rows.filter(({ cells }) => cells.length >= least && cells.length <= width).length;
     if (width < 2 || even === 0 || even < rows.length * 0.8) return false;
     // The plain reader finds a table of tabs among other lines by itself.
     if (separator === '\t') return header >= 0 && all.every(({ cells }) => cells.length === width);

@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../shared/domain/language.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { sniffText } from '../../../shared/import/formats/sniff-text.ts';
 import { unpackDocuments } from '../../../shared/import/formats/zip-documents.ts';
 import { exportedText, minuted, withMeta } from '../publish/export-samples.ts';
@@ -57,6 +58,7 @@ test.each([
     'semicolons under a title',
     'Board\n9 March 2026\n\nTime;Topic;Presenter\n09:00;Budget;Ann Lee\n09:30;Roof;Bo Ek',
   ],
+  ['a short row', 'Time,Topic,Presenter\n09:00,Budget,Ann Lee\n09:40,Break\n10:00,Roof,Bo Ek'],
   ['spaces after the commas', 'Time, Topic\n09:00, Budget\n09:30, Roof'],
   ['a line end in a cell', 'Topic,Notes\r\nBudget,"One,\r\ntwo"\r\nRoof,\r\n'],
   ['tabs', 'Topic\tDuration\nBudget\t10\nRoof\t5'],
@@ -69,6 +71,7 @@ test.each([
 const CHAT = ['<ada> use a <table> there', '<tom> or <b>this</b>, <i>that</i> and <p>text</p>'];
 const PLAIN = [
   ...CHAT,
+  'Use <b>a</b>, <i>b</i> and <em>c</em>.',
   'We met, talked, and left.',
   'Present: Ann Lee, Bo Ek',
   'Name, role and address are on the form',
@@ -98,6 +101,45 @@ test.each([
 ])('a chat that %s keeps the tags that it mentions', (_, text) => {
   const words = JSON.stringify(importText('chat.txt', text).record);
   for (const tag of ['<ada>', '<table>', '<p>text</p>']) expect(words).toContain(tag);
+});
+
+describe.each(['a.txt', 'a.md'])('a tag that %s only mentions', (name) => {
+  const tags = [
+    'script',
+    'style',
+    'textarea',
+    'title',
+    'select',
+    'iframe',
+    'svg',
+    'template',
+    'button',
+    'embed',
+  ];
+
+  test.each([
+    ['in a sentence', (tag: string) => `The <${tag}> tag must go.`],
+    ['at the start of a line', (tag: string) => `<${tag}> must go.`],
+    ['in a cell', (tag: string) => `Ann\tThe <${tag}> tag must go.\nBo\tYes`],
+    ['above an example', (tag: string) => `The <${tag}> must go.\n\n~~~\n<${tag}></${tag}>\n~~~`],
+  ])('stays text %s, with all that follows', (_, line) => {
+    for (const tag of tags) {
+      const text = `# Minutes\n\n## Build\n\nRun \`make\`.\n\n${line(tag)}\n\n## Budget\n\nDecision: Buy it`;
+      const result = importText(name, text);
+      expect(summaryOf(result), tag).toMatchObject({ items: ['Build', 'Budget'], decisions: ['Buy it'] });
+      expect(JSON.stringify(result.record)).toMatch(new RegExp(`<${tag}> (?:tag )?must go`));
+    }
+  });
+});
+
+test('Markdown in a text file keeps its lines, its indented action items and a quoted script', () => {
+  const lines = 'ann - in favour\nbob - against\nRent 400';
+  const text = `# Minutes\n\n## Build\n\nRun \`make\` now\n${lines}\n\n    Action: Call the bank\n\nDrop <script>x()</script>\n\n## Roof`;
+  const result = importText('a.txt', text);
+  expect(plainText(allItems(result.record)[0]?.minutes ?? [])).toBe(
+    `Run make now\n${lines}\nCall the bank\nDrop <script>x()</script>`,
+  );
+  expect(summaryOf(result).actions).toHaveLength(1);
 });
 
 test('minutes with a table of tabs among their lines stay plain text', () => {
