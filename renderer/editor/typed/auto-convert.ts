@@ -11,7 +11,14 @@ import { lineAt } from '../line-nodes.ts';
 import { applyVote } from '../motions/typed-votes.ts';
 import { asOneStep } from '../undo.ts';
 import { type LineHost, writingIn } from './line-choices.ts';
-import { convertPrefix, findPrefix, fitsLabel, hasPrefix, restoreFirstOption } from './line-prefix.ts';
+import {
+  convertPrefix,
+  findPrefix,
+  fitsLabel,
+  hasPrefix,
+  isEmptyAnswer,
+  restoreFirstOption,
+} from './line-prefix.ts';
 import { assignNewPerson, type PeopleHost } from './people-choices.ts';
 import { applyReading, wordsOf } from './read-lines.ts';
 import { typedAnswer } from './typed-answer.ts';
@@ -37,7 +44,9 @@ export const AutoConvert = Extension.create<{ readonly host: Host | null }>({
   addOptions: () => ({ host: null }),
   addProseMirrorPlugins() {
     const { host } = this.options;
-    return host ? [autoConvert(this.editor, host), typedAnswer()] : [];
+    return host
+      ? [autoConvert(this.editor, host), typedAnswer(() => writingIn(host.now, host.people()))]
+      : [];
   },
 });
 
@@ -143,7 +152,14 @@ function autoConvert(editor: Editor, host: Host): Plugin {
         return key === 'Enter' && !(shiftKey || ctrlKey || altKey || metaKey) && endLine(event);
       },
       handleTextInput: (view, from, to, text) => {
-        const prefix = findPrefix(view.state.doc.resolve(from), text, host.people());
+        const $at = view.state.doc.resolve(from);
+        if (text === '@' && isEmptyAnswer($at)) {
+          asOneStep(editor.state, () => convertPrefix(editor, { kind: 'actionItem', status: 'open' }));
+          label = { id: lineAt(view.state.selection.$from)?.node.attrs.id, text: 'a: ' };
+          view.dispatch(view.state.tr.insertText(text));
+          return true;
+        }
+        const prefix = findPrefix($at, text, host.people());
         if (!prefix) return continueRollCall(text);
         view.dispatch(view.state.tr.insertText(text, from, to));
         const { parent, parentOffset } = view.state.selection.$from;

@@ -110,6 +110,11 @@ function isAnswer($at: ResolvedPos): boolean {
   );
 }
 
+/** Whether the line is only "a: ", below a question. A name after that makes it an action item after all. */
+export function isEmptyAnswer($at: ResolvedPos): boolean {
+  return $at.parent.textContent === 'a: ' && $at.pos === $at.end() && !lineAt($at) && isAnswer($at);
+}
+
 const isFourthOption = ($at: ResolvedPos): boolean => /^c: /.test(lineAbove($at)?.parent.textContent ?? '');
 
 /** Where the line at the caret begins with "b: ", makes the action item `id` above it the option "a: " again. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { linesIn } from '../../../../shared/domain/registers/registers.ts';
 import type { Peer } from '../merge/peer.ts';
-import { typeLines, writer } from './three-ways.ts';
+import { fieldsIn, typeLines, writer } from './three-ways.ts';
 
 const fresh = () => writer({ names: ['Mara Okafor'], date: '2026-12-17' });
 const ticks = (peer: Peer) =>
@@ -28,6 +28,7 @@ test.each([
   "Answer: don't know yet",
   'Antwort: noch offen',
   'Answer: ?',
+  'a: find an operator by Friday',
   'We will see.\nAnswer: Yes',
   'Answers are due: Friday',
 ])('%j leaves the question open', (text) => {
@@ -52,4 +53,11 @@ test('a question that was unticked stays open while its answer is edited', () =>
     if (node.type.name === 'remark') view.dispatch(state.tr.setNodeAttribute(pos, 'settled', false));
   });
   expect(ticks(peer.type(' might').press('Enter'))).toEqual([false]);
+});
+
+test('"a: @Mara" below a question is an action item with words, and an answer without', () => {
+  const task = typeLines(fresh(), 'q: Who pays?\na: @mara ask the bank by Friday');
+  expect([ticks(task), fieldsIn(task.content)]).toEqual([[false], ['action Mara Okafor 2026-12-18']]);
+  const answer = typeLines(fresh(), 'q: Who pays?\na: @mara \n');
+  expect([ticks(answer), fieldsIn(answer.content)]).toEqual([[true], []]);
 });
