@@ -30,13 +30,13 @@ export function TopicFacts(props: {
 }
 
 function topicOrigin(
-  { id, kind, of, requestedBy: name, isUntimed }: InboxTopic,
+  { id, kind, of, requestedBy: name, isUntimed, day }: InboxTopic,
   today: CalendarDate,
   dayOf: DayOf,
 ): string {
   if (of.kind === 'series') return name ? t('series.inbox.askedBy', { name }) : t('series.inbox.added');
   const remark = kind === 'remark' ? of.remarks.find((each) => each.id === id) : undefined;
-  const date = dayOf(of.meeting, remark?.day ?? of.firstDay ?? today).date({ near: today });
+  const date = dayOf(of.meeting, remark?.day ?? day ?? of.firstDay ?? today).date({ near: today });
   if (remark)
     return t(remark.kind === 'question' ? 'series.inbox.question' : 'series.inbox.parked', { date });
   if (kind === 'proposal')

@@ -14,6 +14,7 @@ import { agendaItems } from '../../domain/plan/find-item.ts';
 import { type MeetingRegister, registerLines } from '../../domain/registers/register-lines.ts';
 import { plainText } from '../../domain/registers/registers.ts';
 import type { TopicLine } from '../../domain/registers/topic-line.ts';
+import { datesOfItems } from '../../domain/run/held-dates.ts';
 import { isMeetingOver } from '../../domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
 import { parseRecurrence } from '../../domain/series/recurrence.ts';
@@ -170,6 +171,7 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
       isOpen: false,
     };
   };
+  const dates = days.length > 1 ? datesOfItems(record) : undefined;
   // Without a timer, only the minutes show how far the meeting came.
   const isUntimed = run.phase === 'before';
   const lastMinuted = isUntimed ? items.findLastIndex(hasMinutes) : -1;
@@ -199,11 +201,13 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
     }),
     ...items.map((item, index): TopicLine => {
       const took = run.done.get(item.id)?.spent;
+      const day = dates?.get(item.id)?.();
       const isReached = took !== undefined || item.id === run.item || hasMinutes(item) || index < lastMinuted;
       return {
         ...topic('items', item.id, hidden.has(item.id)),
         ...{ kind: 'item', title: item.title, estimate: item.duration, ...(took && { took }) },
         ...(isUntimed && { isUntimed }),
+        ...(day && { day }),
         isOpen: item.kind === 'topic' && item.cancelled === null && !isReviewItem(item) && !isReached,
       };
     }),

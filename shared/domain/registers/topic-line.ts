@@ -1,4 +1,4 @@
-import type { Duration } from '../time.ts';
+import type { CalendarDate, Duration } from '../time.ts';
 
 /** What a series needs to know of an item, a proposal, or a parked topic or question. */
 export interface TopicLine {
@@ -14,6 +14,8 @@ export interface TopicLine {
   readonly wasUnmarked?: boolean;
   /** It has not been dealt with here. */
   readonly isOpen: boolean;
+  /** The date of an item's day, in a meeting of several. */
+  readonly day?: CalendarDate;
   /** The timer never ran, so an open item is only known to have no minutes. */
   readonly isUntimed?: true;
   /** The topic's planned length, as written. */

@@ -12,3 +12,11 @@ test('a meeting that was never timed leaves over only the items after its last m
   const { topics = [] } = readRegister('m' as MeetingId, written);
   expect(topics.filter(({ isOpen }) => isOpen)).toMatchObject([{ title: 'Roof', isUntimed: true }]);
 });
+
+test('an item that is left on a later day has the date of that day', () => {
+  const written = new Y.Doc();
+  const days = [day('d', '2026-03-10', [item('News')]), day('e', '2026-03-11', [item('Roof')])];
+  writeRecord(written, emptyRecord({ days }));
+  const { topics = [] } = readRegister('m' as MeetingId, written);
+  expect(topics.filter(({ isOpen }) => isOpen).map(({ day }) => day)).toEqual(['2026-03-10', '2026-03-11']);
+});
