@@ -52,7 +52,7 @@ export interface PublishOptions {
   readonly detailsAsWays?: boolean;
   /** For versions that were published with planned dates in place of actual times, and with tasks overdue on that day. */
   readonly legacyDates?: boolean;
-  /** For versions that were published with each line dated by its item's day, and that call fewer items not reached. */
+  /** For versions that were published before a day's Close, its roll call and what it took from other days were told apart. */
   readonly legacyDays?: boolean;
   /** For versions that were published with the quorum that the list of attendance alone gives. */
   readonly quorumByTicks?: boolean;

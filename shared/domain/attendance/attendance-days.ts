@@ -44,12 +44,16 @@ export interface DaysOfPerson {
   readonly words: string;
 }
 
-/** `clock` is `null` where no zone is known: nobody can say then at what time somebody came. */
+/**
+ * `clock` is `null` where no zone is known: nobody can say then at what time somebody came. A day without their record is not
+ * named as one on which they came, except with `namesUnrecorded`, which is for the published versions that do.
+ */
 export function daysOf(
   person: Person,
   days: readonly SatDay[],
   clock: ClockOf | null,
   phrases: AttendancePhrases = ENGLISH_PHRASES,
+  namesUnrecorded = false,
 ): DaysOfPerson {
   const isExpected = person.kind === 'attendee' || person.kind === 'guest';
   const each = days.map(({ date, within, attended }) => {
@@ -63,7 +67,7 @@ export function daysOf(
         : isPart
           ? phrases.partly
           : one.note;
-    return { day: dayName(date, days, phrases.locale), part, times };
+    return { day: dayName(date, days, phrases.locale), part, times, isRecorded: one !== undefined };
   });
   const there = each.filter(({ part }) => part !== 'none');
   const away = each.filter(({ part }) => part === 'none');
@@ -71,7 +75,7 @@ export function daysOf(
   const words =
     each.length === 1 || there.length === 0
       ? (each[0]?.times ?? '')
-      : away.length > there.length
+      : away.length > there.length && (namesUnrecorded || there.every(({ isRecorded }) => isRecorded))
         ? phrases.only(there.map(named).join(', '))
         : each
             .flatMap((one) =>
@@ -94,7 +98,7 @@ export function attendedWords(
 }
 
 /** "Wed", or where that could be several "Wed 11 Mar". */
-function dayName(date: CalendarDate, days: readonly SatDay[], locale: string): string {
+export function dayName(date: CalendarDate, days: readonly SatDay[], locale: string): string {
   const [first, last] = [days[0]?.date ?? date, days.at(-1)?.date ?? date];
   return formatDate(date, daysBetween(first, last) < 7 ? 'day' : 'short', locale);
 }

@@ -126,6 +126,7 @@ export const TRANSLATIONS = {
   noteTaker: ['Minutes by', 'Protokollführung', 'Secrétaire', 'Secretaría'],
   present: ['Present', 'Anwesend', 'Présents', 'Asistentes'],
   attendees: ['Attendees', 'Teilnehmende', 'Participants', 'Participantes'],
+  noRollCall: ['No roll call', 'Nicht erfasst', 'Sans appel', 'Sin pasar lista'],
   notRecorded: [
     'attendance not recorded',
     'Anwesenheit nicht erfasst',

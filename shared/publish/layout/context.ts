@@ -129,7 +129,13 @@ export function createContext(copy: Copy): Context {
       if (isAwaited(person))
         return areGuestsTicked ? { came: true, missed: true, words: copy.t('notRecorded') } : null;
       if (sittings.every(({ attended }) => !attended?.has(person.id))) return null;
-      const own = daysOf(person, sittings, zone && timed.length > 0 ? clock : null, phrases);
+      const own = daysOf(
+        person,
+        sittings,
+        zone && timed.length > 0 ? clock : null,
+        phrases,
+        copy.options.legacyDays,
+      );
       // Apologies may be for a day that is yet to come.
       return { ...own, missed: own.missed || sittings.length < record.days.length };
     },

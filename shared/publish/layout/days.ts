@@ -68,7 +68,9 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
       ]);
       // The day's hours say when it closed, and the line could end up alone on a page.
       const isPlainClose = item.kind === 'close' && ['', 'Close', t('close')].includes(item.title);
-      return [...paragraph(isPlainClose ? '' : line, 'break'), ...texts];
+      // Without the line, its notes would read as those of the item above.
+      const isSilent = isPlainClose && (texts.length === 0 || context.options.legacyDays);
+      return [...paragraph(isSilent ? '' : line, 'break'), ...texts];
     }
     const isMissed = missed.has(item.id);
     const facts = dim(words(' · ', isMissed ? '' : times, presentersOf(item, context)));

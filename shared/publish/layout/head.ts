@@ -1,6 +1,6 @@
 // The title block (when, where, who) and the signature block.
 
-import type { DaysOfPerson } from '../../domain/attendance/attendance-days.ts';
+import { type DaysOfPerson, dayName } from '../../domain/attendance/attendance-days.ts';
 import type { JoinWay, Person } from '../../domain/meeting.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
@@ -81,8 +81,17 @@ export function peopleFacts(context: Context): readonly Fact[] {
     ['guests', list(({ came, kind }) => came && kind === 'guest')],
     ['apologies', joined('\n', apologies)],
     ['absent', list(({ came, kind, apology }) => !came && kind !== 'named' && apology === null)],
+    ['noRollCall', spans(unrecordedDays(context))],
     ['quorum', joined('\n', quorumLines(context))],
   ];
+}
+
+/** The days without a roll call, where other days have one. */
+function unrecordedDays({ record, sittings, options, locale }: Context): string {
+  const days = sittings.filter((day) => !isFullRoll(day, record.people));
+  if (options.legacyDays || predates(3, options) || days.length === 0 || days.length === sittings.length)
+    return '';
+  return days.map(({ date }) => dayName(date, sittings, locale)).join(', ');
 }
 
 /** Without attendance, whoever is on the list came, and whoever apologised missed something. */

@@ -14,7 +14,9 @@ import { freezeVersion } from '../../../shared/publish/versions/freeze-version.t
 import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
 import { present } from '../doc/peers.ts';
 import { A, C, next, plain, start } from '../domain/presses.ts';
-import { day, decision, doc, emptyRecord, instant, item, NOW, para } from './sample-record.ts';
+import { importDocument } from '../import/documents.ts';
+import { exported, exportedText } from './export-samples.ts';
+import { day, decision, doc, emptyRecord, instant, item, NOW, para, person } from './sample-record.ts';
 
 const RESUMED = instant('2026-03-12T09:30Z');
 const draft = emptyRecord({
@@ -47,12 +49,14 @@ function copyOf(today: MeetingRecord): string {
   return renderWebPage(opened.value.record, { ...opened.value.options, embed: false });
 }
 
+const CLOSE_ABOVE_NOTES = />Close(?:<[^>]*>|\s)*Thanks/;
 const ON_THURSDAY = /Buy the van(?:<[^>]*>|\s)*12 March 2026/;
 
 test('a version dates the decision Thursday, and says which item Wednesday did not reach', () => {
   const copy = copyOf({ ...draft, publications: [published] });
   expect(copy).toMatch(ON_THURSDAY);
   expect(copy.match(/Not reached/g)).toHaveLength(1);
+  expect(copy).toMatch(CLOSE_ABOVE_NOTES);
 });
 
 test('a version that 0.6.0 published reads as it did, and does not count as changed', () => {
@@ -61,6 +65,7 @@ test('a version that 0.6.0 published reads as it did, and does not count as chan
   expect(copy).toContain('Buy the van');
   expect(copy).not.toMatch(ON_THURSDAY);
   expect(copy).not.toContain('Not reached');
+  expect(copy).not.toMatch(CLOSE_ABOVE_NOTES);
 });
 
 test('planned against actual counts the resumed item on each day that it took time from', () => {
@@ -70,4 +75,33 @@ test('planned against actual counts the resumed item on each day that it took ti
     );
   expect(spent(false)).toEqual([['total 60'], ['otherDays 30', 'total 60']]);
   expect(spent(true)).toEqual([['total 90'], ['total 30']]);
+});
+
+test('a day without a roll call is named as that, and not as the only day of those who missed the others', async () => {
+  const dates = ['2026-03-10', '2026-03-11', '2026-03-12'];
+  const tick = (who: string, date?: string) => ({
+    ...{ id: `${who} ${date}` as never, person: who as never },
+    ...{ from: instant(`${date}T09:00Z`), to: null, note: '' },
+  });
+  const record = emptyRecord({
+    meta: draft.meta,
+    people: [person('ann', 'Ann Lee'), person('bo', 'Bo Ek'), person('cy', 'Cy Holt')],
+    days: dates.map((date, i) => day(date, date, [item(`Talk ${i}`, { minutes: doc(para('Fine.')) })])),
+    run: dates.flatMap((date, i) => [
+      start(`s${i}`, instant(`${date}T09:00Z`), `Talk ${i}` as ItemId),
+      plain(`e${i}`, instant(`${date}T10:00Z`), 'end'),
+    ]),
+    attendance: ['ann', 'bo'].flatMap((who) => [tick(who, dates[0]), tick(who, dates[2])]),
+  });
+  const text = await exportedText('readable', record);
+  expect(text).toContain('Cy Holt (not Tue, not Thu)');
+  expect(text).toContain('**No roll call:** Wed');
+  expect(await exportedText('readable', record, { legacyDays: true })).toContain('Cy Holt (only Wed)');
+  for (const [format, name] of [
+    ['readable', 'a.md'],
+    ['docx', 'a.docx'],
+  ] as const) {
+    const { record: read } = await importDocument(name, (await exported(format, record)).bytes);
+    expect(read.people.map((each) => each.name)).toEqual(['Ann Lee', 'Bo Ek', 'Cy Holt']);
+  }
 });

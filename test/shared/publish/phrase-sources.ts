@@ -29,7 +29,7 @@ export const SOURCES = {
   chair: list('chair'),
   moderator: list('moderator moderators'),
   noteTaker: list('noteTaker'),
-  rollCall: list('notRecorded present'),
+  rollCall: list('noRollCall notRecorded present'),
   rollCallOrListedAbsent: list('absent'),
   arrivalOrDeparture: list('offAndOn partly from until only not'),
   headcountSwitch: list('inRoom without others'),
