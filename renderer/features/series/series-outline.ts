@@ -58,7 +58,7 @@ export function upcomingOf(
   }
   rows.sort(byDate);
   const isOn = ({ isSkipped, deletedAt }: MeetingSummary): boolean => !isSkipped && deletedAt === null;
-  const next = rows.find((each) => (nextId ? each.id === nextId : isOn(each))) ?? null;
+  const next = rows.find((each) => (nextId ? each.id === nextId : isOn(each) && !each.mergedFrom)) ?? null;
   const later = rows.filter((each) => each !== next);
   const beyond = later.filter(isOn)[count];
   return {

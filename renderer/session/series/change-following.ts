@@ -39,7 +39,7 @@ export async function changeFollowing(
   const from = [place.date, firstDate(change.after) ?? place.date].sort()[0] ?? place.date;
   await keepEarlier(services, place, from);
   // Notes that were taken ahead of its day do not make a meeting a held one.
-  const regular = series.all.filter((each) => !hasOwnAgenda(each, series));
+  const regular = series.all.filter((each) => !each.isApart && !hasOwnAgenda(each, series));
   const later = regular.filter(
     ({ kind, meeting, firstDay, isHeld, isFinal }) =>
       !kind &&

@@ -11,7 +11,7 @@ import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { DayId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
-import type { RulePeriod } from '../../../shared/domain/series/series-plan.ts';
+import { isRegularDate, type RulePeriod } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { VotingRules } from '../../../shared/domain/voting/rules.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
@@ -79,9 +79,20 @@ export async function skipMeeting(
   isSkipped = true,
   meeting?: MeetingId,
 ): Promise<void> {
-  const onDate = (await listMeetings(services.library)).filter(
+  const all = await listMeetings(services.library);
+  const plan = all.find(({ id }) => id === series)?.plan;
+  // On a date of the series' own, the meeting of a merged series is skipped apart from it.
+  const isBeside = ({ mergedFrom }: MeetingSummary): boolean =>
+    Boolean(mergedFrom && plan && isRegularDate(plan, date));
+  if (meeting && all.some((each) => each.id === meeting && isBeside(each)))
+    return editDocument(services, series, (doc) => setSkippedMeetings(doc, [meeting], isSkipped));
+  const onDate = all.filter(
     (each) =>
-      each.seriesId === series && each.occurrence === date && !each.isUntouched && each.deletedAt === null,
+      each.seriesId === series &&
+      each.occurrence === date &&
+      !each.isUntouched &&
+      each.deletedAt === null &&
+      !isBeside(each),
   );
   const own = onDate.flatMap(({ id }) => (!meeting || id === meeting ? id : []));
   const others = onDate.filter(({ id }) => !own.includes(id));

@@ -78,13 +78,18 @@ async function targetOf(services: SeriesServices, event: FeedEvent, calendar: st
   }
 
   const earlier = here.filter((each) => each === named || event.uids.includes(links[each.id]?.uid ?? ''));
-  const series = [named, find(ownId), ...earlier].map((each) => find(each?.seriesId)).find(Boolean);
+  const related = [named, find(ownId), ...earlier];
+  const series = related.map((each) => find(each?.seriesId)).find(Boolean);
   const invitedTo = named && !named.kind && plannedDayOf(named);
   if (invitedTo && series && named.seriesId !== series.id && !(await isViewed(named)))
     await editDocument(services, series.id, (doc) => setMembership(doc, [named.id], true));
   const inIt = here.filter((each) => series && each.seriesId === series.id && !each.kind);
+  // A meeting of a merged series stands only for that series' event.
+  const alike = inIt.filter(
+    ({ mergedFrom }) => !mergedFrom || related.some((each) => each?.mergedFrom === mergedFrom),
+  );
   const there =
-    inIt.find(isOnDate) ?? inIt.find((each) => plannedDayOf(each) === event.date && !links[each.id]);
+    inIt.find(isOnDate) ?? alike.find((each) => plannedDayOf(each) === event.date && !links[each.id]);
   if (there) return arrive(there.id);
   if (named && (!(series || invitedTo) || (await isViewed(series ?? named))))
     return { meeting: named.id, ...(invitedTo && { invitedTo }) };

@@ -84,7 +84,10 @@ export async function addMeeting(
   const all = await listMeetings(services.library);
   const there = all.find(
     (each) =>
-      each.seriesId === series && !each.kind && plannedDayOf(each) === date && each.deletedAt === null,
+      (each.mergedFrom ?? each.seriesId) === series &&
+      !each.kind &&
+      plannedDayOf(each) === date &&
+      each.deletedAt === null,
   );
   if (there && !there.isUntouched) return there.id;
   if (!(await mayPlan(services, series))) throw new UserError(message('app.edit.viewOnly'));

@@ -9,6 +9,7 @@ import type { Registers } from '../../../shared/domain/series/series-registers.t
 import type { LibraryDb } from '../library-db.ts';
 import { stampOf } from './derived.ts';
 import { membershipIn } from './membership.ts';
+import { findApart, markApart } from './merged-links.ts';
 import { markSecretTalk } from './secret-talk.ts';
 import { type IndexRows, watchIndex } from './watch-index.ts';
 
@@ -20,7 +21,7 @@ export interface AllRegisters extends Registers {
 interface Held {
   readonly stamp: string;
   readonly register: MeetingRegister;
-  /** The register after its comparison with confidential transcripts. */
+  /** The register after its comparison with confidential transcripts, and with the link of its series. */
   readonly marked?: MeetingRegister;
 }
 
@@ -52,6 +53,12 @@ export function watchRegisters(
       for (const [id, each] of read)
         if (each.register.secretTalk)
           checked.set(id, { ...each, marked: await markSecretTalk(db, each.register) });
+      const apart = await findApart(
+        db,
+        [...read.values()].map(({ register }) => register),
+      );
+      for (const [id, each] of checked)
+        if (apart.has(id)) checked.set(id, { ...each, marked: markApart(each.marked ?? each.register) });
       return { read: checked, missing };
     },
   );

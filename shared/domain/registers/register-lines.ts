@@ -121,6 +121,8 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts, ReviewFacts
   readonly deletedDates?: readonly CalendarDate[];
   /** The series name in its own document, which a later renaming of the series leaves as it is. */
   readonly ownSeries?: string;
+  /** It is of a merged series that has a link of its own, whose members may lack the rest. */
+  readonly isApart?: boolean;
   readonly isOver?: boolean;
   /** It is over or published: its review is what it has recorded. */
   readonly isFinal?: boolean;

@@ -1,7 +1,7 @@
 // Which series each document belongs to.
 
 import type { MeetingId } from '../ids.ts';
-import type { SeriesFacts } from './series-plan.ts';
+import { isRegularDate, type SeriesFacts } from './series-plan.ts';
 
 export interface Member extends SeriesFacts {
   readonly id: MeetingId;
@@ -45,13 +45,18 @@ export function resolveMembership(all: readonly Member[]): (member: Member) => M
     const seriesId = direct && rootOf(direct);
     const document = seriesId && documents.get(seriesId);
     const { skipped = [], skippedMeetings = [] } = document?.plan ?? {};
+    const isMerged = direct !== undefined && direct !== seriesId;
+    // A skipped date of the remaining series says nothing about the merged one's meeting on that day.
+    const isDateSkipped =
+      occurrence !== undefined &&
+      skipped.includes(occurrence) &&
+      !(isMerged && document?.plan && isRegularDate(document.plan, occurrence));
     return {
       seriesId,
-      ...(direct && direct !== seriesId && { mergedFrom: direct }),
+      ...(isMerged && { mergedFrom: direct }),
       series: document?.series || series,
       isUntouched: isUntouched === true && document !== undefined,
-      isSkipped:
-        !isHeld && occurrence !== undefined && (skipped.includes(occurrence) || skippedMeetings.includes(id)),
+      isSkipped: !isHeld && occurrence !== undefined && (isDateSkipped || skippedMeetings.includes(id)),
     };
   };
 }

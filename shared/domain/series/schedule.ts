@@ -38,11 +38,7 @@ export function* occurrences<M extends Dated>(
     const found = meetings.filter(
       (each) => each.id === id || each.occurrence === date || (plannedDayOf(each) === date && isOn(each)),
     );
-    // A skipped meeting of a merged series says nothing about this one's date.
-    const meeting =
-      found.find(isOn) ??
-      found.find(({ mergedFrom, isSkipped }) => !(mergedFrom && isSkipped) || plan.skipped.includes(date)) ??
-      null;
+    const meeting = found.find(isOn) ?? found[0] ?? null;
     // The meeting that began the series has an id of its own. It may be private, or not have arrived.
     if (!meeting && lacksMember && date === plan.since) continue;
     const isSkipped = meeting ? meeting.isSkipped === true : plan.skipped.includes(date);
@@ -68,10 +64,11 @@ export function nextMeeting<M extends Dated>(
   return { date: planned.occurrence ?? planned.firstDay, id: planned.id, meeting: planned, isSkipped: false };
 }
 
+/** The meetings of a series that was merged into it take none of its dates, and are never its next meeting. */
 function meetingsOf<M extends Dated>(series: MeetingId, all: readonly M[]): readonly M[] {
   return all.filter(
-    ({ seriesId, kind, isUntouched, deletedAt }) =>
-      seriesId === series && !kind && (!isUntouched || deletedAt),
+    ({ seriesId, mergedFrom, kind, isUntouched, deletedAt }) =>
+      (mergedFrom ?? seriesId) === series && !kind && (!isUntouched || deletedAt),
   );
 }
 

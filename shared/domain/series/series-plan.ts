@@ -101,6 +101,10 @@ export function* regularDates(
   }
 }
 
+export function isRegularDate(plan: Pick<SeriesPlan, 'rules'>, date: CalendarDate): boolean {
+  return regularDates(plan, date).next().value === date;
+}
+
 /**
  * The rules once the meeting of `date` and those after it have moved to `to`. `null` where that changes no dates: the meeting
  * is an extra one, the rule has `to` already or names its days, or another rule holds by then. The `isFirst` one takes its rule
@@ -114,9 +118,8 @@ export function movedRules(
 ): readonly RulePeriod[] | null {
   const at = isFirst ? 0 : plan.rules.findLastIndex(({ from }) => from <= date);
   const [period, ...later] = plan.rules.slice(Math.max(0, at));
-  const isRegular = (day: CalendarDate): boolean => regularDates(plan, day).next().value === day;
   if (!period?.rule || (later[0] && later[0].from <= to)) return null;
-  if (!isFirst && (period.rule.days || !isRegular(date) || isRegular(to))) return null;
+  if (!isFirst && (period.rule.days || !isRegularDate(plan, date) || isRegularDate(plan, to))) return null;
   const rule = movedRule(period.rule, to);
   const from = isFirst ? rule.anchor : to < date ? to : date;
   return [...(isFirst ? [] : plan.rules.filter((each) => each.from < from)), { from, rule }, ...later];

@@ -21,6 +21,8 @@ export interface Series {
   readonly plan: SeriesPlan;
   /** Its series documents, merged ones too, then its meetings by date, then its task lists. */
   readonly all: readonly MeetingRegister[];
+  /** Only of a merged series that is seen by itself: the series that remains. */
+  readonly mergedInto?: MeetingId;
 }
 
 export function seriesIn({ registers, series }: Registers, id: MeetingId): Series {
@@ -29,17 +31,46 @@ export function seriesIn({ registers, series }: Registers, id: MeetingId): Serie
   return { id, document, plan: document?.plan ?? EMPTY_PLAN, all };
 }
 
-/** `named` is the series that the meeting's own document names; an untouched one is in no list. */
+/**
+ * The series that a meeting takes its content from. `named` is the one that its own document names; an untouched meeting is in
+ * no list. A meeting that has the link of a merged series takes nothing from the rest, which that link does not give.
+ */
 export function seriesOfMeeting(
   all: Registers,
   meeting: MeetingId,
   named: MeetingId | undefined,
 ): Series | null {
   const listed = all.registers.find((each) => each.meeting === meeting);
-  const id = listed
-    ? listed.seriesId
-    : (all.series.find((each) => each.meeting === named)?.seriesId ?? named);
-  return id ? seriesIn(all, id) : null;
+  const own = listed ?? all.series.find((each) => each.meeting === named);
+  const id = own ? own.seriesId : named;
+  if (!id) return null;
+  const whole = seriesIn(all, id);
+  const from = own?.mergedFrom;
+  if (!own?.isApart || !from || hasPublishedRest(own, whole)) return whole;
+  const part = whole.all.filter(({ mergedFrom }) => mergedFrom === from).map(unmerged);
+  const document = part.find((each) => each.meeting === from) ?? null;
+  return { id: from, document, plan: document?.plan ?? EMPTY_PLAN, all: part, mergedInto: id };
+}
+
+/** Releases up to 0.6 reviewed the whole series in every meeting, and published minutes must read as published. */
+function hasPublishedRest(
+  { isPublished, review = {}, mergedFrom }: MeetingRegister,
+  { all }: Series,
+): boolean {
+  if (!isPublished) return false;
+  const homes = new Set(Object.values(review).map(({ meeting }) => meeting));
+  return all.some((each) => homes.has(each.meeting) && each.mergedFrom !== mergedFrom);
+}
+
+/** Screens tell a change by the identity of a register. */
+const beforeMerge = new WeakMap<MeetingRegister, MeetingRegister>();
+
+/** The register as somebody has it who does not know of the merge. */
+function unmerged(register: MeetingRegister): MeetingRegister {
+  const { mergedFrom, isApart: _, ...rest } = register;
+  const found = beforeMerge.get(register) ?? { ...rest, seriesId: mergedFrom, series: rest.ownSeries ?? '' };
+  beforeMerge.set(register, found);
+  return found;
 }
 
 const RANK = { series: -1, tasks: 1 } as const;
@@ -57,12 +88,17 @@ export function inOrder(a: MeetingRegister, b: MeetingRegister): number {
 /** The first three regular dates from `first` on whose meeting is still to come. */
 export function nextDates(
   plan: Pick<SeriesPlan, 'rules' | 'skipped'>,
-  meetings: readonly Pick<MeetingRegister, 'occurrence' | 'firstDay' | 'plannedDay' | 'isOver'>[],
+  meetings: readonly Pick<
+    MeetingRegister,
+    'occurrence' | 'firstDay' | 'plannedDay' | 'isOver' | 'mergedFrom'
+  >[],
   first: CalendarDate,
 ): readonly CalendarDate[] {
   const dates: CalendarDate[] = [];
   for (const date of regularDates(plan, first)) {
-    const held = meetings.filter((each) => each.occurrence === date || plannedDayOf(each) === date);
+    const held = meetings.filter(
+      (each) => !each.mergedFrom && (each.occurrence === date || plannedDayOf(each) === date),
+    );
     const isOver = held.length > 0 && held.every((each) => each.isOver);
     if (!isOver && !plan.skipped.includes(date) && dates.push(date) === 3) break;
   }

@@ -41,7 +41,10 @@ export function scheduleOfSeries(own: MeetingRegister, series: Series): Schedule
   if (!document?.hours) return null;
   const listed = series.all.find(({ meeting }) => meeting === own.meeting);
   const isSkipped = listed ? listed.isSkipped : plan.skipped.some((date) => date === own.occurrence);
-  const all = [...series.all.filter((each) => !each.kind && each !== listed), { ...own, isSkipped }]
+  const all = [
+    ...series.all.filter((each) => !each.kind && !each.isApart && each !== listed),
+    { ...own, isSkipped },
+  ]
     .map((each) => ({
       ...each,
       ...{ id: each.meeting, seriesId: id, lastDay: each.lastDay ?? null, isOver: false },

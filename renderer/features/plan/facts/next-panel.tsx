@@ -76,7 +76,7 @@ export function NextPanel() {
   );
   const mayPlan = !readOnly && !isGuest;
   const mayAddRegular = series?.document
-    ? editable && series.plan.rules.length === 0
+    ? editable && !series.mergedInto && series.plan.rules.length === 0
     : !series && !meta.repeat;
   if (meta.template || (readOnly && next.length === 0 && !before)) return null;
   return (

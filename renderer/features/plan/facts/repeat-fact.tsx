@@ -32,7 +32,9 @@ export function RepeatFact({ date }: { readonly date: CalendarDate }): ReactNode
   if (rule && series && own && hasOwnAgenda(own, series)) return null;
   const text = rule && calendar(date).labelDate(translate(describeRecurrence(rule, dateLocale())));
   const mayChange = series?.document ? document !== null : !room?.guest || (room.invite.series && !series);
-  if (readOnly || !mayChange) return text && <LineText icon={<Repeat />}>{text}</LineText>;
+  // A merged series has no dates of its own to change.
+  if (readOnly || !mayChange || series?.mergedInto)
+    return text && <LineText icon={<Repeat />}>{text}</LineText>;
   const label = t('plan.repeat.label');
   return (
     <>

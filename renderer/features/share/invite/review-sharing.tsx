@@ -32,7 +32,8 @@ export function ReviewSharing({ review: { series, tasks } }: { readonly review: 
   const room = useStore(sync.room, (state) => state.room);
   const people = useMeeting((meeting) => meeting.people);
   const [asks, setAsks] = useState(false);
-  const documents = documentsOf(useKeptMeetings()?.all ?? [], series.id);
+  const seriesId = series.mergedInto ?? series.id;
+  const documents = documentsOf(useKeptMeetings()?.all ?? [], seriesId);
   const link = room?.invite.series ? room : findLink(documents, memoryOf);
   const members = useSeriesMembers(link?.invite.series);
   const mayBring = room?.invite.owner && !room.ended && isOwner(room) && isOwner(link ?? room);
@@ -64,12 +65,12 @@ export function ReviewSharing({ review: { series, tasks } }: { readonly review: 
       ) : (
         link &&
         archive.some(({ id }) => homes.has(id)) && (
-          <ArchiveOffer seriesId={series.id} archive={archive} holder={link} link={async () => link} />
+          <ArchiveOffer seriesId={seriesId} archive={archive} holder={link} link={async () => link} />
         )
       )}
-      <LinkGaps seriesId={series.id} among={homes} />
+      <LinkGaps seriesId={seriesId} among={homes} />
       {asks && room && (
-        <BringQuestion {...{ room, link, outsiders }} seriesId={series.id} onClose={() => setAsks(false)} />
+        <BringQuestion {...{ room, link, outsiders }} seriesId={seriesId} onClose={() => setAsks(false)} />
       )}
     </div>
   );

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import { seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
+import { seriesIn, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
 import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
@@ -42,6 +42,7 @@ export function usePeopleWithAccess(room: Room | null): readonly PersonWithAcces
 export function useSharedApart(room: Room, keys: readonly string[]): readonly MeetingRegister[] {
   const [all, memoryOf, { id }] = [useRegisters(), useSharingStates(), useOpenMeeting()];
   const named = useMeeting(({ meta }) => meta.seriesId);
-  const series = all && seriesOfMeeting(all, id, named ?? id);
+  const own = all && seriesOfMeeting(all, id, named ?? id);
+  const series = all && own?.mergedInto ? seriesIn(all, own.mergedInto) : own;
   return (series?.all ?? []).filter(({ meeting }) => isSharedApart(memoryOf(meeting).room, room, keys));
 }

@@ -5,7 +5,12 @@ import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import { isPast, type Series, seriesIn } from '../../../../shared/domain/series/series-registers.ts';
+import {
+  isPast,
+  type Series,
+  seriesIn,
+  seriesOfMeeting,
+} from '../../../../shared/domain/series/series-registers.ts';
 import { withSeries } from '../../../../shared/domain/series/with-series.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import type { FolderChoice } from '../../../../shared/ipc/markdown-folder.ts';
@@ -61,8 +66,12 @@ export async function readSource(db: LibraryDb, choice: FolderChoice, now: Insta
       return [id, { found, inputsOf: seriesInputs(found, today) }];
     }),
   );
-  const seriesOf = ({ seriesId }: MeetingRegister): Series | null =>
-    (seriesId && series.get(seriesId)?.found) || null;
+  const seriesOf = ({ meeting, seriesId, isApart }: MeetingRegister): Series | null =>
+    isApart ? seriesOfMeeting(all, meeting, seriesId) : (seriesId && series.get(seriesId)?.found) || null;
+  const takenBy = (own: MeetingRegister): unknown => {
+    const part = own.isApart && seriesOf(own);
+    return part ? seriesInputs(part, today)(own) : own.seriesId && series.get(own.seriesId)?.inputsOf(own);
+  };
   // The address of this code has the hash of its build, so an update of Quorum renders every file again.
   const common = fingerprint(import.meta.url, library, choice.reader, switches);
   const stateOf = ({ meeting }: MeetingRegister): unknown => [
@@ -83,7 +92,7 @@ export async function readSource(db: LibraryDb, choice: FolderChoice, now: Insta
     hasEnded: (own) =>
       Boolean(own.isFinal || (own.isHeld && isPast(own, today) && !summaries.get(own.meeting)?.summary.live)),
     erasures: ({ meeting }) => rows.get(meeting)?.erasures ?? 0,
-    inputsOf: (own) => [common, stateOf(own), own.seriesId && series.get(own.seriesId)?.inputsOf(own)],
+    inputsOf: (own) => [common, stateOf(own), takenBy(own)],
     load: (own) =>
       withWhole(db, own.meeting, async (doc) => {
         const stored = readRecord(doc);

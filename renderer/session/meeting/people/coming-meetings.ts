@@ -13,6 +13,8 @@ export async function comingMeetings(
   return (series?.all ?? []).flatMap((each) => {
     // An untouched occurrence has its people from the series.
     const isComing = !each.kind && !each.isUntouched && !each.isFinal && !isPast(each, today);
-    return each.meeting !== source && (isComing || each.kind === 'series') ? each.meeting : [];
+    return each.meeting !== source && !each.isApart && (isComing || each.kind === 'series')
+      ? each.meeting
+      : [];
   });
 }
