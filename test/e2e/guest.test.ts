@@ -125,6 +125,8 @@ test('Back asks too and leads to Share; once the guest is removed, nothing is as
   await host.getByText('Zeno was removed.').first().waitFor();
   await host.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await notice().waitFor({ state: 'detached' });
+  await guest.getByText('You no longer have access to this meeting.').first().waitFor();
+  expect(await cover().count(), 'the item that he did not open stays covered').toBe(1);
   await host.keyboard.press(shortcut('back'));
   await heading(host, NEWS).waitFor();
 });

@@ -9,6 +9,7 @@ import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { useSeriesMembers } from '../../session/access/use-series-members.ts';
+import { registerStoreOf } from '../../session/library/register-store.ts';
 import { isOwner } from '../../session/library/rooms/room-memory.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -31,8 +32,10 @@ interface GuestWarningProps {
 
 export function GuestWarning(props: GuestWarningProps): ReactNode {
   const { room } = useStore(useOpenMeeting().sync.room);
-  const hasGuests = useMeeting(({ people }) => people.some(({ kind }) => kind === 'guest'));
-  return room && hasGuests && <Warning {...props} room={room} />;
+  const mayHaveGuests = useMeeting(
+    ({ meta, people }) => Boolean(meta.seriesId) || people.some(({ kind }) => kind === 'guest'),
+  );
+  return room && mayHaveGuests && <Warning {...props} room={room} />;
 }
 
 function Warning({ shown, onShare, room }: GuestWarningProps & { readonly room: Room }): ReactNode {
@@ -50,7 +53,10 @@ function Warning({ shown, onShare, room }: GuestWarningProps & { readonly room: 
   const [{ includesMe }, isLocked] = [useRunners(), useLocked()];
   // A guest is known by their claim, which may arrive after their membership.
   useClaims();
-  const guests = guestsWithAccess(open, services, seriesMembers);
+  const about = pending?.item ?? item;
+  // The other meetings of the series may say who is a guest.
+  useStore(registerStoreOf(services.library), ({ all }) => about && all);
+  const guests = about ? guestsWithAccess(open, services, seriesMembers) : [];
 
   // Once the meeting has moved, a waiting press is out of date. After a public item, the guests are named again.
   useEffect(() => {
@@ -63,13 +69,16 @@ function Warning({ shown, onShare, room }: GuestWarningProps & { readonly room: 
     if (isMoot) store.setState({ pending: null });
   }, [store, isMoot]);
 
-  const about = pending?.item ?? item;
   if (!about || isMoot || guests.every(({ id }) => accepted.includes(id))) return null;
-  const who = t('people.guests.canRead', {
-    names: formatList(guests.map((guest) => distinctName(people, guest))),
-    count: guests.length,
-    title: itemTitle(days, about) ?? '',
+  const named = (some: typeof guests) => ({
+    names: formatList(some.map((guest) => distinctName(people, guest))),
+    count: some.length,
   });
+  const inSeries = guests.filter(({ hasSeries }) => hasSeries);
+  const who = [
+    t('people.guests.canRead', { ...named(guests), title: itemTitle(days, about) ?? '' }),
+    ...(inSeries.length > 0 ? [t('people.guests.hasSeries', named(inSeries))] : []),
+  ].join(' ');
   const how = t(isOwner(room) ? 'people.guests.remove' : 'people.guests.askOwner');
   const close = (): void => store.setState({ pending: null });
   const accept = (): void => {

@@ -10,11 +10,11 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useFollow } from '../../session/meeting/people/follow.ts';
-import { readWithheld } from '../../session/meeting/people/guests.ts';
 import { firstName } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
+import { useWithheld } from '../../session/meeting/people/use-withheld.ts';
 import { useTakeBack } from '../../session/meeting/run/timer-history.ts';
-import { useRunners, useRunnerValue } from '../../session/meeting/run/use-runners.ts';
+import { useRunners } from '../../session/meeting/run/use-runners.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
@@ -57,7 +57,7 @@ function MoveStrip(props: {
   const { includesMe } = useRunners();
   const isLocked = useLocked();
   const takeBack = useTakeBack(useUndoToast(history));
-  const isWithheld = useRunnerValue(readWithheld).includes(move.to);
+  const isWithheld = useWithheld().includes(move.to);
   if (title === null) return null;
   if (isWithheld)
     return (

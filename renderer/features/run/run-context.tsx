@@ -11,11 +11,11 @@ import { passedOver, previousItem } from '../../../shared/domain/run/next-item.t
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
 import type { Runners } from '../../../shared/domain/run/runners.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { readWithheld } from '../../session/meeting/people/guests.ts';
+import { useWithheld } from '../../session/meeting/people/use-withheld.ts';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
-import { useRunners, useRunnerValue } from '../../session/meeting/run/use-runners.ts';
+import { useRunners } from '../../session/meeting/run/use-runners.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
@@ -94,7 +94,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   useEffect(() => {
     if (shown && shown.item.id !== props.item) redirect(`/m/${id}/run/${shown.item.id}`);
   }, [id, shown, props.item, redirect]);
-  const withheld = useRunnerValue(readWithheld);
+  const withheld = useWithheld();
   useFollowLive(state.item, shownId, show, withheld);
   const focusMinutes = useTypingFocus();
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });

@@ -24,10 +24,12 @@ import {
 import type { TypedTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { guestOfSeries } from '../../../../shared/domain/people/series-guest.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { seriesOfOpen } from '../../../session/meeting/people/guests.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -55,8 +57,8 @@ export interface Taking {
 
 /** `since` is the moment that first ticks count from; `null` is now. */
 export function useTaking(sitting: Sitting, since: Instant | null): Taking {
-  const { doc, sync } = useOpenMeeting();
-  const { newId } = useServices();
+  const [open, services] = [useOpenMeeting(), useServices()];
+  const [{ doc, sync }, { newId }] = [open, services];
   const { times } = useRun();
   const { attendance } = useRoom();
   // Being present makes nobody a voting member.
@@ -71,11 +73,16 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     const now = presencesOf(person);
     recordAttendance(doc, newId, person.id, now, change(now));
   };
+  const wasGuest = ({ id }: Person): boolean => {
+    const series = seriesOfOpen(open, services);
+    return series !== null && guestOfSeries(series, [id]) !== null;
+  };
   const come = (person: Person, votes: number, from = since) => {
     const at = sync.clock.now();
     ticked.current.set(person.id, { at, before: presencesOf(person), votes });
     // Who turns up is no longer somebody who is only named, or expected to be absent.
-    if (person.kind === 'named') editPerson(doc, person.id, { kind: hasVoting ? 'guest' : 'attendee' });
+    if (person.kind === 'named')
+      editPerson(doc, person.id, { kind: hasVoting || wasGuest(person) ? 'guest' : 'attendee' });
     if (person.kind === 'absent') editPerson(doc, person.id, { kind: 'attendee' });
     const missedVote = votes > (votesAtLeaving.current.get(person.id) ?? 0);
     record(person, (now) => arrive(now, at, from ?? at, missedVote));

@@ -25,6 +25,7 @@ import {
   renamed,
 } from '../../../../shared/domain/people/claims.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
+import { guestOfSeries, personIdsIn } from '../../../../shared/domain/people/series-guest.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
@@ -63,6 +64,7 @@ function surveyOf({ id, doc, meeting: { meta, people }, all }: Visit) {
     ...(meta.kind && { kind: meta.kind }),
   };
   return {
+    series,
     rosters: [own, ...(series?.all.filter(({ meeting }) => meeting !== id) ?? [])],
     document: series?.document?.meeting === id ? null : (series?.document ?? null),
     repeats: series !== null && currentRule(series.plan) !== null,
@@ -128,12 +130,13 @@ export async function joinPeople(
 export function listViewers(services: SeriesServices, visit: Visit, viewers: readonly User[]): void {
   if (visit.meeting.meta.template || isPast(services, visit.meeting)) return;
   for (const viewer of viewers.map(userOf)) {
-    const { rosters } = surveyOf(visit);
+    const { rosters, series } = surveyOf(visit);
     if (viewer.name === '' || claimIn(rosters[0] ?? {}, viewer.user)) continue;
     const claim =
       latestClaim(rosters, viewer.user) ?? firstClaim(viewer, findCandidates(rosters, viewer), true);
+    const wasGuest = series && guestOfSeries(series, personIdsIn(series, viewer.user));
     // An attendee would count as a voting member.
-    const kind = visit.meeting.meta.voting ? 'guest' : 'attendee';
+    const kind = visit.meeting.meta.voting ? 'guest' : wasGuest ? 'named' : 'attendee';
     applyClaim(visit.doc, { ...listingOf(rosters, viewer.user, claim), kind });
   }
 }

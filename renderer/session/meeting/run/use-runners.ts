@@ -12,15 +12,21 @@ import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { isOwner } from '../../library/rooms/room-memory.ts';
 import type { Services } from '../../services.tsx';
 import { useServices } from '../../services.tsx';
+import type { Room } from '../../sync-types.ts';
 import { useOpenMeeting } from '../meeting-context.tsx';
 import type { OpenMeeting } from '../open-meeting.ts';
 
-export function readRunners(
+export function readRunners(open: OpenMeeting, services: Pick<Services, 'me' | 'ownZone'>): Runners {
+  const { room } = open.sync.room.getState();
+  return !room || room.ended ? { names: [], includesMe: true } : runnersInRoom(open, services, room);
+}
+
+/** Who runs the meeting in `room`, or did so when the user lost access to it. */
+export function runnersInRoom(
   { doc, meeting: store, sync }: OpenMeeting,
   { me, ownZone }: Pick<Services, 'me' | 'ownZone'>,
+  room: Room,
 ): Runners {
-  const { room } = sync.room.getState();
-  if (!room || room.ended) return { names: [], includesMe: true };
   const meeting = store.getState();
   const zone = meeting.meta.timeZone ?? ownZone;
   const facts: RunnerFacts = {
@@ -51,8 +57,11 @@ export function useRunners(): Runners {
   return useRunnerValue(readRunners);
 }
 
-/** Keeps what `read` returns up to date, and re-renders only if it differs. `read` must be a stable function. */
-export function useRunnerValue<T>(read: (open: OpenMeeting, services: Services) => T): T {
+/** Keeps what `read` returns up to date, also as `source` changes, and re-renders only if it differs. Both must be stable. */
+export function useRunnerValue<T>(
+  read: (open: OpenMeeting, services: Services) => T,
+  source?: { subscribe(onChange: () => void): Dispose },
+): T {
   const open = useOpenMeeting();
   const services = useServices();
   const [value, setValue] = useState(() => read(open, services));
@@ -62,8 +71,11 @@ export function useRunnerValue<T>(read: (open: OpenMeeting, services: Services) 
       setValue((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
     };
     update();
-    return watchRunners(open, update);
-  }, [open, services, read]);
+    const off = createDisposer();
+    off.add(watchRunners(open, update));
+    if (source) off.add(source.subscribe(update));
+    return off.dispose;
+  }, [open, services, read, source]);
   return value;
 }
 
