@@ -5,6 +5,7 @@ import { shiftDays } from '../../../shared/domain/plan/shift-dates.ts';
 import { isDerivedId } from '../../../shared/domain/series/next-id.ts';
 import { nextMeeting, type Occurrence, occurrences } from '../../../shared/domain/series/schedule.ts';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
+import { undatedName } from '../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 
@@ -44,8 +45,14 @@ export function listSeries(all: readonly MeetingSummary[]): readonly ListedSerie
     .filter(
       ([, { document, meetings }]) => meetings.length > 0 || (document?.plan && currentRule(document.plan)),
     )
-    .map(([key, series]) => ({ key, ...series, last: latest(series) }))
+    .map(([key, series]) => ({ key, ...series, name: series.name || nameFrom(series), last: latest(series) }))
     .sort((a, b) => b.last.localeCompare(a.last) || a.name.localeCompare(b.name));
+}
+
+/** A meeting that was published before its series began does not name it. The series is called after that meeting. */
+function nameFrom({ document, meetings }: Pick<ListedSeries, 'document' | 'meetings'>): string {
+  if (document) return document.series;
+  return meetings.find(({ series }) => series !== '')?.series ?? undatedName(meetings[0]?.title ?? '');
 }
 
 /** The series of an address: by its id, the id of one that was merged into it, or its name. It may be empty. */

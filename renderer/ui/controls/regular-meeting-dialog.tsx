@@ -19,6 +19,8 @@ export function RegularMeetingDialog(props: {
   readonly dayOn: (date: CalendarDate) => DayFormat;
   /** The series has standing items, which the new agenda replaces. */
   readonly replaces: boolean;
+  /** Says who gets the series. */
+  readonly children?: ReactNode;
   readonly onAdd: (meeting: RegularMeeting) => Promise<unknown>;
   readonly onClose: () => void;
 }): ReactNode {
@@ -70,6 +72,7 @@ export function RegularMeetingDialog(props: {
           value={agenda}
           onChange={setAgenda}
         />
+        {props.children}
         {problem !== '' && (
           <Strip boxed tone="warn" role="status">
             <strong>{t('series.failed')}</strong> {problem}

@@ -1,4 +1,4 @@
-// In the Repeat form of a shared meeting: who gets the series.
+// Where a shared meeting begins to repeat, or gets a regular meeting beside it: who gets the series.
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { type ReactNode, useState } from 'react';
@@ -6,7 +6,9 @@ import { useStore } from 'zustand';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
-import { useSync } from '../../../session/meeting/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useClaims } from '../../../session/meeting/people/use-claims.ts';
+import { withoutGuests } from '../../../session/meeting/people/without-guests.ts';
 import type { Member } from '../../../session/sync-types.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 
@@ -15,13 +17,16 @@ const namesOf = (members: readonly Member[]): string =>
 
 /** `bring` gives the series, once there is one, to those whom `offer` names. */
 export function useBringAlong(): { readonly offer: ReactNode; readonly bring: () => Promise<void> } {
-  const sync = useSync();
+  const { doc, sync } = useOpenMeeting();
+  const people = useMeeting((meeting) => meeting.people);
+  // A guest is known by their claim, which may arrive after their membership.
+  useClaims();
   const room = useStore(sync.room, (state) => (state.room?.ended ? null : state.room));
   const [isOn, setOn] = useState(true);
   const { series, owner } = room?.invite ?? {};
   const inSeries = useSeriesMembers(series).filter(({ key }) => key !== room?.self);
   const isOwner = owner !== undefined && bytesToHex(owner) === room?.self;
-  const guests = (isOwner ? (room?.members ?? []) : []).filter(
+  const outsiders = withoutGuests(doc, people, isOwner ? (room?.members ?? []) : []).filter(
     ({ key }) => key !== room?.self && !inSeries.some((member) => member.key === key),
   );
   return {
@@ -34,9 +39,9 @@ export function useBringAlong(): { readonly offer: ReactNode; readonly bring: ()
               : t('plan.repeat.sharedByLink')}
           </p>
         )}
-        {guests.length > 0 && (
+        {outsiders.length > 0 && (
           <Checkbox
-            label={t('plan.repeat.bringAlong', { names: namesOf(guests) })}
+            label={t('plan.repeat.bringAlong', { names: namesOf(outsiders) })}
             checked={isOn}
             onChange={setOn}
           />
@@ -44,7 +49,7 @@ export function useBringAlong(): { readonly offer: ReactNode; readonly bring: ()
       </>
     ),
     bring: async () => {
-      if (isOn && guests.length > 0) await sync.bringAlong(guests);
+      if (isOn && outsiders.length > 0) await sync.bringAlong(outsiders);
     },
   };
 }

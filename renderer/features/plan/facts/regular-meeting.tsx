@@ -21,6 +21,7 @@ import { useServices } from '../../../session/services.tsx';
 import { RegularMeetingDialog } from '../../../ui/controls/regular-meeting-dialog.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { useBringAlong } from './bring-along.tsx';
 
 /** Adds a regular meeting to the open meeting's series, which it begins if need be, and shows the series. */
 export function AddRegularMeeting({ onClose }: { readonly onClose: () => void }): ReactNode {
@@ -32,9 +33,11 @@ export function AddRegularMeeting({ onClose }: { readonly onClose: () => void })
   const first = useMeeting(({ days }) => days[0]?.date);
   const series = useSeriesOf(open.id, seriesId);
   const today = todayIn(services, timeZone);
+  const { offer, bring } = useBringAlong();
   const add = async (meeting: RegularMeeting): Promise<void> => {
     const { seriesId } = await ensureSeries(services, open, { name: '', rules: [], repeats: () => false });
     const revert = await addRegularMeeting(services, seriesId, meeting);
+    await bring();
     go(`/series/${seriesId}`);
     show({
       text: t('series.inbox.addedNamed', { title: meeting.title }),
@@ -49,7 +52,9 @@ export function AddRegularMeeting({ onClose }: { readonly onClose: () => void })
       replaces={Boolean(series && hasStandingItems(series))}
       onAdd={add}
       onClose={onClose}
-    />
+    >
+      {offer}
+    </RegularMeetingDialog>
   );
 }
 

@@ -46,7 +46,7 @@ export function MemberList({ room, people, onAsk }: MemberListProps): ReactNode 
           const facts = [
             t(present ? 'share.members.here' : 'share.members.away'),
             ...(devices.length > 1 ? [t('share.members.devices', { count: devices.length })] : []),
-            ...(isGuest ? [t('share.members.guest')] : []),
+            ...(isGuest ? [t(person.lacksMeeting ? 'share.members.others' : 'share.members.guest')] : []),
             ...(onAsk && person.isUnconfirmed ? [t('share.members.unheard')] : []),
           ];
           const mark = markOf(here, present?.user ?? devices[0]?.user ?? '');

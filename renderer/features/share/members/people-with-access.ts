@@ -18,13 +18,15 @@ export interface PersonWithAccess {
   readonly devices: readonly Member[];
   /** They have single meetings of a shared series, and not the series. */
   readonly isGuest: boolean;
+  /** They have joined neither the series nor this meeting, only others of it. */
+  readonly lacksMeeting: boolean;
   /** One of their devices is not known to have heard of the last change of access. */
   readonly isUnconfirmed: boolean;
 }
 
 export interface MemberLists {
   readonly meeting: readonly Member[];
-  /** `null` where no series is shared. */
+  /** `null` where no series is shared, and until its members are known. */
   readonly series: readonly Member[] | null;
   readonly otherMeetings: readonly Member[];
   readonly self: string | undefined;
@@ -62,6 +64,9 @@ export function peopleWithAccess(lists: MemberLists): readonly PersonWithAccess[
       (device) => (series?.find(({ key }) => key === device.key) ?? device).hasKeys === false,
     ),
     isGuest: series !== null && !devices.some(({ key }) => series.some((member) => member.key === key)),
+    lacksMeeting:
+      series !== null &&
+      !devices.some(({ key }) => [...series, ...meeting].some((member) => member.key === key)),
   }));
 }
 

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { seriesIn, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
-import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
+import { useKnownSeriesMembers } from '../../../session/access/use-series-members.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -16,8 +16,7 @@ import {
 } from './people-with-access.ts';
 
 export function usePeopleWithAccess(room: Room | null): readonly PersonWithAccess[] {
-  const series = room?.invite.series;
-  const members = useSeriesMembers(series);
+  const series = useKnownSeriesMembers(room?.invite.series);
   const memoryOf = useSharingStates();
   const all = useRegisters();
   const registers = useMemo(() => [...(all?.registers ?? []), ...(all?.series ?? [])], [all]);
@@ -29,7 +28,7 @@ export function usePeopleWithAccess(room: Room | null): readonly PersonWithAcces
   if (!room) return [];
   return peopleWithAccess({
     meeting: room.members ?? [],
-    series: series ? members : null,
+    series,
     otherMeetings,
     self: room.self,
     owner: ownerKey(room),

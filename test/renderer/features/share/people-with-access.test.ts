@@ -26,6 +26,16 @@ test('one row for each person of the series and its meetings, and nobody hides b
     ['guest', 'edit', 2, true],
     ['impostor', 'view', 1, true],
   ]);
+  expect(rows.flatMap(({ name, lacksMeeting }) => (lacksMeeting ? name : []))).toEqual(['guest']);
+});
+
+test('nobody is said to lack the series or this meeting until the members of the series are known', () => {
+  const rows = peopleWithAccess({
+    ...{ meeting: [member('ana')], series: null, otherMeetings: [member('ben')], self: 'me', owner: 'me' },
+    personOf: () => null,
+    listedNames: new Map(),
+  });
+  expect(rows.map(({ isGuest, lacksMeeting }) => isGuest || lacksMeeting)).toEqual([false, false]);
 });
 
 /** Ben's laptop and tablet say that they are one person, who attends as Benjamin Okafor. */
