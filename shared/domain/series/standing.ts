@@ -1,7 +1,7 @@
 // The standing agenda: what a series document holds of a meeting, and the meeting that it gives for a date.
 
 import { BLANK_RECORD_ITEM } from '../fields/tables.ts';
-import type { ItemId, MeetingId } from '../ids.ts';
+import type { DayId, ItemId, MeetingId } from '../ids.ts';
 import type { Language } from '../language.ts';
 import type { AgendaItem, Block, Meeting, MeetingRecord, RecordItem } from '../meeting.ts';
 import { confidentialItems, isClosedSession } from '../plan/confidential.ts';
@@ -9,7 +9,8 @@ import { agendaItems } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { shiftDays } from '../plan/shift-dates.ts';
 import { type CalendarDate, type Instant, timeOfDay } from '../time.ts';
-import { derivedIds, occurrenceId } from './next-id.ts';
+import { withDayOpenings, withPinnedBreaks } from './day-openings.ts';
+import { derivedIds, occurrenceId, unusedMeetingId } from './next-id.ts';
 import { planAgain } from './plan-again.ts';
 import { readsAsReview } from './review-title.ts';
 import { undatedName } from './undated-name.ts';
@@ -57,13 +58,17 @@ export interface StandingChoices {
   readonly repeats: (item: AgendaItem) => boolean;
 }
 
-/** The content of a series document that is made of one of its meetings. */
+/**
+ * The content of a series document that is made of one of its meetings. One of several days keeps its frame: when each day
+ * begins, breaks and closes.
+ */
 export function standingRecord(source: MeetingRecord, how: StandingChoices): MeetingRecord {
   const review = reviewItemOf(agendaItems(source.days));
   const keeps = (item: RecordItem): boolean =>
     item === review || (isOptional(item) ? how.repeats(item) : !isReviewItem(item));
+  const hasFrame = source.days.length > 1;
   const record = planAgain(
-    keepingStart(source, (block) => block.items.filter(keeps)),
+    keepingStart(hasFrame ? withPinnedBreaks(source, keeps) : source, (block) => block.items.filter(keeps)),
     {
       ...{ title: undatedName(source.meta.title), series: how.name, timeZone: source.meta.timeZone },
       ...{ template: true, dates: source.days.map(({ date }) => date), createdAt: how.createdAt },
@@ -77,7 +82,14 @@ export function standingRecord(source: MeetingRecord, how: StandingChoices): Mee
     seriesId: how.seriesId,
     seriesLanguage: how.language,
   } as const;
-  return withReviewItem({ ...record, meta }, source, how.language);
+  const reviewed = withReviewItem({ ...record, meta }, source, how.language);
+  const used = new Set<string>(agendaItems(reviewed.days).map(({ id }) => id));
+  // The id stays the same whatever happens to other days, because versions of the agenda are compared by ids.
+  const idFor = (day: DayId): string => {
+    const id = derivedIds(`opening/${how.seriesId}/${day}`)();
+    return unusedMeetingId(id as MeetingId, used);
+  };
+  return hasFrame ? withDayOpenings(reviewed, source, how.language, idFor) : reviewed;
 }
 
 /** The meeting of a series on its regular `date`, as it is until somebody changes it. */

@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest';
-import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { formatClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import { withDayOpenings } from '../../../../shared/domain/series/day-openings.ts';
 import { planAgain } from '../../../../shared/domain/series/plan-again.ts';
-import { withReviewItem } from '../../../../shared/domain/series/standing.ts';
+import {
+  occurrenceRecord,
+  standingRecord,
+  withReviewItem,
+} from '../../../../shared/domain/series/standing.ts';
 import { namesAnnounced } from '../../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { countingIds, importFixture, NOW } from '../../import/import-fixture.ts';
@@ -44,6 +50,40 @@ test('only a day that lost its first line gets a welcome, which fits before the 
     { title: 'breakfast', start: at(8) },
     { title: 'Begrüßung', start: at(14), duration: '5 min' },
     undefined,
+  ]);
+});
+
+const SERIES = { seriesId: 's' as MeetingId, name: 'Board', language: 'en', createdAt: NOW } as const;
+const fullDay = (id: string, date: string) =>
+  day(id, date, [
+    item(`${id} talk`, { start: at(9), duration: '90' }),
+    item(`${id} tea`, { kind: 'break', title: 'Tea', duration: '30' }),
+    item(`${id} plans`, { duration: '90' }),
+    item(`${id} close`, { kind: 'close', title: 'Close' }),
+  ]);
+const standingOf = (...days: ReturnType<typeof day>[]) =>
+  standingRecord(emptyRecord({ days }), { ...SERIES, repeats: () => false });
+const linesOf = ({ days }: ReturnType<typeof emptyRecord>) =>
+  days.map((each) =>
+    agendaItems([each]).map(({ start, title }) =>
+      start === null ? title : `${formatClock(start)} ${title}`,
+    ),
+  );
+
+test('the standing agenda of several days keeps each day’s start, breaks and Close', () => {
+  const series = standingOf(fullDay('one', '2026-03-10'), fullDay('two', '2026-03-11'));
+  const meeting = occurrenceRecord(SERIES.seriesId, series, '2026-06-02' as CalendarDate, NOW);
+  expect(linesOf(meeting)).toEqual([
+    ['09:00 Review of action items', '10:30 Tea', '12:30 Close'],
+    ['09:00 Welcome', '10:30 Tea', '12:30 Close'],
+  ]);
+  expect(standingOf(fullDay('one', '2026-03-10'), fullDay('two', '2026-03-11'))).toEqual(series);
+  expect(linesOf(standingRecord(meeting, { ...SERIES, repeats: () => true }))).toEqual(linesOf(meeting));
+});
+
+test('the standing agenda of one day pins only its start', () => {
+  expect(linesOf(standingOf(fullDay('one', '2026-03-10')))).toEqual([
+    ['09:00 Review of action items', 'Tea', 'Close'],
   ]);
 });
 
