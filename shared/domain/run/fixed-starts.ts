@@ -1,5 +1,6 @@
 // The fixed starts that are still ahead of a running day. The timer, the agenda and the warning all read them here, so
-// that they tell one schedule: a break lasts until the fixed start that follows it. Knows no clock.
+// that they tell one schedule: a break lasts until the fixed start that follows it, and a pinned one that
+// begins early until its planned end. Knows no clock.
 
 import { momentOf } from '../calendar/day-clock.ts';
 import type { Day } from '../meeting.ts';
@@ -41,10 +42,16 @@ export function turnsAhead(
     return { ...turn, announced, pin: announced };
   });
   const [next] = turns;
-  if (live.item.kind !== 'break' || !next?.announced || next.announced <= (run.startedAt ?? Infinity))
-    return { turns, breakEnd: null };
-  const pin = (next.announced + minutes((run.extended.get(live.item.id) ?? 0) + more)) as Instant;
-  return { turns: turns.with(0, { ...next, pin }), breakEnd: pin };
+  if (live.item.kind !== 'break' || run.startedAt === null) return { turns, breakEnd: null };
+  const added = minutes((run.extended.get(live.item.id) ?? 0) + more);
+  if (next?.announced && next.announced > run.startedAt) {
+    const pin = (next.announced + added) as Instant;
+    return { turns: turns.with(0, { ...next, pin }), breakEnd: pin };
+  }
+  const { pinned = false, from = null, to = null } = plan.slots.get(live.item.id) ?? {};
+  const isEarly =
+    pinned && from !== null && to !== null && to > from && run.startedAt < momentOf(date, from, zone);
+  return { turns, breakEnd: isEarly ? ((momentOf(date, to, zone) + added) as Instant) : null };
 }
 
 /** The first slot of a round has the round's fixed start. */
@@ -72,8 +79,7 @@ const SECOND = 1000;
 export function liveLength(days: readonly Day[], run: RunState, zone: TimeZone): Duration | null {
   const item = findItem(days, run.item)?.item;
   const found = item?.kind === 'break' ? liveInPlan(days, run, zone) : null;
-  const ahead = found && turnsAhead(found.live, found.plan, run, zone);
-  const end = ahead?.breakEnd ? ahead.turns[0]?.announced : null;
+  const end = found && turnsAhead(found.live, found.plan, { ...run, extended: new Map() }, zone).breakEnd;
   if (!item || !end || run.startedAt === null) return (item && itemEstimate(item)?.low) ?? null;
   const length = end - run.startedAt - run.pausedFor + (run.done.get(item.id)?.spent ?? 0);
   return (Math.max(1, Math.ceil(length / SECOND)) * SECOND) as Duration;

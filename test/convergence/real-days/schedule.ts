@@ -31,10 +31,15 @@ export function placeFor(lines: readonly Line[], length: number, reached = -1, n
   return free < 0 ? lines.length - 1 : free;
 }
 
-/** The minute at which the live line ends. A break lasts until the fixed start after it, unless that had passed. */
+/**
+ * The minute at which the live line ends. A break lasts until the fixed start after it, unless that had passed. Without one, a
+ * pinned break that began early ends as planned.
+ */
 export function endOf(live: Line, since: number, added: number, next: Line | undefined): number {
   const pin = live.kind === 'break' ? (next?.pin ?? 0) : 0;
-  return added + (pin > since ? pin : since + live.length - (live.had ?? 0));
+  if (pin > since) return added + pin;
+  const early = live.kind === 'break' ? (live.pin ?? 0) : 0;
+  return added + live.length + (early > since ? early : since - (live.had ?? 0));
 }
 
 /** Minutes by which the next fixed start is missed; negative where time is free. `null` without one. */

@@ -1,7 +1,7 @@
 // How much of a block's time its items take: "105 of 90". Only where something pinned after the block says when it must
 // end; nothing is guessed otherwise.
 
-import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
+import type { AgendaItem, Block, Day } from '../../../../shared/domain/meeting.ts';
 import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 
@@ -31,6 +31,15 @@ export function blockBudget(day: Day, index: number, plan: DayPlan): BlockBudget
     usedAtMost: Math.round(planned.high / MINUTE),
     available: Math.max(0, limit - planned.from - minutesOf(breaks)),
   };
+}
+
+/** When a block begins. One with only a break or a Close begins with the free time before that, where its items will go. */
+export function blockStart(block: Block, plan: DayPlan): number | null {
+  const from = plan.blocks.get(block.id)?.from ?? null;
+  const items = block.items.filter(takesTime);
+  const isEmpty = items.every(({ kind }) => kind === 'break' || kind === 'close');
+  const free = isEmpty && items[0] ? (plan.slots.get(items[0].id)?.gap ?? 0) : 0;
+  return from === null ? null : from - free;
 }
 
 function takesTime(item: AgendaItem): boolean {

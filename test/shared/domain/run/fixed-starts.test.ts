@@ -97,6 +97,27 @@ describe('a break before a fixed start', () => {
   });
 });
 
+describe('a pinned break before an item without a fixed start', () => {
+  const following = item('c', { duration: '30' });
+  const items = [talk, pause, following, close];
+  const early = next('2', at('09:25'), A, B);
+
+  test('lasts until its planned end if it begins early', () => {
+    expect(look(items, '09:26', early)).toMatchObject({ timer: '10:30', agenda: '10:30', warning: null });
+    expect(look(items, '09:30', early, extend('3', at('09:29'), B, -10))).toMatchObject({
+      timer: '10:20',
+      agenda: '10:20',
+    });
+  });
+
+  test('keeps its length if it begins late, and so does an early one that is not pinned', () => {
+    expect(look(items, '10:08', next('2', at('10:08'), A, B))).toMatchObject({ timer: '10:38' });
+    expect(look([talk, { ...pause, start: null }, following], '09:26', early)).toMatchObject({
+      timer: '09:55',
+    });
+  });
+});
+
 describe('free time before a fixed start', () => {
   test('is taken off the delay', () => {
     expect(look([talk, pause, later], '10:08').warning).toEqual({

@@ -10,7 +10,7 @@ import type { AgendaItem, Block, Day } from '../../../../../shared/domain/meetin
 import type { DayPlan } from '../../../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
-import { blockBudget } from '../../logic/block-budget.ts';
+import { blockBudget, blockStart } from '../../logic/block-budget.ts';
 import type { DragPreview } from '../../logic/drag-preview.ts';
 import { foreignCity } from '../../logic/slot-words.ts';
 import { type DayWarning, warningKey } from '../../logic/warning.ts';
@@ -43,7 +43,7 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
   const isBlank = isBlankDay(props.day);
   const headOf = (block: Block, index: number) => {
     if (isBlank) return null;
-    const from = plan.blocks.get(block.id)?.from ?? null;
+    const from = blockStart(block, plan);
     const budget = blockBudget(day, index, plan);
     return (
       <BlockRow
