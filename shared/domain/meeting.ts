@@ -158,7 +158,10 @@ export interface AgendaItem {
   /** Left out of what is published, unless asked for; whoever is in the meeting sees it. */
   readonly confidential: boolean;
   readonly tickets: readonly string[];
-  /** Set if the meeting had begun when the item was added: the time of the timer's latest move to an item. */
+  /**
+   * Set if the meeting had begun when the item was added: the time of the timer's latest move to an item. For one that
+   * an earlier day left over, the time of End day.
+   */
   readonly addedAfter?: Instant;
   /** Sub-slots of a round, in order; [] for other kinds. */
   readonly slots: readonly this[];

@@ -21,6 +21,13 @@ export function addedNow(run: readonly RunEvent[]): Pick<AgendaItem, 'addedAfter
   return stay ? { addedAfter: pressedAt(stay, run) } : {};
 }
 
+/** What to store on an item that the day which has just ended hands to a later one: the time of End day. */
+export function carriedNow(run: readonly RunEvent[]): Pick<AgendaItem, 'addedAfter'> {
+  const endedBy = deriveRun(run).stays.at(-1)?.endedBy;
+  const end = run.find(({ id, type }) => id === endedBy && type === 'end');
+  return end ? { addedAfter: end.at } : {};
+}
+
 /** Tests whether an item's fixed start is only the time at which the timer was started. */
 export function hasUnplannedStart({ unplannedStart }: Day, { meta, run }: Held): ItemTest {
   if (unplannedStart !== undefined) return ({ start }) => start === unplannedStart;
@@ -31,16 +38,22 @@ export function hasUnplannedStart({ unplannedStart }: Day, { meta, run }: Held):
   return ({ id, start }) => id === press.item && start === minutes;
 }
 
-/** Tests whether an item was added after `day` had begun. One from a rehearsal or from the day before was planned. */
+/**
+ * Tests whether an item was added after `day` had begun, or was left over for it. One that was added in a rehearsal or on the
+ * day before was planned.
+ */
 export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: Held): ItemTest {
   const own = new Set(agendaItems([day]).map(({ id }) => id));
   const first = stays.find(({ item }) => own.has(item));
   // A reopened export may lack the timer's log.
   const unlogged = run.length === 0 ? instantOf(day.date, 0, meta.timeZone ?? ('UTC' as TimeZone)) : Infinity;
   const begun = first ? pressedAt(first, run) : unlogged;
+  const ends = run.flatMap(({ type, at }) => (type === 'end' ? at : []));
   // In older data, an added item has the minute of its creation in its id.
   return ({ id, addedAfter }) =>
-    addedAfter === undefined ? timeOfId(id) > (first?.start ?? unlogged) - MINUTE : addedAfter >= begun;
+    addedAfter === undefined
+      ? timeOfId(id) > (first?.start ?? unlogged) - MINUTE
+      : addedAfter >= begun || ends.includes(addedAfter);
 }
 
 export function hasUnplannedFields(days: readonly Day[]): boolean {

@@ -10,7 +10,7 @@ import { runOf } from '../../../../shared/doc/schema.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import { addedNow } from '../../../../shared/domain/plan/unplanned.ts';
+import { addedNow, carriedNow } from '../../../../shared/domain/plan/unplanned.ts';
 import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
 import { hadTime, isTopic } from '../../../../shared/domain/run/left-over.ts';
 import { takeOut } from '../../../../shared/domain/run/replan.ts';
@@ -63,6 +63,9 @@ export function moveLeftOver(
   if (!day) return;
   doc.transact(() => {
     const moved = items.filter((id) => lineOf([day], id) && postponeItem(doc, services.newId, id, to));
+    // Nobody announced them for that day, so its minutes keep its planned times.
+    const carried = carriedNow(meeting.run);
+    for (const id of moved) editItem(doc, id, carried);
     keepTimes(open, services, meeting, day, moved);
   }, LOCAL);
 }
