@@ -172,6 +172,16 @@ export function parseClock(text: string): TimeOfDay | null {
   return (hour * 60 + Number(minuteText ?? 0)) as TimeOfDay;
 }
 
+/** Whether the item's turn would come only at or after the pinned start that follows it. */
+export function isCrowdedOut(id: ItemId, day: Day, { slots }: DayPlan): boolean {
+  const lines = day.blocks.flatMap(({ items }) => items).filter(({ cancelled }) => cancelled === null);
+  const index = lines.findIndex((line) => line.id === id || line.slots.some((slot) => slot.id === id));
+  const pinned = lines.find((line, place) => place > index && line.start !== null);
+  const [own, limit] = [slots.get(id), pinned && slots.get(pinned.id)];
+  if (!own || !limit || own.from === null || limit.from === null) return false;
+  return !own.pinned && limit.overlap > 0 && own.from >= limit.from;
+}
+
 /** A day whose items have no lengths cannot run late. */
 export function hasPlannedLength(day: Day): boolean {
   const items = day.blocks.flatMap((block) => block.items);

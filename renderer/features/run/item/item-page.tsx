@@ -93,12 +93,12 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
 function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {
   const { item, day } = found;
   const named = useTicketsIn(item.title);
-  const { state, plans, zone, floating, times, confidential } = useRun();
+  const { days, state, plans, zone, floating, times, confidential } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const asPlanned = plannedDay(times, day);
   const planned = slot && asPlanned.slot(slot.from, slot.to);
   const spans = itemSpans({ ...item, slots: [] }, state).map((span) => {
-    const held = runDay({ times, state, zone }, day, span.start);
+    const held = runDay({ days, times, state, zone }, day, span.start);
     const isOtherDate =
       held.meetingDate !== day.date || (held.shownDate !== asPlanned.shownDate && !asPlanned.isForeignDate);
     const start = (isOtherDate ? `${held.bare.date('short')}, ` : '') + held.time(span.start);

@@ -36,6 +36,8 @@ interface RailFacts {
   readonly passed: ReadonlySet<ItemId>;
   readonly zone: TimeZone;
   readonly projected: ProjectedItem | undefined;
+  /** By the plan, its turn would come only after a pinned start that follows it. */
+  readonly isCrowdedOut?: boolean;
   /** For the Close that marks the end of a day: when that day was ended. */
   readonly endedAt?: Instant | null | undefined;
 }
@@ -63,7 +65,8 @@ export function railLine(facts: RailFacts): RailLine {
     const note = item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen');
     return { ...plain, state: 'skipped', note };
   }
-  if (projected?.reached === false) return { ...plain, state: 'todo', note: t('run.agenda.wontFit') };
+  if (projected ? !projected.reached : facts.isCrowdedOut)
+    return { ...plain, state: 'todo', note: t('run.agenda.wontFit') };
   const note = done ? t('run.agenda.soFar', { count: Math.round(done.spent / MINUTE) }) : '';
   return { ...plain, state: 'todo', time: timeToCome(facts), note };
 }

@@ -6,7 +6,7 @@ import { memo } from 'react';
 import { Link } from 'wouter';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
+import { hasPlannedLength, isCrowdedOut } from '../../../../shared/domain/plan/plan-times.ts';
 import { heldTimes } from '../../../../shared/domain/run/held-times.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
@@ -30,14 +30,26 @@ export function RailRow(props: {
   const { item, day, projected } = props;
   const { id } = useOpenMeeting();
   const { days, state, passed, plans, zone, times, shown, confidential } = useRun();
-  const slot = plans.get(day.id)?.slots.get(item.id);
+  const plan = plans.get(day.id);
+  const slot = plan?.slots.get(item.id);
   // The rail names the zone once, above its rows.
-  const format = runDay({ times: times.bare, state, zone }, day);
+  const format = runDay({ days, times: times.bare, state, zone }, day);
   const isTimed = hasPlannedLength(day);
   const endedAt = isDayEnd({ item, day })
     ? heldTimes(days, state, zone).get(day.id)?.sittings.at(-1)?.end
     : null;
-  const line = railLine({ item, format, isTimed, slot, state, passed, zone, projected, endedAt });
+  const line = railLine({
+    item,
+    format,
+    isTimed,
+    slot,
+    state,
+    passed,
+    zone,
+    projected,
+    endedAt,
+    isCrowdedOut: plan !== undefined && isCrowdedOut(item.id, day, plan),
+  });
   return (
     <li className={styles.place} data-files-of={item.id}>
       <Row

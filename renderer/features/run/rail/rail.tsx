@@ -2,11 +2,11 @@
 // item; it never moves the clock.
 
 import { Check, Undo2 } from 'lucide-react';
-import { memo, type ReactNode, useState } from 'react';
+import { memo, type ReactNode, useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { agendaItems, agendaLines } from '../../../../shared/domain/plan/find-item.ts';
+import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -23,22 +23,27 @@ import { useRun } from '../run-context.tsx';
 import { TIMES } from '../times/times-view.tsx';
 import { useNames } from '../use-names.ts';
 import styles from './rail.module.css';
+import { isDayDone, isStillPicked, type PickedDay } from './rail-days.ts';
 import { RailRow } from './rail-row.tsx';
 import { useAgendaEdits } from './use-agenda-edits.ts';
 
 export function Rail() {
   const offer = useZoneOffer();
-  const { days, shown } = useRun();
-  const [picked, setPicked] = useState<{ readonly day: DayId; readonly at: DayId | undefined } | null>(null);
-  // A day that was picked stays until the item on screen changes day.
-  if (picked && picked.at !== shown?.day.id) setPicked(null);
-  const wanted = picked?.day ?? shown?.day.id;
+  const { days, shown, state } = useRun();
+  const [picked, setPicked] = useState<PickedDay | null>(null);
+  const shownId = shown?.item.id ?? null;
+  const isOutdated = picked !== null && !isStillPicked(picked, shownId, state);
+  useEffect(() => {
+    if (isOutdated) setPicked(null);
+  }, [isOutdated]);
+  const pick = (id: DayId): void => setPicked({ day: id, shown: shownId, turn: state.startEvent });
+  const wanted = picked && !isOutdated ? picked.day : shown?.day.id;
   const day = days.find(({ id }) => id === wanted) ?? days[0];
   if (!day) return null;
   return (
     <nav aria-label={t('common.agenda')} className={styles.rail}>
       {offer && <ZoneSwitch {...offer} className={styles.zone} />}
-      {days.length > 1 && <DayTabs day={day} onDay={(id) => setPicked({ day: id, at: shown?.day.id })} />}
+      {days.length > 1 && <DayTabs day={day} onDay={pick} />}
       <DayLines day={day} />
       <RailFoot day={day} />
     </nav>
@@ -46,15 +51,13 @@ export function Rail() {
 }
 
 function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => void }) {
-  const { days, state, times } = useRun();
-  const isDone = (day: Day) => {
-    const lines = agendaItems([day]);
-    return lines.some(({ id }) => state.done.has(id)) && !lines.some(({ id }) => id === state.item);
-  };
+  const { days, state, times, zone } = useRun();
   const options = days.map((day) => ({
     id: day.id,
     label: plannedDay(times.bare, day).date('dayOfMonth'),
-    icon: isDone(day) ? <Check size={14} aria-label={t('common.status.done')} /> : undefined,
+    icon: isDayDone(days, day, state, zone) ? (
+      <Check size={14} aria-label={t('common.status.done')} />
+    ) : undefined,
   }));
   return (
     <Segmented
