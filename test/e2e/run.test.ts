@@ -341,7 +341,7 @@ describe('moving on', () => {
     await page.getByRole('alertdialog', { name: 'Start Thursday 12 March today?' }).waitFor();
     expect((await log()).at(-1), 'one press too many').toBe('end');
     await button('Start today').click();
-    await button(/^End day/).waitFor();
+    await button(/^End meeting/).waitFor();
     expect((await log()).at(-1)).toBe('start');
   });
 

@@ -17,6 +17,11 @@ export function stateOf(
 ): StateWords | null {
   if (meeting.waiting) return { text: t('library.state.waiting'), tone: 'neutral' };
   if (meeting.live) return { text: t('library.state.live'), tone: 'over' };
+  if (!past && meeting.nextDay)
+    return {
+      text: t('library.state.nextDay', { day: meeting.nextDay, days: meeting.dayCount }),
+      tone: 'neutral',
+    };
   if (!past)
     return {
       text: t(meeting.itemCount === 0 ? 'library.state.noAgenda' : 'library.state.planned'),

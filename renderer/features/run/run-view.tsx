@@ -3,6 +3,7 @@
 
 import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { endUnit } from '../../../shared/domain/run/run-unit.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { loadMarkdownParser } from '../../editor/paste/markdown-parser.ts';
 import { preloadEditor } from '../../editor/text-editor.tsx';
@@ -143,9 +144,10 @@ function applies(question: RunQuestion, { state, live, readOnly, canControl }: R
 
 /** The timer's controls in the desktop app's Meeting menu. */
 function useRunMenu(): void {
-  const { state, days, limit, next, previous, readOnly, canControl, controls } = useRun();
+  const { state, days, zone, limit, next, previous, readOnly, canControl, controls } = useRun();
   const isLive = canControl && state.item !== null;
   const canStart = state.phase === 'before' ? !readOnly : canControl && !isLive;
+  const unit = endUnit(days, state, zone);
   useMenuCommands(useServices().host, {
     'run-start': canStart && next && controls.next,
     'run-next': isLive && next && controls.next,
@@ -153,7 +155,7 @@ function useRunMenu(): void {
     'run-pause': isLive && state.phase !== 'paused' && controls.pauseOrResume,
     'run-resume': isLive && state.phase === 'paused' && controls.pauseOrResume,
     'run-extend': isLive && limit !== null && (() => controls.extend(5)),
-    'run-end': isLive && days.length <= 1 && controls.endDay,
-    'run-end-day': isLive && days.length > 1 && controls.endDay,
+    'run-end': isLive && unit === 'meeting' && controls.endDay,
+    'run-end-day': isLive && unit === 'day' && controls.endDay,
   });
 }

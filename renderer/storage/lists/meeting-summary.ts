@@ -36,6 +36,8 @@ export interface MeetingSummary extends SeriesFacts, MeetingDates {
   readonly endMinutes: number | null;
   /** Its last day was run and ended. */
   readonly isOver: boolean;
+  /** Between two of its days: the number of the one to come, from 2 on. */
+  readonly nextDay?: number;
   readonly minutes: MinutesState;
   readonly dayCount: number;
   /** Topics and rounds that are not cancelled. */
@@ -83,6 +85,7 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
   const { actions, decisions } = collectRegisters(record);
   const items = days.flatMap((day) => day.blocks.flatMap((block) => block.items));
   const run = deriveRun(record.run);
+  const nextDay = dayToCome(record, run);
   const original = record.attachments.find(isImportSource);
   return {
     id,
@@ -96,6 +99,7 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
     startMinutes: minutesOf(days[0], 'start', record, run),
     endMinutes: minutesOf(days.at(-1), 'end', record, run),
     isOver: !meta.template && isMeetingOver(days, run),
+    ...(nextDay !== null && { nextDay }),
     minutes: minutesState(record),
     dayCount: days.length,
     itemCount: items.filter(isTopic).length,
@@ -106,6 +110,14 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
     live: meta.template ? null : findLive(record, run),
     updatedAt,
   };
+}
+
+/** A day that was timed only before its date was a rehearsal. */
+function dayToCome({ days, meta }: MeetingRecord, run: RunState): number | null {
+  if (run.phase !== 'ended' || days.length < 2) return null;
+  const held = heldTimes(days, run, listedZone({ meta }));
+  const count = days.findLastIndex(({ id, date }) => (held.get(id)?.date ?? '') >= date) + 1;
+  return count > 0 && count < days.length ? count + 1 : null;
 }
 
 function minutesOf(

@@ -4,7 +4,7 @@ import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import type { CalendarDate } from '../time.ts';
-import { carriedItems } from './carried-over.ts';
+import { carriedItems, ownStays } from './carried-over.ts';
 import type { RunItem } from './run-order.ts';
 import { isDayEnd, placeOf } from './run-order.ts';
 import { isOpen, type RunState, type Stay } from './run-state.ts';
@@ -19,7 +19,8 @@ export interface Turn extends RunItem {
 /**
  * What *Next* or *Start* would make live. While a day runs, that is of this day; once it was ended, of a later one, that of
  * `today` before all others, though something was left of it. What was left comes when no later day has anything, and what was passed over when nothing else
- * is left at all. The Close that marks a day's end never comes next. While a day runs, `order` is that of `daysAsRun`.
+ * is left at all. After the last day, that is nothing of the days held before it.
+ * The Close that marks a day's end never comes next. While a day runs, `order` is that of `daysAsRun`.
  */
 export function nextItem(
   order: readonly RunItem[],
@@ -43,7 +44,13 @@ export function nextItem(
     !passed.has(each.item.id) &&
     !isDayEnd(each);
   // A break or a Close is over with its day.
-  const left = order.filter(({ item }) => item.kind !== 'break' && item.kind !== 'close');
+  // Once the last day has ended, so is what the days held before it have left.
+  const isPast = (each: Day): boolean =>
+    later.length === 0 && each.id !== day && ownStays(each, state).length > 0;
+  const past = new Set(days.filter(isPast));
+  const left = order.filter(
+    ({ item, day }) => item.kind !== 'break' && item.kind !== 'close' && !past.has(day),
+  );
   const due = later.find((each) => each.day.date === today && isNext(each));
   return (
     due ?? later.find(isNext) ?? left.find(isNext) ?? left.find(({ item }) => isOpen(state, item.id)) ?? null

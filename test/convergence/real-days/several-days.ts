@@ -274,10 +274,7 @@ export function playDays(seed: number, story: string[]) {
     );
     expect(isMeetingOver(meeting.days, run)).toBe(!tomorrow);
     if (!tomorrow) {
-      const open = days
-        .flatMap(({ lines }) => lines)
-        .find(({ kind, had }) => kind === 'topic' && had === null);
-      expect(appNext(), 'what a finished meeting offers').toBe(open?.id);
+      expect(appNext(), 'what a finished meeting offers').toBe(left[0]?.id);
     }
     if (!offer || !tomorrow || random() < 0.4) return;
     note('moves what is left over');

@@ -2,7 +2,7 @@ import { Pause, Play, Send, Square, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
-import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -103,7 +103,7 @@ function AttendeeControls(): ReactNode {
 
 /** Start, Next, End or Send minutes: whatever moves the meeting on from here. */
 export function MainPress(props: { readonly short?: boolean }) {
-  const { state, days, next, readOnly, runners, controls } = useRun();
+  const { state, days, zone, next, readOnly, runners, controls } = useRun();
   const { id } = useOpenMeeting();
   const leads = runners.includesMe;
   if (isMeetingOver(days, state)) {
@@ -125,7 +125,7 @@ export function MainPress(props: { readonly short?: boolean }) {
   const yieldsToResume = props.short && state.phase === 'paused';
   const named = next
     ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })
-    : t('run.end', { unit: runUnit(days) });
+    : t('run.end', { unit: endUnit(days, state, zone) });
   return (
     <Button
       variant={!leads ? 'quiet' : yieldsToResume ? 'secondary' : 'primary'}

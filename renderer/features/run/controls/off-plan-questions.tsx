@@ -8,7 +8,7 @@ import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { Gap, Move } from '../../../../shared/domain/run/off-plan.ts';
 import { isOtherDate, isReopening } from '../../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
-import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { endUnit, runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
@@ -99,14 +99,14 @@ export function RehearsalQuestion(props: {
 /** Asked before moving on from an item whose timer was left running or paused. */
 export function GapQuestion(props: { readonly move: Move; readonly gap: Gap; readonly onClose: () => void }) {
   const { move, gap, onClose } = props;
-  const { state, days, times, controls } = useRun();
+  const { state, days, zone, times, controls } = useRun();
   const { doc, sync } = useOpenMeeting();
   // Once, at the opening: the range does not change under anybody's hands.
   const [now] = useState(sync.clock.now);
   const item = findItem(days, state.item)?.item ?? (state.item && readItemFate(doc, state.item));
   const title = item ? shownTitle(item) : '';
   const isPaused = state.pausedAt === gap.suggested;
-  const [isEnd, unit] = [move.type === 'end', runUnit(days)];
+  const [isEnd, unit] = [move.type === 'end', endUnit(days, state, zone)];
   const answer = (endedAt?: Instant) => {
     onClose();
     controls.answer(move, endedAt);

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
-import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
@@ -21,6 +21,7 @@ export function useRunCommands(): readonly ViewCommand[] {
   const plan = live && plans.get(live.day.id);
   const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
   const hasLength = limit !== null;
+  const unit = endUnit(days, state, zone);
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
     const takeOver = { id: 'run-take-over', label: t('run.takeOver.open'), run: () => ask('take-over') };
@@ -49,14 +50,14 @@ export function useRunCommands(): readonly ViewCommand[] {
       live && offset !== null
         ? { id: 'run-shift', label: t('run.pace.move'), run: () => controls.shift(live.day.id, offset) }
         : null,
-      next && { id: 'run-end', label: t('run.end', { unit: runUnit(days) }), run: controls.endDay },
+      next && { id: 'run-end', label: t('run.end', { unit }), run: controls.endDay },
       times,
       ...history,
       reset,
     ].filter((act) => act !== null);
   }, [
     state.phase,
-    days,
+    unit,
     live,
     hasLength,
     offset,

@@ -19,7 +19,7 @@ import {
 import type { LengthChange, RunRole } from '../../../../shared/domain/run/run-event.ts';
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
-import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import type { Runners } from '../../../../shared/domain/run/runners.ts';
 import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
@@ -117,7 +117,7 @@ export function useRunControls(deps: {
       const press = () => makeMove(open, services, from, move, endedAt);
       if (move.type === 'next') takeUp(open, services, { item: move.to, zone, goesOn: !endedAt, press });
       else press();
-      if (move.type === 'end') tellMove(t('run.toast.ended', { unit: runUnit(days) }));
+      if (move.type === 'end') tellMove(t('run.toast.ended', { unit: endUnit(days, state, zone) }));
       else if ('to' in move) {
         tellMove(t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }));
         show(move.to);

@@ -31,6 +31,11 @@ function next(...presses: readonly Press[]): ItemId | undefined {
   return nextWithout('nothing', ...presses);
 }
 
+/** What comes next in a meeting that has only the first day. */
+function nextOfOneDay(...presses: readonly Press[]): ItemId | undefined {
+  return nextItem(runOrder(DAYS.slice(0, 1)), runOf(presses))?.item.id;
+}
+
 /** What comes next when an item was removed after the presses. */
 function nextWithout(gone: string, ...presses: readonly Press[]): ItemId | undefined {
   const order = runOrder(DAYS).filter(({ item: { id } }) => id !== gone);
@@ -95,8 +100,13 @@ describe('what comes next', () => {
     expect(next(start('welcome'), END)).toBe('formats');
   });
 
-  test('is what was left when no later day has anything', () => {
-    expect(next(start('welcome'), END, start('formats'), on('formats', 'loans'), END)).toBe('news');
+  test('is what the last day left once it has ended, and nothing of the days held before it', () => {
+    expect(nextOfOneDay(start('welcome'), END)).toBe('news');
+    expect(next(start('welcome'), END, start('formats'), on('formats', 'loans'), END)).toBeUndefined();
+  });
+
+  test('is a day that was never held, though the last one has ended', () => {
+    expect(next(start('formats'), on('formats', 'loans'), END)).toBe('welcome');
   });
 
   test('leaves out what had time, unless it was left by going back', () => {
@@ -114,19 +124,11 @@ describe('what comes next', () => {
     const begun = [start('north'), on('north', 'rehearsals')];
     expect(next(...begun)).toBeUndefined();
     expect(next(...begun, on('rehearsals', 'welcome'))).toBe('news');
-    const rest = [END, start('formats'), on('formats', 'loans'), END];
-    expect(next(...begun, ...rest), 'nothing else is left').toBe('welcome');
+    expect(nextOfOneDay(...begun, END), 'nothing else is left').toBe('welcome');
   });
 
   test('is what was skipped when nothing else is left of the meeting', () => {
-    const all = [
-      on('welcome', 'north'),
-      on('north', 'rehearsals'),
-      END,
-      start('formats'),
-      on('formats', 'loans'),
-      END,
-    ];
-    expect(next(start('welcome'), skip('news'), ...all)).toBe('news');
+    const all = [on('welcome', 'north'), on('north', 'rehearsals'), END];
+    expect(nextOfOneDay(start('welcome'), skip('news'), ...all)).toBe('news');
   });
 });
