@@ -16,6 +16,7 @@ import {
   occurrenceId,
   unusedMeetingId,
 } from '../../../shared/domain/series/next-id.ts';
+import { withoutPastGuests } from '../../../shared/domain/series/past-guests.ts';
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { inLanguage, withReviewItem } from '../../../shared/domain/series/standing.ts';
@@ -103,7 +104,7 @@ async function planFrom(
     proposals: false,
     createdAt: services.now(),
   };
-  const again = planAgain(record, how, derivedIds(`plan/${id}`));
+  const again = planAgain(withoutPastGuests(record), how, derivedIds(`plan/${id}`));
   const spoken = meetingLanguage(record, shownLanguage());
   const reviewed = withReviewItem(again, record, spoken);
   const planned = inLanguage(

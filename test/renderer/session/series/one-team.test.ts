@@ -17,7 +17,7 @@ import { changesSettled } from '../../../../renderer/session/series/repeat-chang
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
-import type { ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
+import type { ItemId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { duplicateOf } from '../../../../shared/domain/series/conflicts.ts';
@@ -199,3 +199,32 @@ test('a series that is merged into a younger one keeps its topics, and its stand
   await undo();
   expect([await topics(younger), await topics(older)]).toEqual([[], ['Hiring', 'Plans']]);
 });
+
+test.each([
+  ['was held', doc(action('pay', 'Pay')), ['Lea']],
+  ['is still to come', doc(), ['Gus', 'Lea']],
+])(
+  'after a meeting that %s, the next has the guests who are expected again',
+  async (_, minutes, expected) => {
+    const { create, services, library } = await setUp('2026-10-30');
+    const talk = 'talk' as ItemId;
+    const guests = ['Gus', 'Lea'].map((name) => person(name, name, { kind: 'guest', guestOf: [talk] }));
+    const last = await create({
+      ...QUARTERLY,
+      people: [person('q-marco', 'Marco'), ...guests, person('Ida', 'Ida', { kind: 'guest' })],
+      days: [day('q1', '2026-10-30', [item(talk, { presenters: ['Lea' as PersonId], minutes })])],
+    });
+    const choices = defaultChoices(readRecord(last.doc), null, [], date('2026-10-30'));
+    const next = await planNext(services, last, { ...choices, agenda: 'all', dates: [date('2027-01-26')] });
+    const series = (await library.read(next)).meta.seriesId as MeetingId;
+    const extra = await planExtra(services, series, {
+      title: 'Spring',
+      date: date('2027-04-27'),
+      like: last.id,
+    });
+    for (const id of [next, extra])
+      expect((await library.read(id)).people.map(({ name, kind, guestOf }) => [name, kind, guestOf])).toEqual(
+        [['Marco', 'attendee', []], ...expected.map((name) => [name, 'guest', [talk]]), ['Ida', 'guest', []]],
+      );
+  },
+);
