@@ -76,7 +76,7 @@ function fitAlike(tables: readonly TableBlock[], width: number, measure: Measure
       planned: (width * (table.widths[index] ?? 0)) / 100,
       longestWord: Math.max(points(word), at === 0 ? (width * NARROWEST_FIRST) / 100 : 0),
       usualLine: points(Math.max(head.line, longest < most * 1.25 ? longest : most)),
-      longestLine: points(longest),
+      longestLine: points(Math.max(longest, head.line)),
     };
   });
   const widths = shareOut(columns, width, table.style === 'register').map((each) => (100 * each) / width);
