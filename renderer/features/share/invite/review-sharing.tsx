@@ -8,7 +8,7 @@ import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { isSameLink, linkOf, notAmong } from '../../../session/access/series-parts.ts';
 import { addToLink, documentsOf, findLink, outsideLink } from '../../../session/access/series-sharing.ts';
-import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
+import { useKnownSeriesMembers } from '../../../session/access/use-series-members.ts';
 import { isOwner } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
@@ -33,12 +33,15 @@ export function ReviewSharing({ review: { series, tasks } }: { readonly review: 
   const people = useMeeting((meeting) => meeting.people);
   const [asks, setAsks] = useState(false);
   const seriesId = series.mergedInto ?? series.id;
-  const documents = documentsOf(useKeptMeetings()?.all ?? [], seriesId);
+  const kept = useKeptMeetings();
+  const documents = documentsOf(kept?.all ?? [], seriesId);
   const link = room?.invite.series ? room : findLink(documents, memoryOf);
-  const members = useSeriesMembers(link?.invite.series);
+  const members = useKnownSeriesMembers(link?.invite.series);
   const mayBring = room?.invite.owner && !room.ended && isOwner(room) && isOwner(link ?? room);
+  // Nobody is said to lack the series before its members have been read.
+  const isKnown = link ? members !== null : Boolean(kept);
   // Somebody who is listed as a guest is meant to have only this meeting.
-  const outsiders = notAmong(mayBring ? (room.members ?? []) : [], members, me.user).filter(
+  const outsiders = notAmong(mayBring && isKnown ? (room.members ?? []) : [], members ?? [], me.user).filter(
     ({ key, user }) => !room?.toGrant?.includes(key) && personOfUser(doc, people, user)?.kind !== 'guest',
   );
   const archive = link ? outsideLink(documents, memoryOf, link) : [];
