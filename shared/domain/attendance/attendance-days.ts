@@ -42,6 +42,8 @@ export interface DaysOfPerson {
   /** Missed something. */
   readonly missed: boolean;
   readonly words: string;
+  /** The days that they missed, if those are all that have a record of them and others have none. */
+  readonly onlyMissed?: string;
 }
 
 /**
@@ -82,7 +84,11 @@ export function daysOf(
               one.part === 'none' ? phrases.not(one.day) : one.times === '' ? [] : named(one),
             )
             .join(', ');
-  return { came: there.length > 0, missed: each.some(({ part }) => part !== 'whole'), words };
+  const isUnseen = !namesUnrecorded && there.length > 0 && there.every(({ isRecorded }) => !isRecorded);
+  return {
+    ...{ came: there.length > 0, missed: each.some(({ part }) => part !== 'whole'), words },
+    ...(isUnseen && away.length > 0 && { onlyMissed: away.map(({ day }) => day).join(', ') }),
+  };
 }
 
 /** "present", "not Wed", "not present"; '' where attendance was not taken, and for who is only named. */

@@ -39,10 +39,12 @@ export type Fact = readonly [label: Label, value: readonly Span[]];
 
 export function peopleFacts(context: Context): readonly Fact[] {
   const { record, options, sittings, t } = context;
-  const people = record.people.map((person) => ({
-    ...person,
-    ...(context.attendanceOf(person) ?? presumed(person)),
-  }));
+  const people = record.people.map((person) => {
+    const days = context.attendanceOf(person) ?? presumed(person);
+    // Whoever no roll call found is absent on those days, and nothing is said of the others.
+    const isUnseen = days.onlyMissed !== undefined && person.kind !== 'guest';
+    return { ...person, ...days, ...(isUnseen && { came: false, words: days.onlyMissed ?? '' }) };
+  });
   const list = (wanted: (person: Person & DaysOfPerson) => boolean): readonly Span[] =>
     joined(
       ', ',

@@ -94,7 +94,7 @@ test('a day without a roll call is named as that, and not as the only day of tho
     attendance: ['ann', 'bo'].flatMap((who) => [tick(who, dates[0]), tick(who, dates[2])]),
   });
   const text = await exportedText('readable', record);
-  expect(text).toContain('Cy Holt (not Tue, not Thu)');
+  expect(text).toContain('**Absent:** Cy Holt (Tue, Thu)');
   expect(text).toContain('**No roll call:** Wed');
   expect(await exportedText('readable', record, { legacyDays: true })).toContain('Cy Holt (only Wed)');
   for (const [format, name] of [
