@@ -21,8 +21,11 @@ test('an item that is typed in during the meeting, or duplicated after it, was n
   await openView(page, 'Plan');
   await add('Roof 20m');
   await openView(page, 'Run');
-  await button(/^Next/).click();
-  await button(/^End meeting/).click();
+  for (const name of [/^Next/, /^End meeting/]) {
+    // A press right after a move would count as the second half of a double click.
+    await page.clock.runFor(1000);
+    await button(name).click();
+  }
   await openView(page, 'Plan');
   await page.getByRole('row', { name: /News/ }).first().hover();
   await button(/^Options for News/).click();
