@@ -70,7 +70,8 @@ export async function readTags(
       .map((part, at) => (node.role === 'TR' && at < parts.length - 1 ? part.replaceAll('\r', '\n') : part))
       .join('');
     // The tree of a page has the rows of earlier pages too, without their words.
-    if (['TR', 'THead', 'L', 'LI'].includes(node.role) && inner.replace(/<[^>]*>/g, '').trim() === '') return '';
+    if (['TR', 'THead', 'L', 'LI'].includes(node.role) && inner.replace(/<[^>]*>/g, '').trim() === '')
+      return '';
     if (node.role === 'Link') {
       const url = node.children.flatMap((child) => ('id' in child && urls.get(idOf(child))) || []).at(0);
       const [, space = '', words = ''] = /^(\s*)(.*)$/s.exec(inner) ?? [];
