@@ -33,8 +33,13 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   // The timer says nothing of what came before it was started, nor of a meeting that went on without it.
   const order = [...(context.days.get(day.id)?.plan.slots.keys() ?? [])];
   const since = new Set(order.slice(order.findIndex((id) => run.done.has(id))));
-  // The plan lacks the items that were added on the day.
-  const lines = options.legacyDays ? [] : agendaItems([day]).map(({ id }) => id);
+  // The plan lacks the items that were added on the day. One that came after its last item began may have come after its end.
+  const own = context.days.get(day.id)?.items;
+  const lastStart = run.stays.findLast(({ item }) => own?.has(item))?.start ?? 0;
+  const inTime = agendaItems([day]).filter(
+    ({ id, addedAfter = 0 }) => addedAfter < lastStart || run.done.has(id),
+  );
+  const lines = options.legacyDays ? [] : inTime.map(({ id }) => id);
   const first = lines.findIndex((id) => run.done.has(id) || since.has(id));
   for (const id of first < 0 ? [] : lines.slice(first)) since.add(id);
   const wasLeftBehind = items.some(
