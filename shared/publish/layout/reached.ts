@@ -33,11 +33,13 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   // The timer says nothing of what came before it was started, nor of a meeting that went on without it.
   const order = [...(context.days.get(day.id)?.plan.slots.keys() ?? [])];
   const since = new Set(order.slice(order.findIndex((id) => run.done.has(id))));
-  // The plan lacks the items that were added on the day. One that came after its last item began may have come after its end.
-  const own = context.days.get(day.id)?.items;
-  const lastStart = run.stays.findLast(({ item }) => own?.has(item))?.start ?? 0;
-  const inTime = agendaItems([day]).filter(
-    ({ id, addedAfter = 0 }) => addedAfter < lastStart || run.done.has(id),
+  // The plan lacks the items that were added on the day. One that was put in above the last item, once that had begun, was never due.
+  const all = agendaItems([day]);
+  const last = run.stays.findLast(({ item }) => all.some(({ id }) => id === item));
+  const lastPlace = all.findIndex(({ id }) => id === last?.item);
+  const inTime = all.filter(
+    ({ id, addedAfter = 0 }, place) =>
+      place > lastPlace || addedAfter < (last?.start ?? 0) || run.done.has(id),
   );
   const lines = options.legacyDays ? [] : inTime.map(({ id }) => id);
   const first = lines.findIndex((id) => run.done.has(id) || since.has(id));
