@@ -159,8 +159,8 @@ export interface AgendaItem {
   readonly confidential: boolean;
   readonly tickets: readonly string[];
   /**
-   * Set if the meeting had begun when the item was added: the time of the timer's latest move to an item. For one that
-   * an earlier day left over, the time of End day.
+   * Set if the meeting had begun when the item was added: the time of the timer's latest move to an item, and a
+   * millisecond more unless End has followed. For one that an earlier day left over, the time of End day.
    */
   readonly addedAfter?: Instant;
   /** Sub-slots of a round, in order; [] for other kinds. */

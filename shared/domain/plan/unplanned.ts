@@ -15,10 +15,22 @@ type ItemTest = (item: AgendaItem) => boolean;
 /** The fields of days and items that store these facts. No other meeting inherits them. */
 export const UNPLANNED_FIELDS: readonly string[] = ['unplannedStart', 'addedAfter'];
 
+/** Added to the time of the latest move while the timer has not been ended. Releases up to 0.6.0 never added it. */
+const STILL_RUNNING = 1;
+
 /** What to store on an item that is added now. The time is the log's, so the adder's clock may be wrong. */
 export function addedNow(run: readonly RunEvent[]): Pick<AgendaItem, 'addedAfter'> {
-  const stay = deriveRun(run).stays.at(-1);
-  return stay ? { addedAfter: pressedAt(stay, run) } : {};
+  const { stays, phase } = deriveRun(run);
+  const stay = stays.at(-1);
+  if (!stay) return {};
+  return { addedAfter: (pressedAt(stay, run) + (phase === 'ended' ? 0 : STILL_RUNNING)) as Instant };
+}
+
+/** Tests whether an item is known to have been on the agenda before End, which followed the day's `last` stay. */
+export function wasAddedBeforeEnd(last: Stay, run: readonly RunEvent[]): ItemTest {
+  const moved = pressedAt(last, run);
+  return ({ addedAfter }) =>
+    addedAfter === undefined || addedAfter < moved || addedAfter === moved + STILL_RUNNING;
 }
 
 /** What to store on an item that the day which has just ended hands to a later one: the time of End day. */

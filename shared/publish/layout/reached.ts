@@ -3,6 +3,7 @@
 import type { ItemId } from '../../domain/ids.ts';
 import type { Day, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
+import { wasAddedBeforeEnd } from '../../domain/plan/unplanned.ts';
 import { isClosed } from '../../domain/registers/tasks.ts';
 import { isDayEnd } from '../../domain/run/run-order.ts';
 import { MINUTE } from '../../domain/time.ts';
@@ -33,14 +34,11 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   // The timer says nothing of what came before it was started, nor of a meeting that went on without it.
   const order = [...(context.days.get(day.id)?.plan.slots.keys() ?? [])];
   const since = new Set(order.slice(order.findIndex((id) => run.done.has(id))));
-  // The plan lacks the items that were added on the day. One that was put in above the last item, once that had begun, was never due.
+  // The plan lacks the items that were added on the day.
   const all = agendaItems([day]);
   const last = run.stays.findLast(({ item }) => all.some(({ id }) => id === item));
-  const lastPlace = all.findIndex(({ id }) => id === last?.item);
-  const inTime = all.filter(
-    ({ id, addedAfter = 0 }, place) =>
-      place > lastPlace || addedAfter < (last?.start ?? 0) || run.done.has(id),
-  );
+  const wasDue = last && wasAddedBeforeEnd(last, record.run);
+  const inTime = all.filter((item) => wasDue?.(item) || run.done.has(item.id));
   const lines = options.legacyDays ? [] : inTime.map(({ id }) => id);
   const first = lines.findIndex((id) => run.done.has(id) || since.has(id));
   for (const id of first < 0 ? [] : lines.slice(first)) since.add(id);

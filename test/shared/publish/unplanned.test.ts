@@ -16,6 +16,7 @@ import { importFile } from '../../../shared/import/import-file.ts';
 import { jsonFormatVersion } from '../../../shared/publish/format-version.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
+import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { date, newId, present } from '../doc/peers.ts';
 import { at, instant } from './sample-record.ts';
@@ -72,6 +73,14 @@ test('an item that is added to the second day during the first is planned', () =
   press('end', 30, { type: 'end' });
   press('second', 24 * 60, { type: 'start', item });
   expect(planned(readRecord(doc))).toEqual(['News', 'Budget']);
+});
+
+test('an added item is not reached only if it was there before End', () => {
+  const { doc, add, press } = withAddedItem();
+  press('end', 30, { type: 'end' });
+  add('Afterthought');
+  const text = renderWebPage(readRecord(doc), { ...MINUTES, embed: false }).replace(/<[^>]*>/g, ' ');
+  expect(text.match(/\w+(?=\s+Not reached)/g)).toEqual(['Roof']);
 });
 
 test('a start that somebody sets after Start now is planned', () => {
