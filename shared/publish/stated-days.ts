@@ -4,7 +4,7 @@ import { hasMinutes, type PublishOptions } from './publish-options.ts';
 
 /** The days with the dates that a copy gives them: an agenda announces the plan, and the rest report what was held. */
 export function statedDays(meeting: MeetingRecord, options: PublishOptions): readonly Day[] {
-  const { what, legacyDates, actualTimes, ownZone } = options;
+  const { what, legacyDates, legacyDays, actualTimes, ownZone } = options;
   const isHeld = hasMinutes(what) && (actualTimes || !legacyDates);
-  return isHeld ? daysAsHeld(meeting, ownZone) : meeting.days;
+  return isHeld ? daysAsHeld(meeting, ownZone, legacyDays) : meeting.days;
 }

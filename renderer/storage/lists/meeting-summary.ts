@@ -9,7 +9,12 @@ import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts'
 import { itemEstimate, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import { liveLength } from '../../../shared/domain/run/fixed-starts.ts';
-import { datesOfMeeting, listedZone, type MeetingDates } from '../../../shared/domain/run/held-dates.ts';
+import {
+  datesOfMeeting,
+  daysAsHeld,
+  listedZone,
+  type MeetingDates,
+} from '../../../shared/domain/run/held-dates.ts';
 import { heldTimes } from '../../../shared/domain/run/held-times.ts';
 import { isTopic } from '../../../shared/domain/run/left-over.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
@@ -123,13 +128,14 @@ function dayToCome({ days, meta }: MeetingRecord, run: RunState): number | null 
 function minutesOf(
   day: Day | undefined,
   edge: 'start' | 'end',
-  { days, meta }: MeetingRecord,
+  record: MeetingRecord,
   run: RunState,
 ): number | null {
   if (!day) return null;
+  const { days, meta } = record;
   const zone = listedZone({ meta });
   const held = heldTimes(days, run, zone).get(day.id);
-  if (!held || held.date === day.date) return planDay(day, meta.timeZone)[edge];
+  if (!held || daysAsHeld(record, zone).includes(day)) return planDay(day, meta.timeZone)[edge];
   const at = held[edge];
   return at && wallTime(at, zone).minutes;
 }

@@ -23,32 +23,42 @@ export interface MeetingDates {
 }
 
 /** The real date of a day, of some of its items, or of a line in them. Items have that of the day if they had time then, or had none. */
-function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, ownDayOnly = false) {
+function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, isLegacy = false) {
   const known = meta.timeZone ?? ownZone;
   const zone = known ?? ('UTC' as TimeZone);
   const held = run.length === 0 ? null : heldTimes(days, deriveRun(run), zone);
   // The date in UTC may be one off the local one.
   const tolerance = known ? 0 : 1;
+  // Days that were past when the meeting was entered, as in imported minutes, keep their dates until all have been timed anew.
+  const entered = held && !isLegacy ? wallTime(meta.createdAt, zone).date : '';
+  const past = days.filter(({ date }) => date < entered);
+  const kept = past.every(({ id }) => held?.has(id)) ? [] : past;
   return (day: Day, items: readonly AgendaItem[] = [], line = ''): CalendarDate => {
-    const ofDay = held?.get(day.id)?.date ?? day.date;
+    const isKept = kept.some(({ id }) => id === day.id);
+    const ofDay = (isKept ? undefined : held?.get(day.id)?.date) ?? day.date;
     // An item of a day that was held may have been taken up on another day too.
-    const own = (ownDayOnly || !held?.has(day.id) ? [day] : days)
+    const own = (isLegacy || !held?.has(day.id) ? [day] : days)
       .flatMap((on) =>
         (held?.get(on.id)?.sittings ?? [])
           .filter(({ stays }) => items.some(({ id }) => stays.some(({ item }) => item === id)))
           .map(({ start }) => ({ start, date: sittingDate(on, start, zone) })),
       )
       .sort((a, b) => a.start - b.start);
-    const sitting = sittingOfLine(own, line) ?? own.find(({ date }) => date === ofDay) ?? own[0];
+    const usual = isKept ? undefined : (own.find(({ date }) => date === ofDay) ?? own[0]);
+    const sitting = sittingOfLine(own, line) ?? usual;
     const date = sitting?.date ?? ofDay;
     return Math.abs(daysBetween(day.date, date)) > tolerance ? date : day.date;
   };
 }
 
 /** Its days in their planned order, each with its real date. `ownZone` is for a meeting that has no zone. */
-export function daysAsHeld<D extends Day>(meeting: Timed<D>, ownZone?: TimeZone): readonly D[] {
+export function daysAsHeld<D extends Day>(
+  meeting: Timed<D>,
+  ownZone?: TimeZone,
+  isLegacy = false,
+): readonly D[] {
   if (meeting.run.length === 0) return meeting.days;
-  const dateOf = readDates(meeting, ownZone);
+  const dateOf = readDates(meeting, ownZone, isLegacy);
   return meeting.days.map((day) => (dateOf(day) === day.date ? day : { ...day, date: dateOf(day) }));
 }
 
@@ -60,9 +70,9 @@ export function listedZone({ meta }: Pick<Meeting, 'meta'>): TimeZone {
 /** The date of an item or, given its id, of a line in it. */
 export type DateIn = (line?: string) => CalendarDate;
 
-/** A day, and an item too, may have been continued on another date. `ownDayOnly` is for versions that did not say so. */
-export function datesOfItems(meeting: Timed<Day>, ownDayOnly = false): ReadonlyMap<ItemId, DateIn> {
-  const dateOf = readDates(meeting, listedZone(meeting), ownDayOnly);
+/** A day, and an item too, may have been continued on another date. `isLegacy` is for versions that 0.6.0 or an earlier release published. */
+export function datesOfItems(meeting: Timed<Day>, isLegacy = false): ReadonlyMap<ItemId, DateIn> {
+  const dateOf = readDates(meeting, listedZone(meeting), isLegacy);
   return new Map(
     meeting.days.flatMap((day) =>
       agendaItems([day]).map(

@@ -31,9 +31,13 @@ import { createTextLayout } from './rich-text.ts';
 import { restateDates } from './stored-dates.ts';
 import { clockIn, dayName, dayTimes } from './times.ts';
 
-export function closingLine({ run, zone, options, clock, t, locale, hours }: Context): readonly Block[] {
+export function closingLine(context: Context): readonly Block[] {
+  const { run, days, held, zone, options, clock, t, locale, hours } = context;
   const end = reportedSittings(run.stays).at(-1)?.end;
   if (!options.actualTimes || run.phase !== 'ended' || zone === null || !end) return [];
+  // The end of an earlier day is not the end of the meeting.
+  const last = days.size > 1 && !options.legacyDays ? [...days.keys()].at(-1) : undefined;
+  if (last && !held.has(last)) return [];
   return paragraph(
     t(
       hours === '12' ? 'closed12' : 'closed',

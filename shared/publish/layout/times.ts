@@ -69,10 +69,12 @@ export function momentWords(at: Instant, zone: TimeZone, context: Context): stri
   return words(' ', date, context.clock(at));
 }
 
-/** `time`, after its date where that is not the day's. */
+/** `time`, after its date where that is not the day's, with the year where that differs too. */
 function dated(time: string, date: CalendarDate, day: Day, context: Context): string {
-  if (time === '' || date === dateOf(day, context)) return time;
-  return `${weekdayDate(date, context)} ${time}`;
+  const own = dateOf(day, context);
+  if (time === '' || date === own) return time;
+  const hasYear = !context.options.legacyDays && date.slice(0, 4) !== own.slice(0, 4);
+  return `${hasYear ? formatDate(date, 'long', context.locale) : weekdayDate(date, context)} ${time}`;
 }
 
 /** "11:04", or "Wed 11 Mar 09:10" in a day that took place on another date. */

@@ -140,14 +140,15 @@ async function checkExports(record: MeetingRecord, { truth, watch, removed }: Pl
       spans(truth.filter((each) => each.item === item).flatMap(aroundPauses), MINUTE - 1),
     ),
   ];
-  const closed = last && !isOpen ? `closed at ${watch.clock(last)} on ${watch.longDate(last)}` : '';
+  const isOver = !isOpen && truth.some(({ day }) => day === record.days.length - 1);
+  const closed = last && isOver ? `closed at ${watch.clock(last)} on ${watch.longDate(last)}` : '';
   const options = { ...defaultPublishOptions('minutes', 0 as Instant), timesTable: true };
   for (const format of ['html', 'docx', 'pdf', 'md'] as const) {
     const { bytes } = await exportCopy(format, record, options, host);
     const text = strFromU8(format === 'docx' ? present(unzipSync(bytes)['word/document.xml']) : bytes);
     for (const words of format === 'md' ? wanted : [...wanted, closed])
       expect(new RegExp(words).test(text), `${format} says ${words}`).toBe(true);
-    if (isOpen) expect(text).not.toContain('closed at');
+    if (!isOver) expect(text).not.toContain('closed at');
   }
   expect(readMeetingJson(writeMeetingJson(record))).toMatchObject({ value: { run: record.run } });
 }
