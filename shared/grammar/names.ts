@@ -14,6 +14,9 @@ const COMMON_WORD = new RegExp(
   `^(?:I|We|You|He|She|It|They|Th(?:e|is|at|ere|ese|ose)|An?|All|Both|Each|Our|Who|How|What|When|Where|Due|(?:Some|Every|No)(?:one|body)?|Agreed|Decided|Resolved|Asked|Moved|Proposed|Voted|Work|Need|Plan|Try|Remember|Continue|Reply|Write|Talk|Speak|Letter|Email|Report|Vote|Done|New|Open|Urgent|Optional|Today|Tomorrow|${WEEKDAY}|\\w+(?:ing|tion|ment|[^aeious]s|[eigcts]es)$)\\b`,
   'i',
 );
+/** No name begins with one of these, and no sentence ends within a name. */
+const FUNCTION_WORD =
+  /^(?:I|We|You|They|The|What|How|When|Where|Why|Der|Die|Das|Wir|Les?|La|Los|Las|El|Todos|Todas) |\p{Ll}{4}\. /u;
 export const BODY: RegExp =
   /\b(?:Staff|Board|Council|Committee|Club|Team|Group|Meeting|Office|Department|City|County|School|Finance|Legal|Sales|Admin|Treasury|Maintenance|Compliance|Support|Design|Research|Product|Payroll|Outreach|Marketing|Security|Publicity|Membership|Resources|Services|Works|Website|Budget|Agenda|Event|Project|Report|Letter|E-?mail)\b/;
 export const ORGANISATION: RegExp =
@@ -26,6 +29,11 @@ export const BY_SURNAME: RegExp = /^(?:Mrs?|Ms|Miss|Herr|Frau|Mme|Sra?)\.? \S+$/
 export const CODE: RegExp = /^(?:\p{Lu}\.?){2,4}$/u;
 const SEPARATORS = /\s*(?:[,;/&+]|\n|\band\b|(?<=\p{Ll})\s\|\s)\s*/u;
 const LONGEST_NAME = 60;
+const LONGEST_COMPOUND = 90;
+const NAME_WORD = "(?:(?:d|de|dell|l)['’]|[ae]l-)?\\p{Lu}[\\p{L}\\p{M}'’.‐‑-]*";
+/** Between two words of a name. Some are everyday words, and so count nowhere else. */
+const LINK = `(?:de (?:la|las|los)|v[ao]n (?:de|de[mnr]|['’]t)|von und zu|(?:op|in|zu) de[mnr]?|d[ao]s?|de[gl]l[aei]|dei|ibn|bint[ei]?|ben|af|e|i|${[...PARTICLES].join('|')})`;
+const COMPOUND_NAME = new RegExp(`^${NAME_WORD}(?: (?:${LINK} )?${NAME_WORD}){1,7}$`, 'u');
 
 /** Equal for spellings of one name that differ in case, spaces or the form of apostrophes and hyphens only. */
 export function nameKey(name: string): string {
@@ -37,6 +45,25 @@ export function nameKey(name: string): string {
 
 /** "Orla O'Dwyer", "Kai-Wen Sorrel", "Unknown User (hgarrow)"; with `single`, also "Wanda". */
 export function looksLikeName(text: string, single = false): boolean {
+  return isSimpleName(text, single) || isCompoundName(text, 3);
+}
+
+/**
+ * "María de los Ángeles Fernández", "Jan van den Berg", "Giscard d'Estaing". Titles such as "Rapport d'Activité" have this form
+ * too, so outside a list of people it takes more than two capitalised words.
+ */
+export function isCompoundName(text: string, fewestWords: number): boolean {
+  if (text.length > LONGEST_COMPOUND || !COMPOUND_NAME.test(text)) return false;
+  const words = text.split(' ');
+  return (
+    words.filter((word) => /\p{Lu}/u.test(word)).length >= fewestWords &&
+    words.some((word) => /^\p{Ll}/u.test(word)) &&
+    !FUNCTION_WORD.test(text) &&
+    !BODY.test(text)
+  );
+}
+
+function isSimpleName(text: string, single: boolean): boolean {
   if (text.length > LONGEST_NAME || NOBODY.test(text)) return false;
   if (isUserName(text)) return true;
   const words = text.split(' ');

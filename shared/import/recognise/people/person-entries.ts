@@ -1,7 +1,7 @@
 // One line of an attendance list, taken apart into people.
 
 import { CHECK, markerOf } from '../../../grammar/markers.ts';
-import { CODE, looksLikeName, ORGANISATION } from '../../../grammar/names.ts';
+import { CODE, isCompoundName, looksLikeName, ORGANISATION } from '../../../grammar/names.ts';
 import { cleanNodes, DONE_MARK } from '../../tree/clean-nodes.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { contains, isElement, isList, linesOf, oneLine, textOf } from '../../tree/html-text.ts';
@@ -233,7 +233,10 @@ function entryOf(written: string, isMarked = false): PersonEntry {
     /^\p{L}[\p{L}\p{M} .'’-]*$/u.test(name) &&
     (!/\p{Ll}/u.test(name) || remark.includes('@') || email !== '');
   const isName =
-    (looksLikeName(name, true) || (HANDLE.test(name) && /\p{L}/u.test(name)) || isPlain) &&
+    (looksLikeName(name, true) ||
+      isCompoundName(name, 2) ||
+      (HANDLE.test(name) && /\p{L}/u.test(name)) ||
+      isPlain) &&
     !NO_NAME.test(name) &&
     !/^\S+:(?: [Nn]one)?$|^\S+, (?:the|an?|we|it|there|no) (?:.{0,80} )?(?:is|are|was|were) /.test(text) &&
     zoneOf(name) === null &&
