@@ -4,6 +4,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { CorrectedLine } from './corrections/line-roles.ts';
 import { readWithCorrections } from './corrections/read-with-corrections.ts';
+import { withoutArtefacts } from './formats/decode-text.ts';
 import { readHtmlPage } from './formats/html-page.ts';
 import { readMarkdownPage } from './formats/markdown-page.ts';
 import {
@@ -47,12 +48,13 @@ type Imported = Result<ImportResult, ImportProblem>;
 
 /** Markdown, HTML, plain text, CSV or TSV. Never throws, whatever is in the text. */
 export function importPage(source: PageSource, options: ImportOptions): Imported {
-  const { name, text } = source;
+  const { name } = source;
   return withinLimits(() => {
-    const own = MEETING_MARKDOWN.exec(text)?.[1];
+    const own = MEETING_MARKDOWN.exec(source.text)?.[1];
     if (own !== undefined) return readOwn(source, Number(own), options);
     const budget = { nodes: MAX_NODES };
-    const format = formatOf(source);
+    const text = withoutArtefacts(source.text);
+    const format = formatOf({ name, text });
     if (format === 'html') return importPages([readHtmlPage(text, budget)], name, options);
     if (format === 'csv') return importPages([readCsvPage(text)], name, options);
     const isOwn = format === 'markdown' && isOwnMarkdown(text);

@@ -20,9 +20,8 @@ const ESCAPE = '\x1b';
 const DECLARED = /<(?:meta\b[^<>]*charset|\?xml\b[^<>]*encoding)\s*=\s*["']?([\w-]+)/i;
 
 export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem> {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return textOnly(new TextDecoder('utf-16le').decode(bytes), true);
-  if (first === 0xfe && second === 0xff) return textOnly(new TextDecoder('utf-16be').decode(bytes), true);
+  const wide = utf16Of(bytes);
+  if (wide) return textOnly(new TextDecoder(wide).decode(bytes), true);
   const declared = DECLARED.exec(new TextDecoder('utf-8').decode(bytes.subarray(0, 4096)))?.[1] ?? 'utf-8';
   // Editors save as UTF-8 and leave an old declaration in place. ISO-2022 is the one encoding that is also valid UTF-8.
   const text = strictly(bytes, /^iso-2022/i.test(declared) ? declared : 'utf-8') ?? strictly(bytes, declared);
@@ -31,6 +30,32 @@ export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem
   const head = lenient.slice(0, 100_000);
   const isMostlyUtf8 = head.split(/[\u0080-\ufffc]/).length > head.split('\ufffd').length;
   return textOnly(isMostlyUtf8 ? lenient : new TextDecoder('windows-1252').decode(bytes), false);
+}
+
+/** By the byte order mark. Without one, most characters of Latin text have a zero byte, always on the same side. */
+function utf16Of(bytes: Uint8Array): string | null {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
+  const head = bytes.subarray(0, 4096);
+  const zeros = (side: number): number => head.filter((byte, at) => byte === 0 && at % 2 === side).length;
+  const [even, odd] = [zeros(0), zeros(1)];
+  if (head.length < 16 || Math.abs(even - odd) * 3 < head.length) return null;
+  return odd > even ? 'utf-16le' : 'utf-16be';
+}
+
+const COLOUR = new RegExp(`${ESCAPE}\\[[\\d;]*[mK]`, 'g');
+const END_OF_FILE = '\x1a';
+
+/**
+ * Without what programs leave in a text: a second byte order mark, line ends that were converted twice, a terminal's colours,
+ * the end mark of DOS, and accents that are stored apart from their letters, which would hide "März" and "Présents".
+ */
+export function withoutArtefacts(text: string): string {
+  return (text.endsWith(END_OF_FILE) ? text.slice(0, -1) : text)
+    .replace(/^\ufeff+/, '')
+    .replaceAll('\r\r\n', '\r\n')
+    .replace(COLOUR, '')
+    .replace(/.[\u0300-\u036f]{1,4}/g, (letter) => letter.normalize('NFC'));
 }
 
 /** `null` for an unknown encoding, and for bytes that are not in it. */
