@@ -104,12 +104,18 @@ function earlyBreaks(items: TextContent['items']): ReadonlySet<TextItem> {
       const word = (piece.width * piece.str.search(/ |$/)) / piece.str.length;
       const bound = lineEnd ? boundWidth(pieces, at) : 0;
       const hasRoom = right + Math.max(word * 1.3, PHRASE_POINTS, bound) < edge;
-      if (lineEnd && (hasRoom || /^\p{Lu}\p{L}+:\s/u.test(piece.str))) early.add(lineEnd);
+      if (lineEnd && (hasRoom || isLabel(pieces, at))) early.add(lineEnd);
       [right, lineEnd] = [rightOf(piece), null];
     }
     if (piece.hasEOL) lineEnd = piece;
   }
   return early;
+}
+
+/** A link is a piece of its own, so its label ends at the colon. */
+function isLabel(pieces: readonly TextItem[], at: number): boolean {
+  const [first = '', ...next] = pieces.slice(at, at + 4).map(({ str }) => str);
+  return /^\p{Lu}\p{L}+:\s/u.test(first) || /^\p{Lu}\p{L}+:\s*https?:/u.test(first + next.join(''));
 }
 
 /** A word before a "·" moves to the next line with what follows it. This is the width of a line that starts so, or else 0. */

@@ -11,10 +11,25 @@ import { type Column, columnOf, type Zone, zoneOf } from './vocabulary.ts';
 /** Role of each column, by index; `null` is a column nobody knows. */
 export type Columns = readonly (Column | null)[];
 
+/** Quorum's agendas and lists of files. Elsewhere "Vortrag" is the talk and "Von" the start. */
+const OWN_COLUMNS: readonly Readonly<Record<string, Column | null>>[] = [
+  { Zeit: 'time', 'Nr.': 'number', Titel: 'topic', Vortrag: 'presenter', Dauer: 'duration' },
+  { Heure: 'time', 'N°': 'number', Titre: 'topic', Intervenant: 'presenter', Durée: 'duration' },
+  { Hora: 'time', 'N.º': 'number', Título: 'topic', Ponente: 'presenter', Duración: 'duration' },
+  { Datei: 'file', Von: 'author', Datum: 'date', Art: 'type', TOP: null },
+  { Fichier: 'file', Auteur: 'author', Date: 'date', Type: 'type', Point: null },
+  { Archivo: 'file', Autor: 'author', Fecha: 'date', Tipo: 'type', Punto: null },
+];
+
 /** Reads a row of column headings; `null` when it is none. */
 export function headerOf(row: PageRow): Columns | null {
   const filled = filledCells(row);
   if (filled.length < 2 || filled.some((cell) => readTime(cell.text) !== null)) return null;
+  const isOwn = (columns: object): boolean =>
+    filled.every(({ text }) => Object.hasOwn(columns, text)) &&
+    filled.some(({ text }) => /^(?:Titel|Titre|Título|Datei|Fichier|Archivo)$/.test(text));
+  const own = OWN_COLUMNS.find(isOwn);
+  if (own) return row.cells.map(({ text }) => own[text] ?? null);
   const roles = row.cells.map((cell) => (cell.text.length > 60 ? null : columnOf(cell.text)));
   const known = roles.filter((role) => role !== null).length;
   // In a timetable without a column of topics, the description is the topic.

@@ -12,6 +12,7 @@ import type { PagePart } from '../tree/page.ts';
 import { headingPart } from '../tree/sections.ts';
 import { contentOf } from './agenda/part-content.ts';
 import { hasOutcome } from './agenda/split-notes.ts';
+import { isDateLine } from './dates/read-dates.ts';
 import { PEOPLE_ZONES } from './outline/label-lines.ts';
 import { type Placed, placedText } from './placed-part.ts';
 import { visibleLines } from './read-logistics.ts';
@@ -45,6 +46,23 @@ export function withNotesItem(parts: readonly Placed[], hasItems: boolean, title
     { zone: 'agenda', role: 'listing', part: headingPart('', 1, rest[0].line) },
     ...parts.filter(({ part }) => !taken.has(part)),
   ];
+}
+
+/** Quorum's own subtitle is no detail where it only repeats the dates, and that there is a way to join online. */
+export function withoutSubtitle(
+  parts: readonly Placed[],
+  ways: readonly JoinWay[],
+  report: ReportDraft,
+): readonly Placed[] {
+  const [first, ...rest] = parts;
+  if (first?.zone !== 'other' || first.part.kind !== 'text') return parts;
+  const text = textOf(first.part.nodes);
+  // A German range begins "10.–11. März".
+  const dates = text.replace(/^\d\d?\.\s?–\s?| · (?:online|en ligne|en línea)$/g, '');
+  const isOnline = ways.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
+  if (!isOnline || dates.includes(':') || !isDateLine(dates)) return parts;
+  report.read(first.part.line, text, 'date');
+  return rest;
 }
 
 /** What is still outside all sections, and what the recognisers left over, as details of the meeting. */

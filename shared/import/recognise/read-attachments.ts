@@ -67,7 +67,9 @@ function fileOf(
   const size = readSize(written);
   if (size !== null) report.read(line, written, 'size');
   const remarks = [after, fields.label, fields.notes, rest, ...others, size === null && written];
-  const facts = { name, label: remarks.filter(Boolean).join('; '), author: fields.author || author, date };
+  // A column "By" names presenters in an agenda, and authors here.
+  const by = fields.author || fields.presenter || author;
+  const facts = { name, label: remarks.filter(Boolean).join('; '), author: by, date };
   return { id: newId() as AttachmentId, ...facts, type: fields.type || type, size, sha256: null, item: null };
 }
 

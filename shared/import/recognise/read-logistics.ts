@@ -28,7 +28,12 @@ const KINDS: readonly (readonly [JoinWayKind, RegExp])[] = [
   ['place', /\bplace\b|\blocation\b|\bvenue\b|\broom\b|\baddress\b|\bon[- ]site\b|\bin person\b|\bwhere\b/i],
 ];
 
-export function readLogistics(parts: readonly Placed[], newId: NewId, report: ReportDraft): JoinWay[] {
+export function readLogistics(
+  parts: readonly Placed[],
+  newId: NewId,
+  report: ReportDraft,
+  isOwn = false,
+): JoinWay[] {
   const ways: Way[] = [];
   for (const placed of parts) {
     if (!('under' in placed) || !ZONES.includes(placed.zone)) continue;
@@ -37,11 +42,26 @@ export function readLogistics(parts: readonly Placed[], newId: NewId, report: Re
     else {
       for (const { nodes, line } of linesWithin(part.nodes, part.line)) {
         const lines = visibleLines(nodes, line, report);
-        if (lines.length > 0) ways.push(lineWay(lines, under, zone));
+        const last = ways.at(-1);
+        if (isOwn && last && isOpen([last.value, ...last.details].join('')) && zone === 'join')
+          ways[ways.length - 1] = { ...last, details: [...last.details, ...lines] };
+        else if (lines.length > 0) ways.push(lineWay(lines, under, zone));
       }
     }
   }
-  return ways.map((way) => ({ id: newId() as JoinWayId, ...way, details: way.details.join('\n') }));
+  return ways
+    .map((way) => (isOwn ? withoutBrackets(way) : way))
+    .map((way) => ({ id: newId() as JoinWayId, ...way, details: way.details.join('\n') }));
+}
+
+const isOpen = (text: string): boolean => text.split('(').length > text.split(')').length;
+
+/** Quorum prints details in brackets behind the value, and keeps their lines. */
+function withoutBrackets(way: Way): Way {
+  const at = way.value.lastIndexOf(' (');
+  if (at < 0 || !isOpen(way.value.slice(at)) || !way.details.at(-1)?.endsWith(')')) return way;
+  const details = [way.value.slice(at + 2), ...way.details].join('\n').slice(0, -1);
+  return { ...way, value: way.value.slice(0, at), details: [details] };
 }
 
 /** "Phone: +1 555 0142" has its own label, other lines have that of their section. */

@@ -7,7 +7,7 @@ import { findDates, WEEKDAY, withoutDates } from '../../grammar/dates.ts';
 import { message } from '../../i18n/message.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { firstLine } from '../tree/first-line.ts';
-import { linesOf, oneLine, textOf } from '../tree/html-text.ts';
+import { contains, isElement, linesOf, oneLine, textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
 import { linesWithin } from '../tree/lines.ts';
 import type { PagePart } from '../tree/page.ts';
@@ -18,6 +18,17 @@ import { zoneOf } from './vocabulary.ts';
 
 const DAY_NAME = new RegExp(`\\b${WEEKDAY},?\\s+$`, 'i');
 const TO = /^\s*(?:-|–|—|to|until|\/)\s*$/;
+/** As Quorum prints them, in the four languages. */
+const MODES: Readonly<Record<string, string>> = {
+  ...{ virtual: 'virtual', online: 'virtual', 'en ligne': 'virtual', 'en línea': 'virtual' },
+  ...{
+    'in person': 'in person',
+    'vor Ort': 'in person',
+    'en présentiel': 'in person',
+    presencial: 'in person',
+  },
+  ...{ hybrid: 'hybrid', hybride: 'hybrid', híbrida: 'hybrid' },
+};
 
 export function readNextMeetings(
   parts: readonly Placed[],
@@ -25,7 +36,13 @@ export function readNextMeetings(
   newId: NewId,
   report: ReportDraft,
   own: CalendarDate | null,
+  isPrinted = false,
 ): NextMeeting[] {
+  const printed = parts.flatMap(({ zone, part }) =>
+    isPrinted && zone === 'next' ? [printedMeeting(part, newId)] : [],
+  );
+  // Quorum prints them all, so an item that mentions one adds nothing.
+  if (printed.length > 0 && printed.every((meeting) => meeting !== null)) return printed;
   const lines = parts.flatMap(({ zone, part }) => (zone === 'next' ? linesOfPart(part) : []));
   const listed = lines.flatMap(({ nodes, line }) => {
     const meeting = meetingOf(nodes, newId);
@@ -40,6 +57,19 @@ export function readNextMeetings(
     return own.flatMap(({ nodes }) => meetingOf(nodes, newId) ?? []).slice(0, 1);
   });
   return [...listed, ...within.filter(({ dates }) => !own || datesOf(dates).first !== own)];
+}
+
+/** Quorum's own paragraph: the title in bold, the dates and the mode, with dots between them, and the note below. */
+function printedMeeting(part: PagePart, newId: NewId): NextMeeting | null {
+  if (part.kind !== 'text' || !part.nodes.every((node) => isElement(node, 'p'))) return null;
+  const [line = '', ...note] = linesOf(part.nodes);
+  const facts = line.split(' · ');
+  const hasTitle = part.nodes.some((node) => contains(node, (one) => isElement(one, 'b', 'strong')));
+  const title = hasTitle ? (facts.shift() ?? '') : '';
+  const dates = facts.length === 1 && Object.hasOwn(MODES, facts[0] ?? '') ? '' : (facts.shift() ?? '');
+  const mode = facts.join(' · ');
+  const usual = Object.hasOwn(MODES, mode) ? MODES[mode] : undefined;
+  return { id: newId() as NextMeetingId, title, dates, mode: usual ?? mode, note: note.join('\n') };
 }
 
 function linesOfPart(part: PagePart): { nodes: readonly HtmlNode[]; line: number }[] {

@@ -19,6 +19,7 @@ import type { DayDraft } from './agenda/agenda-draft.ts';
 import { readAgenda } from './agenda/agenda-reader.ts';
 import { buildDays } from './agenda/build-agenda.ts';
 import { knownItems } from './agenda/finish-proposal.ts';
+import { withPrintedFacts } from './agenda/printed-facts.ts';
 import { readProposals } from './agenda/read-proposals.ts';
 import { spanAgenda } from './agenda/span-agenda.ts';
 import { findHeader, hasTasksOfTopics, startsWithNumbers } from './columns.ts';
@@ -26,12 +27,13 @@ import { fallbackDate, linesOfDate, reportOtherDates, statedDates } from './date
 import type { DateOrder } from './dates/date-order.ts';
 import { datesOf, linesOfZone, readPageDates, readTimeZone } from './dates/read-dates.ts';
 import { reportDoubts } from './doubts.ts';
-import { restAsDetails, withNotesItem } from './keep-rest.ts';
+import { restAsDetails, withNotesItem, withoutSubtitle } from './keep-rest.ts';
 import { fold } from './label-key.ts';
 import { readOutcomes } from './outcomes/read-outcomes.ts';
 import { holdsTimetable, isTimeboxed } from './outline/section-kinds.ts';
 import { createPeopleBook } from './people/people-book.ts';
 import { personEntries } from './people/person-entries.ts';
+import { withPrintedItems } from './people/printed-guests.ts';
 import { readPeople } from './people/read-people.ts';
 import type { Placed, PlacedPage } from './placed-part.ts';
 import { readAttachments } from './read-attachments.ts';
@@ -100,7 +102,19 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const text = { newId, report, people, from, resolve, isMinutes: isRecord, doubt, printed };
   const moderators = pageModerators(parts, report).map(people.fullName);
   if (page.isInvitation && dates.opening !== null) spanAgenda(agenda, placed.title, page.minutes);
-  const planned = buildDays(agenda, { ...text, firstDay, today, opening: dates.opening, moderators });
+  const isKnown = (name: string): boolean => people.isKnown(name) || moderators.includes(name);
+  const drafts = page.isOwn ? withPrintedFacts(agenda, { report, moderators, isKnown }) : agenda;
+  // Quorum's title block sums up the moderators of all blocks.
+  const ofBlocks = page.isOwn ? drafts.flatMap(({ blocks }) => blocks.flatMap((one) => one.moderators)) : [];
+  const ofMeeting = moderators.filter((name) => !ofBlocks.includes(name));
+  const planned = buildDays(drafts, {
+    ...text,
+    firstDay,
+    today,
+    opening: dates.opening,
+    moderators: ofMeeting,
+  });
+  if (page.isOwn) for (const name of ofMeeting) people.name(name, 1, 'moderator');
   const used = planned.length > 0 ? planned.map(({ date }) => date) : [from];
   const labelled = [dates.first, dates.last].flatMap((date) =>
     date ? { date, line: dates.line, text: date } : [],
@@ -112,11 +126,11 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const items = agendaItems(days);
   const proposals = readProposals(parts, knownItems(items), text);
   const attachments = readAttachments(parts, newId, report);
-  const logistics = readLogistics(parts, newId, report);
-  const next = readNextMeetings(parts, agenda, newId, report, firstDay);
+  const logistics = readLogistics(parts, newId, report, page.isOwn);
+  const next = readNextMeetings(parts, agenda, newId, report, firstDay, page.isOwn);
   logistics.push(
     ...restAsDetails(
-      parts,
+      page.isOwn ? withoutSubtitle(parts, logistics, report) : parts,
       newId,
       report,
       titles,
@@ -136,7 +150,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
       createdAt: now,
     },
     logistics,
-    people: people.finish(),
+    people: page.isOwn ? withPrintedItems(people.finish(), drafts, planned) : people.finish(),
     days,
     proposals,
     attachments,

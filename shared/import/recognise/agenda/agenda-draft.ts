@@ -22,6 +22,12 @@ export interface ItemDraft {
   readonly line: number;
   /** The lines that name it. */
   readonly ids?: readonly string[];
+  /** As printed before its title, without a final dot. */
+  readonly number?: string | undefined;
+  /** The line of its title, where it is a row of a table. */
+  readonly cell?: readonly HtmlNode[];
+  /** Of a row of Quorum's own agenda: the title above its notes. */
+  heading?: string;
   readonly kind: ItemKind;
   readonly title: string;
   readonly start: TimeOfDay | null;
@@ -35,6 +41,8 @@ export interface ItemDraft {
   readonly presenters: readonly string[];
   readonly presenterNote: string;
   readonly cancelled: boolean;
+  /** Why it is cancelled, where the page says so apart from its text. */
+  readonly reason?: string;
   /** Of a line that marks them; those in texts are found there. */
   readonly tickets?: readonly string[];
   /** Text of which the page does not say whether it was written before or during the meeting. */

@@ -39,6 +39,7 @@ export interface AgendaReaderContext {
 
 /** Longer text above an item is no introduction to it, but an item of its own. */
 const LONGEST_INTRO = 600;
+const PRINTED_NUMBER = /^(\d+(?:\.\d+)*[a-z]?)\.? /;
 
 export function readAgenda(
   parts: readonly Placed[],
@@ -51,6 +52,8 @@ export function readAgenda(
   const readTable = createTableReader({ ...builder, addItem: list }, report, accepts, roles && keepRow);
   /** Listed items that have no minutes yet, by `topicKey`. */
   const listed = new Map<string, ItemDraft>();
+  /** The rows of Quorum's own agenda, by number or, without one, by title. Their notes follow the table. */
+  const rows = new Map<string, ItemDraft>();
   /** Topics of the notes that the agenda does not list, since the last one that it does. */
   const unlisted: ItemDraft[] = [];
   /** The text of the item that a heading opened; it takes everything up to the next heading. */
@@ -94,6 +97,7 @@ export function readAgenda(
     item.prep.unshift(...intro.splice(0));
     builder.addItem(item, moderators);
     newest = item.minutes.length > 0 ? item.minutes : item.notes;
+    if (isOwn && item.cell) rows.set(item.number || item.title, item);
     if (!inMinutes && item.kind === 'topic') listed.set(topicKey(item.title), item);
   }
 
@@ -113,7 +117,17 @@ export function readAgenda(
   function topic(nodes: readonly HtmlNode[], line: number, isHeading: boolean, minute = ''): HtmlNode[] {
     const named = itemOf(nodes, line);
     for (const id of idsOf(nodes)) roles?.delete(id);
-    const item = { ...named, title: minute + named.title };
+    const text = textOf(nodes);
+    const [prefix = '', number] = (isOwn && PRINTED_NUMBER.exec(text)) || [];
+    const title = text.slice(prefix.length);
+    const row = isHeading ? rows.get(number ?? title) : undefined;
+    if (row?.title.startsWith(title)) {
+      row.heading = title;
+      report.assign('topic', named.ids ?? []);
+      report.read(line, text, 'item');
+      return row.prep;
+    }
+    const item = { ...named, number, title: minute + named.title };
     const key = topicKey(named.title);
     const isRenumbered = isNumbered && blockLevel === 0 && item.duration === '' && builder.days.length === 1;
     const same = isHeading || inMinutes || isRenumbered ? listed.get(key) : undefined;

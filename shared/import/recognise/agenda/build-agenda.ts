@@ -71,16 +71,17 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
   const id = context.newId() as ItemId;
   report.assign('topic', draft.ids ?? [], id);
   const notes = cleanText(draft.notes, draft.line, report);
+  const isInferred = draft.cancelled && draft.reason === undefined;
   const split =
-    draft.minutes.length === 0 && (draft.isMinuted || context.isMinutes) && !draft.cancelled
+    draft.minutes.length === 0 && (draft.isMinuted || context.isMinutes) && !isInferred
       ? splitMinutes(notes.nodes)
       : splitNotes(notes.nodes);
   for (const label of split.labels) report.read(label.line, label.text, 'label');
   let prep = [...draft.prep, ...split.prep];
   const minutes = cleanText(draft.minutes, draft.line, report);
   let outcome = minutes.nodes;
-  let cancelled: string | null = null;
-  if (draft.cancelled) {
+  let cancelled = draft.reason ?? null;
+  if (isInferred) {
     const reason = split.minutes.length === 0 ? reasonOf([...prep, ...minutes.nodes]) : null;
     cancelled = reason ?? '';
     if (reason !== null) [prep, outcome] = [[], []];

@@ -97,6 +97,8 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
     item: {
       line: row.line,
       ids: first.text === '' ? idsOf(only?.nodes ?? []).slice(0, 1) : idsOf(first.nodes),
+      number: cellOf('number')?.text.replace(/\.$/, ''),
+      cell: first.nodes,
       kind: label ? itemKind(label.text) : itemKind(title.title) === 'break' ? 'break' : 'topic',
       title: title.title,
       start: when.time?.start ?? title.start,

@@ -37,7 +37,7 @@ export function itemFromTitle(
   };
 }
 
-function linksOf(node: HtmlNode): HtmlNode[] {
+export function linksOf(node: HtmlNode): HtmlNode[] {
   if (node.type === 'text') return [];
   return node.tag === 'a' && /^https?:/.test(node.attrs.href ?? '') ? [node] : node.children.flatMap(linksOf);
 }

@@ -59,13 +59,18 @@ function merged(person: Person, fields: PersonFields): PersonFields {
   const shortName = person.shortName ?? shortNameAmong(details, person.name);
   const isInRemark = shortName && shortName !== organisation && details.includes(shortName);
   const rest = details.filter((detail) => detail !== shortName && detail !== organisation).join(', ');
+  const besides = (text: string): string =>
+    text
+      .split(', ')
+      .filter((detail) => detail !== organisation)
+      .join(', ');
   return {
     ...(isInRemark && { shortName }),
     guestOf: [...new Set([...person.guestOf, ...guestOf])],
     email: join(person.email, email),
     organisation: join(person.organisation, organisation),
     role: join(person.role, role),
-    remark: join(person.remark, isInRemark ? rest : remark),
+    remark: join(besides(person.remark), isInRemark ? rest : remark),
     apology: (apology ?? person.apology) === null ? null : join(person.apology, apology),
   };
 }
