@@ -126,7 +126,8 @@ export async function openReplica(
       through,
       files: [...filesOf(meeting.getState())],
       coverage: reader.coverage.toChanges(),
-      erasures: reader.erasures,
+      // The next replica does not read the leftovers again, and so has to repeat the erasure's snapshot.
+      erasures: reader.hasLeftovers ? 0 : reader.erasures,
       ...membership.registration(),
     };
     if ((await stored.settled()).state !== 'failed') await saveCheckpoint(library, room, relay, next);

@@ -52,8 +52,15 @@ export function changesOf(doc: Y.Doc): Changes {
   };
 }
 
+export interface RangeSet {
+  add(run: Run): void;
+  has(run: Run): boolean;
+  overlaps(run: Run): boolean;
+  all(): Run[];
+}
+
 /** Per client, sorted ranges that neither overlap nor touch. */
-function createRangeSet(): { add(run: Run): void; has(run: Run): boolean; all(): Run[] } {
+export function createRangeSet(): RangeSet {
   const byClient = new Map<number, Run[]>();
   return {
     add: ({ client, from, to }) => {
@@ -72,6 +79,11 @@ function createRangeSet(): { add(run: Run): void; has(run: Run): boolean; all():
       const runs = byClient.get(client) ?? [];
       const run = runs[bisect(runs, (each) => each.to < to)];
       return run !== undefined && run.from <= from;
+    },
+    overlaps: ({ client, from, to }) => {
+      const runs = byClient.get(client) ?? [];
+      const run = runs[bisect(runs, (each) => each.to <= from)];
+      return run !== undefined && run.from < to;
     },
     all: () => [...byClient.values()].flat(),
   };

@@ -9,6 +9,7 @@ import { RelayChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';
 import { createUpdateValidator } from '../validation/update-validator.ts';
 import { type Coverage, createCoverage } from './coverage.ts';
+import { createLeftovers } from './leftovers.ts';
 import type { LogEntry } from './records.ts';
 import type { RoomLog } from './room-log.ts';
 
@@ -19,6 +20,8 @@ export interface LogReader {
   readonly sinceSnapshot: number;
   /** How many of the document's erasures a snapshot in the log has followed. */
   readonly erasures: number;
+  /** A record that no snapshot has replaced still holds erased text. */
+  readonly hasLeftovers: boolean;
   /** A valid update did not fit into the document. The cursor stays before it. */
   readonly overflowed: boolean;
   readonly onCatchUp: Transport['onCatchUp'];
@@ -31,7 +34,16 @@ export function readLog(
 ): LogReader {
   const now = (): number => performance.now();
   const catchUps = createCatchUps(doc, now);
-  const reader = { ...start, sinceSnapshot: 0, overflowed: false, onCatchUp: catchUps.listen };
+  let leftovers = createLeftovers();
+  const reader = {
+    ...start,
+    sinceSnapshot: 0,
+    overflowed: false,
+    onCatchUp: catchUps.listen,
+    get hasLeftovers() {
+      return leftovers.exist;
+    },
+  };
   const origin = new RelayChange(SERVER);
   const validator = createUpdateValidator({
     doc,
@@ -46,7 +58,7 @@ export function readLog(
     },
   });
 
-  function apply(entry: Extract<LogEntry, { update: Uint8Array }>): boolean {
+  function apply(entry: Extract<LogEntry, { update: Uint8Array }>, seq: number): boolean {
     const { update } = entry;
     const isReturn = entry.type === 'state' && log.live;
     const change = isReturn ? new RelayChange({ ...SERVER, user: entry.user, name: entry.name }) : origin;
@@ -56,10 +68,12 @@ export function readLog(
       const facts = readUpdate(update);
       if (!facts) return;
       reader.coverage.add(facts);
-      if (entry.kind !== 'snapshot') return;
+      if (entry.kind !== 'snapshot') return void leftovers.check(seq, facts);
       const followed = readErasures(doc).filter(({ id }) =>
         facts.runs.some(({ client, to }) => client === id.client && id.clock < to),
       );
+      if (followed.length > reader.erasures) leftovers.erase(facts);
+      leftovers.check(seq, facts, followed.length >= reader.erasures);
       reader.erasures = Math.max(reader.erasures, followed.length);
     };
     if (isReturn) catchUps.opened(change);
@@ -68,8 +82,9 @@ export function readLog(
     return applied;
   }
 
-  function take(entry: LogEntry): void {
-    const applied = 'update' in entry && apply(entry);
+  function take(entry: LogEntry, seq: number): void {
+    const applied = 'update' in entry && apply(entry, seq);
+    if (entry.covers) leftovers.replace(entry.covers.seq);
     if (entry.kind === 'update') reader.sinceSnapshot += 1;
     if (entry.kind !== 'snapshot') return;
     reader.sinceSnapshot = 0;
@@ -77,12 +92,16 @@ export function readLog(
   }
 
   /** Live edits that arrive together are stored and shown together. */
-  function takeAll(entries: readonly LogEntry[]): void {
+  function takeAll(entries: readonly LogEntry[], through: Cursor): void {
+    // Where the relay has left out records, the earlier entries get too high a position.
+    const takeEach = (): void => {
+      for (const [at, entry] of entries.entries()) take(entry, through.seq - (entries.length - 1 - at));
+    };
     const isBatch = log.live && entries.length > 1 && entries.every(({ type }) => type !== 'state');
-    if (!isBatch) return void entries.forEach(take);
+    if (!isBatch) return void takeEach();
     let isTaken = false;
     const run = (): void => {
-      entries.forEach(take);
+      takeEach();
       isTaken = true;
     };
     try {
@@ -102,11 +121,12 @@ export function readLog(
       reader.coverage = createCoverage();
       reader.cursor = null;
       reader.erasures = 0;
+      leftovers = createLeftovers();
     },
     onEntries: (entries, cursor) => {
       // The relay has left out a snapshot that holds nothing new.
       if (cursor.seq > (reader.cursor?.seq ?? 0) + entries.length) reader.sinceSnapshot = 0;
-      takeAll(entries);
+      takeAll(entries, cursor);
       if (!reader.overflowed) reader.cursor = cursor;
     },
     onLive: (cursor, sinceSnapshot) => {

@@ -1,7 +1,11 @@
-// Uploads what a relay's log lacks, one record at a time, and compacts the log with snapshots.
+// Uploads what a relay's log lacks, and compacts the log with snapshots.
 //
 // A record takes along all earlier changes that the log lacks, including other people's that came over a direct link. So
 // no record depends on a later one, and a peer that cannot reach the relay is stored through those that can.
+//
+// A page that is busy with keys runs no timer and reads no reply for seconds, so a key itself sends what is overdue. The relay
+// may refuse one record and store the next, which therefore repeats all unacknowledged changes. Snapshots, catch-ups and
+// retries wait until nothing is in flight: a snapshot cannot replace a record that it has not read.
 
 import * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';
@@ -35,7 +39,19 @@ export interface WriterOptions {
   readonly isUrgent: () => boolean;
 }
 
+/** A record that awaits its acknowledgement. */
+interface Flight {
+  /** The changes that no earlier record has. `null` for a record that is too large to repeat, which nothing may follow. */
+  readonly changes: Uint8Array | null;
+}
+
 const BATCH_MS = 300;
+/** A change that has waited this long no longer waits for the acknowledgement of earlier records. */
+const OVERDUE_MS = 100;
+/** Enough for 25 seconds of fast typing. */
+export const MAX_IN_FLIGHT = 100;
+/** Repeating a large paste would congest a slow line and use up the room's quota. */
+const MAX_REPEATED_BYTES = 16 * 1024;
 /** Other people's changes wait one to two times this long for their authors to upload them. */
 const FORWARD_MS = 2_000;
 const RETRY_MS = 15_000;
@@ -50,33 +66,45 @@ export function writeLog(
 ): LogWriter {
   /** `null`: not tracked; the next upload compares the whole document. */
   let outbox: Uint8Array[] | null = null;
-  let [ownChanges, ownSent, sentSeq] = [1, 0, 0];
-  let sending = false;
+  /** Counts of own changes: made, passed to the relay, and acknowledged. */
+  let [ownChanges, ownFlushed, ownSent] = [1, 0, 0];
+  let sentSeq = 0;
+  /** When the oldest own change in the outbox was made. */
+  let waitingSince = Number.POSITIVE_INFINITY;
+  /** In the order of sending. */
+  const flights = new Set<Flight>();
+  let [lastSent, lastAnswered] = [0, 0];
+  let isCompacting = false;
+  /** The room's quota is used up, and a snapshot may free the space of the records that it replaces. */
+  let needsSpace = false;
   /** A newcomer's first upload holds nothing that was written apart, so the others need not treat it as a merge. */
   let isNewcomer = doc.store.clients.size === 0;
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
   const flushLater = debounce(flush);
-  const compactInPause = debounce(() => {
-    // One that held anything new would go to everybody. Where typing never pauses, it is sent all the same.
-    if (reader.sinceSnapshot < SNAPSHOT_AFTER) return;
-    if (isInLog() || reader.sinceSnapshot >= 4 * SNAPSHOT_AFTER) void snapshot();
-  }, SNAPSHOT_PAUSE_MS);
+  const compactInPause = debounce(compact, SNAPSHOT_PAUSE_MS);
+
+  const isIdle = (): boolean => flights.size === 0 && !isCompacting;
+  /** What a snapshot would cover. `null` when the document lacks part of the log. */
+  const coverable = (): Cursor | null => (reader.overflowed ? null : reader.cursor);
+  const hasLeftovers = (): boolean => reader.hasLeftovers && coverable() !== null;
+  const forwardMs = (): number => FORWARD_MS * (1 + Math.random());
 
   function schedule(delay: number): void {
-    const at = performance.now() + delay;
-    if (at >= due || !log.live) return;
-    due = at;
+    const now = performance.now();
+    if (!log.live || (now < due && due <= now + delay)) return;
+    due = Math.min(due, now + delay);
     flushLater.cancel();
-    if (delay === 0) queueMicrotask(flush);
+    if (due <= now) queueMicrotask(flush);
     else flushLater.after(delay);
   }
 
   function scheduleNext(): void {
     if (refusal) schedule(RETRY_MS);
-    else if (ownSent < ownChanges) schedule(isUrgent() ? 0 : BATCH_MS);
-    else if (outbox?.length) schedule(FORWARD_MS * (1 + Math.random()));
+    else if (needsSpace) schedule(0);
+    else if (ownFlushed < ownChanges) schedule(isUrgent() ? 0 : BATCH_MS);
+    else if (outbox?.length !== 0) schedule(forwardMs());
   }
 
   function isMissing(update: Uint8Array): boolean {
@@ -86,6 +114,7 @@ export function writeLog(
 
   /** A snapshot would bring nobody a change, or word of an erasure. */
   function isInLog(): boolean {
+    if (reader.hasLeftovers) return false;
     return readErasures(doc).length <= reader.erasures && reader.coverage.missing(doc) === null;
   }
 
@@ -103,48 +132,102 @@ export function writeLog(
     return reply.ok ? null : reply.error;
   }
 
-  async function snapshot(): Promise<boolean> {
-    if (!log.live || !reader.cursor || reader.overflowed) return false;
-    return (await append(Y.encodeStateAsUpdate(doc), true, reader.cursor)) === null;
+  async function compact(): Promise<void> {
+    const covers = coverable();
+    if (!log.live || !covers) return;
+    const isLong = reader.sinceSnapshot >= SNAPSHOT_AFTER;
+    if (!isLong && !reader.hasLeftovers) return;
+    if (!isIdle()) return compactInPause();
+    // One that held anything new would go to everybody. Where typing never pauses, it is sent all the same.
+    if (!reader.hasLeftovers && reader.sinceSnapshot < 4 * SNAPSHOT_AFTER && !isInLog()) return;
+    isCompacting = true;
+    await append(Y.encodeStateAsUpdate(doc), true, covers);
+    isCompacting = false;
+    if (log.live && hasLeftovers()) compactInPause.after(RETRY_MS);
+    scheduleNext();
   }
 
-  async function flush(): Promise<void> {
-    due = Number.POSITIVE_INFINITY;
-    if (sending || !log.live) return;
+  /** Every editor finds the same leftovers. They wait for a random time, so that usually only one replaces them. */
+  function replaceLeftovers(): void {
+    if (hasLeftovers() && !compactInPause.isPending()) compactInPause.after(forwardMs());
+  }
+
+  /** Whether an update may follow the records in flight. */
+  function mayFollow(): boolean {
+    if (outbox === null || readErasures(doc).length > Math.min(erasuresFinished, reader.erasures))
+      return false;
+    if (flights.size === 0) return true;
+    let bytes = 0;
+    for (const { changes } of flights) bytes += changes?.length ?? Number.POSITIVE_INFINITY;
+    const isOverdue = performance.now() - waitingSince >= OVERDUE_MS;
+    return isOverdue && flights.size < MAX_IN_FLIGHT && bytes <= MAX_REPEATED_BYTES;
+  }
+
+  function flush(): void {
+    const mustWait = !isIdle() && !(mayFollow() && outbox?.some(isMissing));
+    // The next reply or key tries again.
+    due = log.live && mustWait ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+    if (!log.live || mustWait) return;
     if (outbox === null || readErasures(doc).length > erasuresFinished) finishErasure(doc);
     erasuresFinished = readErasures(doc).length;
-    const through = ownChanges;
     const batch = outbox?.filter(isMissing);
-    const update = batch ? batch.length > 0 && Y.mergeUpdates(batch) : reader.coverage.missing(doc);
-    outbox = [];
-    sending = true;
+    [outbox, ownFlushed, waitingSince] = [[], ownChanges, Number.POSITIVE_INFINITY];
     // The records before an erasure hold the erased text, and so may the batch. A snapshot replaces them all.
-    const covers = erasuresFinished > reader.erasures && !reader.overflowed && reader.cursor;
-    const outcome = covers
-      ? await append(Y.encodeStateAsUpdate(doc), true, covers)
-      : update && (await append(update, !batch && !isNewcomer));
+    const covers = (erasuresFinished > reader.erasures || needsSpace) && coverable();
+    if (covers) void upload(null, append(Y.encodeStateAsUpdate(doc), true, covers), true);
+    else if (!batch) {
+      const update = reader.coverage.missing(doc);
+      void upload(null, update && append(update, !isNewcomer));
+    } else if (batch.length === 0) void upload(null, null);
+    else {
+      const changes = Y.mergeUpdates(batch);
+      const repeated = [...flights].flatMap((flight) => flight.changes ?? []).filter(isMissing);
+      void upload(changes, append(Y.mergeUpdates([...repeated, changes]), false));
+    }
+  }
+
+  /** Tracks a record until its reply. Without a `request`, the log had everything already. */
+  async function upload(
+    changes: Flight['changes'],
+    request: Promise<LogWriter['refusal']> | null,
+    isSnapshot = false,
+  ): Promise<void> {
+    const [flight, number, through] = [{ changes }, ++lastSent, ownChanges];
+    flights.add(flight);
+    const outcome = request && (await request);
+    flights.delete(flight);
     isNewcomer = false;
-    // A snapshot frees the space of the records that it replaces.
-    refusal = outcome === 'room-quota' && refusal === null && (await snapshot()) ? null : outcome || null;
-    sending = false;
-    if (refusal) outbox = null;
-    else if (ownSent < through) [ownSent, sentSeq] = [through, reader.cursor?.seq ?? 0];
-    if (update && !refusal) compactInPause();
+    // A refusal can overtake the acknowledgement of an earlier record. The later record has all changes, so its reply counts.
+    if (number > lastAnswered) {
+      lastAnswered = number;
+      needsSpace = outcome === 'room-quota' && refusal === null && !isSnapshot && coverable() !== null;
+      refusal = needsSpace ? null : outcome;
+    }
+    if (outcome) {
+      [outbox, ownFlushed, due] = [null, ownSent, Number.POSITIVE_INFINITY];
+      flushLater.cancel();
+    } else if (ownSent < through) [ownSent, sentSeq] = [through, reader.cursor?.seq ?? 0];
+    if (request && !outcome) compactInPause();
     scheduleNext();
   }
 
   function onUpdate(update: Uint8Array, origin: unknown): void {
-    if (!(origin instanceof PeerChange)) ownChanges += 1;
+    if (!(origin instanceof PeerChange)) {
+      ownChanges += 1;
+      waitingSince = Math.min(waitingSince, performance.now());
+    }
     if (log.live) outbox?.push(update);
     scheduleNext();
   }
 
   doc.on('update', onUpdate);
   log.listen({
+    onEntries: replaceLeftovers,
     onLive: () => {
       outbox = null;
       ownChanges += 1;
       schedule(0);
+      replaceLeftovers();
     },
   });
 
@@ -153,7 +236,7 @@ export function writeLog(
       return log.live && ownSent === ownChanges;
     },
     get complete() {
-      return log.live && !sending && outbox !== null && !outbox.some(isMissing);
+      return log.live && flights.size === 0 && outbox !== null && !outbox.some(isMissing) && !hasLeftovers();
     },
     get sentSeq() {
       return sentSeq;
@@ -163,7 +246,8 @@ export function writeLog(
     },
     dispose: () => {
       doc.off('update', onUpdate);
-      if (ownSent < ownChanges && !refusal) void flush();
+      waitingSince = Number.NEGATIVE_INFINITY;
+      if (ownFlushed < ownChanges && !refusal) flush();
       flushLater.cancel();
       compactInPause.cancel();
     },

@@ -36,7 +36,7 @@ export interface Member {
   readonly hasKeys?: boolean | undefined;
 }
 
-export type LogEntry = { readonly kind: RecordKind } & (
+export type LogEntry = { readonly kind: RecordKind; readonly covers?: Cursor } & (
   | Payload
   | { readonly type: 'member'; readonly member: Member }
   | { readonly type: 'grant'; readonly grant: Grant }
@@ -114,12 +114,12 @@ function successionStatement(next: Uint8Array): Uint8Array {
 }
 
 export async function readRecord(keys: RelayKeys, record: SignedRecord): Promise<LogEntry> {
-  const { kind } = record;
+  const { kind, covers } = record;
   const invalid = { kind, type: 'invalid' } as const;
   if (!mayAppend(keys.policy, record) || !(await verify(keys, record))) return invalid;
   const plain = decrypt(keys.contentKey, kind === 'member' ? 'member' : 'record', record.body);
   if (!plain) return readGrant(keys, record) ?? readSuccession(keys, record) ?? invalid;
-  if (kind !== 'member') return { kind, ...(decode(PAYLOAD, plain) ?? invalid) };
+  if (kind !== 'member') return { kind, ...(covers && { covers }), ...(decode(PAYLOAD, plain) ?? invalid) };
   const member = await readMember(keys, record.author, plain);
   return member ? { kind, type: 'member', member } : invalid;
 }

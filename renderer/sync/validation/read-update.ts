@@ -29,6 +29,8 @@ export interface Place {
 export interface UpdateFacts {
   /** What is written, without gaps within a run; runs of one client in order. */
   readonly runs: readonly Run[];
+  /** The parts of `runs` that come with their content, unlike those that were deleted and garbage-collected. */
+  readonly contents: readonly Run[];
   readonly deletes: readonly Run[];
   /** Per client the highest clock that something in it stands next to or in. */
   readonly needs: ReadonlyMap<number, number>;
@@ -40,6 +42,7 @@ export interface UpdateFacts {
 
 interface Found {
   readonly runs: Run[];
+  readonly contents: { client: number; from: number; to: number }[];
   readonly needs: Map<number, number>;
   readonly places: Map<number, Place[]>;
   readonly types: Id[];
@@ -49,7 +52,7 @@ interface Found {
 export function readUpdate(update: Uint8Array): UpdateFacts | null {
   try {
     const decoder = decoding.createDecoder(update);
-    const found: Found = { runs: [], needs: new Map(), places: new Map(), types: [] };
+    const found: Found = { runs: [], contents: [], needs: new Map(), places: new Map(), types: [] };
     for (let clients = count(decoder); clients > 0; clients -= 1) readStructs(decoder, found);
     const deletes = readDeletes(decoder);
     return decoding.hasContent(decoder) ? null : { ...found, deletes };
@@ -82,7 +85,7 @@ function readDeletes(decoder: decoding.Decoder): Run[] {
   return deletes;
 }
 
-function readStructs(decoder: decoding.Decoder, { runs, needs, places, types }: Found): void {
+function readStructs(decoder: decoding.Decoder, { runs, contents, needs, places, types }: Found): void {
   let left = count(decoder);
   const client = decoding.readVarUint(decoder);
   if (places.has(client)) throw new Error('A client twice');
@@ -125,6 +128,12 @@ function readStructs(decoder: decoding.Decoder, { runs, needs, places, types }: 
     if (kind === TYPE) types.push({ client, clock });
     const end = later(clock, length);
     own.push({ clock, end, to, inside });
+    // Kinds 0 and 1 stand for deleted content.
+    if (kind > 1) {
+      const last = contents.at(-1);
+      if (last?.client === client && last.to === clock) last.to = end;
+      else contents.push({ client, from: clock, to: end });
+    }
     clock = end;
   }
   if (clock > from) runs.push({ client, from, to: clock });
