@@ -1,21 +1,15 @@
 // Home and a keystroke in the desktop app, with a calendar of 15,000 events and without one. QUORUM_ROUNDS sets the launches of each.
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { type Bench, figure } from '../../build/scripts/bench-figure.ts';
-import { AS_USER, testsOnSpareElectron } from '../../build/scripts/spare-electron.ts';
 import type { Medians } from './calendar/measure.ts';
+import { runOnElectron } from './on-electron.ts';
 
 export const bench: Bench = async () => {
-  const spare = testsOnSpareElectron();
-  if (spare && 'missing' in spare) {
-    console.error('Skipped: the calendar benchmark needs Electron.');
-    return [];
-  }
-  const script = [process.execPath, join(import.meta.dirname, 'calendar', 'measure.ts')];
-  const [program = '', ...args] = spare ? [...AS_USER, 'xvfb-run', '-a', ...script] : script;
-  const env = { ...process.env, ...(spare && { ELECTRON_OVERRIDE_DIST_PATH: spare.dist }) };
-  const output = execFileSync(program, args, { encoding: 'utf8', env });
-  const { none, feed }: Record<'none' | 'feed', Medians> = JSON.parse(/^\{.*/m.exec(output)?.[0] ?? '');
+  const runs = runOnElectron<Record<'none' | 'feed', Medians>>(
+    join(import.meta.dirname, 'calendar', 'measure.ts'),
+  );
+  if (!runs) return [];
+  const { none, feed } = runs;
   return [
     figure('calendar: loading Home, without a calendar', none.home, 'ms'),
     figure('calendar: loading Home with 15,000 events, against none', feed.home / none.home, 'x', 1.1),

@@ -5,12 +5,8 @@ import { type Bench, figure } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { startCall } from '../e2e/crowd/call.ts';
 import { quantile } from '../net/app/key-times.ts';
-import { costOf, installProbe, startLines, typeKeys } from './crowd/measure.ts';
+import { costOf, installProbe, PEOPLE, SETTLE_MS, startLines, typeKeys } from './crowd/measure.ts';
 import { releaseCheckout } from './release.ts';
-
-const PEOPLE = Number(process.env.QUORUM_BROWSERS ?? 18);
-/** A page that has joined goes on loading code for a while. */
-const SETTLE_MS = 15_000;
 
 async function measure(checkout: string) {
   const call = await startCall(checkout, installProbe);

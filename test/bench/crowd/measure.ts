@@ -9,8 +9,11 @@ import { threadSecondsOf } from '../../net/lab/processes.ts';
 
 declare const probe: { messages: number; pressed: number[]; shown: number[][] };
 
+export const PEOPLE = Number(process.env.QUORUM_BROWSERS ?? 18);
+/** A page that has joined goes on loading code for a while. */
+export const SETTLE_MS = 15_000;
 /** One for each typist. No page of the tests has them. */
-const MARKS = ['%', '^', '$'];
+export const MARKS = ['%', '^', '$'];
 const KEY_MS = 200;
 
 /** Runs in the page. */
@@ -32,9 +35,10 @@ export function installProbe(): void {
   );
 }
 
-/** Processor time of all of the browser's processes for each page, and the messages to the last page. */
+/** Processor time of all of the browser's processes for each page, and the messages to the last page if it has the probe. */
 export async function costOf({ mark, pages }: Call, work: () => Promise<unknown>) {
-  const messages = async () => (await pages.at(-1)?.evaluate(() => probe.messages)) ?? 0;
+  const messages = async () =>
+    (await pages.at(-1)?.evaluate(() => (typeof probe === 'object' ? probe.messages : 0))) ?? 0;
   const [received, start, before] = [await messages(), performance.now(), threadSecondsOf(mark)];
   await work();
   const used = [...threadSecondsOf(mark)].reduce(

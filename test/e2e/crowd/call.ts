@@ -24,7 +24,7 @@ const PROCESSES = 4;
 export type Call = Awaited<ReturnType<typeof startCall>>;
 
 /** `inPage` runs in each page before the app. */
-export async function startCall(checkout: string, inPage: () => void = () => {}) {
+export async function startCall(checkout: string, inPage: (() => void) | string = () => {}) {
   const [port, database] = [await freePort(), temporaryDatabase()];
   let relay = await startRelayOf(checkout, port, database);
   /** Tells this browser's processes from others. */

@@ -1,0 +1,124 @@
+// Two people who type eight keys a second without waiting for their pages, one of which can be slowed down.
+
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import { type Call, startCall } from '../../e2e/crowd/call.ts';
+import { blockTransport } from '../../e2e/support/block-transport.ts';
+import { minutesOf } from '../../e2e/support/meeting.ts';
+import { quantile } from '../../net/app/key-times.ts';
+import { MARKS } from '../crowd/measure.ts';
+
+export const SLOWDOWN = Number(process.env.QUORUM_SLOWDOWN ?? 8);
+export const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 2);
+/** A page that has joined goes on loading code for a while. */
+export const SETTLE_MS = 5_000;
+const KEYS = Number(process.env.QUORUM_KEYS ?? 80);
+const KEY_MS = 125;
+const WORD_LENGTH = 5;
+
+/** Milliseconds from each key to a frame that shows it, or until it is on her disk. She has the page that can be slowed. */
+export type Delays = Record<'hersToHim' | 'hisToHer' | 'hersToHerself' | 'hersToDisk', readonly number[]>;
+
+export const p95 = (rounds: readonly Delays[], ...kinds: readonly (keyof Delays)[]): number =>
+  quantile(
+    rounds.flatMap((round) => kinds.flatMap((kind) => round[kind])),
+    0.95,
+  );
+
+/** A meeting whose chair gets no direct links. */
+export function startServerCall(checkout: string): Promise<Call> {
+  return startCall(checkout, `(${blockTransport})('webrtc')`);
+}
+
+/** Both subjects take turns, and each begins every other round. */
+export async function inTurns<T>(subjects: readonly T[], measure: (subject: T) => Promise<Delays>) {
+  const results = subjects.map((subject) => ({ subject, rounds: [] as Delays[] }));
+  for (let round = 0; round < ROUNDS; round += 1)
+    for (const { subject, rounds } of round % 2 ? results.toReversed() : results)
+      rounds.push(await measure(subject));
+  return results.map(({ rounds }) => rounds);
+}
+
+/** Runs in the page. Resolves when each typist's marks have been shown, and saved. */
+function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly string[]; count: number }) {
+  const now = (): number => performance.timeOrigin + performance.now();
+  const times = { pressed: [] as number[], shown: marks.map((): number[] => []), saved: [] as number[] };
+  const onKey = ({ key, timeStamp }: KeyboardEvent): void => {
+    if (key !== ' ') times.pressed.push(performance.timeOrigin + timeStamp);
+  };
+  addEventListener('keydown', onKey, true);
+  const { add } = IDBObjectStore.prototype;
+  IDBObjectStore.prototype.add = function (...values) {
+    const keys = times.pressed.length;
+    if (this.name === 'updates')
+      this.transaction.addEventListener('complete', () => {
+        while (times.saved.length < keys) times.saved.push(now());
+      });
+    return add.apply(this, values);
+  };
+  const counts = (): number[] => marks.map((mark) => minutes.textContent.split(mark).length);
+  const before = counts();
+  const observer = new MutationObserver(() =>
+    requestAnimationFrame(() => {
+      const present = counts();
+      for (const [at, shown] of times.shown.entries())
+        while (shown.length < Number(present[at]) - Number(before[at])) shown.push(now());
+    }),
+  );
+  observer.observe(minutes, { subtree: true, childList: true, characterData: true });
+  return {
+    finish: async () => {
+      const deadline = now() + 60_000;
+      while ([...times.shown, times.saved].some(({ length }) => length < count)) {
+        if (now() > deadline) throw new Error('Some keys were not shown or saved');
+        await new Promise((resolve) => setTimeout(resolve, 200));
+      }
+      observer.disconnect();
+      removeEventListener('keydown', onKey, true);
+      IDBObjectStore.prototype.add = add;
+      return times;
+    },
+  };
+}
+
+/** Both have the caret in a line of their own. */
+export async function typeTogether(her: Page, him: Page, slowdown: number): Promise<Delays> {
+  const marks = MARKS.slice(0, 2);
+  const isSpace = (key: number): boolean => key % (WORD_LENGTH + 1) === WORD_LENGTH;
+  const count = KEYS - Math.floor(KEYS / (WORD_LENGTH + 1));
+  const [hers, his] = await Promise.all(
+    [her, him].map(async (page, at) => {
+      const watcher = await minutesOf(page).evaluateHandle(watchKeys, { marks, count });
+      const session = await page.context().newCDPSession(page);
+      if (page === her) await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
+      const start = performance.now() + 500 + (at * KEY_MS) / 2;
+      const presses: Promise<unknown>[] = [];
+      for (let index = 0; index < KEYS; index += 1) {
+        await delay(Math.max(0, start + index * KEY_MS - performance.now()));
+        const key = isSpace(index) ? ' ' : (marks[at] ?? '');
+        presses.push(session.send('Input.dispatchKeyEvent', { type: 'keyDown', key, text: key }));
+        presses.push(session.send('Input.dispatchKeyEvent', { type: 'keyUp', key }));
+      }
+      await Promise.all(presses);
+      const times = await watcher.evaluate(({ finish }) => finish());
+      await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+      await session.detach();
+      return times;
+    }),
+  );
+  const since = (pressed: readonly number[] = [], later: readonly number[] = []): number[] =>
+    pressed.map((time, key) => Number(later[key]) - time);
+  return {
+    hersToHim: since(hers?.pressed, his?.shown[0]),
+    hisToHer: since(his?.pressed, hers?.shown[1]),
+    hersToHerself: since(hers?.pressed, hers?.shown[0]),
+    hersToDisk: since(hers?.pressed, hers?.saved),
+  };
+}
+
+export const SLOWED_ROWS = [
+  ['hersToHim', 'her key until he sees it'],
+  ['hisToHer', 'his key until she sees it'],
+  ['hersToHerself', 'her key until she sees it'],
+  ['hersToDisk', 'her key until it is saved'],
+] as const;
