@@ -1,10 +1,10 @@
 // Deleted meetings. They stay whole until they are purged (meeting-rows.ts).
 
-import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { LibraryDb } from './library-db.ts';
+import { watchQuery } from './watch-rows.ts';
 
 export interface Deletions {
   /** Can be taken back by `restore`, for DELETED_KEPT. What is removed together has the same `deletedAt`. */
@@ -22,10 +22,7 @@ export function deletionsIn(db: LibraryDb, now: () => Instant): Deletions {
     remove: (...ids) => removeMeetings(db, ids, now()),
     restore: async (...ids) => void (await db.meetings.where('id').anyOf(ids).modify({ deletedAt: null })),
     isDeleted,
-    watchDeleted: (id, onChange) => {
-      const subscription = liveQuery(() => isDeleted(id)).subscribe({ next: onChange, error: console.error });
-      return () => subscription.unsubscribe();
-    },
+    watchDeleted: (id, onChange) => watchQuery(() => isDeleted(id), onChange),
   };
 }
 

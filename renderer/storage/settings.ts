@@ -1,4 +1,3 @@
-import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import {
@@ -8,7 +7,7 @@ import {
   type SettingValue,
 } from '../../shared/settings/settings.ts';
 import type { LibraryDb } from './library-db.ts';
-import { watchRows } from './watch-rows.ts';
+import { watchQuery, watchRows } from './watch-rows.ts';
 
 /** The settings of this device, which are not synced. `shared/settings/settings.ts` declares them. */
 export interface Settings {
@@ -60,10 +59,7 @@ export function createSettings(db: LibraryDb): Settings {
         await db.settings.put({ key, value: db.vault.encrypt(key, value) });
         return value;
       }),
-    watch: (key, onChange) => {
-      const subscription = liveQuery(() => get(key)).subscribe({ next: onChange, error: console.error });
-      return () => subscription.unsubscribe();
-    },
+    watch: (key, onChange) => watchQuery(() => get(key), onChange),
   };
 }
 

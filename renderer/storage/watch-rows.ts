@@ -1,8 +1,9 @@
 // A live query that reads only the rows that have changed. Dexie's own would read all of them again after every change, which
 // makes the download or key rotation of a long series quadratic.
 
-import { Dexie, type IntervalTree, type ObservabilitySet, RangeSet } from 'dexie';
+import { Dexie, type IntervalTree, liveQuery, type ObservabilitySet, RangeSet } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
+import { whileUnfrozen } from './freezing.ts';
 
 export interface RowQuery<T> {
   readonly tables: readonly { readonly name: string }[];
@@ -54,12 +55,24 @@ export function watchRows<T>(
     if (keys.length > 0) schedule();
   }
 
-  Dexie.on('storagemutated', onMutated);
-  schedule();
+  const stop = whileUnfrozen(() => {
+    changed = [null];
+    Dexie.on('storagemutated', onMutated);
+    schedule();
+    return () => Dexie.on.storagemutated.unsubscribe(onMutated);
+  });
   return () => {
     isOpen = false;
-    Dexie.on.storagemutated.unsubscribe(onMutated);
+    stop();
   };
+}
+
+/** Dexie's own live query, for small results. It rests while the page is frozen. */
+export function watchQuery<T>(read: () => Promise<T>, onChange: (result: T) => void): Dispose {
+  return whileUnfrozen(() => {
+    const subscription = liveQuery(read).subscribe({ next: onChange, error: console.error });
+    return () => subscription.unsubscribe();
+  });
 }
 
 /** Makes every live query read again, Dexie's own included. */

@@ -1,5 +1,7 @@
 // A Web Lock that no frozen window can keep. Whoever waits pings the holder, and steals the lock when no answer comes.
 
+import { isFrozen } from './freezing.ts';
+
 const PING_MS = 1_000;
 /** Pings are counted instead of time, so that a waiter that was frozen itself does not steal on waking. */
 export const MISSED_PINGS = 8;
@@ -41,7 +43,7 @@ export function withLock<T>(
     };
     const onLost = (error: unknown): void => (isHeld ? stolen.abort() : reject(error));
     channel.onmessage = ({ data }) => {
-      if (data === 'ping' && isHeld && !stolen.signal.aborted) channel.postMessage('held');
+      if (data === 'ping' && isHeld && !stolen.signal.aborted && !isFrozen()) channel.postMessage('held');
       if (data !== 'held' || isHeld) return;
       missed = 0;
       if (ifBusy && timer !== undefined && !queued.signal.aborted) resolve(ifBusy());

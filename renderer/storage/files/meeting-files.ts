@@ -2,11 +2,11 @@
 // others. Bytes are kept once for all meetings, by their hash; but a hash is no key. Whoever learnt one could list it in a
 // meeting of theirs, and would be given what came here with another.
 
-import { liveQuery } from 'dexie';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { LibraryDb } from '../library-db.ts';
+import { watchQuery } from '../watch-rows.ts';
 import { getBlob, putBlob, type StoredBlob } from './blobs.ts';
 import { createFilePieces, type FilePieces } from './file-pieces.ts';
 import { type KeptFiles, readKept } from './kept-files.ts';
@@ -26,13 +26,7 @@ export function openShelf(db: LibraryDb, meeting: MeetingId, now: () => Instant)
   return {
     put: (content, type) => putBlob(db, meeting, content, type),
     get: async (sha256) => ((await db.brought.get([meeting, sha256])) ? getBlob(db, sha256) : null),
-    watch: (sha256s, onChange) => {
-      const subscription = liveQuery(() => readKept(db, meeting, sha256s)).subscribe({
-        next: onChange,
-        error: console.error,
-      });
-      return () => subscription.unsubscribe();
-    },
+    watch: (sha256s, onChange) => watchQuery(() => readKept(db, meeting, sha256s), onChange),
     pieces: createFilePieces(db, meeting, now),
   };
 }

@@ -6,6 +6,7 @@ import * as Y from 'yjs';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { readUnfrozen } from '../freezing.ts';
 import { type LibraryDb, rowsAfter, type SnapshotRow, snapshotsFrom, type UpdateRow } from '../library-db.ts';
 import { crc32 } from './checksum.ts';
 
@@ -100,7 +101,7 @@ export function readNews(
   seen: number,
   own: ReadonlySet<number>,
 ): Promise<{ snapshot: Uint8Array | undefined; rows: readonly (UpdateRow | undefined)[]; last: number }> {
-  return db.transaction('r', db.snapshots, db.snapshotBytes, db.updates, async () => {
+  return readUnfrozen(db, [db.snapshots, db.snapshotBytes, db.updates], async () => {
     const newest = (await snapshotsFrom(db, meeting, seen).toArray()).filter(isVerified).at(-1);
     const bytes = newest && newest.floor > seen ? await db.snapshotBytes.get(newest.id ?? 0) : undefined;
     const keys = await rowsAfter(db, meeting, seen).primaryKeys();

@@ -3,11 +3,13 @@
 
 import * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';
+import type { Dispose } from '../../../shared/base/disposer.ts';
 import { marksConfidential } from '../../../shared/doc/marks-confidential.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
+import { whileUnfrozen } from '../freezing.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { type Derived, putDerived } from '../lists/derived.ts';
 import { backUpBeforeUpgrade, keepBeforeMerge, keepVersions } from '../versions/kept-versions.ts';
@@ -188,11 +190,16 @@ export function openStoredMeeting(
     if (marksConfidential(transaction)) void log.whenDurable()?.then(onConfidential);
   }
 
-  if (part !== 'still') {
+  function follow(): Dispose {
     channel.onmessage = listen;
-    // What was written between the loading and now has been announced to nobody here.
+    // What was written since the loading, or while the page was frozen, has been announced to nobody here.
     listen();
+    return () => {
+      channel.onmessage = null;
+    };
   }
+
+  const stopFollowing = part === 'still' ? null : whileUnfrozen(follow);
   if (part === 'write') {
     doc.on('update', onUpdate);
     const ats = [...(loaded.base ? [loaded.base.at] : []), ...loaded.rows.map((row) => row.at)];
@@ -259,6 +266,7 @@ export function openStoredMeeting(
       closed = true;
       onClosed?.(meeting);
       compactInPause.cancel();
+      stopFollowing?.();
       channel.close();
       await Promise.allSettled([compacting, catching, erasing.done()]);
       return status;
