@@ -26,7 +26,11 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
     'sync/relay/records.ts',
   ],
   'navigator.clipboard': ['platform/copy-text.ts'],
-  'navigator.locks': ['platform/tone.ts', 'storage/window-lock.ts'],
+  'navigator.locks': [
+    'platform/tone.ts',
+    'session/meeting/run/prevent-freezing.ts',
+    'storage/window-lock.ts',
+  ],
   'navigator.serviceWorker': [
     'features/join/first-form.ts',
     'platform/offline/keep-app.ts',

@@ -9,6 +9,7 @@ import { PEER_FLAGS } from './support/bundled-page.ts';
 import { startFirefox, startWebKit } from './support/guest-browsers.ts';
 import { importPage } from './support/import-page.ts';
 import { appendToMinutes, inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { HIDE_UNTIL_WORKER_ANSWERS } from './support/timer-worker.ts';
 
 const BROWSERS = [
   {
@@ -36,7 +37,7 @@ const pastePicture = (width: number): string =>
 const PICTURE_WIDTHS = `[...document.querySelectorAll('[role=textbox] img[src]')].map((image) => image.naturalWidth).sort()`;
 
 test.for(BROWSERS)(
-  'a guest joins, types, exchanges files, reloads and copies the minutes in $name',
+  'a guest joins, types, exchanges files, keeps time in a worker, reloads and copies the minutes in $name',
   { timeout: 180_000 },
   async (browser, { skip }) => {
     if (!browser.program) return skip(`${browser.name} is not installed`);
@@ -68,6 +69,10 @@ test.for(BROWSERS)(
     await guest.evaluate(pastePicture(30));
     await expect.poll(() => host.evaluate(PICTURE_WIDTHS)).toEqual([20, 30]);
     await expectShown('Saved on this device');
+
+    for (const page of [host, guest]) await page.evaluate(HIDE_UNTIL_WORKER_ANSWERS);
+    for (const page of [host, guest])
+      await expect.poll(() => page.evaluate('window.hasWorkerAnswered')).toBe(true);
 
     await host.close();
     await guest.reload();

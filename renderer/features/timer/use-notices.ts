@@ -14,9 +14,10 @@ import { MINUTE, minutes } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { showNotice } from '../../platform/system-notice.ts';
 import { playTone, unlockTones } from '../../platform/tone.ts';
+import { setUnthrottledTimer } from '../../platform/unthrottled-timer.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { callSpeakers, callsOf, startsToCome } from '../../session/meeting/run/calls.ts';
+import { callSpeakers, callsOf, startsToCome, untilNextCall } from '../../session/meeting/run/calls.ts';
 import { watchPhases } from '../../session/meeting/run/watch-phases.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
@@ -29,6 +30,8 @@ export interface NoticeWishes {
 
 /** Starts are read to the minute: looking again this often is enough. */
 const LOOK_EVERY = 15_000;
+/** A start can recede as fast as the clock advances, and stay just short of its call. */
+const SHORTEST_WAIT = 500;
 
 export function useNotices(wishes: NoticeWishes): void {
   const open = useOpenMeeting();
@@ -53,11 +56,15 @@ export function useNotices(wishes: NoticeWishes): void {
   useEffect(() => {
     const { meeting, sync } = open;
     const store = callsOf(open);
+    let cancel = (): void => {};
     const look = () => {
       const now = sync.clock.now();
       const state = meeting.getState();
       const { calls: before } = store.getState();
-      const calls = callSpeakers(before, startsToCome(state, state.meta.timeZone ?? ownZone, now), now);
+      const starts = startsToCome(state, state.meta.timeZone ?? ownZone, now);
+      const wait = Math.max(untilNextCall(starts, now), SHORTEST_WAIT);
+      cancel = setUnthrottledTimer(look, Math.min(wait, LOOK_EVERY));
+      const calls = callSpeakers(before, starts, now);
       if (calls === before) return;
       store.setState({ calls });
       for (const [item, told] of calls) {
@@ -71,8 +78,7 @@ export function useNotices(wishes: NoticeWishes): void {
       }
     };
     look();
-    const timer = setInterval(look, LOOK_EVERY);
-    return () => clearInterval(timer);
+    return () => cancel();
   }, [open, me, ownZone, zoneChoice, toasts]);
 
   // A clock that is set forward cannot be told from a sleep, so the person at it gets to know.

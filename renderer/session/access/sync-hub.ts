@@ -4,6 +4,7 @@ import { bytesToHex, hexToBytes, randomBytes } from '@noble/hashes/utils.js';
 import type { RelayEnvironment } from '../../../shared/relay/connection.ts';
 import type { Host } from '../../platform/host.ts';
 import { isLoopback } from '../../platform/relay-places.ts';
+import { setUnthrottledTimer } from '../../platform/unthrottled-timer.ts';
 import { chooseSigningKey, isSeed } from '../../storage/keys/choose-key.ts';
 import type { Library } from '../../storage/library.ts';
 import { tryWebSocket } from '../../sync/open-socket.ts';
@@ -37,7 +38,7 @@ export async function createSyncHub(
     signers.set(each, signers.get(each) ?? createDeviceKey(hexToBytes(each)));
     return signers.get(each) as DeviceKey;
   };
-  const pool = createRelayPool(openSocket, (address) => host.allowRelays([address]));
+  const pool = createRelayPool(openSocket, (address) => host.allowRelays([address]), setUnthrottledTimer);
   const hub: SyncHub = {
     library,
     pool,

@@ -30,6 +30,7 @@ import { type Access, keepBeforeNewer, type Spoilt, watchAccess } from './access
 import { keepDocument, takeDocument } from './recent-documents.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
 import { takeBackPresses } from './run/press.ts';
+import { preventFreezing } from './run/prevent-freezing.ts';
 import { hurryWhenHidden } from './saving/hurry-when-hidden.ts';
 import { type SaveState, watchSaveState } from './saving/save-state.ts';
 import { guardUnsaved } from './saving/unsaved-guard.ts';
@@ -225,6 +226,7 @@ function startSession(
   });
   const meeting = createStore<Meeting>(() => mirror.current);
   off.add(mirror.dispose);
+  off.add(preventFreezing(meeting));
 
   const onUpdate = () => keeper.changed('later');
   doc.on('update', onUpdate);

@@ -37,6 +37,7 @@ const LINGER_MS = 3_000;
 export function createRelayPool(
   openSocket: RelayEnvironment['openSocket'],
   allow: (address: string) => Promise<void>,
+  setTimer: RelayEnvironment['setTimer'],
 ): RelayPool {
   const entries = new Map<string, Entry>();
 
@@ -114,9 +115,4 @@ export function createRelayPool(
     },
     close: () => [...entries.keys()].forEach(close),
   };
-}
-
-function setTimer(callback: () => void, ms: number): Dispose {
-  const timer = setTimeout(callback, ms);
-  return () => clearTimeout(timer);
 }

@@ -38,6 +38,13 @@ export function callSpeakers(before: Calls, starts: ReadonlyMap<ItemId, Instant>
   return news.length === 0 ? before : new Map([...before, ...news]);
 }
 
+/** Milliseconds until the next item comes near enough for its call; infinite when none is to come. */
+export function untilNextCall(starts: ReadonlyMap<ItemId, Instant>, now: Instant): number {
+  return Math.min(
+    ...[...starts.values()].map((start) => start - CALLED_BEFORE - now).filter((wait) => wait > 0),
+  );
+}
+
 /** When the items to come of the running day are likely to start; none while no day runs. */
 export function startsToCome(
   { days, run }: Pick<Meeting, 'days' | 'run'>,

@@ -2,7 +2,6 @@
 // one is due, and looks anew when the run or the agenda changes.
 
 import type { StoreApi } from 'zustand/vanilla';
-import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { AgendaItem, Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -11,6 +10,7 @@ import { listedZone } from '../../../../shared/domain/run/held-dates.ts';
 import { type Clock, clockAt, wrapUpAt } from '../../../../shared/domain/run/run-clock.ts';
 import { deriveRun, elapsedAt } from '../../../../shared/domain/run/run-state.ts';
 import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
+import { setUnthrottledTimer } from '../../../platform/unthrottled-timer.ts';
 
 /** Timers may fire a moment early; milliseconds. */
 const JUST_AFTER = 20;
@@ -22,11 +22,11 @@ export function watchPhases(
   now: () => Instant,
   onPhase: (clock: Clock, item: AgendaItem) => void,
 ): Dispose {
-  const lookAgain = debounce(look);
+  let cancel: Dispose = () => {};
   let seen: string | null = null;
 
   function look(): void {
-    lookAgain.cancel();
+    cancel();
     const { days, run, meta } = meeting.getState();
     const state = deriveRun(run);
     const item = findItem(days, state.item)?.item;
@@ -40,7 +40,7 @@ export function watchPhases(
     const wait = untilNext(clock);
     // The clock shows whole seconds; this one has begun already.
     const begun = elapsedAt(state, at) - clock.elapsed;
-    if (wait !== null) lookAgain.after(Math.min(wait - begun + JUST_AFTER, LONGEST_WAIT));
+    if (wait !== null) cancel = setUnthrottledTimer(look, Math.min(wait - begun + JUST_AFTER, LONGEST_WAIT));
     // Last, so that a listener that throws does not stop the later phases.
     if (isNew) onPhase(clock, item);
   }
@@ -50,7 +50,7 @@ export function watchPhases(
     if (next.run !== before.run || next.days !== before.days) look();
   });
   return () => {
-    lookAgain.cancel();
+    cancel();
     off();
   };
 }

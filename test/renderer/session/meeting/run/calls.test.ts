@@ -4,6 +4,7 @@ import {
   CALLED_BEFORE,
   type Calls,
   callSpeakers,
+  untilNextCall,
 } from '../../../../../renderer/session/meeting/run/calls.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../../shared/domain/time.ts';
@@ -20,6 +21,15 @@ describe('speakers', () => {
     const calls = callSpeakers(NONE, coming, at(25));
     expect([...calls]).toEqual([[A, { start: at(30), isPutOff: false }]]);
     expect(callSpeakers(calls, starts([A, 32], [B, 52]), at(26))).toBe(calls);
+  });
+
+  test('are due for a call when the first item that is not yet near comes near', () => {
+    const coming = starts([A, 30], [B, 50]);
+    expect([24, 25, 45].map((minute) => untilNextCall(coming, at(minute)))).toEqual([
+      at(1),
+      at(20),
+      Number.POSITIVE_INFINITY,
+    ]);
   });
 
   test('are told when it comes later than they were told, and called once more', () => {
