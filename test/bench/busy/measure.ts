@@ -69,8 +69,9 @@ function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly str
   return {
     finish: async () => {
       const deadline = now() + 60_000;
-      while ([...times.shown, times.saved].some(({ length }) => length < count)) {
-        if (now() > deadline) throw new Error('Some keys were not shown or saved');
+      const lengths = (): number[] => [...times.shown, times.saved].map(({ length }) => length);
+      while (Math.min(...lengths()) < count) {
+        if (now() > deadline) throw new Error(`Of ${count} keys, hers, his and saved: ${lengths()}`);
         await new Promise((resolve) => setTimeout(resolve, 200));
       }
       observer.disconnect();
