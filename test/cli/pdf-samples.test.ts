@@ -84,6 +84,12 @@ test('awkward content: a wide table is turned and keeps its numbers, all scripts
   for (const words of ['予算を承認する', '预算已经批准', '승인했습니다', '🚀']) expect(text).toContain(words);
 });
 
+test('signatures after a wide table share its turned page', async () => {
+  const months = Array.from({ length: 14 }, () => '1,234,567.89');
+  const { text } = await print(minuted(table(months, months)), { approval: true });
+  expect(text.split('\f').find((page) => page.includes('Signature'))).toContain('1,234,567.89');
+});
+
 test('a right-to-left table has its first column on the right', async () => {
   const lines = linesOf((await print(minuted(table(['الاسم', 'المبلغ'], ['111', '222'])))).path);
   const left = (text: string) => lines.find((line) => line.text === text)?.left ?? Number.NaN;

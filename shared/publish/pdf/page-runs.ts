@@ -23,8 +23,22 @@ export function pageRuns(doc: Printable, measure: Measure): readonly PageRun[] {
     isInDay = day !== '';
     return isBoundary ? { ...heading, day } : heading;
   });
-  return paginate({ ...doc, blocks }).map((run) => ({
+  return withFormAbove(paginate({ ...doc, blocks })).map((run) => ({
     ...run,
     blocks: fitColumns(run.blocks, run.width, measure),
   }));
+}
+
+/** Signatures that follow a turned page stay on it, because they would stand alone on an upright one. */
+function withFormAbove(runs: readonly PageRun[]): readonly PageRun[] {
+  const at = runs.findIndex(({ blocks: [, second] }) => second?.type === 'table' && second.style === 'form');
+  const [above, own] = [runs[at - 1], runs[at]];
+  if (!above || !own) return runs;
+  const rest = own.blocks.length > 2 ? [{ ...own, blocks: own.blocks.slice(2) }] : [];
+  return runs.toSpliced(
+    at - 1,
+    2,
+    { ...above, blocks: [...above.blocks, ...own.blocks.slice(0, 2)] },
+    ...rest,
+  );
 }
