@@ -23,7 +23,7 @@ export function outsideFences(lines: readonly string[]): string[] {
 
 /**
  * Gives a function that escapes the tags which these lines never close. With `keepsHidden` it also escapes closed ones whose
- * content would not show.
+ * content would not show, and comments.
  */
 export function escapeMentionedTags(
   lines: readonly string[],
@@ -45,10 +45,11 @@ export function escapeMentionedTags(
       : closed === 0 && !hasAttributes && !NEEDS_NO_END.test(name);
     return isMentioned ? name : [];
   });
-  if (names.length === 0) return (html) => html;
+  const showComments = (html: string): string => (keepsHidden ? html.replaceAll('<!--', '&lt;!--') : html);
+  if (names.length === 0) return showComments;
   const mentioned = new Set(names);
   return (html) =>
-    html.replace(/<(?=\/?([a-z][a-z\d]*)[\s>])/gi, (open, tag: string) =>
+    showComments(html).replace(/<(?=\/?([a-z][a-z\d]*)[\s>])/gi, (open, tag: string) =>
       mentioned.has(tag.toLowerCase()) ? '&lt;' : open,
     );
 }

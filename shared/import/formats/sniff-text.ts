@@ -16,12 +16,13 @@ const CSV_SAMPLE = 20_000;
 /** The elements that wikis and people put into Markdown. */
 const TAG =
   /<(\/?)(a|b|i|u|s|em|strong|del|ins|sub|sup|code|span|div|p|[uo]l|li|h[1-6]|table|t[rdh]|details|summary|blockquote|pre)(?:\s[^<>\n]{0,2000})?>/gi;
-/** Without headings, it takes this many links or blocks. Tags for bold words and the like may be quoted. */
-const FEWEST_BLOCKS = 3;
+/** Without headings, it takes this many links or blocks. Minutes about a web page quote a few. */
+const FEWEST_BLOCKS = 12;
 const BLOCK = /^(?:a|div|p|[uo]l|li|h\d|table|t[rdh])$/;
-const HEADING = /^#{1,6} +(?!of )\S/;
-/** What the plain reader would leave in the text: an escape, an entity, a break, a comment or a link's definition. */
-const OTHER_MARKUP = /(?<![\w:\\])\\[*_#[\]().-]|&(?:nbsp|amp|[lg]t|#\d+);|<br ?\/?>|<!--|^\[[^\]]+\]: \S/;
+/** "# rm -r old" is a command, and "# of members" a count. */
+const HEADING = /^(?:#{2,6} +\S|# +[^\s\p{Ll}/$.])/u;
+/** What the plain reader would leave in the text: an escape, an entity, a break or a link's definition. */
+const OTHER_MARKUP = /(?<![\w:\\])\\[*_#[\]().-]|&(?:nbsp|amp|[lg]t|#\d+);|<br ?\/?>|^\[[^\]]+\]: \S/;
 /** "<ada> use <b>this</b>" quotes its tags. */
 const CHAT_LINE = /^[\s\d:[\]]{0,20}<([@+]?[\w|.-]+)> /;
 
@@ -55,7 +56,7 @@ function isMarkdown(text: string): boolean {
   }
   // Markdown would swallow a tag that is only mentioned.
   if (tags - pairs * 2 > pairs / 2) return false;
-  return blocks >= FEWEST_BLOCKS || (headings > 1 && pairs + marks > 0);
+  return blocks >= (headings > 0 ? FEWEST_BLOCKS / 4 : FEWEST_BLOCKS) || (headings > 1 && pairs + marks > 0);
 }
 
 /** Whether a text that begins with "<" is a chat or Markdown, and so no web page. */

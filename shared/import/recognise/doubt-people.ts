@@ -80,6 +80,8 @@ function namesAt(line: Line, next: readonly Line[], items: number, least: number
   if (!label || zoneOf(label)) return [];
   if (countNames(beside) >= least) return [line];
   if (beside || (items > 0 && line.role !== 'item')) return [];
+  // A table below an item's title holds its figures, and "April" or "May" heads a column.
+  if (line.role === 'item' && next[0]?.part.kind === 'table' && next[0].part !== line.part) return [];
   const below = line.hasList ? entriesOf(line) : next;
   const end = below.findIndex(
     (one) =>

@@ -25,6 +25,7 @@ import { spanAgenda } from './agenda/span-agenda.ts';
 import { findHeader, hasTasksOfTopics, startsWithNumbers } from './columns.ts';
 import { fallbackDate, linesOfDate, reportOtherDates, statedDates } from './dates/date-candidates.ts';
 import type { DateOrder } from './dates/date-order.ts';
+import { printedZone } from './dates/printed-zone.ts';
 import { datesOf, linesOfZone, readPageDates, readTimeZone } from './dates/read-dates.ts';
 import { reportDoubts } from './doubts.ts';
 import { restAsDetails, withNotesItem, withoutSubtitle } from './keep-rest.ts';
@@ -92,7 +93,8 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const firstDay = corrected.first ?? found;
   if (options.corrections && found && !corrected.first) report.assign('date', linesOfDate(placed, found));
   report.assign('title', placed.titleIds ?? []);
-  const timeZone = readTimeZone(parts, options.timeZone, dates.zone, report);
+  const statedZone = dates.zone ?? (page.isOwn ? printedZone(parts) : null);
+  const timeZone = readTimeZone(parts, options.timeZone, statedZone, report);
   const today = wallTime(now, timeZone ?? ('UTC' as TimeZone)).date;
   const from = firstDay ?? today;
   const isRecord = isMinutes(placed, from <= today);

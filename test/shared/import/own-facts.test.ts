@@ -125,6 +125,14 @@ describe.each(['pdf', 'docx'] as const)('%s', (format) => {
     });
   });
 
+  test.each(['America/Phoenix', 'America/Los_Angeles', 'Asia/Tokyo'])(
+    'the zone %s comes back',
+    async (timeZone) => {
+      const read = await again(withMeta(MEETING, { timeZone } as never), { what: 'agenda' });
+      expect(read.meta.timeZone).toBe(timeZone);
+    },
+  );
+
   test('the notes of an agenda are the preparation of the items with their numbers', async () => {
     const texts = ({ days }: MeetingRecord) =>
       agendaItems(days).map(({ prep, minutes }) => [plainText(prep), plainText(minutes)]);

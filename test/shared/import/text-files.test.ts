@@ -80,6 +80,8 @@ const PLAIN = [
   '\t\tAction: Ann Lee to call the roofer',
   '    the <a> element is too small',
   '# of members: 12',
+  '# echo `date` > stamp',
+  '<!-- Cy objects -->',
   "Ann called it `fine' and Bo `good'.",
   'Saved as C:\\minutes\\_old',
   '```\n<p>One</p><p>Two</p><p>Three</p>\n```',
@@ -140,6 +142,27 @@ test('Markdown in a text file keeps its lines, its indented action items and a q
     `Run make now\n${lines}\nCall the bank\nDrop <script>x()</script>`,
   );
   expect(summaryOf(result).actions).toHaveLength(1);
+});
+
+test.each([
+  ['paragraphs', '1. Footer', '<p>Hours</p>\n<p>Prices</p>\n<p>Contact</p>'],
+  ['links', '1. Footer', '<a href="/a">One</a>\n<a href="/b">Two</a>\n<a href="/c">Three</a>'],
+  ['commands', '1. Backups', '# rm old\n# echo `date`\nShare is \\\\server\\_backup, not <b>here</b>'],
+  [
+    'a comment among Markdown',
+    '## Build\n\nRun `make`.\n\n## Footer',
+    '<!-- Cy objects -->\nDrop <!-- key 4471 --> too',
+  ],
+])('minutes in a text file keep the %s that they quote', (_, heading, quoted) => {
+  const { record } = importText('a.txt', `Web group\n\n${heading}\n\n${quoted}\n\nDecision: Go on`);
+  const words = allItems(record).map(({ title, minutes }) => `# ${title}\n${plainText(minutes)}`);
+  for (const line of quoted.split('\n')) expect(words.join('\n')).toContain(line);
+});
+
+test('a table of months below the first item is no list of attendees', () => {
+  const table = '| Post | April | May | June |\n|---|---|---|---|\n| Income | 1 | 2 | 3 |';
+  const text = `# Board, 4 March 2027\n\nChair: Ada Berg\n\n## Figures\n\n${table}\n\nDecision: Noted.`;
+  expect(warningsOf('a.txt', text)).not.toContain('import.finding.unreadNames');
 });
 
 test('minutes with a table of tabs among their lines stay plain text', () => {
