@@ -135,7 +135,7 @@ function minutesOf(
   const { days, meta } = record;
   const zone = listedZone({ meta });
   const held = heldTimes(days, run, zone).get(day.id);
-  if (!held || daysAsHeld(record, zone).includes(day)) return planDay(day, meta.timeZone)[edge];
+  if (!held || daysAsHeld<Day>(record, zone).includes(day)) return planDay(day, meta.timeZone)[edge];
   const at = held[edge];
   return at && wallTime(at, zone).minutes;
 }

@@ -18,6 +18,7 @@ const LONGEST_PARAGRAPH = 20_000;
 const MOST_WORK = 1e10;
 const MOST_LINES = 150_000;
 const MOST_MARKS = 400_000;
+const COMMENT_LINE = /^<!--[^<>]*-->\s*$/;
 const BREAK = '<br data-source-break>';
 /** A speaker, a label or a check box begins a new line even inside a paragraph. */
 const OPENS_LINE =
@@ -41,7 +42,11 @@ export function readMarkdownPage(
     .replace(/^(?:% .*\r?\n){1,3}/, (block) => block.replace(/^% /gm, ''))
     .split(/\r\n|\r|\n/);
   const { title, parts, start } = readFrontMatter(written);
-  const lines = written.map((line, index) => tidyLine(line, written[index - 1] ?? '', isPlain));
+  // Comments show in a text file, but those above the title are from tools and templates.
+  const top = isTextFile && !isPlain ? written.findIndex((line) => /^#+ /.test(line)) : 0;
+  const lines = written.map((line, index) =>
+    index < top && COMMENT_LINE.test(line) ? '' : tidyLine(line, written[index - 1] ?? '', isPlain),
+  );
   const isFull = fullLines(lines);
   const showMentioned = escapeMentionedTags(isPlain ? [] : lines, isTextFile);
   const markdown = createMarkdown(isPlain, lines, isFull, { keepsLines: isTextFile, showMentioned });

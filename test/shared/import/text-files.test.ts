@@ -159,6 +159,11 @@ test.each([
   for (const line of quoted.split('\n')) expect(words.join('\n')).toContain(line);
 });
 
+test('a comment above the title of Markdown in a text file is not the title', () => {
+  const text = '<!-- made by a tool -->\n\n# Board\n\n## Build\n\nRun `make`.\n\n## Fair\n\nSoon.';
+  expect(importText('a.txt', text).record).toEqual(importText('a.md', text).record);
+});
+
 test('a table of months below the first item is no list of attendees', () => {
   const table = '| Post | April | May | June |\n|---|---|---|---|\n| Income | 1 | 2 | 3 |';
   const text = `# Board, 4 March 2027\n\nChair: Ada Berg\n\n## Figures\n\n${table}\n\nDecision: Noted.`;
