@@ -21,8 +21,8 @@ const FEWEST_BLOCKS = 12;
 const BLOCK = /^(?:a|div|p|[uo]l|li|h\d|table|t[rdh])$/;
 /** "# rm -r old" is a command, and "# of members" a count. */
 const HEADING = /^(?:#{2,6} +\S|# +[^\s\p{Ll}/$.])/u;
-/** What the plain reader would leave in the text: an escape, an entity, a break or a link's definition. */
-const OTHER_MARKUP = /(?<![\w:\\])\\[*_#[\]().-]|&(?:nbsp|amp|[lg]t|#\d+);|<br ?\/?>|^\[[^\]]+\]: \S/;
+/** What the plain reader would leave in the text: an escape, an entity, a break, a comment or a link's definition. */
+const OTHER_MARKUP = /(?<![\w:\\])\\[*_#[\]().-]|&(?:nbsp|amp|[lg]t|#\d+);|<br ?\/?>|<!--|^\[[^\]]+\]: \S/;
 /** "<ada> use <b>this</b>" quotes its tags. */
 const CHAT_LINE = /^[\s\d:[\]]{0,20}<([@+]?[\w|.-]+)> /;
 

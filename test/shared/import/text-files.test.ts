@@ -160,7 +160,7 @@ test.each([
 });
 
 test('a comment above the title of Markdown in a text file is not the title', () => {
-  const text = '<!-- made by a tool -->\n\n# Board\n\n## Build\n\nRun `make`.\n\n## Fair\n\nSoon.';
+  const text = '<!-- made by a tool -->\n\n# Board\n\n## Build\n\nDone.\n\n## Fair\n\nSoon.';
   expect(importText('a.txt', text).record).toEqual(importText('a.md', text).record);
 });
 
