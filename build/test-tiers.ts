@@ -31,7 +31,7 @@ export const SCENARIO_TESTS: readonly string[] = [
   'test/renderer/sync/direct/{confirmation,convergence,hostile}.test.ts',
   'test/shared/{import/corrections-at-random,import/over-limit,publish/series-review}.test.ts',
   'test/shared/doc/{duplicates,record,repair-document}.test.ts',
-  'test/shared/{import/own-export,import/own-round-trip,publish/any-document}.test.ts',
+  'test/shared/{import/own-export,import/own-facts,import/own-round-trip,publish/any-document}.test.ts',
 ];
 
 /** Runs in Node with many devices or random edits. `test:slow` runs them. */

@@ -48,7 +48,7 @@ export function partsOf(documents: readonly MeetingSummary[], memoryOf: MemoryOf
   return parts;
 }
 
-/** Those of `members` who are not among `others` with any device, each once. `me` is the user of this device. */
+/** The `members` who are not among `others` with any device, each once. `me` is the user of this device. */
 export function notAmong(
   members: readonly Member[],
   others: readonly Member[],

@@ -6,7 +6,7 @@ import { isEarly } from './attended.ts';
 
 export interface EarlierRoll {
   readonly sitting: Stretch;
-  /** Those who were there at its end, except guests. */
+  /** The people present at the end of that sitting, except guests. */
   readonly people: readonly Person[];
 }
 

@@ -15,9 +15,9 @@ import type { RunState } from './run-state.ts';
 import { daysAsRun } from './running-day.ts';
 
 export interface FixedTurn extends Turn {
-  /** Its fixed start as it was announced, also when that has passed. */
+  /** The item's fixed start as announced, even if that time has passed. */
   readonly announced: Instant | null;
-  /** The same, moved by the minutes that the break before it was given. */
+  /** The fixed start, moved by the minutes added to the preceding break. */
   readonly pin: Instant | null;
 }
 

@@ -19,7 +19,7 @@ export function occurrenceId(series: MeetingId, date: CalendarDate): MeetingId {
   return derive(`occurrence/${series}/${date}`) as MeetingId;
 }
 
-/** Of a meeting that is planned from another, beside the regular ones. It is shorter, so that it is taken for no occurrence. */
+/** The id of an extra meeting that is planned from another. It is shorter than a regular occurrence's, so the two never match. */
 export function extraMeetingId(from: MeetingId, date: CalendarDate): MeetingId {
   return derive(`extra/${from}/${date}`).slice(0, 24) as MeetingId;
 }

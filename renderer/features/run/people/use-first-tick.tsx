@@ -16,7 +16,7 @@ import type { Sitting } from './sitting.ts';
 import type { Taking } from './use-taking.ts';
 
 interface FirstTick {
-  /** Those whom it ticks itself. */
+  /** The people whom the pending tick marks as present. */
   readonly people: readonly Person[];
   readonly make: () => void;
   readonly cancel: () => void;

@@ -42,7 +42,7 @@ export interface Taking {
   readonly isHere: (person: Person) => boolean;
   /** Says that they are here, or, for one who is, that they leave. */
   readonly toggle: (person: Person) => void;
-  /** Those of the lists, and names that are on none. With `from`, the former count from then. */
+  /** Ticks the listed `people` and adds the unlisted `names`. With `from`, the listed ones count from that time. */
   readonly allHere: (people: readonly Person[], names: readonly string[], from?: Instant) => void;
   /** Somebody who is on no list: an attendee, or a guest for the items `guestOf`, or for the whole meeting if that is empty. */
   readonly newcomer: (name: string, guestOf: readonly ItemId[] | null) => void;

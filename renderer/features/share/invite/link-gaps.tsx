@@ -26,11 +26,11 @@ import { Strip } from '../../../ui/display/strip.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import styles from './series-archive.module.css';
 
-/** With `joining`, it speaks of a merge that is still to come. Afterwards, Share all offers what is private. */
+/** Lists the members who lack a part of the series. With `joining`, it describes a merge that is still to come. */
 export function LinkGaps(props: {
   readonly seriesId: MeetingId;
   readonly joining?: MeetingId | undefined;
-  /** Limits it to the parts that have one of these meetings. */
+  /** Limits the list to the parts that have one of these meetings. */
   readonly among?: ReadonlySet<MeetingId>;
 }): ReactNode {
   const { seriesId, joining, among } = props;

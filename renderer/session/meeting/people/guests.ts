@@ -18,7 +18,7 @@ import type { OpenMeeting } from '../open-meeting.ts';
 import { runnersInRoom } from '../run/use-runners.ts';
 
 interface GuestState {
-  /** Those who joined by the series' link. They have this meeting too, even if they never opened it. */
+  /** Members who joined by the series' link. They have this meeting too, even if they never opened it. */
   readonly seriesMembers: readonly Member[];
   /** The guests whom this user has been told of, until the meeting reaches a public item. */
   readonly accepted: readonly Person['id'][];
