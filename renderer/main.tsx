@@ -36,12 +36,12 @@ import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/log/save-problem.ts';
+import { onPrint } from './stores/printing.ts';
 import { guardClearedFields } from './ui/keyboard/cleared-field.ts';
 import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
 import { finishPressOnRollover } from './ui/keyboard/rollover.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
 import { tolerateTranslation } from './ui/page-translation.ts';
-import { onPrint } from './ui/printing.ts';
 
 maskInputMethodKeys();
 finishPressOnRollover();
@@ -82,6 +82,8 @@ async function start(root: Root): Promise<void> {
   applyLook(document.documentElement, preferences.getState());
   onPrint(() => {
     document.documentElement.dataset.theme = 'light';
+    // It is printed where no view supplies anything (ui/print.css).
+    document.body.dataset.printHint = t('app.printHint');
     return () => applyLook(document.documentElement, preferences.getState());
   });
   preferences.subscribe((next, before) => {

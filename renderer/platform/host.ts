@@ -25,6 +25,7 @@ import type {
 } from '../../shared/ipc/shell.ts';
 import type { Trackers } from '../../shared/ipc/tickets.ts';
 import type { TimerWindow } from '../../shared/ipc/timer-window.ts';
+import type { Public } from '../../shared/publish/gate/public.ts';
 import type { ProbeAnswer } from '../../shared/relay/probe.ts';
 
 /** Bytes may be a Blob: of any size, and never in memory whole. */
@@ -85,7 +86,7 @@ export interface Shell extends Keychain {
   /** The free space on the data folder's disk, if known. */
   freeBytes(): Promise<number | null>;
   setLanguage(language: string): Promise<null>;
-  report(state: PageState): Promise<null>;
+  report(state: Public<PageState>): Promise<null>;
   status(): Promise<ShellStatus>;
   onStatus(listener: (status: ShellStatus) => void): Dispose;
   /** `task` is run when the window closes, once everything is stored. The window waits a few seconds for it. */

@@ -1,5 +1,6 @@
 // Notices of the operating system, through the web's own way to them; the desktop app allows them for its page.
 
+import type { Public } from '../../shared/publish/gate/public.ts';
 import { findDesktop } from './desktop.ts';
 
 export interface SystemNotice {
@@ -18,7 +19,7 @@ export async function allowNotices(): Promise<boolean> {
 }
 
 /** Shows it when it is allowed and nobody looks at this window. A press on it comes back here. */
-export function showNotice({ title, text, name, route }: SystemNotice): void {
+export function showNotice({ title, text, name, route }: Public<SystemNotice>): void {
   if (!('Notification' in globalThis) || Notification.permission !== 'granted' || document.hasFocus()) return;
   // Without `renotify`, a notice that replaces another comes without sound or banner.
   const options = { body: text, tag: name, renotify: true };

@@ -41,7 +41,23 @@ const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
 /** Returns the same record where there is nothing to remove. Invitations are also found where they were pasted into a text. */
 export function withoutAccess(record: MeetingRecord): MeetingRecord {
   const logistics = record.logistics.flatMap(publicWay);
-  const links = record.logistics
+  const isSame = JSON.stringify(logistics) === JSON.stringify(record.logistics);
+  return replaceText(isSame ? record : { ...record, logistics }, codeRules(record));
+}
+
+/** What tells a meeting's own links and codes. */
+type Source = Partial<Pick<MeetingRecord, 'logistics' | 'days' | 'proposals' | 'next' | 'review'>>;
+
+/** Removes the same from words that were taken out of a meeting. `callLink` is its link without the query, where only that is known. */
+export function withoutCodes<T>(words: T, source: Source = {}, callLink = ''): T {
+  return replaceText(words, [
+    [WEB_ADDRESS, (address) => (bareAddress(address) === callLink ? callLink : address)],
+    ...codeRules(source, words),
+  ]);
+}
+
+function codeRules(source: Source, words?: unknown): readonly Replacement[] {
+  const links = (source.logistics ?? [])
     .filter(({ kind }) => kind === 'link')
     .flatMap(({ value }) => addressesIn(value))
     .filter((link) => link !== bareAddress(link));
@@ -54,14 +70,13 @@ export function withoutAccess(record: MeetingRecord): MeetingRecord {
     if (isCallLink(link)) return /[?#]/.test(link) ? bareAddress(link) : address;
     return withoutSecrets(link) === link ? address : withoutSecrets(link);
   };
-  const isSame = JSON.stringify(logistics) === JSON.stringify(record.logistics);
-  return replaceText(isSame ? record : { ...record, logistics }, [
-    ...invitationRules(record),
+  return [
+    ...invitationRules(source, words),
     ...CODES.map((code): Replacement => [code, labelOnly]),
     [PASSCODE_LINE, (line) => (isRemark(line) ? line : labelOnly(line))],
     [WEB_ADDRESS, publicLink],
     [/(?<!\S)[^\s?&#@]*[?&#@]\S*/g, (word) => withoutSecrets(word) || word.slice(0, 1)],
-  ]);
+  ];
 }
 
 function labelOnly(code: string): string {
@@ -69,14 +84,15 @@ function labelOnly(code: string): string {
 }
 
 /** Rules that remove the codes of every invitation in the meeting. */
-function invitationRules(record: MeetingRecord): Replacement[] {
-  const details = record.logistics.map(({ value, details }) => `${value}\n${details}`).join('\n');
-  const titles = agendaItems(record.days)
+function invitationRules(source: Source, words: unknown): Replacement[] {
+  const { logistics = [], days = [], proposals, next, review } = source;
+  const details = logistics.map(({ value, details }) => `${value}\n${details}`).join('\n');
+  const titles = agendaItems(days)
     .map(({ title }) => title)
     .join('\n');
-  const notes = record.review?.tasks.map(({ notes = [] }) => notes.map(({ text }) => text).join('\n'));
+  const notes = review?.tasks.map(({ notes = [] }) => notes.map(({ text }) => text).join('\n'));
   const byLine = new Map<string, readonly string[]>();
-  for (const text of textsIn([details, titles, notes, record.days, record.proposals, record.next], [])) {
+  for (const text of textsIn([details, titles, notes, days, proposals, next, words], [])) {
     const lines = text.split('\n');
     for (const { codes } of findCalls(lines, () => false))
       for (const [at, found] of codes) byLine.set(lines[at]?.replace(TARGET, '') ?? '', found);

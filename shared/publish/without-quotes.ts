@@ -2,6 +2,7 @@
 
 import type { DisclosureTest } from '../domain/files/confidential-quotes.ts';
 import type { Translations } from '../domain/language.ts';
+import type { MeetingRecord } from '../domain/meeting.ts';
 import { plainText, type RichNode } from '../domain/registers/registers.ts';
 import { mapItems } from '../domain/versions/said.ts';
 import { mapBlocks } from '../text/map-blocks.ts';
@@ -17,27 +18,41 @@ const WITHHELD: Translations = [
 
 export function withoutQuotes(copy: Copy, discloses: DisclosureTest | null): Copy {
   if (!discloses) return copy;
-  const text = copy.t(WITHHELD);
-  const isSecret = (lines: string, isQuoted: boolean): boolean =>
-    lines.split('\n').some((line) => line !== '' && discloses(line, isQuoted));
-  const cut = (doc: RichDoc): RichDoc => {
-    const quoted = new Set(quotedIn(doc, false));
-    return mapBlocks(doc, (block) =>
-      isSecret(plainText(block), quoted.has(block))
-        ? { type: 'paragraph', content: [{ type: 'text', text }] }
-        : block,
-    );
-  };
-  const shown = (line: string): string => (isSecret(line, true) ? text : line);
+  const shown = (line: string): string => (isSecret(line, true, discloses) ? copy.t(WITHHELD) : line);
   return {
     ...copy,
-    record: mapItems(copy.record, (item) => ({ ...item, prep: cut(item.prep), minutes: cut(item.minutes) })),
+    record: recordWithoutQuotes(copy.record, discloses, copy.t),
     amendments: copy.amendments.map(({ place, before, after }) => ({
-      place: isSecret(place, false) ? '' : place,
+      place: isSecret(place, false, discloses) ? '' : place,
       before: shown(before),
       after: shown(after),
     })),
   };
+}
+
+export function recordWithoutQuotes(
+  record: MeetingRecord,
+  discloses: DisclosureTest | null,
+  t: Copy['t'],
+): MeetingRecord {
+  if (!discloses) return record;
+  const cut = (doc: RichDoc): RichDoc => {
+    const quoted = new Set(quotedIn(doc, false));
+    return mapBlocks(doc, (block) =>
+      isSecret(plainText(block), quoted.has(block), discloses)
+        ? { type: 'paragraph', content: [{ type: 'text', text: t(WITHHELD) }] }
+        : block,
+    );
+  };
+  const reviewNotes = record.reviewNotes?.map((note) => ({ ...note, text: cut(note.text) }));
+  return {
+    ...mapItems(record, (item) => ({ ...item, prep: cut(item.prep), minutes: cut(item.minutes) })),
+    ...(reviewNotes && { reviewNotes }),
+  };
+}
+
+function isSecret(lines: string, isQuoted: boolean, discloses: DisclosureTest): boolean {
+  return lines.split('\n').some((line) => line !== '' && discloses(line, isQuoted));
 }
 
 function quotedIn(node: RichNode, isQuoted: boolean): readonly RichNode[] {

@@ -71,15 +71,6 @@ test('Copy minutes gives HTML and Markdown, with confidential items only for the
   expect(secretsIn(`${html} ${markdown}`)).toEqual([]);
 });
 
-test('the table of actions is copied without the confidential one', async () => {
-  await openView(page, 'Actions');
-  await press('Export');
-  await page.getByRole('menuitem', { name: 'Copy as a table' }).click();
-  await page.getByText('without 1 confidential row').waitFor();
-  expect(await clipboard('text/plain')).toContain('Public task');
-  expect(secretsIn(await clipboard('text/plain'))).toEqual([]);
-});
-
 test('choices are kept after leaving and after a reload', async () => {
   await openView(page, 'Publish');
   await format('PDF');

@@ -85,7 +85,7 @@ test('Next, its shortcut, the agenda’s menu and the small timer each ask first
   await cancel();
   await toggleOffline(guest);
   const mini = await (apps[1] as App).open(new URL(host.url()).hash.replace(/run\/.*/, 'mini'));
-  await button(mini, `Next: ${NEWS}`).click();
+  await button(mini, 'Next: Confidential item').click();
   await button(host, 'Start anyway').click();
   await button(mini, `Next: ${FEES}`).waitFor();
   await mini.close();

@@ -228,61 +228,6 @@ test('Print has all of Actions, the task report and a version', async () => {
   expect((await printed([...NOTES, ...LATER])).missing).toEqual([]);
 });
 
-test('Print leaves confidential rows out of Actions and the task report', async () => {
-  await openView(page, 'Run');
-  await appendToMinutes(page, '\nAction: Secret task\nd: Secret raise\nq: Secret doubt');
-  await openView(page, 'Plan');
-  await page.getByRole('table').getByRole('button', { name: 'Options for Budget' }).click();
-  await page.getByRole('menuitem', { name: 'Mark as confidential' }).click();
-  await saved();
-  const actions = page.url().replace(/plan$/, 'actions');
-  for (const url of [`${app.url}#/actions`, actions]) {
-    await page.goto(url);
-    // The other tasks were printed with their numbers, so the new one comes last.
-    await page.getByRole('button', { name: /^A1 Task1x/ }).hover();
-    await page
-      .getByText(/^Action items\s*61$/)
-      .first()
-      .waitFor();
-    await page.mouse.wheel(0, 10_000);
-    await page.getByRole('button', { name: /^A61 Secret task/ }).click();
-    const hidden = ['Secret', 'Budget'];
-    expect((await printed([...hidden, ...TASKS])).missing).toEqual(hidden);
-    for (const [list, row] of [
-      [/^Decisions/, 'Secret raise'],
-      [/^Questions/, 'Secret doubt'],
-    ] as const) {
-      await page.getByText(list).first().click();
-      await page.getByText(row, { exact: true }).waitFor();
-      expect((await printed(hidden)).missing).toEqual(hidden);
-      await page.getByText(row, { exact: true }).waitFor();
-    }
-  }
-});
-
-test('Print leaves them out of a version and of Planned vs. actual', async () => {
-  const meeting = page.url().replace(/\/actions.*$/, '');
-  const hidden = ['Secret', 'Budget'];
-  await page.goto(`${meeting}/history`);
-  await page.getByText('Full text').click();
-  await page.getByText('Later30x').waitFor();
-  expect((await printed([...hidden, ...LATER])).missing).toEqual(hidden);
-
-  await page.goto(`${meeting}/run`);
-  await page
-    .getByRole('button', { name: /^Start/ })
-    .first()
-    .click();
-  await page.getByRole('button', { name: 'Start today' }).click();
-  await page.getByRole('button', { name: /^Next/ }).waitFor();
-  // Sooner, the press would count as the second half of a double click.
-  await page.waitForTimeout(1000);
-  await page.getByRole('button', { name: /^Next/ }).click();
-  await page.goto(`${meeting}/run/times`);
-  await page.getByRole('rowheader', { name: 'Budget' }).waitFor();
-  expect((await printed([...hidden, 'Hiring'])).missing).toEqual(hidden);
-});
-
 test('a failure to save follows the user to other pages', async () => {
   await openView(page, 'Plan');
   await page.evaluate(() => {

@@ -125,4 +125,20 @@ test('the link in the open dialog does not widen when a series arrives, or when 
       host.getByRole('region', { name: 'Invite' }).locator('[aria-haspopup=listbox]').allInnerTexts(),
     )
     .toEqual(['Can view', 'This meeting']);
+
+  // Whoever joins by it is listed with that meeting, and is told that their own list may lack the series' members.
+  const guest = await apps[1].open(await copyLink(host));
+  await button(guest, 'Join').click();
+  await button(guest, 'Share').click();
+  await guest
+    .getByText(/^If its series is shared, the members of the series may have this meeting too/)
+    .waitFor();
+  await button(host, 'Share').click();
+  await button(host, /The series/).waitFor();
+  await button(host, 'Copy link').click();
+  await host
+    .getByRole('listitem')
+    .filter({ hasText: 'Ben' })
+    .getByText(/Only the meeting of \d/)
+    .waitFor();
 });

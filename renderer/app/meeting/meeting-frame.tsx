@@ -1,7 +1,7 @@
 // Opens one meeting and keeps it open while the address stays in it; over its views stand the top bar and the
 // notices. Does not know what the views show.
 
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
@@ -30,6 +30,7 @@ import { useKeptAwake } from '../../session/meeting/run/use-kept-awake.ts';
 import { EarlierTalkProvider } from '../../session/meeting/text/earlier-talk.tsx';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
+import { ShowReadersContext } from '../../ui/display/confidential-line.tsx';
 import { DraftHistoryContext } from '../../ui/editing/use-draft.ts';
 import { OverlayBoundary, PanelBoundary } from '../../ui/error-boundaries.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
@@ -171,6 +172,9 @@ function OpenFrame(props: MeetingFrameProps) {
     ),
   );
   useAsCurrent();
+  const isShared = useStore(useSync().room, ({ room }) => room !== null && !room.ended);
+  const { show } = beside;
+  const showShare = useCallback(() => show({ kind: 'share' }), [show]);
   return (
     <div className={styles.meeting}>
       <KeptAwake />
@@ -186,7 +190,9 @@ function OpenFrame(props: MeetingFrameProps) {
       </PanelBoundary>
       <div className={styles.view}>
         <ErrorBoundary resetKey={`${place.id}/${place.view}`}>
-          <CommentsProvider>{!isOutOfPlace && <MeetingViewOf {...props} />}</CommentsProvider>
+          <ShowReadersContext value={isShared ? showShare : null}>
+            <CommentsProvider>{!isOutOfPlace && <MeetingViewOf {...props} />}</CommentsProvider>
+          </ShowReadersContext>
         </ErrorBoundary>
       </div>
       <OverlayBoundary resetKey={beside.beside} onClose={() => beside.show(null)}>

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { mapPublic, publicCount } from '../../../shared/publish/gate/public.ts';
 import type { PreferencesStore } from '../../features/settings/preferences.ts';
 import { showNotice } from '../../platform/system-notice.ts';
 import { keepListed } from '../../session/series/keep-listed.ts';
@@ -18,11 +19,15 @@ export function useFollowUp(preferences: PreferencesStore, isJoining: boolean, i
   const toasts = useToasts();
   const services = useEffectEvent(() => current);
   // Without the tasks' wording: the screen may be shared, and a task confidential.
-  const onDue = useEffectEvent(({ length }: readonly unknown[]) => {
-    const title = t('app.due.title', { count: length });
-    const text = t('app.due.text');
-    toasts.show({ text: `${title}. ${text}`, subject: 'due-tasks' });
-    if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due', route: REPORT });
+  const onDue = useEffectEvent((tasks: readonly unknown[]) => {
+    const notice = mapPublic(publicCount(tasks), (count) => ({
+      title: t('app.due.title', { count }),
+      text: t('app.due.text'),
+      name: 'quorum:due',
+      route: REPORT,
+    }));
+    toasts.show({ text: `${notice.title}. ${notice.text}`, subject: 'due-tasks' });
+    if (preferences.getState().notices) showNotice(notice);
   });
   useEffect(() => {
     if (isJoining) return;

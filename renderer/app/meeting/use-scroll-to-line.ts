@@ -36,14 +36,21 @@ export function useScrollToLine({ item, line, words }: MeetingPlace): void {
       observer.disconnect();
       clearTimeout(unfolding);
       clearTimeout(ending);
-      for (const event of OTHER_PLANS) removeEventListener(event, end, true);
+      for (const event of OTHER_PLANS) removeEventListener(event, settle, true);
+    };
+    const { href } = location;
+    // The words may be confidential, and a browser prints the address in the margin.
+    const settle = () => {
+      end();
+      if (words !== undefined && location.href === href)
+        history.replaceState(history.state, '', href.replace(/\/at\/[^/]*$/, ''));
     };
     const unfolding = setTimeout(() => {
       if (!shown)
         document.querySelector<HTMLElement>('main [data-folds-text][aria-expanded="false"]')?.click();
     }, UNFOLD);
-    const ending = setTimeout(end, PATIENCE);
-    for (const event of OTHER_PLANS) addEventListener(event, end, true);
+    const ending = setTimeout(settle, PATIENCE);
+    for (const event of OTHER_PLANS) addEventListener(event, settle, true);
     observer.observe(document.body, { childList: true, subtree: true });
     look();
     return end;

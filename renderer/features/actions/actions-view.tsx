@@ -172,7 +172,12 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
               below={
                 review &&
                 review.tasks.length + review.missing > 0 && (
-                  <ReviewList review={review} title={t('actions.review.earlier')} lineHref={lineHref} />
+                  <ReviewList
+                    review={review}
+                    title={t('actions.review.earlier')}
+                    lineHref={lineHref}
+                    standsAlone
+                  />
                 )
               }
             />

@@ -6,9 +6,11 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { publicName } from '../../../shared/publish/gate/public.ts';
 import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
+import { usePrinted } from '../../stores/printing.ts';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { cx } from '../../ui/cx.ts';
 import { PanelBoundary } from '../../ui/error-boundaries.tsx';
@@ -58,6 +60,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const { entries, edit, found, chosen } = state;
   const decisions = useMemo(() => collectDecisions(registers), [registers]);
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
+  const [title, printed] = usePrinted(t('actions.report'), publicName);
   const listed = useListedDays();
   const places = useMemo(() => meetingPlaces(registers, listed), [registers, listed]);
   const screen = useMemo(
@@ -74,7 +77,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
       <div className={cx(styles.report, shown === 'actions' && chosen && styles.withDetails)}>
         <main className={styles.main} onPointerDownCapture={keepLook} onKeyDownCapture={keepLook}>
           <div className={styles.head}>
-            <h1>{t('actions.report')}</h1>
+            <h1 {...printed}>{title}</h1>
             <Segmented
               label={t('actions.list')}
               value={shown}

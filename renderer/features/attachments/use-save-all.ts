@@ -1,14 +1,13 @@
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { archivePaths } from '../../../shared/domain/files/archive-paths.ts';
-import { coversMeeting } from '../../../shared/domain/files/import-source.ts';
 import { datesOfMeeting } from '../../../shared/domain/run/held-dates.ts';
 import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { withSeries } from '../../../shared/domain/series/with-series.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
-import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
+import { archivedRecord } from '../../../shared/publish/gate/records.ts';
 import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
 import { seriesWhenRead, useRegisters } from '../../session/library/use-registers.ts';
@@ -33,9 +32,8 @@ export function useSaveAll(): (() => Promise<void>) | null {
     const series = seriesOfMeeting(all, meeting, stored.meta.seriesId);
     const own = readRegister(meeting, doc, stored);
     const record = withSeries(stored, own, series, todayIn(services, stored.meta.timeZone));
-    const { attachments: open, days, meta } = withoutConfidential(record);
-    const isUnsure = seriesWhenRead(all, meeting, stored) === undefined;
-    const attachments = open.filter((file) => !(isUnsure && coversMeeting(file)));
+    const isSeriesRead = seriesWhenRead(all, meeting, stored) !== undefined;
+    const { attachments, days, meta } = archivedRecord(record, isSeriesRead);
     const paths = archivePaths(attachments, days, shownTitle);
     const entries: ZipEntry[] = [];
     const missing: string[] = [];

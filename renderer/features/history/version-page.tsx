@@ -8,19 +8,19 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { countConfidential } from '../../../shared/publish/without-confidential.ts';
+import { printedComparison } from '../../../shared/publish/gate/records.ts';
+import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
 import { useTimeFormat, useZoneOffer } from '../../session/meeting/use-time-format.ts';
 import type { Version } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
+import { usePrinted } from '../../stores/printing.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
-import { useIsPrinting } from '../../ui/printing.ts';
 import { ChangesView } from './changes-view.tsx';
 import styles from './history-view.module.css';
-import { printedRecord } from './printed-record.ts';
 import { publishedVersions } from './published-versions.ts';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { NOW, type Selection, writeSelection } from './selection.ts';
@@ -49,8 +49,12 @@ export function VersionPage(props: VersionPageProps) {
   const list = stored ? published : versions;
   const before = list[to === NOW ? 0 : list.findIndex(({ id }) => id === to) + 1]?.id ?? null;
   const from = selection.from ?? before;
-  const comparison = useComparison(to, from, record);
-  const isPrinting = useIsPrinting();
+  const cues = useTranscriptCues();
+  const found = useComparison(to, from, record);
+  const [comparison, printed] = usePrinted(
+    found.kind === 'ready' ? found : null,
+    (ready) => ready && printedComparison(ready, record, cues ?? new Map()),
+  );
   const [problem, setProblem] = useState('');
   const [isAsking, setAsking] = useState(false);
   const { isBusy, isReadOnly, restore } = useRestore(setProblem);
@@ -76,7 +80,9 @@ export function VersionPage(props: VersionPageProps) {
   return (
     <>
       <div className={styles.bar}>
-        <h2>{version ? versionLabel(version, times) : (stored?.label ?? t('history.current'))}</h2>
+        <h2 {...printed}>
+          {version ? versionLabel(version, times) : (stored?.label ?? t('history.current'))}
+        </h2>
         <Segmented
           label={t('common.show')}
           size="sm"
@@ -118,27 +124,15 @@ export function VersionPage(props: VersionPageProps) {
           {problem}
         </Strip>
       )}
-      <div className={styles.page}>
+      <div className={styles.page} {...printed}>
         {offer && !whole && from !== null && (
           <p className={styles.words}>{t('common.changesInZone', { city: zoneCity(offer.zone) })}</p>
         )}
-        {comparison.kind === 'busy' && <p className={styles.words}>{t('history.comparing')}</p>}
-        {comparison.kind === 'failed' && <Empty title={t('history.openFailed')} text={comparison.problem} />}
-        {comparison.kind === 'ready' &&
-          // Changes quote both states and cannot be redacted, so the full text is printed in their place.
-          (whole ||
-          !comparison.changes ||
-          (isPrinting &&
-            [record, ...comparison.states].some(
-              (state) => countConfidential(state) > 0 || state.laterNotes || state.reviewNotes,
-            )) ? (
-            <WholeView
-              record={
-                isPrinting
-                  ? printedRecord(comparison.record, [record, ...comparison.states])
-                  : comparison.record
-              }
-            />
+        {found.kind === 'busy' && <p className={styles.words}>{t('history.comparing')}</p>}
+        {found.kind === 'failed' && <Empty title={t('history.openFailed')} text={found.problem} />}
+        {comparison &&
+          (whole || !comparison.changes ? (
+            <WholeView record={comparison.record} />
           ) : (
             <ChangesView
               key={`${to}-${from}`}
@@ -160,9 +154,7 @@ export function VersionPage(props: VersionPageProps) {
       {isAsking && version && (
         <RestoreDialog
           version={versionLabel(version, times)}
-          hasDisputes={
-            comparison.kind === 'ready' && to !== NOW && disputedTitles(comparison.record).length > 0
-          }
+          hasDisputes={found.kind === 'ready' && to !== NOW && disputedTitles(found.record).length > 0}
           isBusy={isBusy}
           onClose={() => setAsking(false)}
           onRestore={async () => {

@@ -9,18 +9,18 @@ import type { Attachment } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { layOut } from '../../../shared/publish/build-printable.ts';
+import { unaskedCopy } from '../../../shared/publish/gate/copies.ts';
 import { DOCUMENT_STYLE } from '../../../shared/publish/html/html-style.ts';
 import type { Printable } from '../../../shared/publish/layout/model.ts';
-import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
+import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMain } from '../../../shared/publish/render-html.ts';
 import { redactWithAmendments } from '../../../shared/publish/versions/amendments.ts';
-import { withoutQuotes } from '../../../shared/publish/without-quotes.ts';
 import { registerStoreOf } from '../../session/library/register-store.ts';
 import { seriesWhenRead } from '../../session/library/use-registers.ts';
 import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { onPrint } from '../../ui/printing.ts';
+import { onPrint } from '../../stores/printing.ts';
 import { useTextImages } from '../../ui/text/text-images.tsx';
 import { hasBegun } from './choices.ts';
 import { type CopyOptions, useHandOut } from './outgoing.ts';
@@ -47,23 +47,27 @@ export function PrintSheet(props: {
   const urls = useImageUrls(props.files ?? own, logo);
   const prepare = useEffectEvent(() => {
     const { options, series = seriesWhenRead(registers.getState().all, id, { meta: readMeta(doc) }) } = props;
-    // The browser does not wait, and the page itself would show confidential items.
+    // The browser does not wait, and the series may mark items confidential.
     if (series === undefined) {
-      const note = Object.assign(document.createElement('div'), { className: 'print-sheet' });
+      const note = emptySheet();
       document.body.appendChild(note).append(t('publish.printLater'));
       return () => note.remove();
     }
     const { record } = handOut(series, options?.version);
     const logoUrl = logo && urls.get(logo.id);
-    const copy = redactWithAmendments(record, {
+    const chosen: PublishOptions = {
       ...defaultPublishOptions(hasBegun(record) ? 'minutes' : 'agenda', now()),
       ...readerOptions(ownZone),
       ...options,
       ...(logoUrl && { logo: PLACEHOLDER }),
       images: new Map([...urls.keys()].map((id) => [id, PLACEHOLDER])),
-    });
+    };
     // Only Publish, which gives the options, shows a warning about quotes.
-    const printable = layOut(options ? copy : withoutQuotes(copy, disclosureTest(record, cues ?? new Map())));
+    const printable = layOut(
+      options
+        ? redactWithAmendments(record, chosen)
+        : unaskedCopy(record, chosen, disclosureTest(record, cues ?? new Map())),
+    );
     const sheet = document.body.appendChild(createSheet(printable, urls, logoUrl));
     return () => sheet.remove();
   });
@@ -71,9 +75,15 @@ export function PrintSheet(props: {
   return null;
 }
 
-function createSheet(printable: Printable, urls: ReadonlyMap<string, string>, logo?: string): HTMLElement {
+function emptySheet(): HTMLElement {
   const sheet = document.createElement('div');
   sheet.className = 'print-sheet';
+  sheet.dataset.printed = 'true';
+  return sheet;
+}
+
+function createSheet(printable: Printable, urls: ReadonlyMap<string, string>, logo?: string): HTMLElement {
+  const sheet = emptySheet();
   sheet.lang = printable.language;
   // A shadow root keeps the document's style and the app's apart; the content policy allows no style element.
   const root = sheet.attachShadow({ mode: 'open' });

@@ -8,8 +8,10 @@ import {
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { motionWords, sayIn } from '../../../shared/domain/voting/motion-words.ts';
 import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
+import { redactLines } from '../../../shared/publish/gate/rows.ts';
 import { resultBeside } from '../../../shared/publish/layout/written-results.ts';
 import { useListedDays } from '../../session/library/use-listed-days.ts';
+import { usePrinted } from '../../stores/printing.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Chip } from '../../ui/display/chip.tsx';
@@ -20,6 +22,8 @@ import styles from './series.module.css';
 import { useSeriesPage } from './series-context.ts';
 import { latestDecisions } from './series-outline.ts';
 
+type Row = DecisionLine & { readonly of: MeetingRegister; readonly isReplaced: boolean };
+
 const [FEW, MORE] = [5, 50];
 
 export function Decisions({ series }: { readonly series: Series }): ReactNode {
@@ -27,13 +31,17 @@ export function Decisions({ series }: { readonly series: Series }): ReactNode {
   const listed = useListedDays();
   const [count, setCount] = useState(FEW);
   const decisions = latestDecisions(series, count + 1);
+  const [shown, printed] = usePrinted<readonly Row[]>(
+    decisions.slice(0, count).map(({ line, ...rest }) => ({ ...line, ...rest })),
+    redactLines,
+  );
   return (
-    <Section title={t('series.decisions')}>
-      <ul className={styles.card}>
+    <Section title={t('series.decisions')} isPrinted>
+      <ul className={styles.card} {...printed}>
         {decisions.length === 0 && (
           <li className={cx(styles.row, styles.quiet)}>{t('series.decisions.none')}</li>
         )}
-        {decisions.slice(0, count).map(({ line, of, isReplaced }) => (
+        {shown.map(({ of, isReplaced, ...line }) => (
           <li key={`${of.meeting}/${line.id}`} className={styles.row}>
             <Diamond size={14} className={styles.decision} />
             <div className={styles.text}>

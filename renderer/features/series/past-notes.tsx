@@ -27,6 +27,7 @@ export function PastNotes(props: {
   return (
     <Section
       title={t('series.notes')}
+      isPrinted
       aside={
         years.length > 1 && (
           <Select

@@ -2,11 +2,13 @@ import { CalendarPlus, Eraser, ListOrdered, Merge, Repeat, Ticket, Trash, Vote }
 import { type ReactNode, use, useState } from 'react';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { publicName } from '../../../shared/publish/gate/public.ts';
 import { unsentIn } from '../../session/library/rooms/room-memory.ts';
 import { readMemories } from '../../session/library/rooms/shared-meetings.ts';
 import { deleteSeries, renameSeries } from '../../session/series/edit-series.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
+import { usePrinted } from '../../stores/printing.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Ellipsis } from '../../ui/display/dots-icons.tsx';
 import { InlineText } from '../../ui/editing/inline-text.tsx';
@@ -34,6 +36,7 @@ export function SeriesHead({
   const { openRules } = use(VotingContext);
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
   const { name, meetings } = listed;
+  const [printedName, printed] = usePrinted(name, publicName);
   const plan = listed.document?.plan;
   const rule = plan && ruleWords(plan, dayOn(today));
   const Asking = dialog && DIALOGS[dialog];
@@ -56,6 +59,11 @@ export function SeriesHead({
   ];
   return (
     <div className={styles.head}>
+      {printed['data-printed'] && (
+        <h1 className="paper-only" {...printed}>
+          {printedName}
+        </h1>
+      )}
       <div className={styles.naming}>
         <InlineText
           as="h1"

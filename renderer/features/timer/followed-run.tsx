@@ -1,9 +1,13 @@
 // The run of a followed meeting and the room's clock, for whichever timer shows them.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';
+import type { PersonId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { type Public, publicName } from '../../../shared/publish/gate/public.ts';
+import { publicAgenda } from '../../../shared/publish/gate/titles.ts';
 import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
@@ -20,11 +24,29 @@ export function RoomTime(props: {
   return <TickerContext value={ticker}>{props.children}</TickerContext>;
 }
 
-export function useFollowedRun({ meeting, line }: FollowedMeeting): RunFacts {
+/** All that a timer's window knows of its meeting. */
+export interface TimerFacts extends RunFacts {
+  readonly days: Public<RunFacts['days']>;
+  readonly title: Public<string>;
+  readonly names: (people: readonly PersonId[]) => string;
+}
+
+/** The agenda passes the gate when it changes, and not with each tick. */
+export function useFollowedRun({ meeting, line }: FollowedMeeting): TimerFacts {
   const reader = useServices();
-  const { days, run, zone } = useStore(
+  const { days, run, meta, people } = useStore(
     meeting,
-    useShallow((now) => ({ days: now.days, run: now.run, zone: now.meta.timeZone })),
+    useShallow(({ days, run, meta, people }) => ({ days, run, meta, people })),
   );
-  return useRunFacts(days, run, timeFormat(reader, zone), line.now);
+  const open = useMemo(() => publicAgenda(days, t('common.confidentialItem')), [days]);
+  const facts = useRunFacts(open, run, timeFormat(reader, meta.timeZone), line.now);
+  return useMemo(
+    () => ({
+      ...facts,
+      days: open,
+      title: publicName(meta.title || t('common.untitledMeeting')),
+      names: (ids) => ids.flatMap((id) => people.find((person) => person.id === id)?.name ?? []).join(', '),
+    }),
+    [facts, open, meta.title, people],
+  );
 }

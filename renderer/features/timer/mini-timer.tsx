@@ -10,10 +10,9 @@ import { clockBar } from '../../session/meeting/run/clock-bar.ts';
 import { numerals, timerName } from '../../session/meeting/run/clock-words.ts';
 import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { useClock } from '../../session/meeting/run/use-clock.ts';
-import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useListen } from '../../stores/listen.ts';
 import { IconButton } from '../../ui/controls/button.tsx';
-import { RoomTime, useFollowedRun } from './followed-run.tsx';
+import { RoomTime, type TimerFacts, useFollowedRun } from './followed-run.tsx';
 import styles from './mini-timer.module.css';
 import { useFollowed } from './use-followed.ts';
 import { clockLook } from './wall-scene.ts';
@@ -40,7 +39,7 @@ function Followed({ followed }: { readonly followed: FollowedMeeting }) {
   );
 }
 
-function Running(props: { readonly followed: FollowedMeeting; readonly facts: RunFacts }) {
+function Running(props: { readonly followed: FollowedMeeting; readonly facts: TimerFacts }) {
   const { followed, facts } = props;
   const clock = useClock(facts);
   const { state, next, days } = facts;

@@ -50,14 +50,14 @@ function Followed({ followed }: { readonly followed: FollowedMeeting }) {
   const facts = useFollowedRun(followed);
   const isShared = useStore(room, (now) => now.isShared);
   const isAlone = useStore(line.heard, ({ heard }) => heard === false) && isShared;
-  const title = useStore(followed.meeting, ({ meta }) => meta.title) || t('common.untitledMeeting');
+  const { title } = facts;
   useKeptAwake(facts.state.phase === 'running');
   useEffect(() => {
     document.title = t('timer.windowTitle', { title });
   }, [title]);
   return (
     <RoomTime followed={followed} facts={facts}>
-      <Wall followed={followed} facts={facts} title={title} />
+      <Wall facts={facts} />
       {isAlone && (
         <p role="status" className={styles.alone}>
           {t('timer.notSynced')}

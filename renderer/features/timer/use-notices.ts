@@ -12,6 +12,8 @@ import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { MINUTE, minutes } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { mapPublic, type Public } from '../../../shared/publish/gate/public.ts';
+import { publicAgenda } from '../../../shared/publish/gate/titles.ts';
 import { showNotice } from '../../platform/system-notice.ts';
 import { playTone, unlockTones } from '../../platform/tone.ts';
 import { setUnthrottledTimer } from '../../platform/unthrottled-timer.ts';
@@ -47,9 +49,9 @@ export function useNotices(wishes: NoticeWishes): void {
       const text = phaseNotice(clock, item.kind);
       if (text === null) return;
       if (latest.current.sound) playTone().catch(console.warn);
-      const title = itemTitle(meeting.getState().days, item.id) ?? '';
-      if (latest.current.system)
-        showNotice({ title, text, name: `quorum:phase:${open.id}`, route: `/m/${open.id}/run/${item.id}` });
+      const title = publicTitle(meeting.getState(), item.id);
+      const [name, route] = [`quorum:phase:${open.id}`, `/m/${open.id}/run/${item.id}`];
+      if (latest.current.system) showNotice(mapPublic(title, (title) => ({ title, text, name, route })));
     });
   }, [open]);
 
@@ -70,11 +72,14 @@ export function useNotices(wishes: NoticeWishes): void {
       for (const [item, told] of calls) {
         if (told === before.get(item) || !speaksIn(state, item, listedName(open.doc, state.people, me)))
           continue;
-        const title = itemTitle(state.days, item) ?? '';
-        const text = callWords(title, told, now, timeFormat({ ownZone, zoneChoice }, state.meta.timeZone));
-        toasts.show({ text, subject: `call:${item}` });
-        if (latest.current.system)
-          showNotice({ title, text, name: `quorum:call:${item}`, route: `/m/${open.id}/run/${item}` });
+        const notice = mapPublic(publicTitle(state, item), (title) => ({
+          title,
+          text: callWords(title, told, now, timeFormat({ ownZone, zoneChoice }, state.meta.timeZone)),
+          name: `quorum:call:${item}`,
+          route: `/m/${open.id}/run/${item}`,
+        }));
+        toasts.show({ text: notice.text, subject: `call:${item}` });
+        if (latest.current.system) showNotice(notice);
       }
     };
     look();
@@ -100,6 +105,10 @@ export function useNotices(wishes: NoticeWishes): void {
     }, LOOK_EVERY);
     return () => clearInterval(timer);
   }, [open, toasts]);
+}
+
+function publicTitle({ days }: Meeting, id: ItemId): Public<string> {
+  return mapPublic(publicAgenda(days, t('common.confidentialItem')), (open) => itemTitle(open, id) ?? '');
 }
 
 /** Whether the person of this name presents the item or is its guest. */

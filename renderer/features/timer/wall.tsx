@@ -1,21 +1,16 @@
-import { useCallback, useMemo } from 'react';
-import { useStore } from 'zustand';
-import type { PersonId } from '../../../shared/domain/ids.ts';
+import { useMemo } from 'react';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
 import type { ClockBar } from '../../session/meeting/run/clock-bar.ts';
-import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { useClock } from '../../session/meeting/run/use-clock.ts';
 import { useProjection } from '../../session/meeting/run/use-projection.ts';
-import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useTick } from '../../session/meeting/run/use-tick.ts';
+import type { TimerFacts } from './followed-run.tsx';
 import styles from './wall.module.css';
 import { type WallScene, wallScene } from './wall-scene.ts';
 
 interface WallProps {
-  readonly followed: FollowedMeeting;
-  readonly facts: RunFacts;
-  readonly title: string;
+  readonly facts: TimerFacts;
 }
 
 /** Letters that fit on one line, at the head and at the foot; where there are more, title and next item get two lines. */
@@ -77,16 +72,10 @@ function Bar({ bar }: { readonly bar: ClockBar }) {
 }
 
 /** Renders when a word or a numeral changes: once a second while something counts, else once a minute. */
-function useScene({ followed, facts, title, projection }: FaceProps): WallScene {
-  const people = useStore(followed.meeting, (meeting) => meeting.people);
-  const names = useCallback(
-    (ids: readonly PersonId[]) =>
-      ids.flatMap((id) => people.find((person) => person.id === id)?.name ?? []).join(', '),
-    [people],
-  );
+function useScene({ facts, projection }: FaceProps): WallScene {
   const clock = useClock(facts);
   const shown = useTick((now) =>
-    JSON.stringify(wallScene({ ...facts, meeting: title, names, projection }, clock, now)),
+    JSON.stringify(wallScene({ ...facts, meeting: facts.title, projection }, clock, now)),
   );
   return useMemo(() => JSON.parse(shown) as WallScene, [shown]);
 }

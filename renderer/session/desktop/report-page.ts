@@ -5,6 +5,8 @@ import type { Reader } from '../../../shared/domain/calendar/time-format.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { MAX_LABEL_LENGTH, MAX_RECENT, type PageState } from '../../../shared/ipc/shell.ts';
+import { mapPublic } from '../../../shared/publish/gate/public.ts';
+import { publicSummaries } from '../../../shared/publish/gate/titles.ts';
 import type { RoomMemory } from '../../../shared/settings/sharing.ts';
 import type { Shell } from '../../platform/host.ts';
 import type { Library } from '../../storage/library.ts';
@@ -53,14 +55,19 @@ export function reportPage(shell: Shell, library: Library, now: () => number, re
 
   function report(): void {
     if (!meetings) return;
-    const state: PageState = {
-      commands: enabledCommands.getState().toSorted(),
-      running: runningItem(meetings, now()),
-      recent: meetings
-        .slice(0, MAX_RECENT)
-        .map((meeting) => ({ title: meetingLabel(meeting, reader), route: `/m/${meeting.id}` })),
-      hasShared: meetings.some(({ id }) => rooms.get(id)?.room),
-    };
+    const hasShared = meetings.some(({ id }) => rooms.get(id)?.room);
+    const listed = meetings.filter((meeting, index) => index < MAX_RECENT || meeting.live);
+    const state = mapPublic(
+      publicSummaries(listed, t('common.confidentialItem')),
+      (open): PageState => ({
+        commands: enabledCommands.getState().toSorted(),
+        running: runningItem(open, now()),
+        recent: open
+          .slice(0, MAX_RECENT)
+          .map((meeting) => ({ title: meetingLabel(meeting, reader), route: `/m/${meeting.id}` })),
+        hasShared,
+      }),
+    );
     const json = JSON.stringify(state);
     if (json !== sent) shell.report(state).catch(console.error);
     sent = json;

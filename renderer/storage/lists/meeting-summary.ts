@@ -5,6 +5,7 @@ import { isImportSource } from '../../../shared/domain/files/import-source.ts';
 import { hasReviewWork } from '../../../shared/domain/follow-up/notes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
@@ -67,6 +68,7 @@ export interface LiveItem {
   /** Title of the live item. */
   readonly item: string;
   readonly itemId: ItemId;
+  readonly confidential?: boolean;
   readonly kind: ItemKind;
   /** Planned length; `null` without one. */
   readonly planned: Duration | null;
@@ -173,6 +175,7 @@ function describeLive(
   return {
     item: item.title,
     itemId: item.id,
+    ...(confidentialItems([day]).has(item.id) && { confidential: true }),
     kind: item.kind,
     date: day.date,
     run,

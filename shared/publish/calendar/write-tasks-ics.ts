@@ -3,7 +3,7 @@
 import { addDays } from '../../domain/calendar/zones.ts';
 import type { Task } from '../../domain/registers/tasks.ts';
 import type { CalendarDate, Instant } from '../../domain/time.ts';
-import { redactLines } from '../redact-rows.ts';
+import { redactLines } from '../gate/rows.ts';
 import { type Cancellations, cancellations, type SentEvent } from './cancellations.ts';
 import { compact } from './time-zone.ts';
 import { cancelledLines, fold, revisionLines, text } from './write-ics.ts';
@@ -40,7 +40,8 @@ export function writeTasksIcs(
       uid: task.id.length >= RANDOM_ID_LENGTH ? task.id : `${task.id}-${task.origin.of.meeting}`,
       ...{
         due: task.due,
-        summary: task.text,
+        text: task.text,
+        of: task.of,
         description: describe(task),
         confidential: task.confidential === true,
       },
@@ -48,10 +49,12 @@ export function writeTasksIcs(
   );
   // A duplicated meeting has the ids of its original, and a UID may occur once.
   const uids = new Map<string, number>();
-  const events = open.flatMap(({ due, uid, ...words }): TaskEvent[] => {
+  const events = open.flatMap(({ due, uid, text: summary, description }): TaskEvent[] => {
     const count = uids.get(uid) ?? 0;
     uids.set(uid, count + 1);
-    return due === null ? [] : [{ ...words, due, uid: count === 0 ? `task-${uid}` : `task-${uid}-${count}` }];
+    return due === null
+      ? []
+      : [{ summary, description, due, uid: count === 0 ? `task-${uid}` : `task-${uid}-${count}` }];
   });
   const { cancelled, sent } = cancellations(
     before.sent,

@@ -6,13 +6,11 @@ import type { MeetingRecord } from '../../domain/meeting.ts';
 import { confidentialItems } from '../../domain/plan/confidential.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { isClosed, rosterOf, type Task } from '../../domain/registers/tasks.ts';
+import { folderSection } from '../gate/copies.ts';
 import { translator } from '../labels/labels.ts';
 import { bold, inBrackets, joined, paragraph, spans, words } from '../layout/blocks.ts';
 import type { Block } from '../layout/model.ts';
 import { blocksMarkdown } from '../readable/blocks-markdown.ts';
-import { redactLines } from '../redact-rows.ts';
-import { withoutAccess } from '../without-access.ts';
-import { withoutInvites } from '../without-invites.ts';
 
 const TITLE: Translations = ['Open action items', 'Offene Aufgaben', 'Actions en cours', 'Tareas pendientes'];
 
@@ -51,11 +49,8 @@ export function writeActions(
         status === 'open' ? '' : t(status),
       ),
     }));
-  const said = {
-    title: withoutInvites(of.kind ? of.series || t('actions') : words(' ', of.firstDay ?? '', of.title)),
-    lines: redactLines(all),
-  };
-  const { title, lines } = { ...said, ...(record && withoutAccess({ ...record, ...said })) };
+  const heading = of.kind ? of.series || t('actions') : words(' ', of.firstDay ?? '', of.title);
+  const { title, lines } = folderSection(heading, all, record);
   const items = lines.map(
     ({ who, text, notes }): Block => ({
       type: 'box',

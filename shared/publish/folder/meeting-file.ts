@@ -6,11 +6,10 @@ import type { DisclosureTest } from '../../domain/files/confidential-quotes.ts';
 import { fileName } from '../../domain/files/file-name.ts';
 import type { Attachment, MeetingRecord } from '../../domain/meeting.ts';
 import type { ExportHost } from '../export-copy.ts';
+import { folderCopy } from '../gate/copies.ts';
 import { bytesOfAddress } from '../images.ts';
 import { defaultPublishOptions, type PublishOptions } from '../publish-options.ts';
 import { writeReadable } from '../readable/write-readable.ts';
-import { redactWithAmendments } from '../versions/amendments.ts';
-import { withoutQuotes } from '../without-quotes.ts';
 
 export interface MeetingFile {
   /** The file's name without its extension: "2026-03-10-web-team-weekly". */
@@ -18,13 +17,6 @@ export interface MeetingFile {
   readonly text: string;
   readonly pictures: readonly { readonly path: string; readonly bytes: Uint8Array }[];
 }
-
-const NEVER_REVEALED = {
-  confidential: false,
-  dialIn: false,
-  absenceReasons: false,
-  comments: false,
-} as const;
 
 export function fingerprint(...values: readonly unknown[]): string {
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify(values)))).slice(0, 16);
@@ -56,10 +48,7 @@ export async function writeMeetingFile(
   discloses: DisclosureTest | null = null,
 ): Promise<MeetingFile> {
   const defaults = defaultPublishOptions('minutes', record.run.at(-1)?.at ?? record.meta.createdAt);
-  const copy = withoutQuotes(
-    redactWithAmendments(record, { ...defaults, ...layout, ...NEVER_REVEALED }),
-    discloses,
-  );
+  const copy = folderCopy(record, { ...defaults, ...layout }, discloses);
   const found = new Map<Attachment, MeetingFile['pictures'][number]>();
   for (const picture of copy.pictures) {
     const address = (await readPicture(picture)) ?? '';

@@ -1,8 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { onNoticeClick } from '../../../renderer/platform/offline/notice-click.ts';
 import { showNotice } from '../../../renderer/platform/system-notice.ts';
+import { asPublic } from '../../../shared/publish/gate/public.ts';
 
-const NOTICE = { title: 'Budget', text: 'Time is up', name: 'quorum:phase:m', route: '/m/m/run/a' };
+const NOTICE = asPublic({ title: 'Budget', text: 'Time is up', name: 'quorum:phase:m', route: '/m/m/run/a' });
 const OPTIONS = { body: 'Time is up', tag: 'quorum:phase:m', renotify: true };
 
 afterEach(() => {

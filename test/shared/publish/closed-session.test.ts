@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { printedRecord } from '../../../renderer/features/history/printed-record.ts';
 import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
@@ -11,6 +10,7 @@ import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { writeIcs } from '../../../shared/publish/calendar/write-ics.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
+import { printedRecord } from '../../../shared/publish/gate/records.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions, PUBLISH_WHATS } from '../../../shared/publish/publish-options.ts';
 import { publicationOf } from '../../../shared/publish/published.ts';

@@ -5,7 +5,7 @@ import { registerLines } from '../../../shared/domain/registers/register-lines.t
 import { reportRun } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { redactLines } from '../../../shared/publish/redact-rows.ts';
+import { redactLines } from '../../../shared/publish/gate/rows.ts';
 import { exportedText, minuted, sample } from './export-samples.ts';
 import { link, para, text } from './sample-record.ts';
 import { docOf, weeklySeries } from './sample-series.ts';

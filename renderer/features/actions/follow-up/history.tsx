@@ -132,7 +132,7 @@ function Line({ line, entry }: { readonly line: HistoryLine; readonly entry: Act
   const { update, of } = line.placed ?? {};
   const date = line.date === null ? t('actions.noDate') : formatDate(line.date, 'long');
   return (
-    <li className={line.confidential ? styles.confidential : undefined}>
+    <li>
       <span className={styles.when}>
         {update?.inReview && of?.reviewItem ? (
           <a href={lineHref(of.meeting, of.reviewItem, entry.id)}>{t('actions.history.review', { date })}</a>

@@ -14,6 +14,7 @@ import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import type { OpenReview } from '../../../session/meeting/use-review.ts';
+import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
 import { holdTyping } from '../../../ui/hold-typing.ts';
 import styles from './follow-up.module.css';
 
@@ -122,6 +123,7 @@ export function OrphanedNotes({
     <div key={id} className={styles.orphan}>
       <p>{t('actions.review.orphan')}</p>
       <ReviewNote item={item} task={task} label={t('actions.review.orphan')} />
+      {!own.hasSecretReview && <ConfidentialLine />}
     </div>
   ));
 }

@@ -8,6 +8,7 @@ import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-cont
 import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
 import { upgradeSeries } from '../../../session/series/follow-up.ts';
 import { useServices } from '../../../session/services.tsx';
+import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
 import { useEditing } from '../editing/use-editing.ts';
 import { useWriteOpen } from '../editing/use-write.ts';
 import { OrphanedNotes, ReviewNote } from '../follow-up/review-note.tsx';
@@ -41,6 +42,8 @@ export function ReviewTasks(props: {
 export function ReviewList(props: {
   readonly review: OpenReview;
   readonly title: string;
+  /** It is shown without its agenda item, which would say who can read a confidential review. */
+  readonly standsAlone?: boolean;
   readonly lineHref: LineHref;
 }): ReactNode {
   const { tasks, missing, own, series } = props.review;
@@ -62,11 +65,17 @@ export function ReviewList(props: {
     recordReview(doc, noted);
     upgradeSeries(services, id).catch(console.warn);
   }, [tasks, own, readOnly, doc, services, id]);
-  const { reviewItem } = own;
+  const { reviewItem, hasSecretReview } = own;
   const renderNote = useCallback(
-    ({ id, text }: ActionEntry) =>
-      reviewItem && <ReviewNote item={reviewItem} task={id} label={t('actions.review.noteOn', { text })} />,
-    [reviewItem],
+    ({ id, text, confidential }: ActionEntry) =>
+      reviewItem && (
+        <>
+          <ReviewNote item={reviewItem} task={id} label={t('actions.review.noteOn', { text })} />
+          {/* The note is stored in this meeting, so a guest who lacks the action item still receives it. */}
+          {confidential && !hasSecretReview && <ConfidentialLine />}
+        </>
+      ),
+    [reviewItem, hasSecretReview],
   );
   const sharingOf = useSharingStates();
   const isPrivate =
@@ -82,6 +91,7 @@ export function ReviewList(props: {
     Object.entries(series.plan.members).some(([member, isIn]) => isIn && member !== id && !here.has(member));
   return (
     <TaskSection title={props.title}>
+      {props.standsAlone && hasSecretReview && <ConfidentialLine />}
       <TaskList
         entries={entries}
         first={FIRST}
@@ -96,7 +106,7 @@ export function ReviewList(props: {
       {isPrivate && !readOnly && tasks.length > 0 && (
         <p className={styles.hint}>{t('actions.review.unshared')}</p>
       )}
-      {own.hasSecretReview && !readOnly && tasks.some(({ confidential }) => !confidential) && (
+      {hasSecretReview && !readOnly && tasks.some(({ confidential }) => !confidential) && (
         <p className={styles.hint}>{t('actions.review.publicTasks')}</p>
       )}
       {isCounted && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}

@@ -3,11 +3,15 @@
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useState } from 'react';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { publicName } from '../../../../shared/publish/gate/public.ts';
+import { redactLines } from '../../../../shared/publish/gate/rows.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import { useToday } from '../../../session/series/use-today.ts';
+import { usePrinted } from '../../../stores/printing.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { cx } from '../../../ui/cx.ts';
 import type { ActionEntry } from '../model/action-entry.ts';
 import { RegisterContext, type RegisterScreen } from '../register-context.ts';
 import styles from './task-list.module.css';
@@ -25,11 +29,14 @@ export function TaskSection(props: {
   readonly tools?: ReactNode;
   readonly children?: ReactNode;
 }): ReactNode {
-  const title = useId();
+  const id = useId();
+  const [title, printed] = usePrinted(props.title, publicName);
   return (
-    <section aria-labelledby={title} className={styles.section}>
+    <section aria-labelledby={id} className={styles.section}>
       <div className={styles.head}>
-        <h2 id={title}>{props.title}</h2>
+        <h2 id={id} {...(props.children ? printed : {})}>
+          {title}
+        </h2>
         {props.tools}
       </div>
       {props.children}
@@ -99,6 +106,9 @@ export function TaskList(props: TaskListProps): ReactNode {
           })}
         </ul>
       )}
+      <RegisterContext value={locked}>
+        <PrintedTasks entries={shown} isMine={isMine} />
+      </RegisterContext>
       {loading > 0 ? (
         <p role="status" className={styles.hint}>
           {t('actions.loading', { count: loading })}
@@ -114,5 +124,21 @@ export function TaskList(props: TaskListProps): ReactNode {
         </Button>
       )}
     </>
+  );
+}
+
+/** A list of its own for paper, so that printing closes no note that is being written. */
+function PrintedTasks(props: Required<Pick<TaskListProps, 'entries' | 'isMine'>>): ReactNode {
+  const meetings = useRegisters()?.registers;
+  const [entries, printed] = usePrinted(props.entries, (all) => redactLines(all, meetings));
+  return (
+    printed['data-printed'] &&
+    entries.length > 0 && (
+      <ul className={cx(styles.list, 'paper-only')} {...printed}>
+        {entries.map((entry) => (
+          <TaskRow key={entry.key} entry={entry} isViewOnly={false} isMine={props.isMine} />
+        ))}
+      </ul>
+    )
   );
 }

@@ -43,7 +43,7 @@ export const TaskRow = memo(function TaskRow(props: {
   if (openedAt !== null && openedAt !== entry.status) setOpenedAt(null);
   const { text, status, statusNow = status, progress, history } = entry;
   return (
-    <li data-id={reviewing && entry.id} className={cx(styles.row, entry.confidential && styles.confidential)}>
+    <li data-id={reviewing && entry.id} className={styles.row}>
       <TaskTick entry={entry} />
       <div className={cx(styles.words, isClosed(entry) && styles.closed)}>
         <TaskWords entry={entry} />

@@ -1,8 +1,6 @@
 // The action items of one meeting or of all: filters, table, and what can be done with several at once.
 
 import { type ReactNode, useState } from 'react';
-import { publicNotes } from '../../../../shared/domain/follow-up/old-notes.ts';
-import { useRegisters } from '../../../session/library/use-registers.ts';
 import type { Choice } from '../../../ui/controls/select.tsx';
 import styles from '../actions-view.module.css';
 import { actionCells } from '../model/action-cells.ts';
@@ -34,7 +32,6 @@ export function ActionsPane(props: {
 }) {
   const { state, look, onLook } = props;
   const { me } = useRegister();
-  const meetings = useRegisters()?.registers ?? [];
   const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
   return (
     <>
@@ -49,7 +46,7 @@ export function ActionsPane(props: {
           table="actions"
           name={props.name}
           rows={() => state.groups.flatMap(({ actions }) => actions)}
-          cells={(rows) => actionCells(rows.map((row) => ({ ...row, progress: publicNotes(row, meetings) })))}
+          cells={actionCells}
         />
       </FilterBar>
       <div ref={setScroller} className={styles.scroller}>

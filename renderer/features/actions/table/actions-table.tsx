@@ -4,10 +4,11 @@ import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { redactLines } from '../../../../shared/publish/redact-rows.ts';
+import { redactGroups } from '../../../../shared/publish/gate/rows.ts';
+import { useRegisters } from '../../../session/library/use-registers.ts';
+import { usePrinted } from '../../../stores/printing.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { cx } from '../../../ui/cx.ts';
-import { useIsPrinting } from '../../../ui/printing.ts';
 import type { ActionEntry } from '../model/action-entry.ts';
 import type { ActionGroup, Column, Order } from '../model/arrange-actions.ts';
 import { useRegister } from '../register-context.ts';
@@ -33,7 +34,8 @@ export function ActionsTable(props: {
   readonly scroller: HTMLElement | null;
 }) {
   const { state, order, onOrder } = props;
-  const groups = useIsPrinting() ? redactGroups(state.groups) : state.groups;
+  const meetings = useRegisters()?.registers ?? [];
+  const [groups, printed] = usePrinted(state.groups, (all) => redactGroups(all, meetings));
   const { shown, selected, select, chosen, choose } = state;
   const { isReport } = useRegister();
   const rows = useMemo<readonly Row[]>(
@@ -55,7 +57,7 @@ export function ActionsTable(props: {
     [choose, chosen?.key],
   );
   return (
-    <table className={styles.table} aria-rowcount={rows.length + 1}>
+    <table className={styles.table} aria-rowcount={rows.length + 1} {...printed}>
       <thead>
         <tr aria-rowindex={1}>
           <th scope="col" className={styles.box}>
@@ -116,12 +118,6 @@ export function ActionsTable(props: {
       </VirtualRows>
     </table>
   );
-}
-
-function redactGroups(groups: readonly ActionGroup[]): readonly ActionGroup[] {
-  return groups
-    .map((group) => ({ ...group, actions: redactLines(group.actions) }))
-    .filter(({ actions }) => actions.length > 0);
 }
 
 function SortedHead(props: {

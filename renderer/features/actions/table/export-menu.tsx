@@ -1,5 +1,6 @@
 import type { Cell } from '../../../../shared/domain/files/csv.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { mapPublic } from '../../../../shared/publish/gate/public.ts';
 import type { ScriptTable } from '../../../session/library/exports/script-headings.ts';
 import { useTableExport } from '../../../session/library/exports/use-table-export.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
@@ -18,7 +19,7 @@ export function ExportMenu<Row extends SentRow>(props: {
   const items = useTableExport({
     name: props.name,
     table: props.table,
-    cells: () => props.cells(send()),
+    cells: () => mapPublic(send(), props.cells),
     hidden: () => props.rows().filter(({ confidential }) => confidential).length,
     show: useToasts().show,
   });

@@ -1,8 +1,8 @@
 // The table of a register without groups, with only the rows in sight on the page.
 
 import { type ReactNode, useState } from 'react';
-import { redactLines } from '../../../../shared/publish/redact-rows.ts';
-import { useIsPrinting } from '../../../ui/printing.ts';
+import { redactLines } from '../../../../shared/publish/gate/rows.ts';
+import { usePrinted } from '../../../stores/printing.ts';
 import styles from '../actions-view.module.css';
 import table from './register-table.module.css';
 import { VirtualRows } from './virtual-rows.tsx';
@@ -26,10 +26,10 @@ export function RegisterTable<Row extends { readonly key: string; readonly confi
   readonly children: (row: Row) => ReactNode;
 }) {
   const { heads } = props;
-  const rows = useIsPrinting() ? redactLines(props.rows) : props.rows;
+  const [rows, printed] = usePrinted(props.rows, redactLines);
   const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
   return (
-    <div ref={setScroller} className={styles.scroller}>
+    <div ref={setScroller} className={styles.scroller} {...printed}>
       {rows.length === 0 ? (
         props.empty
       ) : (

@@ -1,9 +1,11 @@
 import { useEffect, useEffectEvent } from 'react';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import { redactLines } from '../../../../shared/publish/redact-rows.ts';
+import type { Public } from '../../../../shared/publish/gate/public.ts';
+import { redactLines } from '../../../../shared/publish/gate/rows.ts';
+import { useRegisters } from '../../../session/library/use-registers.ts';
 import { useFixNumbers } from '../../../session/meeting/use-fix-numbers.ts';
+import { onPrint } from '../../../stores/printing.ts';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
-import { onPrint } from '../../../ui/printing.ts';
 
 export interface SentRow {
   readonly confidential?: boolean;
@@ -12,10 +14,11 @@ export interface SentRow {
 }
 
 /** Gives the rows of a table that may leave the app, and fixes their numbers. Printing fixes them too. */
-export function useSentRows<Row extends SentRow>(rows: () => readonly Row[]): () => readonly Row[] {
+export function useSentRows<Row extends SentRow>(rows: () => readonly Row[]): () => Public<readonly Row[]> {
   const fix = useFixNumbers(useToasts().show);
-  const send = (): readonly Row[] => {
-    const sent = redactLines(rows());
+  const meetings = useRegisters()?.registers;
+  const send = (): Public<readonly Row[]> => {
+    const sent = redactLines(rows(), meetings);
     fix(sent.flatMap(({ of, origin }) => [of, origin?.of ?? of]));
     return sent;
   };

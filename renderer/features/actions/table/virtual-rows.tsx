@@ -3,7 +3,7 @@
 
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import type { ReactNode } from 'react';
-import { useIsPrinting } from '../../../ui/printing.ts';
+import { useIsPrinting } from '../../../stores/printing.ts';
 import { useRegister } from '../register-context.ts';
 import { useFocusOnRemoval } from './use-focus-on-removal.ts';
 

@@ -21,6 +21,7 @@ import { useTextServices } from '../../../session/meeting/text/use-text-services
 import { Button } from '../../../ui/controls/button.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
+import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
 import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { TicketName, useTicketsIn } from '../../../ui/text/tickets.tsx';
 import { RoomFact } from '../people/room-fact.tsx';
@@ -42,7 +43,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const { item } = found;
   const { doc } = useOpenMeeting();
   const services = useTextServices(item.id);
-  const { readOnly, focusMinutes } = useRun();
+  const { readOnly, focusMinutes, confidential } = useRun();
   const people = usePeople();
   const prep = itemText(doc, item.id, 'prep');
   const minutes = itemText(doc, item.id, 'minutes');
@@ -59,6 +60,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
         <Facts found={found} people={people} />
         {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
       </ItemDetails>
+      {confidential.has(item.id) && <ConfidentialLine />}
       <NoteCaretsContext value={carets}>
         <ReviewSlot item={item.id} />
       </NoteCaretsContext>

@@ -15,6 +15,7 @@ import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
+import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
 import type { FocusMinutes } from '../controls/use-typing-focus.ts';
 import { GuestCover } from '../item/guest-cover.tsx';
 import { ItemTitle } from '../item/item-title.tsx';
@@ -97,6 +98,7 @@ function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }:
         {isLive && <Chip tone="accent">{t('run.now')}</Chip>}
         {isConfidential && <Chip>{t('run.confidential')}</Chip>}
       </div>
+      {isConfidential && <ConfidentialLine />}
       {prep && <Preparation item={item} text={prep} people={people} isCompact />}
       <NoteCaretsContext value={carets}>
         <ReviewSlot item={item.id} />

@@ -9,7 +9,8 @@ import { minutesOf, type ReportDay } from '../../../../shared/domain/run/run-rep
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { redactReport } from '../../../../shared/publish/redact-rows.ts';
+import { mapPublic, type Public } from '../../../../shared/publish/gate/public.ts';
+import { redactReport } from '../../../../shared/publish/gate/rows.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 
@@ -24,13 +25,19 @@ const HEAD: readonly MessageKey[] = [
   'run.times.overMinutes',
 ];
 
-export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonly (readonly Cell[])[] {
+type Table = readonly (readonly Cell[])[];
+
+export function timesRows(report: readonly ReportDay[], zone: TimeZone): Public<Table> {
+  return mapPublic(redactReport(report), (open) => tableOf(open, zone));
+}
+
+function tableOf(report: readonly ReportDay[], zone: TimeZone): Table {
   const exported = timeFormat({ ownZone: zone, zoneChoice: 'own' });
   const clock = (at: Instant | null) => (at === null ? null : exported.time(at));
   const minutes = (length: Duration | null) => (length === null ? null : minutesOf(length));
   const isTimed = report.some(({ day }) => hasPlannedLength(day));
   const overrun = (length: Duration | null) => (isTimed ? minutes(length) : null);
-  const rows = redactReport(report).flatMap(({ day, date, blocks, sums }) => [
+  const rows = report.flatMap(({ day, date, blocks, sums }) => [
     ...blocks.flatMap(({ block, lines }) =>
       lines.map((line): readonly Cell[] => [
         // A day can go on at another date.

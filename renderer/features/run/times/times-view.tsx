@@ -21,17 +21,17 @@ import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { datedName } from '../../../../shared/publish/dated-name.ts';
-import { redactReport } from '../../../../shared/publish/redact-rows.ts';
+import { redactReport } from '../../../../shared/publish/gate/rows.ts';
 import { useTableExport } from '../../../session/library/exports/use-table-export.tsx';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endWord } from '../../../session/meeting/run/pace-words.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
+import { type Printed, usePrinted } from '../../../stores/printing.ts';
 import { cx } from '../../../ui/cx.ts';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
-import { useIsPrinting } from '../../../ui/printing.ts';
 import { CorrectTimes } from './correct-times.tsx';
 import { reportedDay, timesRows, timesWord } from './times-rows.ts';
 import styles from './times-view.module.css';
@@ -47,7 +47,7 @@ export function TimesView() {
   const zone = times.meetingZone ?? times.ownZone;
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
-  const isPrinting = useIsPrinting();
+  const [shown, printed] = usePrinted(report, redactReport);
   return (
     <main className={styles.page} aria-label={t('run.times.title')}>
       <div className={styles.sheet}>
@@ -55,14 +55,14 @@ export function TimesView() {
           <ChevronLeft size={16} /> {t('run.times.back')}
         </Link>
         <div className={styles.head}>
-          <h1>{t('run.times.title')}</h1>
+          <h1 {...printed}>{t('run.times.title')}</h1>
           {report.length > 0 && <Ways report={report} zone={zone} />}
         </div>
         {report.length === 0 && <Empty title={t('run.times.empty')} text={t('run.times.emptyHint')} />}
-        {(isPrinting ? redactReport(report) : report).map((day) => (
+        {shown.map((day) => (
           <Fragment key={day.day.id}>
-            <DayTimes report={day} times={times} />
-            {!isPrinting && <CorrectTimes day={day.day} format={reportedDay(times, day)} zone={zone} />}
+            <DayTimes report={day} times={times} printed={printed} />
+            {shown === report && <CorrectTimes day={day.day} format={reportedDay(times, day)} zone={zone} />}
           </Fragment>
         ))}
       </div>
@@ -90,7 +90,12 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
   );
 }
 
-function DayTimes({ report, times }: { readonly report: ReportDay; readonly times: TimeFormat }) {
+function DayTimes(props: {
+  readonly report: ReportDay;
+  readonly times: TimeFormat;
+  readonly printed: Printed;
+}) {
+  const { report, times } = props;
   const { blocks, late, sums } = report;
   const format = reportedDay(times, report);
   const lines = blocks.flatMap((block) => block.lines);
@@ -98,7 +103,7 @@ function DayTimes({ report, times }: { readonly report: ReportDay; readonly time
   const isTimed = hasPlannedLength(report.day);
   const word = late === null ? null : endWord(late);
   return (
-    <table className={styles.table}>
+    <table className={styles.table} {...props.printed}>
       <caption>
         <h2>{format.date('weekday')}</h2>
         <span>

@@ -1,8 +1,11 @@
 import type { ReactNode } from 'react';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
-import { usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
+import type { ListedDays } from '../../../session/library/meeting-times.ts';
+import { isOwner } from '../../../session/library/rooms/room-memory.ts';
+import { useListedDays } from '../../../session/library/use-listed-days.ts';
+import { useMeeting, usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
 import { markOf } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import type { Room } from '../../../session/sync-types.ts';
@@ -25,6 +28,10 @@ export interface MemberListProps {
 /** Everyone who has joined, online or not. */
 export function MemberList({ room, people, onAsk }: MemberListProps): ReactNode {
   const { me } = useServices();
+  const days = useListedDays();
+  // Whoever was invited to this meeting alone does not learn who has its series.
+  const mayLackSome =
+    useMeeting(({ meta }) => Boolean(meta.seriesId)) && !room.invite.series && !isOwner(room);
   const here = usePeopleHere().filter(({ liveness }) => liveness === 'live');
   const listed = new Set(people.flatMap(({ devices }) => devices.map(({ user }) => user)));
   // Connected directly but in no member list: an older app, or a relay that stores nothing.
@@ -46,7 +53,7 @@ export function MemberList({ room, people, onAsk }: MemberListProps): ReactNode 
           const facts = [
             t(present ? 'share.members.here' : 'share.members.away'),
             ...(devices.length > 1 ? [t('share.members.devices', { count: devices.length })] : []),
-            ...(isGuest ? [t(person.lacksMeeting ? 'share.members.others' : 'share.members.guest')] : []),
+            ...(isGuest ? [guestWords(person, days)] : []),
             ...(onAsk && person.isUnconfirmed ? [t('share.members.unheard')] : []),
           ];
           const mark = markOf(here, present?.user ?? devices[0]?.user ?? '');
@@ -73,8 +80,19 @@ export function MemberList({ room, people, onAsk }: MemberListProps): ReactNode 
         ))}
       </ul>
       {people.length + unlisted.length === 0 && <p className={styles.note}>{t('share.members.empty')}</p>}
+      {mayLackSome && <p className={styles.note}>{t('share.members.seriesToo')}</p>}
     </section>
   );
+}
+
+/** Names a guest's meetings by their dates, since the meetings of a series share a title. */
+function guestWords({ meetings = [], lacksMeeting }: PersonWithAccess, days: ListedDays): string {
+  const dates = meetings.flatMap(({ meeting, firstDay }) =>
+    firstDay ? days(meeting, firstDay).date('medium') : [],
+  );
+  if (dates.length === 0 || dates.length < meetings.length)
+    return t(lacksMeeting ? 'share.members.others' : 'share.members.guest');
+  return t('share.members.dated', { count: dates.length, dates: formatList(dates), lacksThis: lacksMeeting });
 }
 
 function Row(props: {

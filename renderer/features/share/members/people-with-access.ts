@@ -2,6 +2,7 @@
 
 import { matchOf } from '../../../../shared/domain/people/candidates.ts';
 import { distinctName } from '../../../../shared/domain/people/namesakes.ts';
+import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import type { MemberRole } from '../../../../shared/invite/invite.ts';
 import { sameInvite } from '../../../session/library/rooms/room-memory.ts';
@@ -20,6 +21,8 @@ export interface PersonWithAccess {
   readonly isGuest: boolean;
   /** They have joined neither the series nor this meeting, only others of it. */
   readonly lacksMeeting: boolean;
+  /** The meetings of the series that a guest has joined, as far as this device has them. */
+  readonly meetings?: readonly Pick<MeetingRegister, 'meeting' | 'firstDay'>[];
   /** One of their devices is not known to have heard of the last change of access. */
   readonly isUnconfirmed: boolean;
 }

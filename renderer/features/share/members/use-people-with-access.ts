@@ -21,20 +21,27 @@ export function usePeopleWithAccess(room: Room | null): readonly PersonWithAcces
   const all = useRegisters();
   const registers = useMemo(() => [...(all?.registers ?? []), ...(all?.series ?? [])], [all]);
   const people = useMemo(() => knowPeople(registers), [registers]);
-  const otherMeetings = registers.flatMap(({ meeting }) => {
-    const other = memoryOf(meeting).room;
-    return room && other && !other.ended && hasSameSeriesLink(other, room) ? (other.members ?? []) : [];
+  const linked = registers.flatMap((of) => {
+    const other = memoryOf(of.meeting).room;
+    return room && other && !other.ended && hasSameSeriesLink(other, room)
+      ? { of, members: other.members ?? [] }
+      : [];
   });
+  const meetingsOf = ({ devices }: PersonWithAccess): readonly MeetingRegister[] =>
+    linked
+      .filter(({ members }) => members.some(({ key }) => devices.some((device) => device.key === key)))
+      .map(({ of }) => of)
+      .toReversed();
   if (!room) return [];
   return peopleWithAccess({
     meeting: room.members ?? [],
     series,
-    otherMeetings,
+    otherMeetings: linked.flatMap(({ members }) => members),
     self: room.self,
     owner: ownerKey(room),
     personOf: (user) => people.keyOfUser({ user, name: '' }),
     listedNames: people.names,
-  });
+  }).map((person) => (person.isGuest ? { ...person, meetings: meetingsOf(person) } : person));
 }
 
 /** The meetings of the open series that these keys keep, whatever is changed in `room`. */

@@ -1,6 +1,7 @@
 import { Copy, Download, FileCode } from 'lucide-react';
 import { type Cell, writeCells, writeCsv } from '../../../../shared/domain/files/csv.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import type { Public } from '../../../../shared/publish/gate/public.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { HostError } from '../../../platform/host.ts';
 import { useServices } from '../../services.tsx';
@@ -12,8 +13,7 @@ interface TableExport {
   /** Of the file, without its ending. */
   readonly name: string;
   readonly table: ScriptTable;
-  /** Already redacted. */
-  readonly cells: () => Table;
+  readonly cells: () => Public<Table>;
   /** How many confidential rows were left out. */
   readonly hidden: () => number;
   readonly show: (message: { readonly text: string; readonly tone?: 'ok' | 'warn' }) => unknown;

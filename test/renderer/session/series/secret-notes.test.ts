@@ -3,7 +3,6 @@
 
 import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
-import { printedRecord } from '../../../../renderer/features/history/printed-record.ts';
 import { historyEntries } from '../../../../renderer/session/library/file-sync/export-history.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
@@ -18,6 +17,7 @@ import { reviewItemOf } from '../../../../shared/domain/series/standing.ts';
 import { withSeries } from '../../../../shared/domain/series/with-series.ts';
 import { thaw } from '../../../../shared/domain/versions/frozen.ts';
 import { exportName } from '../../../../shared/publish/export-copy.ts';
+import { printedRecord } from '../../../../shared/publish/gate/records.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { freezeVersion } from '../../../../shared/publish/versions/freeze-version.ts';
 import { writeMeetingJson } from '../../../../shared/publish/write-meeting-json.ts';

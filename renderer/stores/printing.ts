@@ -3,7 +3,8 @@
 
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { listen } from '../stores/listen.ts';
+import type { Public } from '../../shared/publish/gate/public.ts';
+import { listen } from './listen.ts';
 
 /** Runs `prepare` before each print, and what it returns afterwards. */
 export function onPrint(prepare: () => () => void): () => void {
@@ -33,4 +34,21 @@ export function useIsPrinting(): boolean {
     [],
   );
   return isPrinting;
+}
+
+/** Props for the element that may go on paper. `ui/print.css` hides everything else. */
+export interface Printed {
+  readonly 'data-printed'?: true;
+}
+
+/**
+ * Gives `value` for the screen. While printing, gives what `gate` leaves of it, and the props for the element that shows only that.
+ * Where `gate` gives `null`, nothing is printed.
+ */
+export function usePrinted<T>(
+  value: T,
+  gate: (value: T) => Public<NonNullable<T>> | null,
+): readonly [T, Printed] {
+  const open = useIsPrinting() ? gate(value) : null;
+  return open === null ? [value, {}] : [open, { 'data-printed': true }];
 }
