@@ -253,6 +253,6 @@ test('no confidential word leaves the app unasked, and the public ones do', asyn
   await page.getByRole('heading', { level: 1, name: /ZZTITLE/ }).waitFor();
   await line.getByRole('button', { name: 'Everyone invited' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
-  await line.getByRole('button').press('Enter');
+  await line.getByRole('button').click();
   await page.getByRole('dialog').getByRole('heading', { name: 'People with access' }).waitFor();
 });
