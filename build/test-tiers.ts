@@ -75,7 +75,7 @@ export const RELEASE_TESTS: readonly string[] = [
 export const OPT_IN_TESTS: readonly string[] = [
   'test/cli/released-exports.test.ts',
   'test/e2e/languages/{accidents,attachments,editor,history,home,import-publish,import-review,plan,run,sharing,storage-errors}.test.ts',
-  'test/e2e/{hidden-tab,zones-tour}.test.ts',
+  'test/e2e/{hidden-tab,screen-reader,zones-tour}.test.ts',
   'test/electron/full-disk.test.ts',
   'test/net/forks.test.ts',
 ];

@@ -8,9 +8,9 @@ import { readPlaceLink } from '../../shared/invite/place-link.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { droppedFiles, readForImport } from '../platform/read-files.ts';
 import { useListen } from '../stores/listen.ts';
+import { hasTextFocus } from '../ui/keyboard/text-focus.ts';
 import { useToasts } from '../ui/overlays/toast.tsx';
 import styles from './drop-import.module.css';
-import { hasTextFocus } from './focus/text-focus.ts';
 
 export interface DropImportProps {
   readonly onSource: (source: OpenedFile) => void;

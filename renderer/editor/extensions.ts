@@ -11,6 +11,7 @@ import styles from './editor.module.css';
 import { KeepLine } from './keep-line.ts';
 import { CaretKeys } from './keyboard/caret-keys.ts';
 import { Keys } from './keyboard/keys.ts';
+import { lineAnnouncements } from './line-announcements.ts';
 import { Lines } from './lines.ts';
 import { TicketLinks } from './links/ticket-links.ts';
 import { MoveLines } from './move/move-lines.ts';
@@ -97,6 +98,7 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     TicketLinks,
     Carets.configure({ source: host.carets }),
     KeepLine,
+    lineAnnouncements(actions),
     Tidy.configure({ newId }),
     Gapcursor,
     Dropcursor.configure({ color: false, class: styles.dropcursor ?? '' }),

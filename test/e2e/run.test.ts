@@ -111,6 +111,8 @@ describe('the clock', () => {
       new MutationObserver((list) => {
         for (const { target } of list) {
           const element = target instanceof Element ? target : target.parentElement;
+          // What was announced when the meeting opened expires.
+          if (element?.matches('[data-live-announcer]:empty')) continue;
           touched.add(element?.closest('nav, main, aside')?.tagName ?? 'page');
         }
       }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
@@ -127,13 +129,13 @@ describe('the clock', () => {
     await page.clock.setFixedTime('2026-03-11T18:31:00Z');
     await page.keyboard.press(shortcut('pause'));
     await page.getByText('Paused 0:00').waitFor();
-    await said(/ left of 30, paused\.$/);
+    await said(/Timer paused\. \d+ minutes left of 30\./);
     const stood = await numerals();
     await page.clock.setFixedTime('2026-03-11T18:34:20Z');
     await page.getByText('Paused 3:20').waitFor();
     expect(await numerals()).toBe(stood);
     await page.keyboard.press(shortcut('pause'));
-    await said(/ left of 30\./);
+    await said(/Timer resumed\. \d+ minutes left of 30\./);
     await page.clock.setFixedTime('2026-03-11T18:34:22Z');
     await expect.poll(numerals).toBe('2:58');
     expect((await log()).slice(-2)).toEqual(['pause', 'resume']);
@@ -230,6 +232,16 @@ describe('moving on', () => {
     for (const key of ['Equal', 'Shift+Equal', 'Minus', 'Shift+Minus'])
       await page.keyboard.press(`ControlOrMeta+${key}`);
     expect((await log()).slice(-2)).toEqual(['pause', 'resume']);
+
+    // A screen reader moves the focus without a key that the page could see.
+    await page.keyboard.press(shortcut('next'));
+    await said(/Current item: Recovery rehearsals/);
+    await minutes().and(page.locator(':focus')).waitFor();
+    await seconds(1);
+    await button('Pause').focus();
+    await page.keyboard.press('Space');
+    expect((await log()).slice(-2)).toEqual(['next', 'pause']);
+    await button('Resume').and(page.locator(':focus')).waitFor();
   });
 
   test('after a night, Next asks when the item ended and books the night to no item', async () => {

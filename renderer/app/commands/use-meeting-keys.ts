@@ -5,9 +5,9 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { wasCleared } from '../../ui/keyboard/cleared-field.ts';
 import { IS_MAC } from '../../ui/keyboard/shortcuts.ts';
+import { hasTextFocus, isInRichText } from '../../ui/keyboard/text-focus.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
-import { hasTextFocus, isInRichText } from '../focus/text-focus.ts';
 
 /**
  * Undo and redo of what was done to the meeting. A text that has the focus keeps these keys for itself, but for what was done

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { toBinding } from '../../ui/keyboard/shortcuts.ts';
-import { hasTextFocus } from '../focus/text-focus.ts';
+import { hasTextFocus } from '../../ui/keyboard/text-focus.ts';
 import type { Command } from './commands.ts';
 
 /** Binds the keys of the commands to the window. What a view already took (preventDefault) is left alone. */

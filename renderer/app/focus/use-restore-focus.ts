@@ -6,7 +6,8 @@ import { listen } from '../../stores/listen.ts';
 
 export function useRestoreFocus(): void {
   useEffect(() => {
-    let last: EventTarget | null = null;
+    // The first page may have focused a field before this effect runs, as the Join page does.
+    let last: EventTarget | null = document.activeElement;
     let frame = 0;
     const isLost = () =>
       last instanceof Element && !last.isConnected && document.activeElement === document.body;

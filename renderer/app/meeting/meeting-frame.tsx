@@ -15,6 +15,7 @@ import { PresentColoursProvider } from '../../features/presence/present-colours.
 import type { PreferencesStore } from '../../features/settings/preferences.ts';
 import { MeetingTickets } from '../../features/tickets/meeting-tickets.tsx';
 import { useNotices } from '../../features/timer/use-notices.ts';
+import { useRunAnnouncements } from '../../features/timer/use-run-announcements.ts';
 import { useStepNotices } from '../../features/timer/use-step-notices.ts';
 import { useTaskbar } from '../../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
@@ -162,6 +163,7 @@ function OpenFrame(props: MeetingFrameProps) {
   useConfidentialNotice();
   useErasureNotice();
   useTimersAnswered();
+  useRunAnnouncements();
   useStepNotices();
   useTaskbar();
   usePublishAhead(place.view);

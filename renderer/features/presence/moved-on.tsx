@@ -89,6 +89,7 @@ function MoveStrip(props: {
         <Strip
           tone="accent"
           role="status"
+          isSilent
           icon={<ArrowRight />}
           actions={
             <>

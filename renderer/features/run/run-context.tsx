@@ -24,6 +24,7 @@ import { useStable } from '../../ui/use-stable.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
 import { useFollowLive } from './use-follow-live.ts';
+import { useShownAnnounced } from './use-shown-announced.ts';
 
 export interface Run extends RunFacts {
   /** Open items that come only when somebody picks them. */
@@ -96,6 +97,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   }, [id, shown, props.item, redirect]);
   const withheld = useWithheld();
   useFollowLive(state.item, shownId, show, withheld);
+  useShownAnnounced(shown?.item, state.item);
   const focusMinutes = useTypingFocus();
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {

@@ -20,6 +20,8 @@ import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
 /** What is older arrives with a first copy or after a time offline, and is news only if it changes a known run. */
 const RECENT = 2 * MINUTE;
+/** The presses whose effect screen readers hear from `announceRun`. */
+const ANNOUNCED: readonly string[] = ['start', 'next', 'back', 'pause', 'resume', 'end'];
 
 export function useStepNotices(): void {
   const open = useOpenMeeting();
@@ -57,6 +59,7 @@ export function useStepNotices(): void {
         show({
           text: entryWords(open, entry),
           subject: isStep ? 'timer-step' : 'take-over',
+          isSilent: isStep && entry.presses.every(({ type }) => ANNOUNCED.includes(type)),
           undo: runs ? () => takeBack(entry) : undefined,
         });
       }

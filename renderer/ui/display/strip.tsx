@@ -14,12 +14,15 @@ export function Strip(props: {
   readonly boxed?: boolean | undefined;
   /** `alert` only for what is not saved; everything else is `status` or silent. */
   readonly role?: 'alert' | 'status' | undefined;
+  /** For a status that the live region has announced. */
+  readonly isSilent?: boolean | undefined;
   readonly className?: string | undefined;
 }) {
   const { tone = 'neutral' } = props;
   return (
     <div
       {...(props.role && { role: props.role })}
+      aria-live={props.isSilent ? 'off' : undefined}
       className={cx(
         styles.strip,
         tone !== 'neutral' && styles[tone],

@@ -2,43 +2,64 @@
 // stammer. Alerts (not saved) do not come here: they are role="alert" strips.
 
 import { useEffect, useState } from 'react';
-import { throttle } from '../../../shared/base/debounce.ts';
+import { createPortal } from 'react-dom';
+import { debounce, throttle } from '../../../shared/base/debounce.ts';
 
 const JOIN_WITHIN = 150;
+/** A browser passes changes on to screen readers in batches, so text that is replaced sooner can be lost. */
+const HELD_FOR = 600;
+/** Then the region is emptied, so that nobody who reads to the end of the page finds old news there. */
+const KEPT_FOR = 10_000;
 
-type Listener = (text: string) => void;
+type Listener = (text: string, subject: string | symbol) => void;
 
 const listeners = new Set<Listener>();
 
-/** Says `text` to screen readers without moving the focus. */
-export function announce(text: string): void {
-  for (const listener of listeners) listener(text);
+/** Says `text` to screen readers without moving the focus. It replaces what is still unsaid on the same `subject`. */
+export function announce(text: string, subject?: string): void {
+  for (const listener of listeners) listener(text, subject ?? Symbol());
 }
 
 /** Rendered once, by the app. */
 export function LiveRegion() {
   const [spoken, setSpoken] = useState('');
   useEffect(() => {
-    let waiting: string[] = [];
-    const flush = throttle(() => {
-      setSpoken(waiting.join(' '));
-      waiting = [];
-    }, JOIN_WITHIN);
-    const listen: Listener = (text) => {
-      waiting.push(text);
+    const waiting = new Map<string | symbol, string>();
+    let last = '';
+    let lastSubjects: readonly (string | symbol)[] = [];
+    const clear = debounce(() => setSpoken(''), KEPT_FOR);
+    const prepare = (): void => {
+      hold.cancel();
       // Emptied first: the same words twice in a row would otherwise not be a change, and not be read.
       setSpoken('');
       flush();
     };
+    const hold = debounce(() => waiting.size > 0 && prepare(), HELD_FOR);
+    const flush = throttle(() => {
+      const text = [...waiting.values()].join(' ');
+      // Orca takes the same words twice in a row for a duplicate event.
+      last = text === last ? `${text}\u00a0` : text;
+      lastSubjects = [...waiting.keys()];
+      waiting.clear();
+      setSpoken(last);
+      hold();
+      clear();
+    }, JOIN_WITHIN);
+    const listen: Listener = (text, subject) => {
+      waiting.set(subject, text);
+      if (!hold.isPending() || lastSubjects.includes(subject)) prepare();
+    };
     listeners.add(listen);
     return () => {
       listeners.delete(listen);
-      flush.cancel();
+      for (const timer of [flush, hold, clear]) timer.cancel();
     };
   }, []);
-  return (
-    <div role="status" aria-live="polite" className="visually-hidden">
+  // React Aria makes everything outside a dialog or menu inert, except for an element with this data attribute.
+  return createPortal(
+    <div role="status" aria-live="polite" className="visually-hidden" style={{ top: 0 }} data-live-announcer>
       {spoken}
-    </div>
+    </div>,
+    document.body,
   );
 }

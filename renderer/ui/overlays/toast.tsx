@@ -1,13 +1,18 @@
 // Short messages at the foot of the window: what was done, and its undo for ten seconds. The time stands still while a
 // toast is hovered or holds the focus. Nothing that must be acted on is a toast.
 // During a meeting they show one at a time, the newest first, and the time of those that wait stands still too.
+// Outside a meeting, which has its own history, Ctrl Z presses the newest Undo.
 
 import { Check, TriangleAlert, X } from 'lucide-react';
 import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useListen } from '../../stores/listen.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
 import { Button, IconButton } from '../controls/button.tsx';
+import { bindKeys } from '../keyboard/bind-keys.ts';
+import { keyNames } from '../keyboard/kbd.tsx';
+import { hasTextFocus } from '../keyboard/text-focus.ts';
 import { currentTurn, notices } from '../notices/notice-store.ts';
 import { useFloatingToasts } from '../notices/use-floating.ts';
 import { announce } from './live-region.tsx';
@@ -23,6 +28,8 @@ export interface ToastMessage {
   readonly tone?: 'neutral' | 'ok' | 'warn' | undefined;
   /** A message takes the place of an older one on the same subject, whose undo would take back too much. */
   readonly subject?: string | undefined;
+  /** Screen readers hear of the same change in another way. */
+  readonly isSilent?: boolean | undefined;
 }
 
 export interface Toasts {
@@ -41,6 +48,9 @@ export const [ToastContext, useToasts] = createRequiredContext<Toasts>('ToastCon
 export function ToastProvider(props: { readonly children: ReactNode }) {
   const [shown, setShown] = useState<readonly Shown[]>([]);
   const [latest, setLatest] = useState<number | null>(null);
+  // Ctrl Z outlasts its toast until the user goes elsewhere, because hearing a message can take most of its time.
+  const [lastOffer, setLastOffer] = useState<Shown | null>(null);
+  const hasHistory = useStore(notices, ({ area }) => area !== null);
   const [region, setRegion] = useState<HTMLElement | null>(null);
   const meetingArea = useStore(notices, ({ area, isInMeeting }) => (isInMeeting ? area : null));
   const turn = useStore(notices, currentTurn);
@@ -50,18 +60,38 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
 
   const show = useCallback((message: ToastMessage) => {
     const key = nextKey.current++;
-    setShown((list) => withToast(list, { ...message, key, left: SHOWN_FOR }));
+    const toast = { ...message, key, left: SHOWN_FOR };
+    const takesKey = notices.getState().area === null;
+    setShown((list) => withToast(list, toast));
     setLatest(key);
-    announce(
-      message.undo ? t('common.toast.undoHint', { text: message.text.replace(/\.$/, '') }) : message.text,
-    );
+    setLastOffer(takesKey && message.undo ? toast : null);
+    if (message.isSilent) return;
+    const hint = { text: message.text.replace(/\.$/, ''), keys: keyNames('Ctrl Z') };
+    if (!message.undo) announce(message.text);
+    else announce(takesKey ? t('common.toast.undoKey', hint) : t('common.toast.undoHint', hint));
   }, []);
   const remove = useCallback((gone: (toast: Shown) => boolean) => {
     // What is removed takes its focus and hover with it and sends no leave event.
     held.current = false;
     setShown((list) => list.filter((toast) => !gone(toast)));
+    setLastOffer((toast) => (toast && gone(toast) ? null : toast));
   }, []);
   const drop = useCallback((subject: string) => remove((toast) => toast.subject === subject), [remove]);
+
+  const offer = hasHistory ? null : (shown.findLast(({ undo }) => undo) ?? lastOffer);
+  useListen(lastOffer && window, { hashchange: () => setLastOffer(null) });
+  const [offerKey, undo] = [offer?.key, offer?.undo];
+  useEffect(() => {
+    if (!undo) return;
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.defaultPrevented || hasTextFocus()) return;
+      event.preventDefault();
+      remove(({ key }) => key === offerKey);
+      undo();
+      announce(t('common.undone'));
+    };
+    return bindKeys({ '$mod+z': onKey }, { repeat: false });
+  }, [offerKey, undo, remove]);
 
   const waiting = shown.length > 0;
   const isInMeeting = meetingArea !== null;

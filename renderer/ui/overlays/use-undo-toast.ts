@@ -11,17 +11,17 @@ interface UndoHistory<Step> {
 /** `step` is the last one unless given; with `null` there is nothing to undo. */
 type ShowUndoToast<Step> = (
   text: string,
-  options?: Pick<ToastMessage, 'tone' | 'subject'> & { readonly step?: Step | null },
+  options?: Pick<ToastMessage, 'tone' | 'subject' | 'isSilent'> & { readonly step?: Step | null },
 ) => void;
 
 /** Says what was just done to the meeting. The toast's Undo takes back that step, whatever was done since. */
 export function useUndoToast<Step>(history: UndoHistory<Step>): ShowUndoToast<Step> {
   const { show } = useToasts();
   return useCallback(
-    (text, { step = history.last(), subject = 'meeting', tone } = {}) => {
+    (text, { step = history.last(), subject = 'meeting', ...rest } = {}) => {
       const takeBack = (done: Step): void =>
         history.undo(done) ? announce(t('common.undone')) : show({ text: t('common.cannotUndo') });
-      show({ text, subject, tone, undo: step === null ? undefined : () => takeBack(step) });
+      show({ text, subject, ...rest, undo: step === null ? undefined : () => takeBack(step) });
     },
     [history, show],
   );

@@ -168,7 +168,9 @@ function ActionLine({
   const helped = names(helpers);
   const followed = useStore(use(FollowUpContext), ({ lines }) => lines?.get(action.attrs.id));
   return (
-    <div className={styles.line} dir="auto">
+    // Without a named group, Orca reads the whole text again in place of the date.
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for controls
+    <div role="group" aria-label={t('editor.kind.actionItem')} className={styles.line} dir="auto">
       {status === 'done' ? <CircleCheck /> : <Circle />}
       <div>
         <bdi>

@@ -1,6 +1,6 @@
 // The one large thing of the screen: numerals, phase in a word, bar. Renders once a second and nothing around it does.
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -12,7 +12,6 @@ import {
   countingWord,
   numerals,
   phaseWord,
-  spokenPhase,
   timerName,
 } from '../../../session/meeting/run/clock-words.ts';
 import { isOver, startWord, untilWord } from '../../../session/meeting/run/moment-words.ts';
@@ -21,7 +20,6 @@ import { useTick } from '../../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../../session/services.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
-import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
 
@@ -33,7 +31,6 @@ export function ClockFace() {
   const clock = useClock(run);
   const [counting, setCounting] = useCounting();
   const chip = useChip(clock);
-  useSpokenPhases(clock);
   const tone = clockTone(clock);
   const other = counting === 'remaining' ? 'elapsed' : 'remaining';
   if (isOver(run)) return <Ended className={styles.ended} />;
@@ -86,7 +83,6 @@ export function ClockLine({ lead, children }: { readonly lead: ReactNode; readon
   const clock = useClock(run);
   const phase = useChip(clock);
   const [counting] = useCounting();
-  useSpokenPhases(clock);
   if (isOver(run)) return <Ended className={styles.status} />;
   return (
     <>
@@ -138,21 +134,6 @@ function useChip(clock: LiveClock): string | null {
   const waiting = useTick((now) => (clock.phase === 'before' ? startWord(run, now) : null));
   if (clock.phase === 'before') return waiting;
   return phaseWord(clock, clock.paused, clock.phase === 'break' ? untilWord(run, clock) : null);
-}
-
-/** Phases are said once, politely; seconds never are. */
-function useSpokenPhases(clock: Clock): void {
-  const { state } = useRun();
-  const said = useRef('');
-  const words = spokenPhase(clock);
-  const key = `${state.startEvent} ${clock.phase}`;
-  useEffect(() => {
-    if (said.current === key) return;
-    // What is on screen when the view opens is read with it; only what changes is said.
-    const isNew = said.current !== '';
-    said.current = key;
-    if (isNew && words) announce(words);
-  }, [key, words]);
 }
 
 /** Remaining or elapsed: what this person wants to see, on this computer. */

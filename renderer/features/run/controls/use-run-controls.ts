@@ -74,6 +74,9 @@ export type RunQuestion =
   | { readonly start: ItemId; readonly rehearsed: Day | null }
   | { readonly move: Move; readonly gap: Gap; readonly turn: EventId | null };
 
+/** Screen readers hear of a move from `announceRun`, and need not hear its toast too. */
+const ANNOUNCED = { isSilent: true };
+
 export function useRunControls(deps: {
   readonly facts: RunFacts;
   readonly runners: Runners;
@@ -105,9 +108,9 @@ export function useRunControls(deps: {
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
 
     /** Undoing it, also by key, leads back to what was live. */
-    const tellMove = (text: string) => {
+    const tellMove = (text: string, options = ANNOUNCED) => {
       undo.whenUndone(() => state.item && show(state.item));
-      tell(text);
+      tell(text, options);
     };
 
     const make = (move: Move, endedAt?: Instant) => {
@@ -121,7 +124,7 @@ export function useRunControls(deps: {
       else if ('to' in move) {
         tellMove(t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }));
         show(move.to);
-      } else if (endedAt) tell(t('run.toast.started', { title: titleOf(state.item) }));
+      } else if (endedAt) tell(t('run.toast.started', { title: titleOf(state.item) }), ANNOUNCED);
     };
     const move = (wanted: Move) => {
       if (blocked()) return;
@@ -147,7 +150,7 @@ export function useRunControls(deps: {
       if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
       if (asksAboutGuests(open, services, item, () => start(item, true))) return;
       takeUp(open, services, { item, zone, goesOn: false, press: () => append({ type: 'start', item }) });
-      tell(t('run.toast.started', { title: titleOf(item) }));
+      tell(t('run.toast.started', { title: titleOf(item) }), ANNOUNCED);
       show(item);
     };
     const endDay = () => move({ type: 'end' });
@@ -164,7 +167,7 @@ export function useRunControls(deps: {
           resetPresses(open, services, pressesToReset(meeting.getState(), zone));
           if (item) append({ type: 'start', item });
         }, LOCAL);
-        tellMove(t('run.toast.reset'));
+        tellMove(t('run.toast.reset'), { isSilent: false });
         const first = item ?? runOrder(timed ? [timed] : [])[0]?.item.id;
         if (first) show(first);
       },

@@ -3,24 +3,17 @@
 
 import { useEffect } from 'react';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
-import { clockAt } from '../../../../shared/domain/run/run-clock.ts';
-import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
-import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { timerName } from '../../../session/meeting/run/clock-words.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
-import { announce } from '../../../ui/overlays/live-region.tsx';
 import { canSkip } from '../rail/rail-menu.tsx';
 import { useRun } from '../run-context.tsx';
 import type { Columns } from '../use-columns.ts';
 
 export function useRunKeys(columns: Columns): void {
   const run = useRun();
-  const { meeting, sync } = useOpenMeeting();
-  const { now } = sync.clock;
 
   useEffect(() => {
-    const { controls, state, live, next, shown, days, show } = run;
+    const { controls, state, next, shown, days, show } = run;
     const step = (by: 1 | -1) => {
       const lines = agendaItems(days);
       const at = lines.findIndex(({ id }) => id === shown?.item.id);
@@ -31,13 +24,6 @@ export function useRunKeys(columns: Columns): void {
       const isOnScreen = shown !== null && canSkip(run, shown.item.id);
       const item = isOnScreen ? shown.item.id : next?.item.id;
       if (item) controls.skip(item);
-    };
-    const pause = () => {
-      controls.pauseOrResume();
-      if (!live || !run.canControl) return;
-      const { item } = live;
-      const clock = clockAt(deriveRun(meeting.getState().run), run.limit, item.kind, now());
-      announce(`${timerName(clock)}.`);
     };
     const key = (act: () => void) => (event: KeyboardEvent) => {
       const inDialog =
@@ -53,7 +39,7 @@ export function useRunKeys(columns: Columns): void {
         [toBinding(KEYS.next)]: key(controls.next),
         [toBinding(KEYS.back)]: key(controls.back),
         [toBinding(KEYS.skip)]: key(skip),
-        [toBinding(KEYS.pause)]: key(pause),
+        [toBinding(KEYS.pause)]: key(controls.pauseOrResume),
         [toBinding(KEYS.addFive)]: key(() => controls.extend(5)),
         [toBinding(KEYS.takeFive)]: key(() => controls.extend(-5)),
         [toBinding(KEYS.addOne)]: key(() => controls.extend(1)),
@@ -66,5 +52,5 @@ export function useRunKeys(columns: Columns): void {
       },
       { capture: true },
     );
-  }, [run, columns, meeting, now]);
+  }, [run, columns]);
 }

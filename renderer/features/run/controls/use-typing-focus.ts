@@ -1,5 +1,5 @@
 // After a run control is used, typing goes into the minutes. A clicked button would otherwise keep the focus, swallow the
-// letters and be pressed again by every space. People who reach a control by Tab keep their place.
+// letters and be pressed again by every space. People who reach a control by Tab or with a screen reader keep their place.
 
 import { useCallback, useEffect, useRef } from 'react';
 import { focusText } from '../../../editor/focus-text.ts';
@@ -19,11 +19,24 @@ export function useTypingFocus(): FocusMinutes {
   const state = useRef({ input: 'keyboard', redirects: false, isOnItsWay: false, frame: 0 }).current;
 
   useEffect(() => {
+    /** What the pointer last pressed outside an overlay, until the focus is back in a text. */
+    let pressed: Node | null = null;
     const onPointer = (event: PointerEvent): void => {
       cancelAnimationFrame(state.frame);
       state.isOnItsWay = false;
-      state.input = event.pointerType;
-      if (!isIn(event, OVERLAY)) state.redirects = isIn(event, CONTROLS);
+      // A screen reader presses with a pointer that has no size.
+      state.input = event.width === 0 && event.height === 0 ? 'keyboard' : event.pointerType;
+      if (isIn(event, OVERLAY)) return;
+      state.redirects = state.input !== 'keyboard' && isIn(event, CONTROLS);
+      pressed = event.target instanceof Node ? event.target : null;
+    };
+    // A screen reader keeps its navigation keys from the page, which sees only the focus move.
+    const onFocus = (event: FocusEvent): void => {
+      const { target } = event;
+      if (isIn(event, FIELD)) pressed = null;
+      else if (!state.isOnItsWay && target instanceof Element && !isIn(event, OVERLAY))
+        // The main region gets the focus when the minutes that had it are replaced.
+        state.redirects &&= target.contains(pressed) || target.matches('main');
     };
     const onKey = (event: KeyboardEvent): void => {
       state.input = 'keyboard';
@@ -38,7 +51,11 @@ export function useTypingFocus(): FocusMinutes {
       event.stopPropagation();
       if (event.key === 'Enter') event.preventDefault();
     };
-    const stop = listen(window, { pointerdown: onPointer, keydown: onKey }, { capture: true });
+    const stop = listen(
+      window,
+      { pointerdown: onPointer, keydown: onKey, focusin: onFocus },
+      { capture: true },
+    );
     return () => {
       cancelAnimationFrame(state.frame);
       stop();

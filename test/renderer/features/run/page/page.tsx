@@ -13,6 +13,7 @@ import { FollowProvider } from '../../../../../renderer/features/presence/follow
 import { MovedOnStrip } from '../../../../../renderer/features/presence/moved-on.tsx';
 import { PeopleBar } from '../../../../../renderer/features/presence/people-bar.tsx';
 import { RunView } from '../../../../../renderer/features/run/run-view.tsx';
+import { useRunAnnouncements } from '../../../../../renderer/features/timer/use-run-announcements.ts';
 import { now } from '../../../../../renderer/platform/clock.ts';
 import { createHost } from '../../../../../renderer/platform/create-host.ts';
 import { newId } from '../../../../../renderer/platform/ids.ts';
@@ -65,6 +66,7 @@ window.others = others;
 location.hash = `/m/${id}/run`;
 
 function Page() {
+  useRunAnnouncements();
   const [path] = useHashLocation();
   const item = /\/run\/(.+)$/.exec(path)?.[1];
   return (

@@ -1,0 +1,122 @@
+// @vitest-environment happy-dom
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { usePageTitle } from '../../../../renderer/app/routes/use-page-title.ts';
+import { IS_MAC } from '../../../../renderer/ui/keyboard/shortcuts.ts';
+import { Dialog } from '../../../../renderer/ui/overlays/dialog.tsx';
+import { announce, LiveRegion } from '../../../../renderer/ui/overlays/live-region.tsx';
+import { ToastProvider, type Toasts, useToasts } from '../../../../renderer/ui/overlays/toast.tsx';
+
+let toasts: Toasts;
+let render: (children: ReactNode) => void;
+
+function ReadToasts(): null {
+  toasts = useToasts();
+  return null;
+}
+
+function Place({ name }: { readonly name: string }): null {
+  usePageTitle(name);
+  return null;
+}
+
+beforeEach(() => {
+  vi.useFakeTimers().stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
+  const root = createRoot(document.body.appendChild(document.createElement('div')));
+  render = (children) =>
+    act(() =>
+      root.render(
+        <ToastProvider>
+          <LiveRegion />
+          <ReadToasts />
+          <input />
+          {children}
+        </ToastProvider>,
+      ),
+    );
+  render(null);
+  onTestFinished(() => {
+    act(() => root.unmount());
+    vi.useRealTimers().unstubAllGlobals();
+  });
+});
+
+/** What a screen reader finds in the live region after `ms`; `null` if the region is hidden from it. */
+function heard(ms = 200): string | null {
+  act(() => void vi.advanceTimersByTime(ms));
+  const region = document.querySelector('[role="status"]');
+  return !region || region.closest('[inert], [aria-hidden="true"]') ? null : region.textContent;
+}
+
+function pressUndo(): void {
+  const event = new KeyboardEvent('keydown', { key: 'z', ctrlKey: !IS_MAC, metaKey: IS_MAC, bubbles: true });
+  // happy-dom does not take modifier states from the event's flags.
+  event.getModifierState = (name) => name === (IS_MAC ? 'Meta' : 'Control');
+  act(() => void document.activeElement?.dispatchEvent(event));
+}
+
+test('an announcement is heard while a dialog is open, and does not stay on the page', () => {
+  render(
+    <Dialog title="Share" onClose={() => {}}>
+      Link
+    </Dialog>,
+  );
+  expect(document.querySelector('input')?.closest('[inert], [aria-hidden="true"]')).not.toBeNull();
+  act(() => announce('Copied.'));
+  expect(heard()).toBe('Copied.');
+  expect(heard(10_000)).toBe('');
+});
+
+test('an announcement is not cut off by the next, and a repeated one differs from its predecessor', () => {
+  act(() => announce('Timer paused.'));
+  heard();
+  act(() => announce('2 online.'));
+  expect([heard(), heard(1_000)]).toEqual(['Timer paused.', '2 online.']);
+  act(() => announce('2 online.'));
+  expect(heard(1_000)).toBe('2 online.\u00a0');
+});
+
+test('of the places that are passed on the way, only the last is said', () => {
+  render(<Place key="join" name="Join" />);
+  expect(heard()).toBe('');
+  render(<Place key="waiting" name="Weekly" />);
+  render(<Place key="meeting" name="Weekly, Run" />);
+  expect(heard()).toBe('Weekly, Run.');
+});
+
+test('a silent toast is shown and not announced', () => {
+  act(() => toasts.show({ text: 'Moved on', isSilent: true }));
+  expect([heard(), document.querySelector('[data-toasts]')?.textContent]).toEqual(['', 'Moved on']);
+});
+
+test('outside a meeting, Ctrl Z presses each Undo once, the newest first', () => {
+  const undone: string[] = [];
+  for (const text of ['First', 'Second']) {
+    act(() => toasts.show({ text, undo: () => undone.push(text) }));
+    expect(heard(1_000)).toMatch(new RegExp(`^${text}\\. Press \\S+ Z to undo\\.$`));
+  }
+  for (let press = 0; press < 3; press++) pressUndo();
+  expect(undone).toEqual(['Second', 'First']);
+});
+
+test('Ctrl Z outlasts its toast, but not in a text field or after going elsewhere', () => {
+  const undo = vi.fn();
+  const offer = () => {
+    act(() => toasts.show({ text: 'Deleted', undo }));
+    heard(11_000);
+    expect(document.querySelector('[data-toasts]')).toBeNull();
+  };
+  offer();
+  const field = document.querySelector('input');
+  field?.focus();
+  pressUndo();
+  expect(undo).not.toHaveBeenCalled();
+  field?.blur();
+  pressUndo();
+  expect([undo.mock.calls.length, heard()]).toEqual([1, 'Undone.']);
+  offer();
+  act(() => void window.dispatchEvent(new Event('hashchange')));
+  pressUndo();
+  expect(undo).toHaveBeenCalledOnce();
+});
