@@ -2,16 +2,22 @@
 
 import { Copy, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { deletedSecrets } from '../../../shared/doc/versions/withheld.ts';
 import { zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { withSeries } from '../../../shared/domain/series/with-series.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { printedComparison } from '../../../shared/publish/gate/records.ts';
+import { seriesWhenRead, useRegisters } from '../../session/library/use-registers.ts';
 import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useTimeFormat, useZoneOffer } from '../../session/meeting/use-time-format.ts';
 import type { Version } from '../../session/meeting/versions.ts';
+import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { usePrinted } from '../../stores/printing.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -50,11 +56,17 @@ export function VersionPage(props: VersionPageProps) {
   const before = list[to === NOW ? 0 : list.findIndex(({ id }) => id === to) + 1]?.id ?? null;
   const from = selection.from ?? before;
   const cues = useTranscriptCues();
+  const { id: meeting, doc } = useOpenMeeting();
+  const [services, registers] = [useServices(), useRegisters()];
   const found = useComparison(to, from, record);
-  const [comparison, printed] = usePrinted(
-    found.kind === 'ready' ? found : null,
-    (ready) => ready && printedComparison(ready, record, cues ?? new Map()),
-  );
+  const [comparison, printed] = usePrinted(found.kind === 'ready' ? found : null, (ready) => {
+    // The series may mark items confidential, so nothing is printed until it has been read.
+    const series = registers ? seriesWhenRead(registers, meeting, record) : undefined;
+    if (!ready || series === undefined) return null;
+    const today = todayIn(services, record.meta.timeZone);
+    const now = withSeries(record, readRegister(meeting, doc, record), series, today);
+    return printedComparison(ready, now, cues ?? new Map(), deletedSecrets(doc));
+  });
   const [problem, setProblem] = useState('');
   const [isAsking, setAsking] = useState(false);
   const { isBusy, isReadOnly, restore } = useRestore(setProblem);

@@ -26,11 +26,15 @@ export function printedNotes(record: MeetingRecord, cues: CuesByFile): Public<Me
   return asPublic({ ...open, updates, reviewNotes: publicReviewNotes(open) });
 }
 
-/** A version as it may be printed: without what is confidential in it or in any of `others`, which may have been marked later. */
+/**
+ * A version as it may be printed: without what is confidential in it or in any of `others`, which may have been marked later.
+ * `deleted` has the ids of confidential parts that the meeting no longer shows.
+ */
 export function printedRecord(
   version: MeetingRecord,
   others: readonly MeetingRecord[],
   discloses: DisclosureTest | null = null,
+  deleted: readonly string[] = [],
 ): Public<MeetingRecord> {
   const record = withoutFollowUp(withoutLaterNotes(version, true));
   const hidden = new Set<string>(
@@ -41,6 +45,7 @@ export function printedRecord(
         ...[...proposals, ...attachments].filter(({ confidential }) => confidential).map(({ id }) => id),
       ]),
   );
+  for (const id of deleted) hidden.add(id);
   const mark = (item: RecordItem): RecordItem => ({
     ...marked(item, hidden.has(item.id)),
     slots: item.slots.map(mark),
@@ -68,14 +73,17 @@ export function printedComparison<T extends Compared>(
   compared: T,
   now: MeetingRecord,
   cues: CuesByFile,
+  deleted: readonly string[],
 ): Public<T> {
   const all = [now, ...compared.states];
-  const isOpen = !all.some((state) => countConfidential(state) > 0 || state.laterNotes || state.reviewNotes);
+  const isOpen =
+    deleted.length === 0 &&
+    !all.some((state) => countConfidential(state) > 0 || state.laterNotes || state.reviewNotes);
   const changes = all.reduce(
     (rest, state) => withoutCodes(rest, state),
     isOpen ? withoutInvites(compared.changes) : null,
   );
-  const record = printedRecord(compared.record, all, disclosureTest(now, cues));
+  const record = printedRecord(compared.record, all, disclosureTest(now, cues), deleted);
   return asPublic({ ...compared, record, states: [], changes });
 }
 

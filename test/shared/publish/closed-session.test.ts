@@ -3,14 +3,16 @@ import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
+import { eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
+import { deletedSecrets } from '../../../shared/doc/versions/withheld.ts';
 import { reportRun } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { writeIcs } from '../../../shared/publish/calendar/write-ics.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
-import { printedRecord } from '../../../shared/publish/gate/records.ts';
+import { printedComparison, printedRecord } from '../../../shared/publish/gate/records.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions, PUBLISH_WHATS } from '../../../shared/publish/publish-options.ts';
 import { publicationOf } from '../../../shared/publish/published.ts';
@@ -107,3 +109,17 @@ test('a version is printed without what was marked since', () => {
   expect(JSON.stringify(printedRecord(version, []))).toContain('ZZTITLE');
   expect(JSON.stringify(printedRecord(version, [record]))).not.toContain('ZZ');
 });
+
+test.each([false, true])(
+  'a version is printed without what was marked and then deleted (erased: %s)',
+  (isErased) => {
+    const version = edited((doc) => editItem(doc, 'closed' as never, { confidential: false }));
+    const doc = new Y.Doc();
+    writeRecord(doc, record);
+    removeItem(doc, 'closed' as never);
+    if (isErased) eraseDeletedText(doc, NOW);
+    const compared = { record: version, states: [version], changes: [{ before: 'ZZTITLE' }] };
+    const printed = printedComparison(compared, readRecord(doc), new Map(), deletedSecrets(doc));
+    expect(JSON.stringify(printed)).not.toContain('ZZ');
+  },
+);
