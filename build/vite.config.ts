@@ -10,6 +10,7 @@ import { readManual } from './manual.ts';
 import { offlineFiles } from './offline-files.ts';
 import { pdfData } from './pdf-data.ts';
 import { pdfFonts } from './pdf-fonts.ts';
+import { relativeUnits } from './relative-units.ts';
 import { webManifest } from './web-manifest.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
@@ -26,6 +27,7 @@ export default defineConfig({
     QUORUM_MANUAL: JSON.stringify(readManual()),
   },
   cacheDir: `${root}node_modules/.vite`,
+  css: { postcss: { plugins: [relativeUnits] } },
   plugins: [
     yWebrtcTransport(),
     { ...optimizeLocales.vite({ locales: ['en-US', 'de-DE', 'fr-FR', 'es-ES'] }), enforce: 'pre' },

@@ -52,6 +52,7 @@ import { useGivenInvite } from './routes/use-given-invite.ts';
 import { useIsJoining } from './routes/use-is-joining.ts';
 import { OtherSaveFailures } from './saving/save-failure.tsx';
 import { useAutomaticBackups } from './saving/use-automatic-backups.ts';
+import { useBarsScrollAway } from './use-bars-scroll-away.ts';
 
 const PALETTE = lazyCode(async () => (await import('./commands/command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
@@ -190,6 +191,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   });
   useShortcuts(commands);
   useRestoreFocus();
+  useBarsScrollAway();
   useFollowUp(preferences, isJoining, path.startsWith(SETTINGS));
   useHostEvents(host, commands, toImport);
 

@@ -3,7 +3,7 @@
 // knows neither the caret nor that a line's element may be given another line's words.
 
 import { bisect } from '../../shared/base/sorted.ts';
-import { scrollerOf } from './scroller.ts';
+import { scrollerOf } from '../ui/scroller-of.ts';
 
 // i18n-ignore: selectors, without the heading that sticks with the toolbar and the entries of threads
 const LINES = [

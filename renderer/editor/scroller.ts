@@ -1,11 +1,3 @@
-/** What scrolls the text that `element` holds; `null` where nothing does. */
-export function scrollerOf(element: Element): HTMLElement | null {
-  for (let at = element.parentElement; at; at = at.parentElement) {
-    if (/auto|scroll/.test(getComputedStyle(at).overflowY)) return at;
-  }
-  return null;
-}
-
 /** Moves a wide table sideways until `words` in it can be seen. */
 export function showSideways(words: Range): void {
   const table = words.startContainer.parentElement?.closest('table');

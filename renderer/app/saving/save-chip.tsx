@@ -7,7 +7,7 @@ import type { MeetingView } from '../routes/paths.ts';
 import styles from './save-chip.module.css';
 
 /** Wide enough for Run to show the same at the foot of its right column. */
-const WIDE = '(min-width: 1001px)';
+const WIDE = '(min-width: 62.5625em)';
 
 /** What is true about saving. In short for the eye: where it is saved stands in full for those who hear it. */
 export function SaveChip({ view }: { readonly view: MeetingView }) {

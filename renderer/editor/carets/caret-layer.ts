@@ -4,7 +4,8 @@
 
 import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { scrollerOf } from '../scroller.ts';
+import { scrollerOf } from '../../ui/scroller-of.ts';
+import { rem } from '../../ui/window-size.ts';
 import { type CaretBox, type CaretMark, createCaretMark } from './caret-mark.ts';
 import { findPlace } from './caret-positions.ts';
 import type { CaretSource, PeerCaret } from './caret-source.ts';
@@ -13,8 +14,8 @@ import { placeInMargin } from './margin.ts';
 
 /** How near the pointer has to come to a caret to have its name, pixels. */
 const NEAR = 7;
-/** On both sides of the avatars, pixels; the left one stands in carets.module.css. */
-const GAP = 12 + 4;
+/** On both sides of the avatars, in rem; the left one stands in carets.module.css. */
+const GAP = 0.75 + 0.25;
 
 export function caretLayer(source: CaretSource): Plugin {
   return new Plugin({
@@ -154,9 +155,10 @@ function selectedBy(view: EditorView, caret: PeerCaret, head: number): Range | n
 /** From the text's right edge to where the page is cut off, without the gap that keeps avatars clear of the text. */
 function marginOf(view: EditorView, layer: HTMLElement): number {
   const scroller = scrollerOf(view.dom) ?? document.documentElement;
+  // The build has turned this length into rem.
   const shift = Number.parseFloat(getComputedStyle(layer).getPropertyValue('--margin-shift')) || 0;
   const edge = scroller.getBoundingClientRect().left + scroller.clientLeft + scroller.clientWidth;
-  return edge - layer.getBoundingClientRect().right - shift - GAP;
+  return edge - layer.getBoundingClientRect().right - rem(shift + GAP);
 }
 
 function isNear(box: CaretBox, x: number, y: number): boolean {

@@ -7,14 +7,15 @@ import { debounce } from '../../../shared/base/debounce.ts';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 import { focusRect, keyboardHeight } from '../../ui/notices/use-floating.ts';
+import { rem } from '../../ui/window-size.ts';
 import { anchorScroll } from '../scroll-anchor.ts';
 import { showSideways } from '../scroller.ts';
 import { type Box, locate, type Note, near, stack } from './note.ts';
 
-/** Pixels. In less room than this the margin has markers, and a note opens as a sheet. */
-const WIDE = 640;
-const [GUESSED_HEIGHT, MARKER_HEIGHT] = [120, 24];
-/** Kept free above a note's words, for what sticks to the top, and below the note. */
+/** Rem. In less room than this the margin has markers, and a note opens as a sheet. */
+const WIDE = 40;
+const [GUESSED_HEIGHT, MARKER_HEIGHT] = [7.5, 1.5];
+/** Pixels kept free above a note's words, for what sticks to the top, and below the note. */
 const [HEAD, FOOT] = [80, 12];
 /** Milliseconds for which the selection rests before anything follows it. */
 export const REST = 150;
@@ -78,7 +79,7 @@ function createMargin(page: HTMLElement): Margin {
     const [{ isWide }, frame] = [store.getState(), page.getBoundingClientRect()];
     const boxes = [...notes].map((note) => {
       if (note.element && isWide) note.height = note.element.offsetHeight;
-      const height = isWide ? (note.height ?? GUESSED_HEIGHT) : MARKER_HEIGHT;
+      const height = isWide ? (note.height ?? rem(GUESSED_HEIGHT)) : rem(MARKER_HEIGHT);
       const parent = note.element?.offsetParent?.getBoundingClientRect();
       return { note, parent, height, top: locate(note, frame.top).top - frame.top };
     });
@@ -119,7 +120,7 @@ function createMargin(page: HTMLElement): Margin {
   const update = (): void => {
     isQueued = false;
     const room = page.parentElement?.offsetWidth ?? 0;
-    const isWide = room >= WIDE;
+    const isWide = room >= rem(WIDE);
     // Scrolling away from a text must not wrap the others anew, which might bring it back.
     const isNeeded = users > 0 || (isOfAllNotes && lastRemoved?.frame.isConnected === false);
     const kind = isWide ? 'cards' : store.getState().isOpen ? 'sheet' : 'markers';

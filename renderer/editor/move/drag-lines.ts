@@ -3,7 +3,7 @@
 
 import type { Editor } from '@tiptap/core';
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import { scrollerOf } from '../scroller.ts';
+import { scrollerOf } from '../../ui/scroller-of.ts';
 import type { Branch, Place } from './branches.ts';
 import { branchOf, positionOf } from './chosen-lines.ts';
 import { lineAtHeight } from './line-at-height.ts';

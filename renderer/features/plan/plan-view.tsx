@@ -13,6 +13,7 @@ import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { InlineText } from '../../ui/editing/inline-text.tsx';
 import { PanelBoundary } from '../../ui/error-boundaries.tsx';
+import { DrawerStop } from '../../ui/keyboard/drawer-stop.tsx';
 import { DayBar } from './days/day-bar.tsx';
 import { DayTable } from './days/day-table.tsx';
 import { FirstDay } from './days/first-day.tsx';
@@ -89,6 +90,7 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
             )}
           </main>
           {/* The proposals of a series are its inbox, which its own page shows. */}
+          {!isSeries && drawer.replacesColumn && <DrawerStop onToggle={drawer.toggle} />}
           {!isSeries && (
             <PanelBoundary as="aside">
               <ProposalsColumn day={day} onDay={setWanted} goal={goal} onClose={drawer.close} />

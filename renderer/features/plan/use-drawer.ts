@@ -5,11 +5,15 @@ import { useCallback, useEffect, useState } from 'react';
 import { listen } from '../../stores/listen.ts';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
+import { isInUse } from '../../ui/window-size.ts';
 
-const NARROW = '(max-width: 1000px)';
+/** 1000 px in the styles. */
+const NARROW = '(max-width: 62.5em)';
 
 export interface Drawer {
   readonly isOpen: boolean;
+  /** The window is too narrow for a column that a wide one opens with. */
+  readonly replacesColumn: boolean;
   readonly open: () => void;
   readonly toggle: () => void;
   readonly close: () => void;
@@ -18,13 +22,17 @@ export interface Drawer {
 export function useDrawer(hasContent: boolean): Drawer {
   // As it was on opening: the agenda does not move because somebody else proposes a topic.
   const [isWanted] = useState(hasContent);
-  const [isOpen, setOpen] = useState(() => isWanted && !window.matchMedia(NARROW).matches);
+  const [isNarrow, setNarrow] = useState(() => window.matchMedia(NARROW).matches);
+  const [isOpen, setOpen] = useState(isWanted && !isNarrow);
   const toggle = useCallback(() => setOpen((isOpen) => !isOpen), []);
   const open = useCallback(() => setOpen(true), []);
   const close = useCallback(() => setOpen(false), []);
   useEffect(() => {
     const narrow = window.matchMedia(NARROW);
-    const onWidth = () => setOpen(isWanted && !narrow.matches);
+    const onWidth = () => {
+      setNarrow(narrow.matches);
+      setOpen((isWanted && !narrow.matches) || isInUse('aside'));
+    };
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Escape' && !event.defaultPrevented && narrow.matches) close();
     };
@@ -39,5 +47,5 @@ export function useDrawer(hasContent: boolean): Drawer {
       for (const stop of stops) stop();
     };
   }, [close, toggle, isWanted]);
-  return { isOpen, open, toggle, close };
+  return { isOpen, replacesColumn: isWanted && isNarrow, open, toggle, close };
 }

@@ -1,7 +1,7 @@
 // The Run view: agenda rail, the item with its minutes, clock and people. The clock ticks in the parts that show it; the
 // editor is never rendered by it.
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { endUnit } from '../../../shared/domain/run/run-unit.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -11,6 +11,7 @@ import { useMenuCommands } from '../../session/desktop/menu-commands.ts';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
 import { OverlayBoundary, PanelBoundary } from '../../ui/error-boundaries.tsx';
+import { DrawerStop } from '../../ui/keyboard/drawer-stop.tsx';
 import { useOffered } from '../../ui/keyboard/view-commands.tsx';
 import { ClockColumn } from './clock/clock-column.tsx';
 import { RunBar } from './clock/run-bar.tsx';
@@ -55,9 +56,10 @@ function RunLayout() {
   const { closeDrawers, width } = columns;
   const shownId = shown?.item.id;
   // The agenda drawer would cover the item that was picked in it.
+  const onShown = useEffectEvent(() => width === 'small' && closeDrawers());
   useEffect(() => {
-    if (width === 'small' && shownId) closeDrawers();
-  }, [width, shownId, closeDrawers]);
+    if (shownId) onShown();
+  }, [shownId]);
   useRunKeys(columns);
   useCloseDrawers(columns);
   useRunMenu();
@@ -84,6 +86,7 @@ function RunLayout() {
             <RunBar columns={columns} />
           </PanelBoundary>
         )}
+        {width === 'small' && <DrawerStop onToggle={() => columns.toggle('rail')} />}
         {columns.rail && (
           <PanelBoundary as="nav">
             <Rail />
@@ -98,6 +101,7 @@ function RunLayout() {
           {gone && <h1 className="visually-hidden">{t('common.minutes')}</h1>}
           {gone && <GoneItem key={gone.item} fate={gone} />}
         </main>
+        {width !== 'wide' && <DrawerStop onToggle={() => columns.toggle('side')} />}
         {columns.side && (
           <PanelBoundary as="aside">
             <ClockColumn withClock={width === 'wide'} />

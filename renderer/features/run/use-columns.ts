@@ -2,6 +2,7 @@
 // first. The keys that hide a column work in both.
 
 import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { isInUse } from '../../ui/window-size.ts';
 
 export type Width = 'wide' | 'narrow' | 'small';
 
@@ -13,8 +14,9 @@ export interface Columns {
   readonly closeDrawers: () => void;
 }
 
-const NARROW = '(max-width: 1000px)';
-const SMALL = '(max-width: 799px)';
+/** 1000 and 799 px in the styles. */
+const NARROW = '(max-width: 62.5em)';
+const SMALL = '(max-width: 49.9375em)';
 
 export function useColumns(): Columns {
   const [width, setWidth] = useState(readWidth);
@@ -23,7 +25,8 @@ export function useColumns(): Columns {
   useEffect(() => {
     return watchWidth(() => {
       setWidth(readWidth());
-      setOpen(initially(readWidth()));
+      const { rail, side } = initially(readWidth());
+      setOpen({ rail: rail || isInUse('[data-run]>nav'), side: side || isInUse('[data-run]>aside') });
     });
   }, []);
 

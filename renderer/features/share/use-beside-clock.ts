@@ -1,8 +1,9 @@
 import { useLayoutEffect, useState } from 'react';
+import { isLowWindow, rem } from '../../ui/window-size.ts';
 
 const GAP = 12;
-/** Narrower than this beside the clock, the panel goes under the bar that then shows it. */
-const ROOM = 420;
+/** With fewer rem than this beside the clock, the panel goes under the bar that then shows it. */
+const ROOM = 26.25;
 
 const CLOCKS = '[data-clock-region]';
 
@@ -36,8 +37,10 @@ function readPlace(): Place {
     if (!clock.checkVisibility()) continue;
     const box = clock.getBoundingClientRect();
     const isColumn = box.width < window.innerWidth / 2;
-    if (isColumn && box.left > ROOM) right = Math.max(right, window.innerWidth - box.left + GAP);
+    if (isColumn && box.left > rem(ROOM)) right = Math.max(right, window.innerWidth - box.left + GAP);
     if (!isColumn) top = Math.max(top, box.bottom + GAP);
   }
+  // The bars would leave it no room.
+  if (isLowWindow()) top = GAP;
   return { top, right, maxHeight: `calc(100dvh - ${top + GAP}px)` };
 }

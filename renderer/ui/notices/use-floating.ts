@@ -2,10 +2,11 @@
 // on-screen keyboard.
 
 import { useLayoutEffect } from 'react';
+import { rem } from '../window-size.ts';
 
-/** The gaps that notice.module.css and toast.module.css leave below. */
-const NOTICE_GAP = 8;
-const TOAST_GAP = 20;
+/** The gaps that notice.module.css and toast.module.css leave below, in rem. */
+const NOTICE_GAP = 0.5;
+const TOAST_GAP = 1.25;
 
 /** Publishes the notice's height as `--notice-h`. If it `floats`, it goes to the top while it would cover the focus. */
 export function useFloating(area: HTMLElement | null, floats: boolean): void {
@@ -14,7 +15,7 @@ export function useFloating(area: HTMLElement | null, floats: boolean): void {
     const root = document.documentElement.style;
     const stop = watchPlace([area], (event) => {
       if (!event) root.setProperty('--notice-h', `${area.offsetHeight}px`);
-      if (floats) avoidFocus(area, NOTICE_GAP, event);
+      if (floats) avoidFocus(area, rem(NOTICE_GAP), event);
     });
     return () => {
       stop();
@@ -31,7 +32,7 @@ export function useFloatingToasts(region: HTMLElement | null, area: HTMLElement 
     const stop = watchPlace([region, area], (event) => {
       const top = document.querySelector('main')?.getBoundingClientRect().top ?? 0;
       region.style.setProperty('--view-top', `${Math.max(0, top)}px`);
-      avoidFocus(region, TOAST_GAP + area.offsetHeight, event);
+      avoidFocus(region, rem(TOAST_GAP) + area.offsetHeight, event);
     });
     return () => {
       stop();

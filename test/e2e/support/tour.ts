@@ -1,6 +1,7 @@
 // A tour visits screens in the pseudo-locale and checks each for untranslated text, clipped text and accessibility.
 // QUORUM_LOCALE=de-DE takes it in another language, and QUORUM_SHOTS=folder saves a picture of each screen.
 // QUORUM_TOUR=translated,hasty,slow takes it under page translation, with a quick typist, and on a slow computer.
+// QUORUM_TOUR=zoom,font-24,font-32,forced-colours checks each screen under each of these conditions.
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
@@ -8,6 +9,7 @@ import { loadTranslator, matchLanguage } from '../../../shared/i18n/load-transla
 import type { MessageKey, MessageValues } from '../../../shared/i18n/message.ts';
 import { type App, type AppOptions, startApp } from './app.ts';
 import { axeViolations } from './axe.ts';
+import { DISPLAYS, type Display, problemsUnder } from './displays.ts';
 import { slowDown, typeAfterEveryAct } from './hasty-typist.ts';
 import { clippedText, plainWords } from './screen-text.ts';
 import { simulateTranslation } from './translation.ts';
@@ -70,6 +72,10 @@ export async function tourView(page: Page, view: 'plan' | 'run' | 'actions' | 'p
 export async function checkScreen(page: Page, screen: string, names: readonly string[] = []): Promise<void> {
   const folder = process.env.QUORUM_SHOTS;
   if (folder) await page.screenshot({ path: join(folder, `${screen}.png`), animations: 'disabled' });
+  for (const display of CONDITIONS.filter((name): name is Display => name in DISPLAYS)) {
+    const picture = folder && join(folder, `${screen}.${display}.png`);
+    expect.soft(await problemsUnder(page, display, picture), `${screen}, ${display}`).toEqual([]);
+  }
   if (!IS_PSEUDO || CONDITIONS.length > 0) return;
   const problems = [
     ...(await axeViolations(page)),
