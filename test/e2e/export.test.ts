@@ -164,7 +164,7 @@ test('closing Send keeps a confidential mail and its edits, until a copy has bee
   await expect.poll(isOn).toBe(false);
 });
 
-test('tables and the archive of files are named with the date', async () => {
+test('tables are named with the date, and confidential files alone make no archive', async () => {
   const { meta, days } = sample('secret.quorum').record;
   const saved = async (act: () => Promise<void>, content: string) => {
     const [download] = await Promise.all([page.waitForEvent('download'), act()]);
@@ -183,7 +183,8 @@ test('tables and the archive of files are named with the date', async () => {
     .waitFor();
   await openView(page, 'Plan');
   await page.getByRole('button', { name: '1 file' }).first().click();
-  await saved(() => press('Save all as zip'), 'files.zip');
+  await press('Save all as zip');
+  await page.getByText(/^Nothing to save/).first().waitFor();
   await page.keyboard.press('Escape');
   await openView(page, 'Publish');
 });

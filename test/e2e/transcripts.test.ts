@@ -54,6 +54,7 @@ test('asks for the day of a Teams document, and before its words leave a meeting
   await page.getByRole('dialog', { name: 'Crew.docx' }).getByRole('button', { name: 'Close' }).click();
 
   const [zip] = await Promise.all([page.waitForEvent('download'), press('Save all as zip')]);
+  expect(zip.suggestedFilename()).toBe('Small meeting, 2026-03-10, files.zip');
   expect(Object.keys(unzipSync(readFileSync(await zip.path())))).toEqual(['01 Nets/costs.txt']);
   await press('Options for Crew.docx');
   await page.getByRole('menuitem', { name: /^Save/ }).click();

@@ -44,6 +44,10 @@ export function useSaveAll(): (() => Promise<void>) | null {
       if (bytes) entries.push({ path: paths.get(id) ?? name, bytes, date: new Date(date ?? now()) });
       else missing.push(name);
     }
+    if (entries.length === 0) {
+      toasts.show({ text: t('attachments.zip.empty'), tone: 'warn' });
+      return;
+    }
     try {
       const title = datedName(meta.title, datesOfMeeting(record).firstDay, t('common.untitledMeeting'));
       const name = `${t('attachments.zip.name', { title })}.zip`;
