@@ -41,6 +41,7 @@ const EXITS: Readonly<Record<string, Partial<Record<Way, readonly string[]>>>> =
     clipboard: ['session/library/exports/use-table-export.tsx'],
     paper: [
       'features/actions/lists/task-list.tsx',
+      'features/actions/printed-heading.tsx',
       'features/publish/print-sheet.ts',
       'features/series/series-head.tsx',
     ],
@@ -89,7 +90,7 @@ const EXITS: Readonly<Record<string, Partial<Record<Way, readonly string[]>>>> =
     title: ['app/meeting/meeting-frame.tsx', 'app/routes/places.tsx'],
     name: [
       'features/actions/lists/task-list.tsx',
-      'features/actions/report-view.tsx',
+      'features/actions/printed-heading.tsx',
       'features/series/meeting-notes.tsx',
       'features/series/section.tsx',
       'features/series/series-head.tsx',

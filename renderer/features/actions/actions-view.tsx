@@ -33,6 +33,7 @@ import { ReviewList } from './lists/review-tasks.tsx';
 import { isOpen } from './model/action-entry.ts';
 import { BY_DUE, type GroupBy } from './model/arrange-actions.ts';
 import { collectDecisions } from './model/decision-entry.ts';
+import { PrintedHeading } from './printed-heading.tsx';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import { ActionsPane } from './table/actions-pane.tsx';
 import { itemPlaces } from './table/filter-bar.tsx';
@@ -154,6 +155,7 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
         </nav>
         <main className={styles.main}>
           <h1 className="visually-hidden">{t(TITLES[shown])}</h1>
+          <PrintedHeading title={`${fileTitle(register)}: ${t(TITLES[shown])}`} />
           {shown === 'actions' ? (
             <ActionsPane
               state={state}

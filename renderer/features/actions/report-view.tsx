@@ -6,11 +6,9 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { publicName } from '../../../shared/publish/gate/public.ts';
 import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
-import { usePrinted } from '../../stores/printing.ts';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { cx } from '../../ui/cx.ts';
 import { PanelBoundary } from '../../ui/error-boundaries.tsx';
@@ -23,6 +21,7 @@ import { AddTaskButton } from './lists/add-task-dialog.tsx';
 import { BY_DUE, type GroupBy } from './model/arrange-actions.ts';
 import { collectDecisions } from './model/decision-entry.ts';
 import { ME } from './model/find-actions.ts';
+import { PrintedHeading } from './printed-heading.tsx';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import { ActionsPane } from './table/actions-pane.tsx';
 import { meetingPlaces } from './table/filter-bar.tsx';
@@ -60,7 +59,6 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const { entries, edit, found, chosen } = state;
   const decisions = useMemo(() => collectDecisions(registers), [registers]);
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
-  const [title, printed] = usePrinted(t('actions.report'), publicName);
   const listed = useListedDays();
   const places = useMemo(() => meetingPlaces(registers, listed), [registers, listed]);
   const screen = useMemo(
@@ -76,8 +74,9 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
     <RegisterContext value={screen}>
       <div className={cx(styles.report, shown === 'actions' && chosen && styles.withDetails)}>
         <main className={styles.main} onPointerDownCapture={keepLook} onKeyDownCapture={keepLook}>
+          <PrintedHeading title={t('actions.report')} />
           <div className={styles.head}>
-            <h1 {...printed}>{title}</h1>
+            <h1>{t('actions.report')}</h1>
             <Segmented
               label={t('actions.list')}
               value={shown}
