@@ -13,6 +13,7 @@ import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-fa
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
+import { useLateMarks } from './use-late-marks.ts';
 
 /** Lets what is in it tick with the room's time. */
 export function RoomTime(props: {
@@ -32,13 +33,18 @@ export interface TimerFacts extends RunFacts {
 }
 
 /** The agenda passes the gate when it changes, and not with each tick. */
-export function useFollowedRun({ meeting, line }: FollowedMeeting): TimerFacts {
+export function useFollowedRun({ id, meeting, line }: FollowedMeeting): TimerFacts {
   const reader = useServices();
   const { days, run, meta, people } = useStore(
     meeting,
     useShallow(({ days, run, meta, people }) => ({ days, run, meta, people })),
   );
-  const open = useMemo(() => publicAgenda(days, t('common.confidentialItem')), [days]);
+  const late = useLateMarks(id, meta, run.length > 0);
+  // Until the series has been read, no title is known to be public.
+  const open = useMemo(
+    () => publicAgenda(days, late ? t('common.confidentialItem') : '…', late ?? days.map((day) => day.id)),
+    [days, late],
+  );
   const facts = useRunFacts(open, run, timeFormat(reader, meta.timeZone), line.now);
   return useMemo(
     () => ({

@@ -6,9 +6,21 @@ import { withoutCodes } from '../without-access.ts';
 import { withoutInvites } from '../without-invites.ts';
 import { asPublic, type Public } from './public.ts';
 
-/** The agenda with all its times. Of a confidential item no word and no person remains, and days and sections have no headings. */
-export function publicAgenda(days: readonly Day[], label: string): Public<readonly Day[]> {
-  const hidden = confidentialItems(days);
+/**
+ * The agenda with all its times. Of a confidential item no word and no person remains, and days and sections have no headings.
+ * `late` has the ids of days, sections and items that count as marked too.
+ */
+export function publicAgenda(
+  days: readonly Day[],
+  label: string,
+  late: readonly string[] = [],
+): Public<readonly Day[]> {
+  const hidden = new Set<string>([...confidentialItems(days), ...late]);
+  for (const day of days)
+    for (const block of day.blocks)
+      for (const line of block.items)
+        if ([day, block, line].some(({ id }) => late.includes(id)))
+          for (const { id } of [line, ...line.slots]) hidden.add(id);
   const item = (each: AgendaItem): AgendaItem => ({
     ...each,
     slots: each.slots.map(item),

@@ -13,6 +13,7 @@ import { writeIcs } from '../../../shared/publish/calendar/write-ics.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
 import { printedComparison, printedRecord } from '../../../shared/publish/gate/records.ts';
+import { publicAgenda } from '../../../shared/publish/gate/titles.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions, PUBLISH_WHATS } from '../../../shared/publish/publish-options.ts';
 import { publicationOf } from '../../../shared/publish/published.ts';
@@ -123,3 +124,10 @@ test.each([false, true])(
     expect(JSON.stringify(printed)).not.toContain('ZZ');
   },
 );
+
+test('a timer names no item that only the series marks, by itself or by its day', () => {
+  const { days } = edited((doc) => editItem(doc, 'closed' as never, { confidential: false }));
+  const marks = [[], ['closed'], days.map(({ id }) => id)];
+  const shown = marks.map((late) => JSON.stringify(publicAgenda(days, '', late)).includes('ZZTITLE'));
+  expect(shown).toEqual([true, false, false]);
+});
