@@ -137,7 +137,7 @@ test('the page assembles no redaction of its own', () => {
 
 test('the timer’s windows read their meeting in one place', () => {
   const readers = filesOf('renderer/features/timer/*.tsx').filter(([, source]) =>
-    /\bfollowed\.meeting\b|\bmeeting\b[^\n]*\} = (?:props\.)?followed|\{ meeting\b[^\n]*FollowedMeeting/.test(
+    /\bfollowed\.meeting\b|\bmeeting\b[^\n]*\} = (?:props\.)?followed|\{[^\n]*\bmeeting\b[^\n]*\}: FollowedMeeting/.test(
       source,
     ),
   );

@@ -184,7 +184,10 @@ test('tables are named with the date, and confidential files alone make no archi
   await openView(page, 'Plan');
   await page.getByRole('button', { name: '1 file' }).first().click();
   await press('Save all as zip');
-  await page.getByText(/^Nothing to save/).first().waitFor();
+  await page
+    .getByText(/^Nothing to save/)
+    .first()
+    .waitFor();
   await page.keyboard.press('Escape');
   await openView(page, 'Publish');
 });
