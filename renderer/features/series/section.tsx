@@ -5,7 +5,7 @@ import styles from './series.module.css';
 
 export function Section(props: {
   readonly title: string;
-  /** Its content supplies something for paper, so its heading is printed too. */
+  /** Whether the section has printed content, in which case its heading is printed too. */
   readonly isPrinted?: boolean;
   readonly aside?: ReactNode;
   readonly children: ReactNode;

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'react';
 import { isLowWindow, rem } from '../../ui/window-size.ts';
 
 const GAP = 12;
-/** With fewer rem than this beside the clock, the panel goes under the bar that then shows it. */
+/** The least width, in rem, for the panel beside the clock. With less, the panel goes under the clock's bar. */
 const ROOM = 26.25;
 
 const CLOCKS = '[data-clock-region]';

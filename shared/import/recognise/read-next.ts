@@ -18,7 +18,7 @@ import { zoneOf } from './vocabulary.ts';
 
 const DAY_NAME = new RegExp(`\\b${WEEKDAY},?\\s+$`, 'i');
 const TO = /^\s*(?:-|–|—|to|until|\/)\s*$/;
-/** As Quorum prints them, in the four languages. */
+/** Meeting modes by the words that Quorum prints for them in its four languages. */
 const MODES: Readonly<Record<string, string>> = {
   ...{ virtual: 'virtual', online: 'virtual', 'en ligne': 'virtual', 'en línea': 'virtual' },
   ...{

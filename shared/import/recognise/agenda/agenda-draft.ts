@@ -22,11 +22,11 @@ export interface ItemDraft {
   readonly line: number;
   /** The lines that name it. */
   readonly ids?: readonly string[];
-  /** As printed before its title, without a final dot. */
+  /** The item's number as printed before its title, without a final dot. */
   readonly number?: string | undefined;
   /** The line of its title, where it is a row of a table. */
   readonly cell?: readonly HtmlNode[];
-  /** Of a row of Quorum's own agenda: the title above its notes. */
+  /** The heading above the item's notes, for a row of Quorum's own agenda. */
   heading?: string;
   readonly kind: ItemKind;
   readonly title: string;

@@ -12,7 +12,7 @@ import { linksOf } from './item-title.ts';
 
 interface Context {
   readonly report: ReportDraft;
-  /** Those that the title block names. */
+  /** The moderators that the title block names. */
   readonly moderators: readonly string[];
   isKnown(name: string): boolean;
 }
