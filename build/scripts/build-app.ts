@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { build } from 'vite';
 import { collectPackages, LICENSES_FILE, licenseTexts } from './licenses.ts';
 import { onceLocked } from './lock.mjs';
 import { precompress } from './precompress.ts';
+import { buildForProduction } from './production-build.ts';
 import { ROOT } from './project.ts';
 
 const STAMP = join(ROOT, 'dist', '.built');
@@ -40,7 +40,7 @@ export async function buildApp(): Promise<void> {
   const bundle = async (configs: readonly string[]): Promise<void> => {
     for (const name of configs) {
       const configFile = join(ROOT, 'build', `${name}.config.ts`);
-      await build({ configFile, logLevel: 'warn', plugins: plugins(), worker: { plugins } });
+      await buildForProduction({ configFile, logLevel: 'warn', plugins: plugins(), worker: { plugins } });
     }
   };
   const page = join(ROOT, 'dist', 'renderer');

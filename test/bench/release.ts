@@ -47,7 +47,7 @@ function build(release: Release, folder: string): void {
   // Standard output is reserved for the benchmark's JSON.
   execFileSync(process.execPath, ['build/scripts/ready.mjs', 'build/scripts/build.ts'], {
     cwd: folder,
-    // Building today's app sets NODE_ENV, with which npm would leave out the build tools.
+    // The release is built for production, whatever a test runner has set.
     env: { ...process.env, INIT_CWD: folder, NODE_ENV: undefined },
     stdio: ['ignore', 2, 2],
   });
