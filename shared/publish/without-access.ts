@@ -1,11 +1,16 @@
 // Removes what lets a reader into the call: dial-in numbers, passcodes, and the secrets in join links. Part of redact.ts.
 
 import type { JoinWay, MeetingRecord } from '../domain/meeting.ts';
-import { findCalls } from '../domain/plan/call-block.ts';
 import { isCallLink, joinLinkIn, unwrapLink, WEB_ADDRESS } from '../domain/plan/call-links.ts';
+import {
+  addressesIn,
+  bareAddress,
+  type CallSecrets,
+  type CallSource,
+  callSecrets,
+  invitationLines,
+} from '../domain/plan/call-secrets.ts';
 import { isDialIn } from '../domain/plan/dial-in.ts';
-import { agendaItems } from '../domain/plan/find-item.ts';
-import { plainText, type RichNode } from '../domain/registers/registers.ts';
 import {
   isRemark,
   LABELLED_PASSCODE,
@@ -36,31 +41,34 @@ const CODES: readonly RegExp[] = [
 ];
 /** A code that cannot be mistaken for a word, a year or a round sum, and so is removed wherever it is repeated. */
 const DISTINCT_CODE = /(?<![\w/.-])(?=[a-z]{0,19}\d)[a-z\d]{6,20}(?<!000)(?![\w-])/gi;
-const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
 
 /** Returns the same record where there is nothing to remove. Invitations are also found where they were pasted into a text. */
 export function withoutAccess(record: MeetingRecord): MeetingRecord {
   const logistics = record.logistics.flatMap(publicWay);
   const isSame = JSON.stringify(logistics) === JSON.stringify(record.logistics);
-  return replaceText(isSame ? record : { ...record, logistics }, codeRules(record));
+  return replaceText(isSame ? record : { ...record, logistics }, codeRules(callSecrets(record)));
 }
 
-/** What tells a meeting's own links and codes. */
-type Source = Partial<Pick<MeetingRecord, 'logistics' | 'days' | 'proposals' | 'next' | 'review'>>;
-
-/** Removes the same from words that were taken out of a meeting. `callLink` is its link without the query, where only that is known. */
-export function withoutCodes<T>(words: T, source: Source = {}, callLink = ''): T {
-  return replaceText(words, [
-    [WEB_ADDRESS, (address) => (bareAddress(address) === callLink ? callLink : address)],
-    ...codeRules(source, words),
-  ]);
+/** Removes the same from words that were taken out of a meeting. */
+export function withoutCodes<T>(words: T, source: CallSource = {}): T {
+  return codeRemover([callSecrets(source)])(words);
 }
 
-function codeRules(source: Source, words?: unknown): readonly Replacement[] {
-  const links = (source.logistics ?? [])
-    .filter(({ kind }) => kind === 'link')
-    .flatMap(({ value }) => addressesIn(value))
-    .filter((link) => link !== bareAddress(link));
+/** Returns `withoutCodes` for many rows, from the stored secrets of their meetings. `callLink` is a row's call link without its query. */
+export function codeRemover(meetings: readonly CallSecrets[]): <T>(words: T, callLink?: string) => T {
+  const rules = codeRules({
+    links: [...new Set(meetings.flatMap(({ links }) => links))],
+    lines: meetings.flatMap(({ lines }) => lines),
+  });
+  return (words, callLink = '') =>
+    replaceText(words, [
+      [WEB_ADDRESS, (address) => (bareAddress(address) === callLink ? callLink : address)],
+      ...invitationRules(invitationLines(words)),
+      ...rules,
+    ]);
+}
+
+function codeRules({ links, lines }: CallSecrets): readonly Replacement[] {
   const withoutSecrets = (text: string): string =>
     withoutSecretParameters(
       links.reduce((rest, link) => rest.replaceAll(link, () => bareAddress(link)), text),
@@ -71,7 +79,7 @@ function codeRules(source: Source, words?: unknown): readonly Replacement[] {
     return withoutSecrets(link) === link ? address : withoutSecrets(link);
   };
   return [
-    ...invitationRules(source, words),
+    ...invitationRules(lines),
     ...CODES.map((code): Replacement => [code, labelOnly]),
     [PASSCODE_LINE, (line) => (isRemark(line) ? line : labelOnly(line))],
     [WEB_ADDRESS, publicLink],
@@ -84,19 +92,8 @@ function labelOnly(code: string): string {
 }
 
 /** Rules that remove the codes of every invitation in the meeting. */
-function invitationRules(source: Source, words: unknown): Replacement[] {
-  const { logistics = [], days = [], proposals, next, review } = source;
-  const details = logistics.map(({ value, details }) => `${value}\n${details}`).join('\n');
-  const titles = agendaItems(days)
-    .map(({ title }) => title)
-    .join('\n');
-  const notes = review?.tasks.map(({ notes = [] }) => notes.map(({ text }) => text).join('\n'));
-  const byLine = new Map<string, readonly string[]>();
-  for (const text of textsIn([details, titles, notes, days, proposals, next, words], [])) {
-    const lines = text.split('\n');
-    for (const { codes } of findCalls(lines, () => false))
-      for (const [at, found] of codes) byLine.set(lines[at]?.replace(TARGET, '') ?? '', found);
-  }
+function invitationRules(lines: CallSecrets['lines']): Replacement[] {
+  const byLine = new Map(lines);
   if (byLine.size === 0) return [];
   const all = new Set([...byLine.values()].flat());
   // Meet puts invisible direction marks inside its numbers.
@@ -108,23 +105,6 @@ function invitationRules(source: Source, words: unknown): Replacement[] {
     [/.+/g, (line) => byLine.get(line)?.reduce(cut, line) ?? line],
     [DISTINCT_CODE, (word) => (all.has(word) ? '…' : word)],
   ];
-}
-
-/** A link's target, which `textsIn` puts after its words between invisible separators. */
-const TARGET = /\u2063.*?\u2063/g;
-
-function textsIn(value: unknown, texts: string[]): string[] {
-  if (typeof value === 'string') texts.push(value);
-  if (typeof value !== 'object' || value === null) return texts;
-  if ('type' in value && value.type === 'doc') {
-    texts.push(
-      plainText(value as RichNode, ({ text, marks }) => {
-        const link = marks?.find((mark) => mark.type === 'link');
-        return link && joinLinkIn(link.attrs.href) ? `${text}\u2063${link.attrs.href}\u2063` : text;
-      }),
-    );
-  } else for (const part of Object.values(value)) textsIn(part, texts);
-  return texts;
 }
 
 function withoutSecretParameters(text: string): string {
@@ -172,13 +152,4 @@ function withoutNumbers(text: string): string {
   return text.replace(/.+/g, (line) =>
     isDialIn(line) ? line.replace(/\+?\d(?:[\d ()#*-]|,,+){4,}[\d#]/g, '…') : line,
   );
-}
-
-function addressesIn(text: string): readonly string[] {
-  return text.split(/\s+/u).filter((word) => ADDRESS.test(word));
-}
-
-/** Without credentials, query and fragment: each service has its own name for the passcode. */
-function bareAddress(address: string): string {
-  return address.replace(/[?#].*/u, '').replace(/\/\/[^/]*@/u, '//');
 }

@@ -9,6 +9,7 @@ import { formerReviewItem, hasReviewWork, listedUpdates } from '../../domain/fol
 import type { ReviewFacts } from '../../domain/follow-up/updates.ts';
 import type { MeetingId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import { callSecrets } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, withOwnMarks } from '../../domain/plan/confidential.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { type MeetingRegister, registerLines } from '../../domain/registers/register-lines.ts';
@@ -72,6 +73,7 @@ export function readRegister(
   const isOver = isMeetingOver(record.days, run);
   const ticketCache = readTicketCache(doc);
   const comments = commentLines(record.comments);
+  const calls = callSecrets(record);
   const secretTalk = sensitiveTranscripts(record).flatMap((file) =>
     file.sha256 ? { sha256: file.sha256, stretches: secretStretches(record, file) } : [],
   );
@@ -83,6 +85,7 @@ export function readRegister(
     actions: withCopyFacts(doc, lines.actions),
     hours: hoursOf(record),
     venue: venueOf(record),
+    ...(calls.links.length + calls.lines.length > 0 && { callSecrets: calls }),
     ...(isClosed(record) && { isClosed: true }),
     ...(secretTalk.length > 0 && { secretTalk }),
     ownSeries: record.meta.series,

@@ -60,6 +60,11 @@ function shapeOf(line = ''): string {
     .slice(0, LONGEST_LINE);
 }
 
+/** A quick test for texts in which `findCalls` finds nothing: every block has a join link or names its service. */
+export function mayHaveCall(text: string): boolean {
+  return SERVICE.test(text) || /teams\.|zoom|meet\.|webex|meetup-join|\/j\/|%[2-7][\da-f]/i.test(text);
+}
+
 /** A line includes the targets of its links. `isContent` names lines that are surely the author's own, such as agenda items. */
 export function findCalls(all: readonly string[], isContent: (index: number) => boolean): CallBlock[] {
   const lines = all.flatMap((text, index) => (/\S/.test(text) ? { text: text.trim(), index } : []));

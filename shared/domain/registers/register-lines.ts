@@ -11,6 +11,7 @@ import type { LaterNote, ReviewFacts } from '../follow-up/updates.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
 import type { Claims } from '../people/claim.ts';
+import type { CallSecrets } from '../plan/call-secrets.ts';
 import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { datesOfItems, datesOfMeeting, type MeetingDates } from '../run/held-dates.ts';
@@ -113,6 +114,8 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts, ReviewFacts
   readonly meeting: MeetingId;
   readonly hours?: readonly DayHours[];
   readonly venue?: Venue;
+  /** What exports of lists remove, since they do not have the meeting's texts. */
+  readonly callSecrets?: CallSecrets;
   /** All of its agenda is confidential. */
   readonly isClosed?: true;
   /** The transcripts with confidential talk that its lines have yet to be compared with. */

@@ -1,11 +1,12 @@
 // The rows of tables and lists, for files, the clipboard and paper. They may come from many meetings.
 
 import { publicNotes } from '../../domain/follow-up/old-notes.ts';
+import type { CallSource } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, isClosedSession } from '../../domain/plan/confidential.ts';
 import type { ActionLine, MeetingRegister } from '../../domain/registers/register-lines.ts';
 import type { ReportDay, ReportLine } from '../../domain/run/run-report.ts';
 import { statedPlan } from '../stated-plan.ts';
-import { withoutCodes } from '../without-access.ts';
+import { codeRemover, withoutCodes } from '../without-access.ts';
 import { withoutInvites } from '../without-invites.ts';
 import { asPublic, type Public } from './public.ts';
 
@@ -22,15 +23,29 @@ export function redactLines<T extends Line>(
   lines: readonly T[],
   meetings: readonly MeetingRegister[] = [],
 ): Public<readonly T[]> {
-  return asPublic(
-    lines
-      .filter(({ confidential }) => !confidential)
-      .map((line) => {
-        const open = isAction(line) ? withPublicNotes(line, meetings) : line;
-        const words = Object.fromEntries(Object.entries(open).filter(([field]) => WORDS.includes(field)));
-        return withoutInvites({ ...open, ...withoutCodes(words, {}, line.of?.venue?.link) });
-      }),
-  );
+  return asPublic(openLines(lines, meetings, removerFor(lines, meetings)));
+}
+
+type Remover = ReturnType<typeof codeRemover>;
+
+/** A row may repeat the passcode of another meeting, as a later note on an action item does. */
+function removerFor(lines: readonly Line[], meetings: readonly MeetingRegister[]): Remover {
+  const all = new Set([...meetings, ...lines.map(({ of }) => of)]);
+  return codeRemover([...all].flatMap((meeting) => meeting?.callSecrets ?? []));
+}
+
+function openLines<T extends Line>(
+  lines: readonly T[],
+  meetings: readonly MeetingRegister[],
+  removeCodes: Remover,
+): T[] {
+  return lines
+    .filter(({ confidential }) => !confidential)
+    .map((line) => {
+      const open = isAction(line) ? withPublicNotes(line, meetings) : line;
+      const words = Object.fromEntries(Object.entries(open).filter(([field]) => WORDS.includes(field)));
+      return withoutInvites({ ...open, ...removeCodes(words, line.of?.venue?.link) });
+    });
 }
 
 function isAction<T extends Line>(line: T): line is T & ActionLine {
@@ -49,21 +64,28 @@ export function redactGroups<T extends { readonly title: string; readonly action
   groups: readonly T[],
   meetings: readonly MeetingRegister[],
 ): Public<readonly T[]> {
+  const removeCodes = removerFor(
+    groups.flatMap(({ actions }) => actions),
+    meetings,
+  );
   return asPublic(
     groups.flatMap((group) => {
-      const actions = redactLines(group.actions, meetings);
+      const actions = openLines(group.actions, meetings, removeCodes);
       return actions.length === 0
         ? []
-        : { ...group, title: withoutCodes(withoutInvites(group.title)), actions };
+        : { ...group, title: removeCodes(withoutInvites(group.title)), actions };
     }),
   );
 }
 
 /** Planned vs. actual times without confidential items. The totals stay those of the whole day. */
-export function redactReport(report: readonly ReportDay[]): Public<readonly ReportDay[]> {
+export function redactReport(
+  report: readonly ReportDay[],
+  meeting?: CallSource,
+): Public<readonly ReportDay[]> {
   const hidden = confidentialItems(report.map(({ day }) => day));
   return asPublic(
-    withoutCodes(withoutInvites(report)).map((day) => {
+    withoutCodes(withoutInvites(report), meeting).map((day) => {
       const { slots } = statedPlan(day.day, null);
       const stated = (line: ReportLine): ReportLine =>
         slots.get(line.item)?.start === null ? { ...line, plannedStart: null } : line;

@@ -1,13 +1,15 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { reportRun } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { redactLines } from '../../../shared/publish/gate/rows.ts';
+import { redactGroups, redactLines } from '../../../shared/publish/gate/rows.ts';
 import { exportedText, minuted, sample } from './export-samples.ts';
-import { link, para, text } from './sample-record.ts';
+import { day, item, link, para, text } from './sample-record.ts';
 import { docOf, weeklySeries } from './sample-series.ts';
 
 const { record: secret } = sample('secret.quorum');
@@ -71,3 +73,37 @@ test.each(['other', 'place', 'slides'])(
     expect(await exportedText('html', record, { dialIn: true })).toContain('ZZOTTER');
   },
 );
+
+describe('a passcode that only an invitation elsewhere identifies', () => {
+  const invitation = ['Microsoft Teams', 'Meeting ID: 312 456 789 012', 'Passcode: x7Qp2k'];
+  const record = minuted(...invitation.map((line) => para(text(line))));
+  const of = readRegister('m' as MeetingId, docOf(record));
+  const row = { text: 'Text x7Qp2k to Ola about AB1234', itemTitle: 'Retire x7Qp2k' };
+  const without = { text: 'Text … to Ola about AB1234', itemTitle: 'Retire …' };
+
+  test('is left out of the rows of its meeting, and of other meetings', () => {
+    expect(redactLines([{ ...row, of }])).toMatchObject([without]);
+    expect(redactLines([row], [of])).toEqual([without]);
+  });
+
+  test("is left out of a group's title", () => {
+    const groups = redactGroups([{ title: row.itemTitle, actions: [{ ...row, of }] }], []);
+    expect(groups).toMatchObject([{ title: without.itemTitle, actions: [without] }]);
+  });
+
+  test('is left out of planned vs. actual times', () => {
+    const zone = 'UTC' as TimeZone;
+    const days = [day('d', '2026-03-10', [item('one', { title: row.itemTitle })])];
+    const report = reportRun(days, deriveRun([]), zone);
+    expect(timesRows(report, zone, record).flat()).toContain(without.itemTitle);
+  });
+});
+
+test("a row loses the query of each of its meeting's call links, whatever the service", () => {
+  const links = ['https://call.example/a?k=one', 'https://call.example/b?k=two'];
+  const logistics = links.map((value, id) => ({ id: `${id}`, kind: 'link', label: '', value, details: '' }));
+  const of = readRegister('m' as MeetingId, docOf({ ...minuted(), logistics } as MeetingRecord));
+  expect(redactLines([{ text: links.join(' or '), of }])[0]?.text).toBe(
+    'https://call.example/a or https://call.example/b',
+  );
+});

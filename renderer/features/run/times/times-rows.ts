@@ -4,6 +4,7 @@ import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/t
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Cell } from '../../../../shared/domain/files/csv.ts';
+import type { CallSource } from '../../../../shared/domain/plan/call-secrets.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { minutesOf, type ReportDay } from '../../../../shared/domain/run/run-report.ts';
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
@@ -27,8 +28,8 @@ const HEAD: readonly MessageKey[] = [
 
 type Table = readonly (readonly Cell[])[];
 
-export function timesRows(report: readonly ReportDay[], zone: TimeZone): Public<Table> {
-  return mapPublic(redactReport(report), (open) => tableOf(open, zone));
+export function timesRows(report: readonly ReportDay[], zone: TimeZone, meeting?: CallSource): Public<Table> {
+  return mapPublic(redactReport(report, meeting), (open) => tableOf(open, zone));
 }
 
 function tableOf(report: readonly ReportDay[], zone: TimeZone): Table {

@@ -3,6 +3,7 @@
 import { ChevronLeft } from 'lucide-react';
 import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
+import { readRecord } from '../../../../shared/doc/record.ts';
 import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -40,14 +41,14 @@ import styles from './times-view.module.css';
 export const TIMES = 'times' as ItemId;
 
 export function TimesView() {
-  const { id } = useOpenMeeting();
+  const { id, doc } = useOpenMeeting();
   const times = useTimeFormat();
   const days = useMeeting((meeting) => meeting.days);
   const events = useMeeting((meeting) => meeting.run);
   const zone = times.meetingZone ?? times.ownZone;
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
-  const [shown, printed] = usePrinted(report, redactReport);
+  const [shown, printed] = usePrinted(report, (all) => redactReport(all, readRecord(doc)));
   return (
     <main className={styles.page} aria-label={t('run.times.title')}>
       <div className={styles.sheet}>
@@ -71,6 +72,7 @@ export function TimesView() {
 }
 
 function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonly zone: TimeZone }) {
+  const { doc } = useOpenMeeting();
   const title = useMeeting((meeting) =>
     datedName(meeting.meta.title, datesOfMeeting(meeting).firstDay, t('common.untitledMeeting')),
   );
@@ -79,7 +81,7 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
   const items = useTableExport({
     name: t('run.times.fileName', { title }),
     table: 'times',
-    cells: () => timesRows(report, zone),
+    cells: () => timesRows(report, zone, readRecord(doc)),
     hidden: () => count(report) - count(redactReport(report)),
     show: useToasts().show,
   });

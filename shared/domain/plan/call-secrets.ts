@@ -1,0 +1,72 @@
+// Finds the links and codes of a meeting's calls, so that exports can remove them wherever they are repeated.
+
+import type { MeetingRecord } from '../meeting.ts';
+import { plainText, type RichNode } from '../registers/registers.ts';
+import { findCalls, mayHaveCall } from './call-block.ts';
+import { joinLinkIn } from './call-links.ts';
+import { agendaItems } from './find-item.ts';
+
+export interface CallSecrets {
+  /** The meeting's own call links that have a query or credentials. */
+  readonly links: readonly string[];
+  /** The lines of invitations that have IDs, passcodes or numbers to dial. */
+  readonly lines: readonly (readonly [line: string, codes: readonly string[]])[];
+}
+
+/** The parts of a meeting that may hold an invitation. */
+export type CallSource = Partial<Pick<MeetingRecord, 'logistics' | 'days' | 'proposals' | 'next' | 'review'>>;
+
+const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
+
+export function callSecrets({ logistics = [], days = [], proposals, next, review }: CallSource): CallSecrets {
+  const details = logistics.map(({ value, details }) => `${value}\n${details}`).join('\n');
+  const titles = agendaItems(days)
+    .map(({ title }) => title)
+    .join('\n');
+  const notes = review?.tasks.map(({ notes = [] }) => notes.map(({ text }) => text).join('\n'));
+  return {
+    links: logistics
+      .filter(({ kind }) => kind === 'link')
+      .flatMap(({ value }) => addressesIn(value))
+      .filter((link) => link !== bareAddress(link)),
+    lines: invitationLines([details, titles, notes, days, proposals, next]),
+  };
+}
+
+/** Searches every string and rich text in `words`. */
+export function invitationLines(words: unknown): CallSecrets['lines'] {
+  return textsIn(words, [])
+    .filter(mayHaveCall)
+    .flatMap((text) => {
+      const lines = text.split('\n');
+      return findCalls(lines, () => false).flatMap(({ codes }) =>
+        [...codes].map(([at, found]) => [lines[at]?.replace(TARGET, '') ?? '', found] as const),
+      );
+    });
+}
+
+/** A link's target, which `textsIn` puts after its words between invisible separators. */
+const TARGET = /\u2063.*?\u2063/g;
+
+function textsIn(value: unknown, texts: string[]): string[] {
+  if (typeof value === 'string') texts.push(value);
+  if (typeof value !== 'object' || value === null) return texts;
+  if ('type' in value && value.type === 'doc') {
+    texts.push(
+      plainText(value as RichNode, ({ text, marks }) => {
+        const link = marks?.find((mark) => mark.type === 'link');
+        return link && joinLinkIn(link.attrs.href) ? `${text}\u2063${link.attrs.href}\u2063` : text;
+      }),
+    );
+  } else for (const part of Object.values(value)) textsIn(part, texts);
+  return texts;
+}
+
+export function addressesIn(text: string): readonly string[] {
+  return text.split(/\s+/u).filter((word) => ADDRESS.test(word));
+}
+
+/** Without credentials, query and fragment: each service has its own name for the passcode. */
+export function bareAddress(address: string): string {
+  return address.replace(/[?#].*/u, '').replace(/\/\/[^/]*@/u, '//');
+}
