@@ -1,32 +1,43 @@
 // Three of 18 Chromium pages type on one sync server, beside 0.6.0. All share this computer's cores, so all are busy.
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Bench, figure } from '../../build/scripts/bench-figure.ts';
+import type { Bench } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { startCall } from '../e2e/crowd/call.ts';
 import { quantile } from '../net/app/key-times.ts';
+import { compare, inTurns } from './busy/measure.ts';
 import { installProbe, PEOPLE, SETTLE_MS, startLines, typeKeys } from './crowd/measure.ts';
 import { releaseCheckout } from './release.ts';
 
-async function measure(checkout: string): Promise<number> {
+/** One burst of typing differs severalfold from the next on saturated cores. */
+const BURSTS = 3;
+
+async function measure(checkout: string): Promise<number[][]> {
   const call = await startCall(checkout, installProbe);
   try {
     while (call.pages.length < PEOPLE) await call.join();
     const typists = call.pages.slice(0, 3);
     await startLines(typists);
-    await delay(SETTLE_MS);
-    return quantile((await typeKeys(call, typists, 60)).delays, 0.95);
+    const bursts: number[][] = [];
+    while (bursts.length < BURSTS) {
+      await delay(bursts.length === 0 ? SETTLE_MS : SETTLE_MS / 3);
+      bursts.push((await typeKeys(call, typists, 60)).delays);
+    }
+    return bursts;
   } finally {
     await call.close();
   }
 }
 
 export const bench: Bench = async () => {
-  const [before, now] = [await measure(releaseCheckout('2e3fbcd7')), await measure(ROOT)];
-  const name = `among ${PEOPLE}, a key until a reader sees it, p95`;
+  const builds = (await inTurns([releaseCheckout('2e3fbcd7'), ROOT], measure)).map((calls) => calls.flat());
+  const row = (label: string, read: (bursts: number[][]) => number, goal?: number) =>
+    compare(`among ${PEOPLE}, a key until a reader sees it, ${label}`, builds.map(read), 'ms', goal);
+  const p95 = (delays: number[]): number => quantile(delays, 0.95);
   return [
-    figure(`${name}, 0.6.0`, before, 'ms'),
-    figure(name, now, 'ms'),
-    figure(`${name}, ratio`, now / before, 'x', 0.4),
+    ...row('median', (bursts) => quantile(bursts.flat(), 0.5)),
+    ...row('p95', (bursts) => p95(bursts.flat()), 0.4),
+    ...row('p95 of the best burst', (bursts) => Math.min(...bursts.map(p95))),
+    ...row('p95 of the worst burst', (bursts) => Math.max(...bursts.map(p95))),
   ];
 };

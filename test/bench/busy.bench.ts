@@ -7,6 +7,7 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { type Call, startCall } from '../e2e/crowd/call.ts';
 import { untilLinked } from '../e2e/support/team.ts';
 import {
+  compare,
   type Delays,
   inTurns,
   p95,
@@ -24,14 +25,6 @@ const IDLE_MS = ROUNDS * 10_000;
 
 const type = ({ pages }: Call, slowdown: number): Promise<Delays> =>
   typeTogether(pages[1] as Page, pages[0] as Page, slowdown);
-
-function compare(name: string, [before = 0, now = 0]: number[], unit: string, goal?: number): BenchResult[] {
-  return [
-    figure(`${name}, 0.6.0`, before, unit),
-    figure(name, now, unit),
-    figure(`${name}, ratio`, now / before, 'x', goal),
-  ];
-}
 
 async function throughServer(): Promise<BenchResult[]> {
   const calls: Call[] = [];

@@ -2,6 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
+import { type BenchResult, figure } from '../../../build/scripts/bench-figure.ts';
 import { type Call, startCall } from '../../e2e/crowd/call.ts';
 import { blockTransport } from '../../e2e/support/block-transport.ts';
 import { minutesOf } from '../../e2e/support/meeting.ts';
@@ -25,14 +26,28 @@ export const p95 = (rounds: readonly Delays[], ...kinds: readonly (keyof Delays)
     0.95,
   );
 
+/** Three figures: for 0.6.0, for this build, and their ratio. */
+export function compare(
+  name: string,
+  [before = 0, now = 0]: number[],
+  unit: string,
+  goal?: number,
+): BenchResult[] {
+  return [
+    figure(`${name}, 0.6.0`, before, unit),
+    figure(name, now, unit),
+    figure(`${name}, ratio`, now / before, 'x', goal),
+  ];
+}
+
 /** A meeting whose chair gets no direct links. */
 export function startServerCall(checkout: string): Promise<Call> {
   return startCall(checkout, `(${blockTransport})('webrtc')`);
 }
 
 /** Both subjects take turns, and each begins every other round. */
-export async function inTurns<T>(subjects: readonly T[], measure: (subject: T) => Promise<Delays>) {
-  const results = subjects.map((subject) => ({ subject, rounds: [] as Delays[] }));
+export async function inTurns<T, R>(subjects: readonly T[], measure: (subject: T) => Promise<R>) {
+  const results = subjects.map((subject) => ({ subject, rounds: [] as R[] }));
   for (let round = 0; round < ROUNDS; round += 1)
     for (const { subject, rounds } of round % 2 ? results.toReversed() : results)
       rounds.push(await measure(subject));
