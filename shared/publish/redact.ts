@@ -115,6 +115,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const {
     asVersion: _,
     withheldTasks: __,
+    seriesCalls,
     ...own
   } = withoutFollowUp(withoutLaterNotes(isMinutes ? meeting : withCurrentValues(meeting), isMinutes));
   const publications = own.publications.map(({ frozen: _, withheld: __, approval: ___, ...each }) => each);
@@ -123,7 +124,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status = options.status ?? statusWords(meeting, options.what, t);
-  const whole = options.dialIn ? labelled : withoutAccess(labelled);
+  const whole = options.dialIn ? labelled : withoutAccess(labelled, seriesCalls);
   const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
   const plan: typeof statedPlan = predates(3, options)
     ? planDay

@@ -9,6 +9,7 @@ import {
   type CallSource,
   callSecrets,
   invitationLines,
+  mergeCallSecrets,
 } from '../domain/plan/call-secrets.ts';
 import { isDialIn } from '../domain/plan/dial-in.ts';
 import {
@@ -43,29 +44,39 @@ const CODES: readonly RegExp[] = [
 const DISTINCT_CODE = /(?<![\w/.-])(?=[a-z]{0,19}\d)[a-z\d]{6,20}(?<!000)(?![\w-])/gi;
 
 /** Returns the same record where there is nothing to remove. Invitations are also found where they were pasted into a text. */
-export function withoutAccess(record: MeetingRecord): MeetingRecord {
+export function withoutAccess(record: MeetingRecord, earlier?: CallSecrets): MeetingRecord {
   const logistics = record.logistics.flatMap(publicWay);
   const isSame = JSON.stringify(logistics) === JSON.stringify(record.logistics);
-  return replaceText(isSame ? record : { ...record, logistics }, codeRules(callSecrets(record)));
+  return replaceText(
+    isSame ? record : { ...record, logistics },
+    codeRules(mergeCallSecrets([earlier, callSecrets(record)])),
+  );
 }
 
 /** Removes the same from words that were taken out of a meeting. */
 export function withoutCodes<T>(words: T, source: CallSource = {}): T {
-  return codeRemover([callSecrets(source)])(words);
+  return codeRemover([source.seriesCalls, callSecrets(source)])(words);
 }
 
 /** Returns `withoutCodes` for many rows, from the stored secrets of their meetings. `callLink` is a row's call link without its query. */
-export function codeRemover(meetings: readonly CallSecrets[]): <T>(words: T, callLink?: string) => T {
-  const rules = codeRules({
-    links: [...new Set(meetings.flatMap(({ links }) => links))],
-    lines: meetings.flatMap(({ lines }) => lines),
-  });
+export function codeRemover(
+  meetings: readonly (CallSecrets | undefined)[],
+): <T>(words: T, callLink?: string) => T {
+  const rules = codeRules(mergeCallSecrets(meetings));
   return (words, callLink = '') =>
     replaceText(words, [
       [WEB_ADDRESS, (address) => (bareAddress(address) === callLink ? callLink : address)],
       ...invitationRules(invitationLines(words)),
       ...rules,
     ]);
+}
+
+/** Removes only these links' queries and these codes. */
+export function withoutKnownCodes<T>(words: T, { links, lines }: CallSecrets): T {
+  return replaceText(words, [
+    ...invitationRules(lines),
+    [WEB_ADDRESS, (address) => (links.includes(address) ? bareAddress(address) : address)],
+  ]);
 }
 
 function codeRules({ links, lines }: CallSecrets): readonly Replacement[] {

@@ -33,7 +33,7 @@ export function Decisions({ series }: { readonly series: Series }): ReactNode {
   const decisions = latestDecisions(series, count + 1);
   const [shown, printed] = usePrinted<readonly Row[]>(
     decisions.slice(0, count).map(({ line, ...rest }) => ({ ...line, ...rest })),
-    redactLines,
+    (all) => redactLines(all, series.all),
   );
   return (
     <Section title={t('series.decisions')} isPrinted>

@@ -138,13 +138,14 @@ function ReviewWork(props: {
       inReview && field === 'status' ? [[task, to]] : [],
     ),
   );
-  const lines = (useRegisters()?.registers ?? []).flatMap((of) =>
+  const meetings = useRegisters()?.registers ?? [];
+  const lines = meetings.flatMap((of) =>
     of.seriesId === series
       ? of.actions.flatMap((line) => (notes.has(line.id) || statuses.has(line.id) ? { ...line, of } : []))
       : [],
   );
   const latest = [...new Map(lines.map((line) => [line.id, line])).values()];
-  return (props.isPrinted ? redactLines(latest) : latest).map(({ id, text, confidential }) => {
+  return (props.isPrinted ? redactLines(latest, meetings) : latest).map(({ id, text, confidential }) => {
     const [note, status] = [notes.get(id), statuses.get(id)];
     return (
       <div key={id}>

@@ -2,19 +2,17 @@
 
 import type { MeetingRecord } from '../meeting.ts';
 import { plainText, type RichNode } from '../registers/registers.ts';
+import type { CallSecrets } from '../series/from-series.ts';
 import { findCalls, mayHaveCall } from './call-block.ts';
 import { joinLinkIn } from './call-links.ts';
 import { agendaItems } from './find-item.ts';
 
-export interface CallSecrets {
-  /** The meeting's own call links that have a query or credentials. */
-  readonly links: readonly string[];
-  /** The lines of invitations that have IDs, passcodes or numbers to dial. */
-  readonly lines: readonly (readonly [line: string, codes: readonly string[]])[];
-}
+export type { CallSecrets };
 
 /** The parts of a meeting that may hold an invitation. */
-export type CallSource = Partial<Pick<MeetingRecord, 'logistics' | 'days' | 'proposals' | 'next' | 'review'>>;
+export type CallSource = Partial<
+  Pick<MeetingRecord, 'logistics' | 'days' | 'proposals' | 'next' | 'review' | 'seriesCalls'>
+>;
 
 const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
 
@@ -30,6 +28,13 @@ export function callSecrets({ logistics = [], days = [], proposals, next, review
       .flatMap(({ value }) => addressesIn(value))
       .filter((link) => link !== bareAddress(link)),
     lines: invitationLines([details, titles, notes, days, proposals, next]),
+  };
+}
+
+export function mergeCallSecrets(all: readonly (CallSecrets | undefined)[]): CallSecrets {
+  return {
+    links: [...new Set(all.flatMap((each) => each?.links ?? []))],
+    lines: [...new Map(all.flatMap((each) => each?.lines ?? []))],
   };
 }
 

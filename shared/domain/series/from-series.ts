@@ -15,6 +15,15 @@ export interface FromSeries {
   readonly approved?: readonly ApprovedMinutes[];
   /** Tasks that a published version reviews, and that are confidential by now. */
   readonly withheldTasks?: readonly string[];
+  /** The secrets of earlier meetings' calls, for removing them. No file and no version holds this field. */
+  readonly seriesCalls?: CallSecrets;
+}
+
+export interface CallSecrets {
+  /** The meeting's own call links that have a query or credentials. */
+  readonly links: readonly string[];
+  /** The lines of invitations that have IDs, passcodes or numbers to dial. */
+  readonly lines: readonly (readonly [line: string, codes: readonly string[]])[];
 }
 
 /** What became of the meeting's own action items. Its minutes print none of it. */

@@ -13,6 +13,7 @@ import type { ExportedTask } from './from-series.ts';
 import { lateMarks } from './late-marks.ts';
 import { advance, formatRecurrence } from './recurrence.ts';
 import { type ReviewedTask, reviewOf } from './review.ts';
+import { seriesCalls } from './series-calls.ts';
 import { currentRule, EMPTY_PLAN } from './series-plan.ts';
 import type { Series } from './series-registers.ts';
 import { scheduleOfSeries } from './series-schedule.ts';
@@ -40,6 +41,7 @@ export function withSeries(
   const laterNotes = [...new Map(later.map((note) => [note.key, note])).values()];
   const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own);
   const followUp = exportedFollowUp(own, series, tasks);
+  const calls = seriesCalls(own, series);
   return {
     ...withApprovals(result, own, series),
     meta: {
@@ -51,6 +53,7 @@ export function withSeries(
     ...(item && tasks.length + missing > 0 && { review: { item, tasks: tasks.map(reviewed), missing } }),
     ...(followUp && { followUp }),
     ...(laterNotes.length > 0 && { laterNotes }),
+    ...(calls && { seriesCalls: calls }),
     ...(schedule && { schedule }),
     ...(withheld.length > 0 && { withheldTasks: withheld }),
   };

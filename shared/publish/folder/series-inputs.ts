@@ -3,6 +3,7 @@ import { notesWrittenLater } from '../../domain/follow-up/old-notes.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { lateMarks } from '../../domain/series/late-marks.ts';
 import { reviewOf } from '../../domain/series/review.ts';
+import { seriesCalls } from '../../domain/series/series-calls.ts';
 import { inOrder, type Series } from '../../domain/series/series-registers.ts';
 import { dateAfter, scheduleOfSeries } from '../../domain/series/series-schedule.ts';
 import type { CalendarDate } from '../../domain/time.ts';
@@ -39,6 +40,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
       lateMarks(own, series, today),
       notesWrittenLater(own, series),
       [review?.tasks.map((task) => exportedTask(task, own)), review?.missing, approved, earlier],
+      seriesCalls(own, series),
     ];
   };
 }

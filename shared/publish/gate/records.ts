@@ -10,6 +10,7 @@ import { withoutFollowUp } from '../../domain/follow-up/current-values.ts';
 import { publicReviewNotes } from '../../domain/follow-up/notes.ts';
 import { withoutLaterNotes } from '../../domain/follow-up/old-notes.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import { callSecrets, mergeCallSecrets } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, marked, withOwnMarks } from '../../domain/plan/confidential.ts';
 import { translator } from '../labels/labels.ts';
 import { meetingLanguage } from '../labels/meeting-language.ts';
@@ -52,6 +53,7 @@ export function printedRecord(
   });
   const withMarks = {
     ...record,
+    seriesCalls: mergeCallSecrets(others.flatMap((each) => [each.seriesCalls, callSecrets(each)])),
     days: record.days.map((day) => ({
       ...day,
       blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(mark) })),
@@ -94,7 +96,10 @@ export function archivedRecord(record: MeetingRecord, isSeriesRead: boolean): Pu
   return asPublic({ ...open, attachments });
 }
 
-function openPart(record: MeetingRecord, discloses: DisclosureTest | null): MeetingRecord {
-  const open = withoutConfidential(withoutAccess(withoutInvites(record)));
+function openPart(
+  { seriesCalls, ...record }: MeetingRecord,
+  discloses: DisclosureTest | null,
+): MeetingRecord {
+  const open = withoutConfidential(withoutAccess(withoutInvites(record), seriesCalls));
   return recordWithoutQuotes(open, discloses, translator(meetingLanguage(record)));
 }

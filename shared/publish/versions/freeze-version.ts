@@ -12,6 +12,7 @@ import { ExportError } from '../exported.ts';
 import { meetingLanguage } from '../labels/meeting-language.ts';
 import type { PublishOptions } from '../publish-options.ts';
 import { publicationOf } from '../published.ts';
+import { withoutKnownCodes } from '../without-access.ts';
 import { layoutOptions } from './layout-options.ts';
 
 export interface Publishing extends Pick<Frozen, 'taskItems' | 'erasures' | 'deleted'> {
@@ -29,6 +30,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     schedule: _,
     withheldTasks: __,
     followUp: ___,
+    seriesCalls,
     updates = [],
     ...own
   } = withoutOthersSecrets(withoutLaterNotes(record, true));
@@ -51,6 +53,8 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
       meta: { ...meta, language: meetingLanguage(record, options.fallbackLanguage) },
       people: own.people.map((person) => ({ ...person, email: '' })),
       comments: [],
+      // A guest of this meeting lacks the invitations that tell those codes from other words.
+      ...(own.review && seriesCalls && { review: withoutKnownCodes(own.review, seriesCalls) }),
       ...(reviewed.length > 0 && { updates: reviewed }),
       next: dates ? [{ id: BY_RULE, title: '', dates, mode: '', note: '' }] : own.next,
       publications: own.publications.map(({ frozen: _, withheld: __, ...each }) => ({ ...each, seal: '' })),

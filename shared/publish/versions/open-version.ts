@@ -62,6 +62,7 @@ export function openVersion(
     original: withOthersSecrets(original, today, format),
     record: {
       ...record,
+      ...(today.seriesCalls && { seriesCalls: today.seriesCalls }),
       people: record.people.map((person) => ({ ...person, email: emails.get(person.id) ?? '' })),
       publications: [
         ...original.publications.map(({ approval, ...each }) =>

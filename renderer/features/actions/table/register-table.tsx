@@ -2,6 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { redactLines } from '../../../../shared/publish/gate/rows.ts';
+import { useRegisters } from '../../../session/library/use-registers.ts';
 import { usePrinted } from '../../../stores/printing.ts';
 import styles from '../actions-view.module.css';
 import table from './register-table.module.css';
@@ -26,7 +27,8 @@ export function RegisterTable<Row extends { readonly key: string; readonly confi
   readonly children: (row: Row) => ReactNode;
 }) {
   const { heads } = props;
-  const [rows, printed] = usePrinted(props.rows, redactLines);
+  const meetings = useRegisters()?.registers;
+  const [rows, printed] = usePrinted(props.rows, (all) => redactLines(all, meetings));
   const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
   return (
     <div ref={setScroller} className={styles.scroller} {...printed}>

@@ -6,6 +6,7 @@ import { Link } from 'wouter';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { type CallSource, mergeCallSecrets } from '../../../../shared/domain/plan/call-secrets.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { datesOfMeeting } from '../../../../shared/domain/run/held-dates.ts';
@@ -24,6 +25,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { datedName } from '../../../../shared/publish/dated-name.ts';
 import { redactReport } from '../../../../shared/publish/gate/rows.ts';
 import { useTableExport } from '../../../session/library/exports/use-table-export.tsx';
+import { useRegisters } from '../../../session/library/use-registers.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endWord } from '../../../session/meeting/run/pace-words.ts';
@@ -41,14 +43,15 @@ import styles from './times-view.module.css';
 export const TIMES = 'times' as ItemId;
 
 export function TimesView() {
-  const { id, doc } = useOpenMeeting();
+  const { id } = useOpenMeeting();
+  const readCalls = useCallSource();
   const times = useTimeFormat();
   const days = useMeeting((meeting) => meeting.days);
   const events = useMeeting((meeting) => meeting.run);
   const zone = times.meetingZone ?? times.ownZone;
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
-  const [shown, printed] = usePrinted(report, (all) => redactReport(all, readRecord(doc)));
+  const [shown, printed] = usePrinted(report, (all) => redactReport(all, readCalls()));
   return (
     <main className={styles.page} aria-label={t('run.times.title')}>
       <div className={styles.sheet}>
@@ -71,8 +74,15 @@ export function TimesView() {
   );
 }
 
-function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonly zone: TimeZone }) {
+/** Reads what identifies a passcode in an item's title, which may have come from another meeting. */
+function useCallSource(): () => CallSource {
   const { doc } = useOpenMeeting();
+  const meetings = useRegisters()?.registers ?? [];
+  return () => ({ ...readRecord(doc), seriesCalls: mergeCallSecrets(meetings.map((of) => of.callSecrets)) });
+}
+
+function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonly zone: TimeZone }) {
+  const readCalls = useCallSource();
   const title = useMeeting((meeting) =>
     datedName(meeting.meta.title, datesOfMeeting(meeting).firstDay, t('common.untitledMeeting')),
   );
@@ -81,7 +91,7 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
   const items = useTableExport({
     name: t('run.times.fileName', { title }),
     table: 'times',
-    cells: () => timesRows(report, zone, readRecord(doc)),
+    cells: () => timesRows(report, zone, readCalls()),
     hidden: () => count(report) - count(redactReport(report)),
     show: useToasts().show,
   });
