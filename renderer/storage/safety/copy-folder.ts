@@ -42,22 +42,23 @@ export async function openCopyFolder(
       const spare = await readFile(await spares(), name);
       return isWholeCopy(spare) && !(await hasWhole(name)) ? spare : readFile(folder, name);
     },
-    write: async (name, bytes) => {
+    write: async (name, bytes, stolen) => {
       const handle = await folder.getFileHandle(name, { create: true });
       if (typeof handle.createWritable === 'function') {
         // What is written takes the place of the file when it is closed, and not before.
         const file = await handle.createWritable();
         await file.write(bytes);
+        if (stolen?.aborted) return file.abort();
         await file.close();
       } else {
         // Beside a copy that is not whole, the spare is the only good one and must stay.
         if (await hasWhole(name)) {
           const spareFolder = await root.getDirectoryHandle(sparesName, { create: true });
-          await overwrite(await spareFolder.getFileHandle(name, { create: true }), bytes);
+          await overwrite(await spareFolder.getFileHandle(name, { create: true }), bytes, stolen);
         }
-        await overwrite(handle, bytes);
+        await overwrite(handle, bytes, stolen);
       }
-      await removeSpare(name);
+      if (!stolen?.aborted) await removeSpare(name);
     },
     touch: async (name) => void (await folder.getFileHandle(name, { create: true })),
     remove: async (name) => {
@@ -75,10 +76,15 @@ async function readFile(
   return handle && new Uint8Array(await (await handle.getFile()).arrayBuffer());
 }
 
-async function overwrite(handle: FileSystemFileHandle, bytes: Uint8Array): Promise<void> {
+async function overwrite(
+  handle: FileSystemFileHandle,
+  bytes: Uint8Array,
+  stolen?: AbortSignal,
+): Promise<void> {
   const inWorker = handle as FileSystemFileHandle & { createSyncAccessHandle(): Promise<SyncAccess> };
   const file = await inWorker.createSyncAccessHandle();
   try {
+    if (stolen?.aborted) return;
     file.truncate(0);
     if (file.write(bytes, { at: 0 }) < bytes.length) throw new Error('A safety copy was written in part');
     file.flush();
@@ -97,6 +103,6 @@ async function ifThere<T>(entry: Promise<T> | undefined): Promise<T | null> {
 }
 
 /** One at a time in all windows: an older copy must not take the place of a newer one, nor outlive its meeting. */
-export function aloneWithCopies<T>(database: string, work: () => Promise<T>): Promise<T> {
+export function aloneWithCopies<T>(database: string, work: (stolen: AbortSignal) => Promise<T>): Promise<T> {
   return withLock(`quorum:copy:${database}`, work);
 }

@@ -10,7 +10,7 @@ import { crc32 } from '../log/checksum.ts';
 import { loadMeeting } from '../log/load-meeting.ts';
 import { ROOMS, roomKey } from '../meeting-rows.ts';
 import { createSettings } from '../settings.ts';
-import type { CopyFolder } from './copy-folder.ts';
+import { aloneWithCopies, type CopyFolder } from './copy-folder.ts';
 import { encodeCopy } from './copy-format.ts';
 
 /** Settings of these copies themselves: part of none. */
@@ -24,10 +24,24 @@ export interface MadeCopies {
   readonly copied: Record<string, string>;
 }
 
+/** A frozen window loses the lock, and may learn that only after it has stored an outdated copy. It therefore copies again. */
+export async function copyUnderLock(db: LibraryDb, folder: CopyFolder, now: number): Promise<void> {
+  const wasStolen = await aloneWithCopies(db.name, async (stolen) => {
+    await copyMeetings(db, folder, now, stolen);
+    return stolen.aborted;
+  });
+  if (wasStolen) await copyUnderLock(db, folder, now);
+}
+
 /** Copies what changed since the last time, one meeting after the other. Rejects with the storage's error. */
-export async function copyMeetings(db: LibraryDb, folder: CopyFolder, now?: number): Promise<void> {
+export async function copyMeetings(
+  db: LibraryDb,
+  folder: CopyFolder,
+  now?: number,
+  stolen?: AbortSignal,
+): Promise<void> {
   const there = folder.isLocal ? null : new Set(await folder.names());
-  await createSettings(db).put('safety.copied', await copyChanged(db, folder, there, now));
+  await createSettings(db).put('safety.copied', await copyChanged(db, folder, there, now, stolen));
 }
 
 export async function makeCopies(db: LibraryDb, now: number): Promise<MadeCopies> {
@@ -51,6 +65,7 @@ async function copyChanged(
   folder: Target,
   there: ReadonlySet<string> | null,
   now?: number,
+  stolen?: AbortSignal,
 ): Promise<MadeCopies['copied']> {
   const before = await createSettings(db).get('safety.copied');
   const copied: Record<string, string> = {};
@@ -61,18 +76,20 @@ async function copyChanged(
     const keys = room ? ` ${crc32(encodeAny(room.invite ?? null))}` : '';
     const state = `${await lastChange(db, id)} ${deletedAt}${keys}`;
     const isCopied = (there?.has(id) ?? true) && before[id] === state;
-    if (isCopied || (await copyMeeting(db, folder, meeting, now))) copied[id] = state;
+    if (isCopied || (await copyMeeting(db, folder, meeting, now, stolen))) copied[id] = state;
   }
   return copied;
 }
 
-/** False for a damaged meeting: its last copy may have more of it. */
+/** False without the lock, and for a damaged meeting: its last copy may have more of it. */
 async function copyMeeting(
   db: LibraryDb,
   folder: Target,
   meeting: MeetingRow,
   copiedAt?: number,
+  stolen?: AbortSignal,
 ): Promise<boolean> {
+  if (stolen?.aborted) return false;
   const database = (await db.settings.get('safety.database'))?.value;
   const loaded = await loadMeeting(db, meeting.id);
   if (!loaded || loaded.damage) return false;
@@ -86,11 +103,15 @@ async function copyMeeting(
     .toArray();
   const update = through > 0 ? new Uint8Array(Y.encodeStateAsUpdate(doc)) : null;
   doc.destroy();
-  await folder.write(meeting.id, encodeCopy({ meeting, settings, at: at as Instant, copiedAt, update }));
+  await folder.write(
+    meeting.id,
+    encodeCopy({ meeting, settings, at: at as Instant, copiedAt, update }),
+    stolen,
+  );
   // If this window was frozen, another may have taken the lock and purged the meeting.
   if (!(await db.meetings.get(meeting.id)) && (await db.settings.get('safety.database'))?.value === database)
     await folder.remove(meeting.id);
-  return true;
+  return !stolen?.aborted;
 }
 
 /** Its last log row, or the one that its last snapshot goes to. */

@@ -5,8 +5,8 @@ export interface CopyFolder {
   names(): Promise<readonly string[]>;
   /** `null` when there is no such file. */
   read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;
-  /** All of it or nothing. Safari before 26 writes files only in a worker. */
-  write(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
+  /** All of it or nothing, and nothing once `stolen` is aborted. Safari before 26 writes files only in a worker. */
+  write(name: string, bytes: Uint8Array<ArrayBuffer>, stolen?: AbortSignal): Promise<void>;
   /** Creates an empty file, unless there is one of that name. */
   touch?(name: string): Promise<void>;
   remove(name: string): Promise<void>;

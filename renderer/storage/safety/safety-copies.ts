@@ -8,7 +8,7 @@ import { watchRows } from '../watch-rows.ts';
 import { askWorker, WorkerStartError } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
 import { aloneWithCopies, type CopyFolder, openCopyFolder } from './copy-folder.ts';
-import { copyMeetings, type MadeCopies, storeCopies } from './copy-meetings.ts';
+import { copyMeetings, copyUnderLock, type MadeCopies, storeCopies } from './copy-meetings.ts';
 import type { BackupReader } from './merge-copies.ts';
 
 export interface SafetyCopies {
@@ -35,7 +35,7 @@ async function copyInWorker(db: LibraryDb, folder: CopyFolder, now: number): Pro
     if (made) await storeCopies(db, folder, made);
   } catch (error) {
     if (!(error instanceof WorkerStartError)) throw error;
-    await aloneWithCopies(db.name, () => copyMeetings(db, folder, now));
+    await copyUnderLock(db, folder, now);
   }
 }
 
