@@ -32,6 +32,7 @@ export function renderInlineMarkdown(
   content: readonly RichInline[],
   place: MarkdownPlace,
   tracker: Tracker | null = null,
+  htmlBreak = '<br>',
 ): string {
   const nodes = withMentions(content, tracker);
   let result = '';
@@ -56,7 +57,8 @@ export function renderInlineMarkdown(
       next.text.trim() !== '' &&
       (run.length > 0 || result !== '');
     flush();
-    result += breaksLine && !result.endsWith('\n') ? '\\\n' : '<br>';
+    if (breaksLine && !result.endsWith('\n')) result += '\\\n';
+    else result += result === '' ? htmlBreak.trimStart() : htmlBreak;
   }
   flush();
   return result;

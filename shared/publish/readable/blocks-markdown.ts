@@ -8,13 +8,16 @@ import { withFewerEscapes } from './fewer-escapes.ts';
 import { isChecked, plainBlocks, withTypedTicks } from './plain-blocks.ts';
 import { inertCodeBlock, withoutTemplates } from './template-syntax.ts';
 
+/** Hugo drops raw HTML, and without the space "10" above "20" would read "1020". */
+const BREAK = ' <br>';
+
 /** A box of the style `task` becomes an item of a task list. An image's `src` is written as it is. */
 export function blocksMarkdown(blocks: readonly Block[]): string {
   return `${writeBlocks(plainBlocks(blocks))}\n`;
 }
 
 function inline(parts: readonly Span[], place: MarkdownPlace): string {
-  const markdown = renderInlineMarkdown(inlineOfSpans(withTypedTicks(parts)), place);
+  const markdown = renderInlineMarkdown(inlineOfSpans(withTypedTicks(parts)), place, null, BREAK);
   return withoutTemplates(withFewerEscapes(markdown, place), place);
 }
 
@@ -74,7 +77,7 @@ function writeTable({ rows, header, style }: TableBlock): string {
   const rule = numericColumns(rows, header).map((isNumeric) =>
     isNumeric && style === 'grid' ? '---:' : '---',
   );
-  const body = rows.map(({ cells }) => cells.map((cell) => cellLines(cell).join('<br>')));
+  const body = rows.map(({ cells }) => cells.map((cell) => cellLines(cell).join(BREAK)));
   const head = (header && body.shift()) || rule.map(() => '');
   return [head, rule, ...body]
     .map((cells) => `|${cells.map((cell) => `${cell && ` ${cell}`} |`).join('')}`)
@@ -89,11 +92,11 @@ function cellLines(blocks: readonly Block[], bullet = '•'): readonly string[] 
     if (block.type === 'code')
       return block.text.split('\n').map((text) => text && inline([{ text, code: true }], 'cell'));
     if (block.type === 'table')
-      return block.rows.map(({ cells }) => cells.map((cell) => cellLines(cell).join('<br>')).join(' · '));
+      return block.rows.map(({ cells }) => cells.map((cell) => cellLines(cell).join(BREAK)).join(' · '));
     if (block.type !== 'list') return block.type === 'image' ? writeBlock(block) : [];
     return block.items.map(
       (item, index) =>
-        `${block.start === null ? bullet : `${block.start + index}.`} ${cellLines(item, '◦').join('<br>')}`,
+        `${block.start === null ? bullet : `${block.start + index}.`} ${cellLines(item, '◦').join(BREAK)}`,
     );
   });
 }

@@ -42,6 +42,15 @@ function everywhere(text: string): Block[] {
 }
 const PLACES = 7;
 
+/** Hugo drops raw HTML, and with it the only line break that a cell or heading can have. */
+const BROKEN_LINES: Block[] = [
+  { type: 'heading', level: 2, spans: [{ text: '10\n20' }] },
+  {
+    ...{ type: 'table', style: 'grid', header: false, widths: [] },
+    rows: [{ cells: [['30', '40\n50'].flatMap((text) => paragraph([{ text }]))] }],
+  },
+];
+
 const shown = (html: string): string =>
   html.replace(/<[^>]*>/g, '').replace(/&#?\w+;/g, reader.utils.unescapeAll);
 
@@ -89,7 +98,7 @@ test.for([
       async () => null,
     );
     const files = {
-      [source]: `${text}\n${blocksMarkdown([...SAMPLES.flatMap(everywhere), ...paragraph([{ text: 'c | d' }])])}`,
+      [source]: `${text}\n${blocksMarkdown([...SAMPLES.flatMap(everywhere), ...BROKEN_LINES, ...paragraph([{ text: 'c | d' }])])}`,
       'config.toml': '',
       'layouts/_default/single.html': '{{ .Content }}',
     };
@@ -101,9 +110,14 @@ test.for([
     expect(status, stdout + stderr).toBe(0);
     const said = shown(readFileSync(join(cwd, page), 'utf8'));
     expect(said).toContain('c | d');
+    expect(said).toMatch(/10 20\s+30 40 50/);
     for (const sample of SAMPLES) expect.soft(said.split(sample).length - 1, sample).toBe(PLACES);
   },
 );
+
+test('the lines of a cell or heading stay apart where HTML is dropped', () => {
+  expect(shown(reader.render(blocksMarkdown(BROKEN_LINES)))).toMatch(/10 20\s+30 40 50/);
+});
 
 test('a heading gets no attributes, and a paragraph becomes no table', () => {
   expect(blocksMarkdown([{ type: 'heading', level: 2, spans: [{ text: 'Set {a=b}' }] }])).toBe(
