@@ -1,15 +1,17 @@
 // Says where Electron's binary is. The npm package comes without it: its own installer fetches it at the first start,
 // from where `ELECTRON_MIRROR` or npm's settings say. Not having it is no failure, so the answer is a value.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { addonError } from '../../electron/cli/native-addon.ts';
+import { extraCertificates } from './npm-certificates.ts';
 
 export type ElectronBinary = { readonly path: string } | { readonly missing: true; readonly reason: string };
 
-/** Long enough for 110 MB over an ordinary line; a line slower than that gets the browser, and tries again next time. */
-const FETCH_LIMIT_MS = 150_000;
+/** Long enough for 110 MB over an ordinary line; a slower one gets the browser while the download goes on. */
+export const FETCH_WAIT_MS = 150_000;
 
 const EXECUTABLES: Partial<Record<NodeJS.Platform, string>> = {
   win32: 'electron.exe',
@@ -27,7 +29,29 @@ const THIS_MACHINE: Machine = { platform: process.platform, env: process.env, ui
 /** The binary, fetched if need be, for opening a window on this machine. `reason` completes "because ...". */
 export async function findElectron(machine = THIS_MACHINE): Promise<ElectronBinary> {
   const obstacle = obstacleToWindows(machine);
-  return obstacle ? { missing: true, reason: obstacle } : fetchedElectron();
+  return obstacle ? { missing: true, reason: obstacle } : unlessSlow(fetchedElectron());
+}
+
+/** Stops waiting for a slow download, and prints its outcome when it ends. */
+export function unlessSlow(download: Promise<ElectronBinary>): Promise<ElectronBinary> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => {
+      resolve({
+        missing: true,
+        reason: 'Electron is still downloading. Leave this running until it has arrived',
+      });
+      download.then(
+        (electron) =>
+          console.error(
+            'path' in electron
+              ? 'Electron has arrived. The next start opens the desktop app.'
+              : electron.reason,
+          ),
+        console.error,
+      );
+    }, FETCH_WAIT_MS);
+    download.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }
 
 /** The binary, fetched if need be, whether or not this machine can open its windows. */
@@ -40,7 +64,7 @@ export async function fetchedElectron(): Promise<ElectronBinary> {
   const obstacle = obstacleToUnpacking(installer);
   if (obstacle) return { missing: true, reason: obstacle };
   console.error('Fetching Electron, once ...');
-  const failure = await fetchElectron(installer, FETCH_LIMIT_MS);
+  const failure = await fetchElectron(installer);
   return failure
     ? { missing: true, reason: `Electron's binary could not be fetched: ${failure}` }
     : installedElectron();
@@ -85,35 +109,34 @@ export function obstacleToUnpacking(
 }
 
 /** Runs the package's installer; the reason in a few words when it fails, else `null`. */
-export function fetchElectron(installer: string, limit: number, env = process.env): Promise<string | null> {
+export function fetchElectron(installer: string, env = process.env): Promise<string | null> {
   // The installer ignores proxies unless it is asked, and does not read npm's settings for them.
   const proxy = {
     ELECTRON_GET_USE_PROXY: 'true',
     HTTPS_PROXY: env.HTTPS_PROXY || env.npm_config_https_proxy || env.npm_config_proxy,
     NO_PROXY: env.NO_PROXY || env.npm_config_noproxy,
   };
-  return new Promise((resolve) => {
-    const child = spawn(process.execPath, [installer], {
-      stdio: ['ignore', 'ignore', 'pipe'],
-      env: { ...env, ...proxy },
-    });
-    let said = '';
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      said += text;
-    });
-    const timer = setTimeout(() => {
-      child.kill();
-      resolve(`not done after ${Math.round(limit / 1000)} s`);
-    }, limit);
-    child.on('error', (error) => {
-      clearTimeout(timer);
-      resolve(error.message);
-    });
-    child.on('close', (code) => {
-      clearTimeout(timer);
-      resolve(code === 0 ? null : firstReason(said));
-    });
+  const folder = mkdtempSync(join(tmpdir(), 'quorum-certificates-'));
+  const certificates = join(folder, 'extra.pem');
+  writeFileSync(certificates, extraCertificates(env));
+  const child = spawn(process.execPath, [installer], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+    env: { ...env, ...proxy, NODE_EXTRA_CA_CERTS: certificates },
   });
+  const cleanUp = (): void => {
+    process.off('exit', cleanUp);
+    child.kill();
+    rmSync(folder, { recursive: true, force: true });
+  };
+  process.on('exit', cleanUp);
+  let said = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    said += text;
+  });
+  return new Promise<string | null>((resolve) => {
+    child.on('error', (error) => resolve(error.message));
+    child.on('close', (code) => resolve(code === 0 ? null : firstReason(said)));
+  }).finally(cleanUp);
 }
 
 /** The first line of what the installer said, without the name of the error class and without addresses. */

@@ -1,12 +1,16 @@
-import { cp, glob, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { once } from 'node:events';
+import { cp, glob, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { createServer } from 'node:tls';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
+  FETCH_WAIT_MS,
   fetchElectron,
   findElectron,
   installedElectron,
   obstacleToUnpacking,
+  unlessSlow,
 } from '../../build/scripts/electron-binary.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { refusingProxy } from '../build/refusing-proxy.ts';
@@ -64,14 +68,14 @@ describe('fetching it', () => {
   };
 
   test('that works has no reason', async () => {
-    expect(await fetchElectron(await installer(''), 10_000)).toBeNull();
+    expect(await fetchElectron(await installer(''))).toBeNull();
   });
 
   test('that fails gives the first line of why, without addresses', async () => {
     const file = await installer(
       "console.error('\\nTypeError: fetch failed for https://example.org/electron.zip\\n    at somewhere'); process.exit(1)",
     );
-    expect(await fetchElectron(file, 10_000)).toBe('fetch failed for (address)');
+    expect(await fetchElectron(file)).toBe('fetch failed for (address)');
   });
 
   test.for(['HTTPS_PROXY', 'npm_config_https_proxy'])('goes through the proxy in %s', async (name) => {
@@ -80,14 +84,51 @@ describe('fetching it', () => {
     const file = await installer(
       `import(${JSON.stringify(import.meta.resolve('@electron/get'))}).then((get) => get.download('0.0.1'))`,
     );
-    await fetchElectron(file, 30_000, { [name]: proxy.url, ELECTRON_MIRROR: `https://${mirror}/` });
+    await fetchElectron(file, { [name]: proxy.url, ELECTRON_MIRROR: `https://${mirror}/` });
     expect(proxy.asked).toEqual([mirror]);
   });
 
-  test('that does not end is ended', async () => {
-    expect(await fetchElectron(await installer('setInterval(() => {}, 1000)'), 1_000)).toBe(
-      'not done after 1 s',
+  test.for([
+    ['npm_config_cafile', null],
+    ['npm_config_ca', null],
+    ['npm_config_userconfig', null],
+    ['NODE_EXTRA_CA_CERTS', null],
+    ['NOTHING', expect.stringContaining('self-signed')],
+  ])("trusts a company's certificate only where it is configured: %s", async ([name, failure]) => {
+    const tls = (file: string) => join(ROOT, 'test/fixtures/tls', file);
+    const [cert, key] = [await readFile(tls('before.crt'), 'utf8'), await readFile(tls('before.key'))];
+    const server = createServer({ cert, key }, (socket) => socket.on('error', () => {}).end()).listen(
+      0,
+      '127.0.0.1',
     );
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const file = await installer(`
+      require('tls').connect(${Object(server.address()).port}, '127.0.0.1', { servername: 'before' }).resume()
+        .on('error', (error) => { console.error(error.message); process.exitCode = 1; })`);
+    const npmrc = join(folder, 'npmrc');
+    await writeFile(npmrc, `cafile=${tls('before.crt')}`);
+    const values: Record<string, string> = { npm_config_ca: cert, npm_config_userconfig: npmrc };
+    const env = {
+      PATH: process.env.PATH,
+      NODE_EXTRA_CA_CERTS: tls('after.crt'),
+      [name]: values[name] ?? tls('before.crt'),
+    };
+    expect(await fetchElectron(file, env)).toEqual(failure);
+  });
+
+  test('that is slow gives way to the browser, goes on, and says when it has arrived', async () => {
+    const print = vi.spyOn(console, 'error').mockImplementation(() => {});
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
+    const download = fetchElectron(await installer('')).then((reason) =>
+      reason ? ({ missing: true, reason } as const) : { path: 'electron' },
+    );
+    const waiting = unlessSlow(download);
+    vi.advanceTimersByTime(FETCH_WAIT_MS);
+    expect(await waiting).toMatchObject({ reason: expect.stringContaining('still downloading') });
+    await download;
+    expect(print).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('has arrived'));
   });
 });
 
