@@ -83,7 +83,9 @@ export function createAnswerer(
       } = app ? await answerForApp(request.method ?? '', pathname, app, nonce, read) : refuse(404, nonce);
       const headers: Readonly<Record<string, string>> = {
         ...(isTrustworthy(request) ? all : withoutOpener(all)),
-        ...(isPinnedPage(request.url ?? '', body) && { 'Cache-Control': 'private, max-age=86400' }),
+        ...(isPinnedPage(request.url ?? '', body) && {
+          'Cache-Control': 'private, max-age=86400, no-transform',
+        }),
       };
       const isCompressible =
         body.length > SMALL &&

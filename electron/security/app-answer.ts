@@ -30,14 +30,16 @@ export async function answerForApp(
   const bytes = file && (await read(file.path));
   if (!file || !bytes) return refuse(404, nonce);
   const isPage = file.type.startsWith('text/html');
+  // Files under assets/ carry a hash of their content in their name.
+  const caching = pathname.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache';
   return {
     status: 200,
     headers: {
       ...policyHeaders(nonce),
       ...(EXPORT_WORKER_PATH.test(pathname) && { 'Content-Security-Policy': EXPORT_WORKER_POLICY }),
       'Content-Type': file.type,
-      // Files under assets/ carry a hash of their content in their name.
-      'Cache-Control': pathname.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
+      // The offline cache checks each file's hash, and would refuse one that a proxy has minified.
+      'Cache-Control': `${caching}, no-transform`,
     },
     body: isPage ? new TextEncoder().encode(withNonce(new TextDecoder().decode(bytes), nonce)) : bytes,
   };

@@ -12,7 +12,7 @@ test('the page may be cached only under the name of its own build', async () => 
   onTestFinished(() => relay.close());
   const caching = async (query: string) =>
     (await fetch(`http://127.0.0.1:${relay.port}/${query}`, { method: 'HEAD' })).headers.get('cache-control');
-  expect(await caching('?build=assets/index-new.js')).toBe('private, max-age=86400');
-  expect(await caching('?build=assets/index-old.js')).toBe('no-cache');
-  expect(await caching('')).toBe('no-cache');
+  expect(await caching('?build=assets/index-new.js')).toBe('private, max-age=86400, no-transform');
+  expect(await caching('?build=assets/index-old.js')).toBe('no-cache, no-transform');
+  expect(await caching('')).toBe('no-cache, no-transform');
 });

@@ -201,7 +201,7 @@ describe('over plain HTTP the relay', () => {
     for (const accepted of ['gzip, br', 'identity']) {
       const answer = await fetch(at('/assets/index-abc.js'), { headers: { 'Accept-Encoding': accepted } });
       expect(answer.headers.get('content-encoding')).toBe(accepted === 'identity' ? null : 'gzip');
-      expect(answer.headers.get('cache-control')).toContain('immutable');
+      expect(answer.headers.get('cache-control')).toContain('immutable, no-transform');
       expect(await answer.text()).toBe('let a = 1;\n'.repeat(1_000));
     }
     expect((await fetch(at('/assets/missing.js'))).status).toBe(404);
