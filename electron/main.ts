@@ -220,7 +220,7 @@ async function boot(): Promise<void> {
   );
   powerMonitor.on('resume', () => window.tell('system:resumed', null));
   onSessionEnd(powerMonitor, window.endSession);
-  app.once('browser-window-created', (_event, first) => reportWindow(first));
+  reportWindow();
   app.on('activate', () => window.show());
   window.show(firstRoute);
 }

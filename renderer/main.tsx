@@ -12,6 +12,7 @@ import { computerZone } from '../shared/domain/calendar/zones.ts';
 import { t } from '../shared/i18n/translate.ts';
 import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
+import { KeychainWait, watchKeychain } from './app/desktop/keychain-wait.tsx';
 import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/errors/failure.tsx';
 import { isOpenedByInvite } from './app/routes/guest-code.ts';
@@ -47,7 +48,15 @@ maskInputMethodKeys();
 finishPressOnRollover();
 guardClearedFields();
 const host = createHost();
-const vault = host.shell && createVault(host.shell);
+/** The notice of a slow keychain must not replace the app or an error page. */
+let isStarting = true;
+const vault =
+  host.shell &&
+  createVault(
+    watchKeychain(host.shell, host.shell.confirmStart().catch(console.error), () => {
+      if (isStarting) root.render(<KeychainWait />);
+    }),
+  );
 languageStore.subscribe(({ language }) => host.shell?.setLanguage(language).catch(console.error));
 
 function backupsOf(db: LibraryDb): Backups | undefined {
@@ -113,6 +122,7 @@ async function start(root: Root): Promise<void> {
   if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);
   // A guest may be typing a name already, and the first render takes that field away.
   if (isOpenedByInvite) await JOINING.fetch().catch(console.warn);
+  isStarting = false;
   root.render(
     <StrictMode>
       <App services={{ ...services, backups: backupsOf(db) }} preferences={preferences} />
@@ -134,6 +144,7 @@ if (!container) throw new Error('The page has no #root');
 const root = createRoot(container);
 start(root).catch(async (error: unknown) => {
   console.error(error);
+  isStarting = false;
   await switchLanguage(null);
   const { code, detail } = saveProblem(error);
   const name = `${DATABASE_NAME}-${now()}`;

@@ -42,6 +42,7 @@ async function startServer(reason: string): Promise<void> {
     return;
   }
   console.error(`Quorum is at ${served.url} (Ctrl C stops it)`);
+  console.error('The browser keeps its own meetings, apart from those of the desktop app.');
   openBrowser(served.url);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => {

@@ -53,6 +53,8 @@ const cwd = process.env.INIT_CWD ?? process.cwd();
 if (!isEndOfInstall()) {
   await onceLocked(isInstalled, installDependencies).catch(stop);
   process.env.QUORUM_ROOT = root;
+  // VS Code sets this variable for its extensions. Every Electron that a script starts would run as plain Node.
+  if (!process.versions.electron) delete process.env.ELECTRON_RUN_AS_NODE;
   if (existsSync(process.execPath))
     handOver(await usableNode().catch(stop), [join(root, script), ...args], cwd);
   // In a clone updated from 0.4.0, npm started this script on a Node in node_modules, which the install has just removed.

@@ -1,10 +1,10 @@
-// Runs the desktop app for `npm start` and `quorum`, and finds out whether it ever showed its window.
+// Runs the desktop app for `npm start` and `quorum`, and finds out whether its page ever ran.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { LAUNCHER } from '../../shared/ipc/launcher.ts';
 
-/** `failure` completes "because ...": no window came, and Electron has ended. */
+/** `failure` completes "because ...": the page never ran, and Electron has ended. */
 export type ElectronEnd = { readonly exitCode: number } | { readonly failure: string };
 
 /** A first start on a slow disk with a virus scanner included. */
@@ -16,9 +16,11 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const NO_SANDBOX = /SUID sandbox helper|No usable sandbox|Failed to move to new namespace/;
 
 export async function runElectron(path: string, args: readonly string[]): Promise<ElectronEnd> {
-  const env = { ...process.env, [LAUNCHER.variable]: '1' };
+  // VS Code sets this variable for its extensions, and Electron would then run the app as a Node script.
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: undefined, [LAUNCHER.variable]: '1' };
   const child = spawn(path, args, { env, stdio: ['inherit', 'pipe', 'pipe'] });
   let outcome: 'shown' | 'stopped' | 'overdue' | null = null;
+  let hasWindow = false;
   /** Held back until the window is there, so that a known failure can be told in plain words instead. */
   let errors = '';
   const printErrors = (): void => {
@@ -27,7 +29,7 @@ export async function runElectron(path: string, args: readonly string[]): Promis
   };
   const overdue = setTimeout(() => {
     outcome ??= 'overdue';
-    // It holds no work without a window, and would make the next start hand over to it.
+    // It holds no work without a page, and would make the next start hand over to it.
     if (outcome === 'overdue') child.kill('SIGKILL');
   }, WINDOW_WITHIN_MS);
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -35,9 +37,12 @@ export async function runElectron(path: string, args: readonly string[]): Promis
     if (outcome === 'shown') printErrors();
   });
   createInterface(child.stdout).on('line', (line) => {
-    if (line !== LAUNCHER.line) return console.log(line);
-    outcome ??= 'shown';
-    printErrors();
+    if (line === LAUNCHER.opening) hasWindow = true;
+    else if (line !== LAUNCHER.line) console.log(line);
+    else {
+      outcome ??= 'shown';
+      printErrors();
+    }
   });
   const stop = (): void => {
     outcome ??= 'stopped';
@@ -52,7 +57,9 @@ export async function runElectron(path: string, args: readonly string[]): Promis
   printErrors();
   if (end instanceof Error) return { failure: `Electron could not start: ${end.message}` };
   if (outcome === 'overdue')
-    return { failure: `Electron showed no window within ${WINDOW_WITHIN_MS / 1000} s` };
+    return { failure: `Electron did not show the app within ${WINDOW_WITHIN_MS / 1000} s` };
+  if (outcome === null && end === 0 && hasWindow)
+    return { failure: 'Electron was closed before it showed the app' };
   // A second start hands over to the running app, and ends with 0.
   return outcome === null && end !== 0
     ? { failure: 'Electron could not start here, see above' }

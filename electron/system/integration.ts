@@ -16,6 +16,7 @@ import type { Handlers, Report } from '../ipc/handle.ts';
 import { appMenu } from '../menu/app-menu.ts';
 import { createKey, hasKeychain, unwrapKey } from '../security/keychain.ts';
 import { createProxyLogin } from '../security/proxy-login.ts';
+import { reportPageRuns } from '../services/report-window.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { canUpdate, loadUpdater } from '../updates/load-updater.ts';
 import { createUpdates } from '../updates/updates.ts';
@@ -163,6 +164,10 @@ export function integrate(
         updates.reconcile();
         announce();
         return saved;
+      },
+      'shell:started': () => {
+        reportPageRuns();
+        return ok(null);
       },
       'shell:show': () => {
         window.show();

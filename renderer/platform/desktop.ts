@@ -21,7 +21,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
   const lastTasks = new Set<() => Promise<void>>();
   desktop.onClosing(() => void finishClosing(desktop, stores, lastTasks));
   // The shell learns that this page listens, and forgets what it said before a reload.
-  void desktop.setUnsaved(false);
+  const firstAnswer = desktop.setUnsaved(false);
   void desktop.setUnsent(false);
   void desktop.setGuests(false);
   return {
@@ -84,6 +84,10 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       write: async (payload) => unwrap(await desktop.writeFolder(payload)),
     },
     shell: {
+      confirmStart: async () => {
+        unwrap(await firstAnswer);
+        return unwrap(await desktop.confirmStart());
+      },
       setLanguage: async (payload) => unwrap(await desktop.setLanguage(payload)),
       report: async (payload) => unwrap(await desktop.report(payload)),
       status: async () => unwrap(await desktop.status()),

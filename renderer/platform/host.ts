@@ -85,6 +85,8 @@ export interface Host {
 export interface Shell extends Keychain {
   /** The free space on the data folder's disk, if known. */
   freeBytes(): Promise<number | null>;
+  /** Tells the launcher that the page runs, once a first request has been answered. */
+  confirmStart(): Promise<null>;
   setLanguage(language: string): Promise<null>;
   report(state: Public<PageState>): Promise<null>;
   status(): Promise<ShellStatus>;

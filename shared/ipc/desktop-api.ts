@@ -66,6 +66,7 @@ export function createDesktopApi(
     toggleNarrow: get('shell:toggle-narrow'),
     checkForUpdate: get('update:check'),
     installUpdate: get('update:install'),
+    confirmStart: get('shell:started'),
     freeBytes: get('shell:free-bytes'),
     createKey: get('key:create'),
     unwrapKey: send('key:unwrap'),

@@ -51,6 +51,8 @@ export const SHELL_CHECKS = {
   'shell:show': v.null(),
   'shell:toggle-narrow': v.null(),
   'shell:free-bytes': v.null(),
+  /** The page's script runs, and has had an answer from the main process. */
+  'shell:started': v.null(),
   'update:check': v.null(),
   'update:install': v.null(),
   'key:create': v.null(),

@@ -14,7 +14,7 @@ function run(script: string): { end: ReturnType<typeof runElectron>; printed: ()
 }
 
 afterEach(() => {
-  vi.useRealTimers();
+  vi.useRealTimers().unstubAllEnvs();
   vi.restoreAllMocks();
 });
 
@@ -46,7 +46,7 @@ test('an app that shows no window is ended', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const { end } = run('setInterval(() => {}, 1000)');
   vi.advanceTimersByTime(WINDOW_WITHIN_MS);
-  expect(await end).toEqual({ failure: 'Electron showed no window within 45 s' });
+  expect(await end).toEqual({ failure: 'Electron did not show the app within 45 s' });
 });
 
 test('an app that has shown its window runs on past the deadline, and its exit code is ours', async () => {
@@ -54,6 +54,12 @@ test('an app that has shown its window runs on past the deadline, and its exit c
   vi.spyOn(console, 'log').mockImplementation(() => void vi.advanceTimersByTime(WINDOW_WITHIN_MS));
   expect(await run(`${SHOW} console.log('later'); process.exitCode = 3`).end).toEqual({ exitCode: 3 });
   expect(console.log).toHaveBeenCalledExactlyOnceWith('later');
+});
+
+test('Electron does not inherit the order to run as Node', async () => {
+  vi.stubEnv('ELECTRON_RUN_AS_NODE', '1');
+  const { end } = run(`${SHOW} process.exitCode = 'ELECTRON_RUN_AS_NODE' in process.env ? 1 : 0`);
+  expect(await end).toEqual({ exitCode: 0 });
 });
 
 test('a second start, which hands over to the running app, is no failure', async () => {

@@ -74,6 +74,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'shell:status': null,
   'shell:configure': { tray: true, autoUpdate: false, shortcut: 'off' },
   'shell:show': null,
+  'shell:started': null,
   'shell:toggle-narrow': null,
   'calendar:connect': TEXT,
   'calendar:remove': null,
