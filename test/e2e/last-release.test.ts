@@ -1,10 +1,10 @@
-// A team on the real release 0.5.0 is updated while one member works offline in a series. The other uses what is new since.
+// A team on a real release is updated while one member works offline in a series. The other uses what is new since.
 import { cpSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
-import { releaseCheckout } from '../bench/release.ts';
+import { type Release, releaseCheckout } from '../bench/release.ts';
 import { removeTemporaryDatabases, temporaryDatabase } from '../relay/support/temporary.ts';
 import { select } from './support/apart.ts';
 import { freePort } from './support/free-port.ts';
@@ -33,59 +33,73 @@ const FIRST_MINUTES = [
 ];
 const NEXT_MINUTES = ['Prepared offline', 'Prepared after the update'];
 
+const RELEASES = { '0.5.0': 'd4c33b5c', '0.6.0': '2e3fbcd7' } as const;
+
 test.for([
-  ['returns', 'old'],
-  ['returns', 'new'],
-  ['is updated', 'old'],
-  ['is updated', 'new'],
-])('0.5.0 edits offline and first %s, on the %s relay', { timeout: 600_000 }, async ([order, relay]) => {
-  const { host, guest, first, next, setOffline, updateServer } = await startTeam();
-  await setOffline(true);
-  await editInRelease(guest);
-  await prepareNext(guest, next, 'Prepared offline');
-  await button(guest, '0 progress notes: renew the lease').click();
-  await enter(guest, 'Add a note', 'The landlord called');
-  await button(guest, '1 progress note: renew the lease').waitFor();
-  await updateServer(relay === 'new');
-  await reload(host);
-  await useWhatIsNew(host);
-  await prepareNext(host, next, 'Prepared after the update');
-  await host.getByRole('textbox', { name: 'Note on renew the lease' }).click();
-  await host.keyboard.type('The draft is signed');
+  ['0.5.0', 'returns', 'old'],
+  ['0.5.0', 'returns', 'new'],
+  ['0.5.0', 'is updated', 'old'],
+  ['0.5.0', 'is updated', 'new'],
+  ['0.6.0', 'returns', 'new'],
+  ['0.6.0', 'is updated', 'old'],
+] as const)(
+  '%s edits offline and first %s, on the %s relay',
+  { timeout: 600_000 },
+  async ([version, order, relay]) => {
+    const { host, guest, first, next, setOffline, updateServer } = await startTeam(RELEASES[version]);
+    await setOffline(true);
+    await editInRelease(guest);
+    await prepareNext(guest, next, 'Prepared offline');
+    if (version === '0.5.0') {
+      await button(guest, '0 progress notes: renew the lease').click();
+      await enter(guest, 'Add a note', 'The landlord called');
+      await button(guest, '1 progress note: renew the lease').waitFor();
+    } else {
+      await guest.getByRole('textbox', { name: 'Note on renew the lease' }).click();
+      await guest.keyboard.type('The landlord called');
+    }
+    await updateServer(relay === 'new');
+    await reload(host);
+    await useWhatIsNew(host);
+    await prepareNext(host, next, 'Prepared after the update');
+    await host.getByRole('textbox', { name: 'Note on renew the lease' }).click();
+    await host.keyboard.type('The draft is signed');
 
-  await openMeeting(guest, first);
-  if (order === 'is updated') {
-    await reload(guest);
-    await minutesOf(guest).getByText('Keep the chimney').waitFor();
-  }
-  await setOffline(false);
-  if (order === 'returns') {
-    await guest.getByText('Update to edit it.').waitFor();
+    await openMeeting(guest, first);
+    if (order === 'is updated') {
+      await reload(guest);
+      await minutesOf(guest).getByText('Keep the chimney').waitFor();
+    }
+    await setOffline(false);
+    if (order === 'returns') {
+      // 0.6.0 has today's document schema, and goes on editing.
+      if (version === '0.5.0') await guest.getByText('Update to edit it.').waitFor();
+      await openMeeting(host, first);
+      await minutesOf(host).getByText('Keep the chimney').waitFor();
+      await reload(guest);
+    }
+    await openMinutes(guest, 'Discussion');
+    await appendToMinutes(guest, '\nBoth write again');
     await openMeeting(host, first);
-    await minutesOf(host).getByText('Keep the chimney').waitFor();
-    await reload(guest);
-  }
-  await openMinutes(guest, 'Discussion');
-  await appendToMinutes(guest, '\nBoth write again');
-  await openMeeting(host, first);
-  await minutesOf(host).getByText('Both write again').waitFor();
+    await minutesOf(host).getByText('Both write again').waitFor();
 
-  for (const page of [host, guest]) {
-    await expectBothSides(page, first, next);
-    await pickVersion(page, 'Version 1');
-    const published = await webPage(page);
-    for (const words of ['The roof leaks since the storm', 'MHO', 'Charity 123'])
-      expect(published).toContain(words);
-    expect(published).not.toContain('chimney');
-    expect(published).not.toContain(SECRET);
-    const files = Object.values(unzipSync(await exportAs(page, 'Quorum file')));
-    expect(files.map((bytes) => strFromU8(bytes))).toContain(QUOTE);
-  }
-});
+    for (const page of [host, guest]) {
+      await expectBothSides(page, first, next, version === '0.5.0' ? 2 : 1);
+      await pickVersion(page, 'Version 1');
+      const published = await webPage(page);
+      for (const words of ['The roof leaks since the storm', 'MHO', 'Charity 123'])
+        expect(published).toContain(words);
+      expect(published).not.toContain('chimney');
+      expect(published).not.toContain(SECRET);
+      const files = Object.values(unzipSync(await exportAs(page, 'Quorum file')));
+      expect(files.map((bytes) => strFromU8(bytes))).toContain(QUOTE);
+    }
+  },
+);
 
-/** Starts two members of a weekly series, with 0.5.0 as app and relay. */
-async function startTeam() {
-  const [release, port, database] = [releaseCheckout('d4c33b5c'), await freePort(), temporaryDatabase()];
+/** Starts two members of a weekly series, with that release as app and relay. */
+async function startTeam(commit: Release) {
+  const [release, port, database] = [releaseCheckout(commit), await freePort(), temporaryDatabase()];
   let relay = await startRelayOf(release, port, database);
   const served = { url: `http://127.0.0.1:${port}/`, close: () => stop(relay) };
   const apps = [await startMember(served), await startMember(served)] as const;
@@ -187,12 +201,12 @@ async function prepareNext(page: Page, next: string, minutes: string): Promise<v
   await openMinutes(page, 'Review of action items');
 }
 
-/** Checks the series and both meetings, and ends in the first meeting's Publish. */
-async function expectBothSides(page: Page, first: string, next: string): Promise<void> {
+/** Checks the series and both meetings, and ends in the first meeting's Publish. Since 0.6.0, a review has one shared note for each action item. */
+async function expectBothSides(page: Page, first: string, next: string, notes: number): Promise<void> {
   await openSeries(page);
   for (const name of ['sweep the yard', 'oil the gate', 'order the tiles'])
     await page.getByRole('checkbox', { name }).waitFor();
-  await button(page, '2 progress notes: renew the lease').waitFor();
+  await button(page, new RegExp(`^${notes} progress notes?: renew the lease`)).waitFor();
   await openMeeting(page, next);
   for (const words of NEXT_MINUTES) await minutesOf(page).getByText(words).waitFor();
   const { review } = JSON.parse(String(await exportAs(page, 'JSON')));

@@ -20,7 +20,6 @@ const FROZEN = join(ROOT, 'test', 'fixtures', 'released-4f8ff74');
 const SECOND = join(ROOT, 'test', 'fixtures', 'released-c126677e');
 const THIRD = join(ROOT, 'test', 'fixtures', 'released-881e2861');
 const FOURTH = join(ROOT, 'test', 'fixtures', 'released-d6bd50ea');
-const FIFTH = join(ROOT, 'test', 'fixtures', 'released-d4c33b5c');
 /** The fourth set is opened the day after its meeting, so that its series always has the same coming dates. */
 const DAY_AFTER = '2026-12-30T09:00:00Z';
 const MINUTES = 'Frozen minutes: Ærøskøbing, Größe, 予算.';
@@ -124,15 +123,20 @@ test('meeting Markdown 3 opens with its minutes and its vote', async () => {
   await expectHarbourMinutes(await importFile('meeting.md', FOURTH));
 });
 
-test('the database of d4c33b5c opens whole, and prints each note in its own week', async () => {
-  const { weeks, notes, never } = JSON.parse(readFileSync(join(FIFTH, 'expected.json'), 'utf8'));
-  const page = await openProfile(await unpackDatabase(FIFTH, 5193), '2026-12-17T09:00:00Z');
-  for (const [index, { id, lines }] of weeks.entries()) {
+test.each([
+  ['d4c33b5c', 5193],
+  ['2e3fbcd7', 5194],
+])('the database of %s opens whole, and prints each note in its own week', async (release, port) => {
+  const folder = join(ROOT, 'test', 'fixtures', `released-${release}`);
+  const { weeks, notes, never } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'));
+  const page = await openProfile(await unpackDatabase(folder, port), '2026-12-17T09:00:00Z');
+  // Only the first three weeks were published.
+  for (const [index, { id, inOrder, lines = inOrder }] of weeks.slice(0, 3).entries()) {
     await page.evaluate((hash) => location.assign(hash), `#/m/${id}/publish`);
     await page.locator(`nav a[href$="${id}/publish"]`).waitFor();
     await chooseFormat(page, 'Web page');
     await pickVersion(page, 'Version 1');
-    const minutes = String(await exportAs(page, 'Web page'));
+    const minutes = String(await exportAs(page, 'Web page')).replace(/<[^>]*>/g, '');
     for (const line of lines) expect(minutes).toContain(line);
     const isPublished = (note: Record<string, unknown>) =>
       note.week === index + 1 && !note.isLate && !note.isBetween && !note.isConfidential;
