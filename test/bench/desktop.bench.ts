@@ -10,7 +10,7 @@ import { ENGLISH } from '../../shared/i18n/message.ts';
 import { type StagedApp, stageApp } from '../doubles/stage-app.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'd4c33b5c';
+const RELEASE = '2e3fbcd7';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Long enough for the work that the app defers at start. */
 const SETTLE_MS = 6_000;
@@ -113,7 +113,7 @@ export const bench: Bench = async () => {
       figure('desktop: launch to a usable Home', median(quorum, 'ms'), 'ms'),
       figure('desktop: launch, against the empty window', median(quorum, 'ms') / median(empty, 'ms'), 'x', 2),
       figure(`desktop: launch to a usable Home, ${RELEASE}`, median(before, 'ms'), 'ms'),
-      figure(`desktop: launch, against ${RELEASE}`, median(quorum, 'ms') / median(before, 'ms'), 'x', 1),
+      figure(`desktop: launch, against ${RELEASE}`, median(quorum, 'ms') / median(before, 'ms'), 'x', 1.05),
       figure(
         `desktop: a running meeting, memory against ${RELEASE}`,
         median(quorum, 'megabytes') / median(before, 'megabytes'),

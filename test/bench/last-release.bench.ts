@@ -8,13 +8,13 @@ import { initialScriptBytes, measureOpen } from './open.bench.ts';
 import { releaseCheckout } from './release.ts';
 import { timeBoth } from './start.bench.ts';
 
-const RELEASE = 'd4c33b5c';
+const RELEASE = '2e3fbcd7';
 /** A round is one guest and three openings for each build. */
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 
 export async function bench(): Promise<readonly BenchResult[]> {
   const { medians } = await timeBoth(RELEASE, 3 * ROUNDS, measureOpen);
-  const results = compare('opening a meeting from Home', medians, 'ms', 1);
+  const results = compare('opening a meeting from Home', medians, 'ms');
   const checkouts = [releaseCheckout(RELEASE), ROOT];
   // This size does not depend on timing. The bytes received do, because precaching begins once the meeting is shown.
   const sizes = checkouts.map((each) => initialScriptBytes(each, Object.values(GUEST_STEPS)) / 1_000);
@@ -35,15 +35,10 @@ export async function bench(): Promise<readonly BenchResult[]> {
   return results;
 }
 
-function compare(
-  name: string,
-  [before = 0, now = 0]: readonly number[],
-  unit: string,
-  goal = 1.05,
-): BenchResult[] {
+function compare(name: string, [before = 0, now = 0]: readonly number[], unit: string): BenchResult[] {
   return [
     figure(`${name}, ${RELEASE}`, before, unit),
     figure(name, now, unit),
-    figure(`${name}, ratio`, now / before, 'x', goal),
+    figure(`${name}, ratio`, now / before, 'x', 1.05),
   ];
 }

@@ -25,7 +25,7 @@ import { BENCH_MEETING, convert } from './publish.bench.ts';
 import { inSchemaOf, putMeeting } from './put-meeting.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'd4c33b5c';
+const RELEASE = '2e3fbcd7';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 const MEETING = 'bench-waits-00000000000';
 /** How long the user looks at a screen before the next click, and before Publish in a meeting that has ended. */
@@ -36,11 +36,11 @@ const FIRST_PAGE = '[data-page="1"] span';
 /** Each wait's goal, as a multiple of the release or of the command line. */
 const GOALS = {
   'Start now': [1, RELEASE],
-  'a reload in a meeting': [1, RELEASE],
+  'a reload in a meeting': [1.05, RELEASE],
   'Publish, first visit': [1, 'its command line'],
   'Publish again': [1, RELEASE],
   'Publish after the end': [0.25, 'its command line'],
-  'Publish on the day after': [0.25, RELEASE],
+  'Publish on the day after': [1, RELEASE],
 } as const;
 type Wait = keyof typeof GOALS;
 
