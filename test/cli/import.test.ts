@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { ROOT } from '../../build/scripts/project.ts';
 import type { Attachment } from '../../shared/domain/meeting.ts';
 import { stripMetadata } from '../../shared/publish/pictures/strip-metadata.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
@@ -18,6 +19,15 @@ async function convert(name: string, content: string | Uint8Array, output: strin
   const opened = await importDocument(output, readFileSync(join(folder, output)));
   return { ...summaryOf(opened), opened, stderr };
 }
+
+test("the README's example converts whole, and without a warning", () => {
+  const [, example = ''] =
+    /npm run quorum -- convert (\S+)/.exec(readFileSync(join(ROOT, 'README.md'), 'utf8')) ?? [];
+  const { stderr } = runQuorum(['convert', join(ROOT, example), join(folder, 'example.json')]);
+  expect(stderr.trim()).toMatch(
+    /^Garden committee: 1 day, 2 items, 2 action items, 2 decisions, 4 people.*$/,
+  );
+});
 
 test('takes the newest of rolling notes and says so, or the one on --date', async () => {
   const notes = documentBytes('08-rolling-notes.md');
