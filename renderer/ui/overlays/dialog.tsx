@@ -38,14 +38,15 @@ export function Dialog(props: DialogProps) {
     >
       <ReturnToText />
       <Modal data-modal className={cx(styles.modal, styles[size])}>
-        <RacDialog
-          ref={keepFocus}
-          className={styles.dialog ?? ''}
-          role={props.role ?? 'dialog'}
-          {...(bare && { 'aria-label': title })}
-        >
+        <RacDialog ref={keepFocus} className={styles.dialog ?? ''} role={props.role ?? 'dialog'}>
           {bare ? (
-            <PanelBoundary>{props.children}</PanelBoundary>
+            <>
+              {/* Orca moves silently to a dialog's first content, so that must not be the focused field. */}
+              <Heading slot="title" level={2} className="visually-hidden">
+                {title}
+              </Heading>
+              <PanelBoundary>{props.children}</PanelBoundary>
+            </>
           ) : (
             <>
               <div className={styles.head}>

@@ -26,7 +26,10 @@ export function MotionLine(props: {
     <div className={cx(styles.line, standing.isDecision ? styles.decision : styles.remark)} dir="auto">
       <Vote size={16} />
       <div>
-        <bdi className={styles.kind}>{motionLabel(motion.attrs)}</bdi> {props.children}
+        {/* Without a block around the words, Orca reads the whole text in their place. */}
+        <div>
+          <bdi className={styles.kind}>{motionLabel(motion.attrs)}</bdi> {props.children}
+        </div>
         {facts.map(({ text, tone }) => (
           <div key={text} className={own.fact} data-tone={tone}>
             {text}

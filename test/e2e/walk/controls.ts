@@ -88,7 +88,7 @@ export function installControls(): void {
     read: () => ({
       controls: find().map(([control]) => control),
       primary: [...document.querySelectorAll<HTMLElement>('[class*=_primary_]')].map(nameOf),
-      isModal: document.querySelector('body > [inert], [inert] main, [data-modal]') !== null,
+      isModal: document.querySelector(':is(body, #root) > [inert], [inert] main, [data-modal]') !== null,
       isOpening: document.querySelector('[role=status][class^=_busy_]') !== null,
       error: document.querySelector('main > div:has(> h1):has(> details > pre)')?.textContent ?? null,
     }),

@@ -5,7 +5,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { usePageTitle } from '../../../../renderer/app/routes/use-page-title.ts';
 import { IS_MAC } from '../../../../renderer/ui/keyboard/shortcuts.ts';
 import { Dialog } from '../../../../renderer/ui/overlays/dialog.tsx';
-import { announce, LiveRegion } from '../../../../renderer/ui/overlays/live-region.tsx';
+import { announce, announceWithPage, LiveRegion } from '../../../../renderer/ui/overlays/live-region.tsx';
 import { ToastProvider, type Toasts, useToasts } from '../../../../renderer/ui/overlays/toast.tsx';
 
 let toasts: Toasts;
@@ -68,6 +68,17 @@ test('an announcement is heard while a dialog is open, and does not stay on the 
   expect(heard(10_000)).toBe('');
 });
 
+test('a dialog hides the content of the app’s root, and not the root itself', () => {
+  render(
+    <Dialog title="Share" onClose={() => {}}>
+      Link
+    </Dialog>,
+  );
+  const field = document.querySelector('input');
+  expect(field?.matches('[inert], [aria-hidden="true"]')).toBe(true);
+  expect(field?.parentElement?.matches('[inert], [aria-hidden="true"]')).toBe(false);
+});
+
 test('an announcement is not cut off by the next, and a repeated one differs from its predecessor', () => {
   act(() => announce('Timer paused.'));
   heard();
@@ -75,6 +86,13 @@ test('an announcement is not cut off by the next, and a repeated one differs fro
   expect([heard(), heard(1_000)]).toEqual(['Timer paused.', '2 online.']);
   act(() => announce('2 online.'));
   expect(heard(1_000)).toBe('2 online.\u00a0');
+});
+
+test('the caret’s line does not replace a new item while a screen reader takes in the page', () => {
+  act(() => announceWithPage('Current item: Budget.'));
+  heard();
+  act(() => announce('Decision.'));
+  expect([heard(1_000), heard(1_000)]).toEqual(['Current item: Budget.', 'Decision.']);
 });
 
 test('of the places that are passed on the way, only the last is said', () => {
