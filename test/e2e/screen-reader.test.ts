@@ -69,8 +69,7 @@ const hasFocus = (target: Locator): Promise<boolean> => target.evaluate((each) =
 /** Presses `key` until Orca has said `words`. Returns all that it said on the way. */
 async function seek(orca: Orca, key: string, words: RegExp): Promise<string> {
   let said = '';
-  for (let press = 0; press < 80 && !words.test(said); press++)
-    said += `${await orca.hear(/./, () => orca.press(key))}\n`;
+  for (let press = 0; press < 80 && !words.test(said); press++) said += `${await orca.move(key)}\n`;
   expect(said).toMatch(words);
   return said;
 }
@@ -106,8 +105,7 @@ test.runIf(HAS_ORCA)(
     await orca.hear(/Action item, unassigned, due Fri/, () => orca.type('a: book the room by Friday\n'));
     await orca.hear(/^Decision\./m, () => orca.press('Up', 'Up'));
 
-    await orca.press('ctrl+k');
-    await page.getByRole('dialog').waitFor();
+    await orca.hear(/Search commands/, () => orca.press('ctrl+k'));
     await orca.hear(/Meeting ended/, () =>
       button(chair, /^End meeting/)
         .first()
@@ -148,6 +146,17 @@ async function chairByEar(orca: Orca, page: Page): Promise<void> {
     await orca.type(name);
     await orca.press('Return');
   };
+  await orca.hear(/Action item entry/, () => command('Add an action item'));
+  await orca.type('call the bank\n');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await seek(orca, 'Tab', /notes.*call the bank/i);
+  await orca.hear(/entry/, () => orca.press('space'));
+  await seek(orca, 'Tab', /Delete action item/);
+  await orca.hear(/Action item deleted/, () => orca.press('space'));
+  await button(page, /notes.*call the bank/i).waitFor({ state: 'detached' });
+  await orca.hear(/Undone/, () => orca.press('ctrl+z'));
+  await button(page, /notes.*call the bank/i).waitFor();
+
   await orca.hear(/, Plan\./, () => command('Open a sample meeting'));
   await orca.hear(/, Run\./, () => command('Run'));
   await orca.hear(/Current item/, () => orca.press('ctrl+Return'));
@@ -161,9 +170,7 @@ async function chairByEar(orca: Orca, page: Page): Promise<void> {
   expect(await minutesOf(page).textContent()).toBe(minutes);
 
   await seek(orca, 'shift+b', /Share/);
-  await orca.hear(/dialog/, () => orca.press('space'));
-  await seek(orca, 'Tab', /Copy link/);
-  await orca.hear(/copied/i, () => orca.press('space'));
+  await orca.hear(/Share this meeting dialog/, () => orca.press('space'));
 }
 
 test.runIf(HAS_ORCA)('a chair runs a meeting in a browser', LONG, async () => {
@@ -174,6 +181,8 @@ test.runIf(HAS_ORCA)('a chair runs a meeting in a browser', LONG, async () => {
     .first()
     .waitFor();
   await chairByEar(orca, page);
+  await seek(orca, 'Tab', /Copy link/);
+  await orca.hear(/copied/i, () => orca.press('space'));
 });
 
 test.runIf(HAS_ORCA && SHELL_RUNS_ON === 'electron')(
@@ -188,5 +197,7 @@ test.runIf(HAS_ORCA && SHELL_RUNS_ON === 'electron')(
       .first()
       .waitFor();
     await chairByEar(orca, page);
+    // The desktop app has no link to copy until it is told how to share.
+    await seek(orca, 'Tab', /Share on this network/);
   },
 );

@@ -26,9 +26,14 @@ import sys
 import orca.debug, orca.settings
 orca.debug.debugFile = sys.stdout
 orca.debug.debugLevel = orca.debug.LEVEL_INFO
+orca.debug.printDetails = orca.debug.printObjectEvent = lambda *given, **named: None
+orca.settings.enableSound = False
 orca.settings.enableKeyEcho = False
 orca.settings.sayAllOnLoad = False
 `;
+
+/** Orca has finished a command of its own, or the event in which it spoke a new focus. */
+const MOVED = /\^ CONSUME |Changing locusOfFocus.*SPEECH OUTPUT.*EVENT MANAGER: _inFocusMode/s;
 
 const PATIENT = { timeout: 30_000 };
 
@@ -39,6 +44,8 @@ export interface Orca {
   readonly spoken: readonly string[];
   /** Presses keys by their X names, such as `ctrl+Return`. Orca does not see keys that Playwright sends. */
   press(...keys: string[]): Promise<void>;
+  /** Presses a key that moves the focus or Orca's cursor, waits until Orca has followed, and returns what it said. */
+  move(key: string): Promise<string>;
   type(text: string): Promise<void>;
   /** Runs `act`, waits until Orca has said `words`, and returns all that it said meanwhile. */
   hear(words: RegExp, act: () => Promise<unknown>): Promise<string>;
@@ -76,7 +83,9 @@ export async function startOrca(): Promise<Orca> {
 
   const spoken: string[] = [];
   let isInFocusMode = false;
+  let logSinceMove = '';
   const xdotool = async (...args: string[]) => void (await promisify(execFile)('xdotool', args, { env }));
+  const press: Orca['press'] = (...keys) => xdotool(...keys.flatMap(strokesOf));
   const hear: Orca['hear'] = async (words, act) => {
     const from = spoken.length;
     const since = () => spoken.slice(from).join('\n');
@@ -88,21 +97,35 @@ export async function startOrca(): Promise<Orca> {
     createInterface(start('orca', '--disable', 'braille')).on('line', (line) => {
       const phrase = /SPEECH OUTPUT: '(.*?)'\s*(?:voice=|[{[]|None|$)/.exec(line)?.[1]?.trim();
       if (phrase) spoken.push(phrase);
-      const mode = /WEB: (Using|Not using) focus mode/.exec(line)?.[1];
-      if (mode) isInFocusMode = mode === 'Using';
+      const mode = /_inFocusMode: (True|False)/.exec(line)?.[1];
+      if (mode) isInFocusMode = mode === 'True';
+      logSinceMove += line;
     }),
   );
   return {
     env,
     spoken,
     hear,
-    press: (...keys) => xdotool('key', '--delay', '150', ...keys),
+    press,
+    move: async (key) => {
+      const from = spoken.length;
+      logSinceMove = '';
+      await press(key);
+      await expect.poll(() => MOVED.test(logSinceMove), PATIENT).toBe(true);
+      return spoken.slice(from).join('\n');
+    },
     type: async (text) => {
       // In browse mode, Orca would take the letters for its own commands.
       await expect.poll(() => isInFocusMode, PATIENT).toBe(true);
       await xdotool('type', '--delay', '80', text);
     },
   };
+}
+
+/** `xdotool key ctrl+k` releases Ctrl first, and Orca then takes the bare K for its own command. */
+function strokesOf(chord: string): string[] {
+  const keys = chord.split('+');
+  return [...keys.flatMap((key) => ['keydown', key]), ...keys.toReversed().flatMap((key) => ['keyup', key])];
 }
 
 /** The session bus starts the accessibility bus and its registry, which are in its process group. */
