@@ -75,6 +75,7 @@ export function ActionDetails(props: {
   if (!action) return null;
   return (
     <Popover
+      data-full-height
       triggerRef={anchor}
       isOpen
       onOpenChange={(open) => !open && close()}

@@ -184,6 +184,7 @@ export function ToolMenu(props: {
   );
   return (
     <Popover
+      data-full-height
       aria-label={props.label}
       triggerRef={props.anchor}
       isOpen

@@ -39,6 +39,7 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
 
   return (
     <Popover
+      data-full-height
       triggerRef={text}
       getTargetRect={() =>
         posToDOMRect(editor.view, editor.state.selection.head, editor.state.selection.head)

@@ -117,6 +117,7 @@ export function MotionDetails({
   };
   return (
     <Popover
+      data-full-height
       triggerRef={anchor}
       isOpen
       onOpenChange={(isOpen) => !isOpen && close()}

@@ -1,6 +1,7 @@
 // The list that opens at the caret. The focus stays in the text; the list is named there as what the keys act on. Plain DOM,
 // so that typing never waits for React.
 
+import { shift, size } from '@floating-ui/dom';
 import list from '../../ui/controls/list-box.module.css';
 import { cx } from '../../ui/cx.ts';
 import type { Choice } from './choice.ts';
@@ -20,6 +21,17 @@ export interface ChoiceList {
 export function isChoosing(field: HTMLElement): boolean {
   return field.hasAttribute('aria-activedescendant');
 }
+
+/** Limits the list to the room on the larger side of the caret. With that of its present side, it would never flip. */
+export const INSIDE_WINDOW = [
+  shift(),
+  size({
+    apply: ({ elements: { reference, floating } }) => {
+      const { top, bottom } = reference.getBoundingClientRect();
+      floating.style.setProperty('--room', `${Math.max(top, innerHeight - bottom)}px`);
+    },
+  }),
+];
 
 let count = 0;
 

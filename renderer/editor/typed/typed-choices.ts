@@ -11,7 +11,7 @@ import { readAction } from '../nodes/action-words.ts';
 import { actionAt } from './action-at.ts';
 import { AutoConvert, undoableByBackspace } from './auto-convert.ts';
 import type { Choice } from './choice.ts';
-import { type ChoiceList, createChoiceList } from './choice-list.ts';
+import { type ChoiceList, createChoiceList, INSIDE_WINDOW } from './choice-list.ts';
 import { type LineHost, lineChoices, writingIn } from './line-choices.ts';
 import { assignNewPerson, type PeopleHost, peopleChoices } from './people-choices.ts';
 import { applyReading } from './read-lines.ts';
@@ -90,7 +90,7 @@ function choices(
     char,
     pluginKey,
     allowSpaces: true,
-    floatingUi: { strategy: 'fixed' },
+    floatingUi: { strategy: 'fixed', middleware: INSIDE_WINDOW },
     allow: ({ state }) => !state.selection.$from.parent.type.spec.code,
     shouldShow: ({ editor, transaction }) =>
       pluginKey.getState(editor.state)?.active === true || isOwn(transaction),

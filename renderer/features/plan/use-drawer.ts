@@ -1,7 +1,7 @@
 // Whether the right column is shown. A wide window opens with it if it has content; in a narrow one it is a drawer
 // that Escape closes. A shortcut takes it away and brings it back in both.
 
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { listen } from '../../stores/listen.ts';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
@@ -27,11 +27,16 @@ export function useDrawer(hasContent: boolean): Drawer {
   const toggle = useCallback(() => setOpen((isOpen) => !isOpen), []);
   const open = useCallback(() => setOpen(true), []);
   const close = useCallback(() => setOpen(false), []);
+  // Zooming in and out again brings back a column that the user opened.
+  const wasOpenWhenWide = useRef(false);
+  useEffect(() => {
+    if (!isNarrow) wasOpenWhenWide.current = isOpen;
+  }, [isNarrow, isOpen]);
   useEffect(() => {
     const narrow = window.matchMedia(NARROW);
     const onWidth = () => {
       setNarrow(narrow.matches);
-      setOpen((isWanted && !narrow.matches) || isInUse('aside'));
+      setOpen(((isWanted || wasOpenWhenWide.current) && !narrow.matches) || isInUse('aside'));
     };
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Escape' && !event.defaultPrevented && narrow.matches) close();

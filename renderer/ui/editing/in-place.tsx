@@ -38,6 +38,7 @@ export function InPlace(props: {
       </button>
       {isOpen && (
         <Popover
+          data-full-height
           triggerRef={button}
           isOpen
           onOpenChange={setOpen}

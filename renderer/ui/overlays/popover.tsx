@@ -25,6 +25,7 @@ export function Popover(props: PopoverProps) {
       {props.trigger}
       {/* The popover itself is the dialog, so that its hidden Dismiss buttons are inside it. */}
       <RacPopover
+        data-full-height
         aria-labelledby={labelId}
         placement={props.placement ?? 'bottom start'}
         offset={6}

@@ -42,6 +42,9 @@ test('the editor: line kinds, menus, links and find', async () => {
   await checkScreen(page, 'editor-link-error');
   await byRole(page, 'textbox', 'editor.link.address').fill('example.org');
   await byRole(page, 'button', 'editor.link.apply').click();
+  await minutesOf(page).and(page.locator(':focus')).waitFor();
+  // The caret keeps the card open when enlarging moves the link from under the pointer.
+  await keyboard.press('ArrowLeft');
   await minutesOf(page).getByRole('link').hover();
   await byRole(page, 'button', 'editor.link.remove').waitFor();
   await checkScreen(page, 'editor-link-card');

@@ -24,9 +24,11 @@ const sessions = new WeakMap<Page, CDPSession>();
 export async function showAs(page: Page, { viewport, font = 16, forcedColors }: Settings): Promise<void> {
   const session = sessions.get(page) ?? (await page.context().newCDPSession(page));
   sessions.set(page, session);
+  // In this order, the page is never wider in em on the way than at both ends, which would close its drawers.
+  if (viewport && font === 16) await page.setViewportSize(viewport);
   await session.send('Page.setFontSizes', { fontSizes: { standard: font } });
   await page.emulateMedia({ forcedColors: forcedColors ?? 'none' });
-  if (viewport) await page.setViewportSize(viewport);
+  if (viewport && font !== 16) await page.setViewportSize(viewport);
   // Media queries are heard in the first frame, React renders for the second, and what measures it for the third.
   await page.evaluate(async () => {
     // Tests with a clock of their own replace `requestAnimationFrame`.
@@ -44,8 +46,10 @@ export async function showAs(page: Page, { viewport, font = 16, forcedColors }: 
     const button = [...document.querySelectorAll('button[aria-expanded=true]:not([tabindex="-1"])')].findLast(
       (one) => document.getElementById(one.getAttribute('aria-controls') ?? '')?.closest('[data-trigger]'),
     );
-    if (!button) return;
-    button.scrollIntoView({ block: 'nearest' });
+    // So was the caret, which the list of choices follows.
+    const anchor = button ?? document.querySelector('.ProseMirror [data-decoration-id]');
+    if (!anchor) return;
+    anchor.scrollIntoView({ block: 'nearest' });
     dispatchEvent(new Event('resize'));
     await frame();
   });
