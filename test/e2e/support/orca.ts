@@ -102,6 +102,8 @@ export async function startOrca(): Promise<Orca> {
       logSinceMove += line;
     }),
   );
+  // The pointer starts in the middle of the screen, where it would point at a line of any menu that opens.
+  await xdotool('mousemove', '0', '0');
   return {
     env,
     spoken,
