@@ -12,6 +12,7 @@ import { meetingSchema } from '../../import/formats/quorum/meeting-schema.ts';
 import { defaultPublishOptions, type PublishOptions } from '../publish-options.ts';
 import { latestPublished } from '../published.ts';
 import { countConfidential } from '../without-confidential.ts';
+import { withEarlierCodes } from './earlier-codes.ts';
 import { withLaterMarks, withoutDeletedSecrets, withoutMoved } from './later-marks.ts';
 import { layoutOptions } from './layout-options.ts';
 
@@ -42,7 +43,7 @@ export function openVersion(
     return fail(message(key, { version: name }));
   }
   const marks = withLaterMarks(original, publication, today);
-  const record = withoutMoved(marks);
+  const record = withEarlierCodes(withoutMoved(marks), today);
   const approved = !publication.approval && approvedVersions(original.publications).at(-1)?.publication.id;
   const all = versionsOf(today.publications);
   const upTo = all.slice(
@@ -62,7 +63,6 @@ export function openVersion(
     original: withOthersSecrets(original, today, format),
     record: {
       ...record,
-      ...(today.seriesCalls && { seriesCalls: today.seriesCalls }),
       people: record.people.map((person) => ({ ...person, email: emails.get(person.id) ?? '' })),
       publications: [
         ...original.publications.map(({ approval, ...each }) =>

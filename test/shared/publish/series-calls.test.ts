@@ -48,7 +48,8 @@ test("an earlier meeting's passcode is left out of the next draft, version and p
     expect(output).toContain('Retire …');
     expect(output).not.toContain(CODE);
   }
-  expect(await exportedText('html', member, { dialIn: true })).toContain(`send ${CODE} to Ola`);
+  for (const record of [member, versionIn(member)])
+    expect(await exportedText('html', record, { dialIn: true })).toContain(`send ${CODE} to Ola`);
   expect(latestPublished(member)?.isAmended).toBe(false);
 });
 
