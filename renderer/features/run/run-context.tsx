@@ -97,7 +97,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   }, [id, shown, props.item, redirect]);
   const withheld = useWithheld();
   useFollowLive(state.item, shownId, show, withheld);
-  useShownAnnounced(shown?.item, state.item);
+  useShownAnnounced(shown?.item, state.item, confidential);
   const focusMinutes = useTypingFocus();
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {

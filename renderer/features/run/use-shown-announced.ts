@@ -9,14 +9,51 @@ import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 /** Milliseconds for the page to follow the timer, and for the focus to reach the new item's minutes. */
 const SETTLED_AFTER = 300;
 
-/** Says which item came on screen, unless the timer's announcement or the name of the focused minutes says it. */
-export function useShownAnnounced(item: AgendaItem | undefined, live: ItemId | null): void {
-  const last = useRef({ shown: item?.id, live });
-  useDebouncedEffect(`${item?.id} ${live}`, SETTLED_AFTER, () => {
-    const before = last.current;
-    last.current = { shown: item?.id, live };
-    if (!item || item.id === before.shown || (item.id === live && live !== before.live)) return;
-    if (!document.activeElement?.closest('[data-current-minutes]'))
-      announce(t('timer.spoken.shown', { title: shownTitle(item) }));
+interface Place {
+  readonly shown: ItemId | undefined;
+  readonly title: string;
+  readonly isSecret: boolean;
+  readonly live: ItemId | null;
+  readonly isLiveSecret: boolean;
+}
+
+/** Tells a screen reader where typing would go: into another item than the running one, or into a confidential one. */
+export function useShownAnnounced(
+  item: AgendaItem | undefined,
+  live: ItemId | null,
+  confidential: ReadonlySet<ItemId>,
+): void {
+  const place: Place = {
+    shown: item?.id,
+    title: item ? shownTitle(item) : '',
+    isSecret: item !== undefined && confidential.has(item.id),
+    live,
+    isLiveSecret: live !== null && confidential.has(live),
+  };
+  // The mark is also said on arriving in Run.
+  const last = useRef<Place>({ ...place, isSecret: false });
+  useDebouncedEffect(`${place.shown} ${live} ${place.isSecret}`, SETTLED_AFTER, () => {
+    const words = placeWords(
+      last.current,
+      place,
+      Boolean(document.activeElement?.closest('[data-current-minutes]')),
+    );
+    last.current = place;
+    if (words !== '') announce(words);
   });
+}
+
+/** An item's title is left out where the timer's announcement or the name of the focused minutes has it. */
+export function placeWords(before: Place, now: Place, isInMinutes: boolean): string {
+  if (!now.shown) return '';
+  const hasMoved = now.shown !== before.shown;
+  const hasTimerMoved = now.live !== null && now.live !== before.live;
+  const isOnLive = now.shown === now.live;
+  const words: string[] = [];
+  if (hasMoved && !(hasTimerMoved && isOnLive) && !isInMinutes)
+    words.push(t('timer.spoken.shown', { title: now.title }));
+  if (!hasMoved && hasTimerMoved && !isOnLive)
+    words.push(t(now.isLiveSecret && !now.isSecret ? 'timer.spoken.stayedPublic' : 'timer.spoken.stayed'));
+  if (now.isSecret && (hasMoved || !before.isSecret)) words.push(t('timer.spoken.secret'));
+  return words.join(' ');
 }

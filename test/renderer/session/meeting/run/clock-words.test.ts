@@ -57,6 +57,7 @@ describe('the clock in words', () => {
     expect([...names]).toEqual(['20 minutes left of 30']);
     expect(timerName(clock('over', 1930))).toBe('Over by 2 minutes');
     expect(timerName(clock('over', 1870))).toBe('Over by 1 minute');
+    expect(timerName(clock('over', 1810))).toBe('Over by less than a minute');
     expect(timerName(clock('last-minute', 1750))).toBe('1 minute left of 30');
     expect(timerName(clock('untimed', 70, null))).toBe('1 minute elapsed');
     expect(timerName(clock('paused', 600))).toBe('20 minutes left of 30, paused');
