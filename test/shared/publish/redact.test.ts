@@ -78,12 +78,12 @@ describe('a passcode that only an invitation elsewhere identifies', () => {
   const invitation = ['Microsoft Teams', 'Meeting ID: 312 456 789 012', 'Passcode: x7Qp2k'];
   const record = minuted(...invitation.map((line) => para(text(line))));
   const of = readRegister('m' as MeetingId, docOf(record));
-  const row = { text: 'Text x7Qp2k to Ola about AB1234', itemTitle: 'Retire x7Qp2k' };
+  const row = { text: 'Text x7Qp2k to Ola about AB1234', itemTitle: 'Retire x7Qp2k', confidential: false };
   const without = { text: 'Text … to Ola about AB1234', itemTitle: 'Retire …' };
 
   test('is left out of the rows of its meeting, and of other meetings', () => {
     expect(redactLines([{ ...row, of }])).toMatchObject([without]);
-    expect(redactLines([row], [of])).toEqual([without]);
+    expect(redactLines([row], [of])).toMatchObject([without]);
   });
 
   test("is left out of a group's title", () => {
@@ -102,7 +102,7 @@ describe('a passcode that only an invitation elsewhere identifies', () => {
 test("a row loses the query of each of its meeting's call links, whatever the service", () => {
   const links = ['https://call.example/a?k=one', 'https://call.example/b?k=two'];
   const logistics = links.map((value, id) => ({ id: `${id}`, kind: 'link', label: '', value, details: '' }));
-  const of = readRegister('m' as MeetingId, docOf({ ...minuted(), logistics } as MeetingRecord));
+  const of = readRegister('m' as MeetingId, docOf({ ...minuted(), logistics } as unknown as MeetingRecord));
   expect(redactLines([{ text: links.join(' or '), of }])[0]?.text).toBe(
     'https://call.example/a or https://call.example/b',
   );
