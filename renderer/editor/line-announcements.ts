@@ -4,10 +4,12 @@
 import { Extension } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { Plugin, type PluginView } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
 import { debounce } from '../../shared/base/debounce.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { lineLabel } from '../../shared/text/line-nodes.ts';
 import type { MotionNode } from '../../shared/text/rich-text.ts';
+import { listen } from '../stores/listen.ts';
 import { announce } from '../ui/overlays/live-region.tsx';
 import { motionLabel } from '../ui/text/motion-facts.ts';
 import { type Line, lineAt } from './line-nodes.ts';
@@ -23,11 +25,11 @@ const SETTLED_AFTER = 400;
 export function lineAnnouncements(host: Host): Extension {
   return Extension.create({
     name: 'lineAnnouncements',
-    addProseMirrorPlugins: () => [new Plugin({ view: () => watchLine(host) })],
+    addProseMirrorPlugins: () => [new Plugin({ view: (view) => watchLine(view, host) })],
   });
 }
 
-function watchLine(host: Host): PluginView {
+function watchLine(editor: EditorView, host: Host): PluginView {
   /** What was last said of the caret's line. */
   let said = '';
   /** A change is said even if the caret has moved on, as it has after Enter. A line that was only passed is not. */
@@ -38,6 +40,13 @@ function watchLine(host: Host): PluginView {
     due = null;
   };
   const sayLater = debounce(say, SETTLED_AFTER);
+  // The caret also enters a line without moving, as in a text whose only line is an action item.
+  const onFocus = (): void => {
+    const line = editor.hasFocus() ? lineAt(editor.state.selection.$head) : null;
+    due ??= line && { words: nameOf(line, host), isChange: false };
+    sayLater();
+  };
+  const stop = listen(editor.dom, { focus: onFocus });
   return {
     update: (view, before) => {
       const [$head, $was] = [view.state.selection.$head, before.selection.$head];
@@ -57,7 +66,10 @@ function watchLine(host: Host): PluginView {
       }
       sayLater();
     },
-    destroy: sayLater.cancel,
+    destroy: () => {
+      stop();
+      sayLater.cancel();
+    },
   };
 }
 

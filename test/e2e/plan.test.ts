@@ -59,7 +59,11 @@ async function shows(...expected: string[]): Promise<void> {
 const dragged = (title: string) => page.locator('[data-dragged]', { hasText: title });
 
 async function says(text: RegExp): Promise<void> {
-  await page.getByRole('status').filter({ hasText: text }).first().waitFor({ state: 'attached' });
+  await page
+    .locator('[role=status], [data-live-announcer]')
+    .filter({ hasText: text })
+    .first()
+    .waitFor({ state: 'attached' });
 }
 
 async function add(line: string): Promise<void> {

@@ -57,7 +57,11 @@ async function listed(...expected: string[]): Promise<void> {
   await expect.poll(titles).toEqual(expected);
 }
 async function says(text: RegExp): Promise<void> {
-  await page.getByRole('status').filter({ hasText: text }).first().waitFor({ state: 'attached' });
+  await page
+    .locator('[role=status], [data-live-announcer]')
+    .filter({ hasText: text })
+    .first()
+    .waitFor({ state: 'attached' });
 }
 async function menu(title: string, entry: string | RegExp): Promise<void> {
   await button(`Options for ${title}`).last().click();

@@ -140,6 +140,34 @@ test.runIf(HAS_ORCA)('a viewer hears each line of the minutes once, with its dat
   expect(said).not.toMatch(/First words/);
 });
 
+test.runIf(HAS_ORCA)(
+  'a follower hears every move, and stays where browsing has taken her',
+  LONG,
+  async () => {
+    const [orca, chair] = [await listen(), await startChair()];
+    const move = (keys: string) => async () => {
+      // A quicker press would count as the second half of a double click.
+      await chair.waitForTimeout(700);
+      await chair.keyboard.press(keys);
+    };
+    const [next, back] = [move('ControlOrMeta+Enter'), move('ControlOrMeta+Shift+Enter')];
+    await appendToMinutes(chair, 'a: book the room by Friday');
+    const page = await join(orca, await inviteLink(chair), 'Di');
+    await seek(orca, 'Tab', /^Minutes of News/m);
+    for (let round = 0; round < 5; round++) {
+      await orca.hear(/Current item: Budget/, next);
+      await orca.hear(/^(?=.*Current item: News)(?=.*Action item, unassigned)/s, back);
+    }
+    await orca.hear(/Browse mode/, () => orca.press('Insert+a'));
+    await seek(orca, 'h', /Clock and people/);
+    await orca.hear(/Current item: Budget/, next);
+    await page.getByRole('textbox', { name: 'Minutes of Budget' }).waitFor();
+    expect(await hasFocus(minutesOf(page))).toBe(false);
+    await seek(orca, 'b', /button/);
+    expect(await minutesOf(chair).textContent()).toBe('');
+  },
+);
+
 async function chairByEar(orca: Orca, page: Page): Promise<void> {
   const command = async (name: string): Promise<void> => {
     await orca.hear(/Search commands/, () => orca.press('ctrl+k'));

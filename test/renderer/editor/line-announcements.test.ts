@@ -76,3 +76,10 @@ test('a colleague is heard only when they change what my line is', () => {
   sync(me, colleague);
   expect(heard()).toEqual([]);
 });
+
+test('a text that begins with a decision says so when it gets the focus', () => {
+  const peer = new Peer(listener().type('d: Buy a van').saved, 2);
+  heard();
+  peer.editor.view.focus();
+  expect(heard()).toEqual(['Decision.']);
+});

@@ -22,7 +22,13 @@ export function useCaretKept(item: ItemId): CaretKept {
       const text = target instanceof Element ? target.closest('[contenteditable="true"]') : null;
       written.current = text && place.current?.contains(text) ? item : null;
     };
-    return listen(document, { focusin: look });
+    // A screen reader that moves on to a heading takes the focus away, and gives it to nothing.
+    const onLeave = ({ target, relatedTarget }: FocusEvent): void =>
+      queueMicrotask(() => {
+        const isStillThere = target instanceof Node && target.isConnected;
+        if (isStillThere && !relatedTarget && document.activeElement !== target) written.current = null;
+      });
+    return listen(document, { focusin: look, focusout: onLeave });
   }, [item]);
 
   const onReady = useCallback(() => {

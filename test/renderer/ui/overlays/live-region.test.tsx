@@ -5,7 +5,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { usePageTitle } from '../../../../renderer/app/routes/use-page-title.ts';
 import { IS_MAC } from '../../../../renderer/ui/keyboard/shortcuts.ts';
 import { Dialog } from '../../../../renderer/ui/overlays/dialog.tsx';
-import { announce, announceWithPage, LiveRegion } from '../../../../renderer/ui/overlays/live-region.tsx';
+import { announce, LiveRegion } from '../../../../renderer/ui/overlays/live-region.tsx';
 import { ToastProvider, type Toasts, useToasts } from '../../../../renderer/ui/overlays/toast.tsx';
 
 let toasts: Toasts;
@@ -42,11 +42,16 @@ beforeEach(() => {
   });
 });
 
-/** What a screen reader finds in the live region after `ms`; `null` if the region is hidden from it. */
+const messages = () => [...document.querySelectorAll('[aria-live]')].map((each) => each.textContent);
+
+/** What a screen reader is told within `ms`; `null` if the live regions are hidden from it. */
 function heard(ms = 200): string | null {
+  const before = messages();
   act(() => void vi.advanceTimersByTime(ms));
-  const region = document.querySelector('[role="status"]');
-  return !region || region.closest('[inert], [aria-hidden="true"]') ? null : region.textContent;
+  if (document.querySelector('[aria-live]')?.closest('[inert], [aria-hidden="true"]')) return null;
+  return messages()
+    .filter((text, index) => text !== before[index])
+    .join('');
 }
 
 function pressUndo(): void {
@@ -65,7 +70,8 @@ test('an announcement is heard while a dialog is open, and does not stay on the 
   expect(document.querySelector('input')?.closest('[inert], [aria-hidden="true"]')).not.toBeNull();
   act(() => announce('Copied.'));
   expect(heard()).toBe('Copied.');
-  expect(heard(10_000)).toBe('');
+  heard(10_000);
+  expect(messages().join('')).toBe('');
 });
 
 test('a dialog hides the content of the app’s root, and not the root itself', () => {
@@ -79,20 +85,24 @@ test('a dialog hides the content of the app’s root, and not the root itself', 
   expect(field?.parentElement?.matches('[inert], [aria-hidden="true"]')).toBe(false);
 });
 
-test('an announcement is not cut off by the next, and a repeated one differs from its predecessor', () => {
-  act(() => announce('Timer paused.'));
-  heard();
-  act(() => announce('2 online.'));
-  expect([heard(), heard(1_000)]).toEqual(['Timer paused.', '2 online.']);
-  act(() => announce('2 online.'));
-  expect(heard(1_000)).toBe('2 online.\u00a0');
+test('an announcement does not replace the one before, which a busy screen reader may not have read', () => {
+  for (const text of ['Current item: Budget.', 'Decision.']) {
+    act(() => announce(text));
+    expect(heard(3_000)).toBe(text);
+  }
+  expect(messages().filter(Boolean)).toEqual(['Current item: Budget.', 'Decision.']);
 });
 
-test('the caret’s line does not replace a new item while a screen reader takes in the page', () => {
-  act(() => announceWithPage('Current item: Budget.'));
-  heard();
-  act(() => announce('Decision.'));
-  expect([heard(1_000), heard(1_000)]).toEqual(['Current item: Budget.', 'Decision.']);
+test('a repeated announcement is heard every time, and differs from its predecessor', () => {
+  for (let count = 0; count < 20; count++) {
+    act(() => announce('2 online.'));
+    expect(heard()).toBe(count % 2 === 0 ? '2 online.' : '2 online.\u00a0');
+  }
+});
+
+test('a title that is a question gets no full stop', () => {
+  act(() => announce('Current item: What next?. Timer paused.'));
+  expect(heard()).toBe('Current item: What next? Timer paused.');
 });
 
 test('of the places that are passed on the way, only the last is said', () => {
