@@ -1,10 +1,16 @@
 // Sizes for code that measures the page. Like the built styles (build/relative-units.ts), they grow with the default font.
 
+import { useSyncExternalStore } from 'react';
+import { listen } from '../stores/listen.ts';
+
 /** A window in which bars scroll away. The styles have it as `(max-height: 440px)`. */
 // i18n-ignore: a media query
 const LOW = '(max-height: 27.5em)';
 
 export const isLowWindow = (): boolean => window.matchMedia(LOW).matches;
+
+const watchHeight = (change: () => void): (() => void) => listen(window.matchMedia(LOW), { change });
+export const useLowWindow = (): boolean => useSyncExternalStore(watchHeight, isLowWindow);
 
 /** `count` rem in pixels. */
 export function rem(count: number): number {

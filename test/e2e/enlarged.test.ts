@@ -77,6 +77,28 @@ test.each([
   },
 );
 
+test('at 400% a dialog ends above a toast', async () => {
+  await show('run');
+  await showAs(page, DISPLAYS.zoom);
+  const edges = (selector: string) =>
+    page.locator(selector).evaluate((each) => each.getBoundingClientRect().toJSON());
+  await app.context.clock.setFixedTime('2026-03-10T16:05:00Z');
+  await page.getByRole('button', { name: /^Next/ }).click();
+  // The pointer keeps the toast.
+  await page.locator('[data-toasts] > *').hover();
+  await page.keyboard.press('ControlOrMeta+k');
+  await expect
+    .poll(async () => (await edges('[data-toasts]')).top - (await edges('[data-modal]')).bottom)
+    .toBeGreaterThanOrEqual(0);
+  await page.keyboard.press('Escape');
+});
+
+test('at 400% with a large font too, nothing in Run overprints', async () => {
+  await show('run');
+  await showAs(page, { ...DISPLAYS.zoom, font: 32 });
+  expect(await page.evaluate(layoutProblems)).toEqual([]);
+});
+
 test('the checks notice each kind of fault', async () => {
   const faulty = await app.context.newPage();
   await faulty.setContent(`

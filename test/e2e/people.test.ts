@@ -28,6 +28,14 @@ test('a newcomer attends, types before answering, and takes over "@sam"', async 
   await sam.keyboard.type(' all');
   await minutesOf(host).getByText('Hello all').waitFor();
   expect(await axeViolations(sam)).toEqual([]);
+  // It is announced, and at 400% it stands above the minutes, where it scrolls away.
+  await question.getByRole('status').waitFor();
+  await sam.setViewportSize({ width: 320, height: 256 });
+  const gap = async () => {
+    const [above, below] = [await question.boundingBox(), await sam.getByRole('main').boundingBox()];
+    return above && below && below.y - above.y - above.height;
+  };
+  await expect.poll(gap).toBeGreaterThanOrEqual(0);
   await button(sam, 'Confirm').click();
   await question.waitFor({ state: 'detached' });
   await minutesOf(host)

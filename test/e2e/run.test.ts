@@ -58,7 +58,7 @@ const numerals = () => timer().textContent();
 const heading = () => page.getByRole('heading', { level: 1 }).textContent();
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 /** What those hear who do not see the page. */
-const said = (words: RegExp) => page.getByRole('status').getByText(words).waitFor();
+const said = (words: RegExp) => page.locator('[data-live-announcer]').getByText(words).waitFor();
 const log = () => page.evaluate(() => window.run().map(({ type }) => type));
 /** Lets time pass. The clock also runs by itself, as in life: what is expected has to hold on a slow machine. */
 const seconds = (count: number) => page.clock.runFor(count * 1000);
@@ -112,7 +112,7 @@ describe('the clock', () => {
         for (const { target } of list) {
           const element = target instanceof Element ? target : target.parentElement;
           // What was announced when the meeting opened expires.
-          if (element?.matches('[data-live-announcer]:empty')) continue;
+          if (element?.matches('[data-live-announcer] > :empty')) continue;
           touched.add(element?.closest('nav, main, aside')?.tagName ?? 'page');
         }
       }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
@@ -462,7 +462,7 @@ describe('late', () => {
     await open({ query: '?run=before', now: '2026-03-11T02:27:10Z' });
     await button(/^Start: Welcome/).click();
     const pace = page.getByRole('region', { name: 'Pace' });
-    await pace.getByText('Started 10 h 27 later than planned.').waitFor();
+    await pace.getByRole('status').getByText('Started 10 h 27 later than planned.').waitFor();
     expect(await violations('aside')).toEqual([]);
     await button('Move agenda to now').click();
     await pace.waitFor({ state: 'detached' });

@@ -65,6 +65,7 @@ export function StateNotices(props: {
         <Notice kind="read-only">
           <Strip
             tone={access.reason === 'view-only' ? 'neutral' : 'warn'}
+            role="status"
             icon={<Lock />}
             actions={
               access.reason === 'meeting-deleted' && (

@@ -54,6 +54,7 @@ function Choice({ question: { candidates, likely } }: { readonly question: Quest
     <Notice kind="who-are-you" label={t('people.who.question')}>
       <Strip
         tone="accent"
+        role="status"
         icon={<CircleUserRound />}
         actions={
           <>

@@ -27,6 +27,11 @@ export const NOTICE_ORDER = [
 
 export type NoticeKind = (typeof NOTICE_ORDER)[number];
 
+/** Nothing is lost if this notice goes unseen for a while. */
+export function canWait(kind: NoticeKind): boolean {
+  return NOTICE_ORDER.indexOf(kind) > NOTICE_ORDER.indexOf('lost-files');
+}
+
 /** Outside a meeting these have a row of their own: a lasting notice would hide their controls for good. */
 const OWN_ROW: readonly NoticeKind[] = ['approved', 'who-are-you', 'repeat-change'];
 

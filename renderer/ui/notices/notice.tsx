@@ -4,8 +4,9 @@ import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useLowWindow } from '../window-size.ts';
 import styles from './notice.module.css';
-import { NOTICE_ORDER, type NoticeKind, shownNotices } from './notice-order.ts';
+import { canWait, NOTICE_ORDER, type NoticeKind, shownNotices } from './notice-order.ts';
 import { currentTurn, notices } from './notice-store.ts';
 import { useFloating } from './use-floating.ts';
 
@@ -16,13 +17,16 @@ export type NoticePlacement = 'top' | 'bottom' | 'floating';
 export function NoticeArea({ placement }: { readonly placement: NoticePlacement }): ReactNode {
   const [area, setArea] = useState<HTMLElement | null>(null);
   const hasNotice = useStore(notices, ({ pending }) => pending.length > 0);
-  const waits = useStore(notices, currentTurn) === 'toast';
+  const allCanWait = useStore(notices, ({ pending }) => pending.every(canWait));
+  // A low window has no room for a lasting notice over the view. At the top it scrolls away with the bars.
+  const place = useLowWindow() && allCanWait ? 'top' : placement;
+  const waits = useStore(notices, currentTurn) === 'toast' && place !== 'top';
   useLayoutEffect(() => {
     notices.setState({ area, isInMeeting: placement !== 'top' });
     return () => notices.setState({ area: null, isInMeeting: false });
   }, [area, placement]);
-  useFloating(hasNotice && placement !== 'top' ? area : null, placement === 'floating');
-  return <div ref={setArea} className={styles.area} data-notices={placement} data-waits={waits} />;
+  useFloating(hasNotice && place !== 'top' ? area : null, place === 'floating');
+  return <div ref={setArea} className={styles.area} data-notices={place} data-waits={waits} />;
 }
 
 /** Keep state in the component that renders this: `children` are unmounted while a more urgent notice shows. */

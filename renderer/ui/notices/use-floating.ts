@@ -32,7 +32,8 @@ export function useFloatingToasts(region: HTMLElement | null, area: HTMLElement 
     const stop = watchPlace([region, area], (event) => {
       const top = document.querySelector('main')?.getBoundingClientRect().top ?? 0;
       region.style.setProperty('--view-top', `${Math.max(0, top)}px`);
-      avoidFocus(region, rem(TOAST_GAP) + area.offsetHeight, event);
+      const below = area.dataset.notices === 'top' ? 0 : area.offsetHeight;
+      avoidFocus(region, rem(TOAST_GAP) + below, event);
     });
     return () => {
       stop();
@@ -40,6 +41,25 @@ export function useFloatingToasts(region: HTMLElement | null, area: HTMLElement 
       region.style.removeProperty('--keyboard-h');
     };
   }, [region, area]);
+}
+
+/** Publishes the toasts' height as `--toast-h`, so that a dialog can leave room for them. */
+export function useToastHeight(region: HTMLElement | null): void {
+  useLayoutEffect(() => {
+    if (!region) return;
+    const root = document.documentElement.style;
+    let frame = 0;
+    // An observer must not change sizes.
+    const resized = new ResizeObserver(() => {
+      frame = requestAnimationFrame(() => root.setProperty('--toast-h', `${region.offsetHeight}px`));
+    });
+    resized.observe(region);
+    return () => {
+      resized.disconnect();
+      cancelAnimationFrame(frame);
+      root.removeProperty('--toast-h');
+    };
+  }, [region]);
 }
 
 /** Calls `place` when the focus may have moved, and without an event when one of `parts` has a new size. */

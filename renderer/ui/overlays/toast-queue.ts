@@ -15,17 +15,17 @@ export function withToast<Toast extends QueuedToast>(list: readonly Toast[], toa
   return [...others, toast].filter((each, index, all) => each.undo || index >= all.length - MOST);
 }
 
-export function visibleToasts<Toast>(list: readonly Toast[], isInMeeting: boolean): Toast[] {
-  return list.slice(isInMeeting ? -1 : -MOST);
+export function visibleToasts<Toast>(list: readonly Toast[], takesTurns: boolean): Toast[] {
+  return list.slice(takesTurns ? -1 : -MOST);
 }
 
 /** A toast keeps its time while it is out of sight. */
 export function afterTime<Toast extends QueuedToast>(
   list: readonly Toast[],
   elapsed: number,
-  isInMeeting: boolean,
+  takesTurns: boolean,
 ): Toast[] {
-  const visible = visibleToasts(list, isInMeeting);
+  const visible = visibleToasts(list, takesTurns);
   return list
     .map((toast) => (visible.includes(toast) ? { ...toast, left: toast.left - elapsed } : toast))
     .filter(({ left }) => left > 0);

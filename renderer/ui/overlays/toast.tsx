@@ -1,6 +1,6 @@
 // Short messages at the foot of the window: what was done, and its undo for ten seconds. The time stands still while a
 // toast is hovered or holds the focus. Nothing that must be acted on is a toast.
-// During a meeting they show one at a time, the newest first, and the time of those that wait stands still too.
+// During a meeting and in a low window they show one at a time, the newest first; the time of the others stands still.
 // Outside a meeting, which has its own history, Ctrl Z presses the newest Undo.
 
 import { Check, TriangleAlert, X } from 'lucide-react';
@@ -14,7 +14,8 @@ import { bindKeys } from '../keyboard/bind-keys.ts';
 import { keyNames } from '../keyboard/kbd.tsx';
 import { hasTextFocus } from '../keyboard/text-focus.ts';
 import { currentTurn, notices } from '../notices/notice-store.ts';
-import { useFloatingToasts } from '../notices/use-floating.ts';
+import { useFloatingToasts, useToastHeight } from '../notices/use-floating.ts';
+import { useLowWindow } from '../window-size.ts';
 import { announce } from './live-region.tsx';
 import styles from './toast.module.css';
 import { afterTime, visibleToasts, withToast } from './toast-queue.ts';
@@ -94,7 +95,9 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
   }, [offerKey, undo, remove]);
 
   const waiting = shown.length > 0;
-  const isInMeeting = meetingArea !== null;
+  const isLow = useLowWindow();
+  const takesTurns = isLow || meetingArea !== null;
+  useToastHeight(isLow ? region : null);
   useFloatingToasts(region, meetingArea);
   useLayoutEffect(() => {
     if (!waiting || latest === null) return;
@@ -105,12 +108,12 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
   useEffect(() => {
     if (!counts) return;
     const timer = setInterval(() => {
-      if (!held.current) setShown((list) => afterTime(list, TICK, isInMeeting));
+      if (!held.current) setShown((list) => afterTime(list, TICK, takesTurns));
     }, TICK);
     return () => clearInterval(timer);
-  }, [counts, isInMeeting]);
+  }, [counts, takesTurns]);
 
-  const visible = visibleToasts(shown, isInMeeting);
+  const visible = visibleToasts(shown, takesTurns);
   const holdsBack = visible.length < shown.length || (turn === 'toast' && hasNotice);
   const value = useMemo(() => ({ show, drop }), [show, drop]);
   const hold = () => {

@@ -128,6 +128,13 @@ export function layoutProblems(): string[] {
     rect: () => DOMRect | undefined,
     edge: 'left' | 'right',
   ): void => {
+    // The active comment stands beside its words, and may push others off the page. Their words or Tab bring them back.
+    const note = element.closest('[data-margin] div:has(> article)');
+    if (
+      note?.matches(':not([data-active])') &&
+      document.querySelector('[data-margin] [data-active] > article')
+    )
+      return;
     const point = () => {
       const { [edge]: x, top, height } = rect() ?? new DOMRect();
       return { x: x + (edge === 'left' ? 4 : -4), y: top + height / 2 };

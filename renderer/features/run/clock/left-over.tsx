@@ -66,7 +66,7 @@ function Offer({ asNotice }: Props): ReactNode {
   if (!asNotice)
     return (
       <section aria-label={t('run.leftOver.title')} className={styles.pace}>
-        <p>{words}</p>
+        <p role="status">{words}</p>
         {action}
       </section>
     );
@@ -78,6 +78,7 @@ function Offer({ asNotice }: Props): ReactNode {
   return (
     <Notice kind="left-over" label={t('run.leftOver.title')}>
       <Strip
+        role="status"
         actions={
           <>
             {action}

@@ -71,11 +71,13 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
     if (!canControl) return null;
     return props.only ? (
       <Notice kind="off-plan" label={t('run.pace.title')}>
-        <Strip actions={actions}>{words}</Strip>
+        <Strip role="status" actions={actions}>
+          {words}
+        </Strip>
       </Notice>
     ) : (
       <section aria-label={t('run.pace.title')} className={styles.pace}>
-        <p>{words}</p>
+        <p role="status">{words}</p>
         {actions}
       </section>
     );
