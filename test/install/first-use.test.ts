@@ -2,7 +2,7 @@
 // QUORUM_INSTALLS=tarball,git,clone tries the other ways too; QUORUM_PAGE names another page to import.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -85,6 +85,17 @@ describe.skipIf(process.platform === 'win32').each(KINDS)('installed from a %s',
     await convert('my meeting.json', 'minutes.pdf');
     expect(pdfText(readFileSync(join(folder, 'minutes.pdf')))).toMatch(/Day 3/i);
     await expect(convert('missing.md', 'out.json')).rejects.toMatchObject({ code: 2 });
+  });
+
+  test('a page that was saved as .txt gives the same PDF', async () => {
+    const texts: string[] = [];
+    for (const name of ['page.md', 'page.txt']) {
+      copyFileSync(PAGE, join(folder, name));
+      await exec(folder, [...quorum.convert, name, `${name}.pdf`, '--zone', 'America/Phoenix']);
+      texts.push(pdfText(readFileSync(join(folder, `${name}.pdf`))));
+    }
+    expect(texts[1]).toMatch(/Day 3/i);
+    expect(texts[1]).toBe(texts[0]);
   });
 
   test('convert has the fonts for other scripts', async () => {
