@@ -21,7 +21,12 @@ beforeAll(async () => {
 });
 afterAll(() => app?.close());
 
-const READY = { run: '[contenteditable="true"]', plan: '[data-item]', actions: 'tr[data-index]' };
+const READY = {
+  run: '[contenteditable="true"]',
+  plan: '[data-item]',
+  actions: 'tr[data-index]',
+  publish: 'canvas',
+};
 async function show(view: keyof typeof READY): Promise<void> {
   await showAs(page, USUAL);
   await page.evaluate((hash) => location.assign(hash), meeting + view);
@@ -99,6 +104,20 @@ test('at 400% with a large font too, nothing in Run overprints', async () => {
   expect(await page.evaluate(layoutProblems)).toEqual([]);
 });
 
+test('at 400%, F6 reaches Save PDF, and a switch stays in sight when it gets the focus', async () => {
+  await show('publish');
+  await showAs(page, DISPLAYS.zoom);
+  await page.getByRole('link', { name: 'Home' }).focus();
+  await page.keyboard.press('F6');
+  expect(await page.locator(':focus').textContent()).toBe('Save PDF');
+  await page.getByText('Format and options').click();
+  await page.getByRole('switch').last().focus();
+  const label = await page.locator('label:focus-within').boundingBox();
+  expect(label?.y).toBeGreaterThanOrEqual(0);
+  expect(label?.y).toBeLessThan(256);
+  expect(await page.evaluate(layoutProblems)).toEqual([]);
+});
+
 test('the checks notice each kind of fault', async () => {
   const faulty = await app.context.newPage();
   await faulty.setContent(`
@@ -107,11 +126,13 @@ test('the checks notice each kind of fault', async () => {
     <div style="height: 30px; overflow: hidden"><button style="margin-top: 40px">Cut</button></div>
     <main style="height: 40px; overflow: auto"><p style="width: 200vw; height: 99px">Low</p></main>
     <p style="position: fixed; bottom: 0; background: red">Toast</p>
-    <div class="dot" style="width: 8px; height: 8px; background: red"></div>`);
+    <div class="dot" style="width: 8px; height: 8px; background: red"></div>
+    <div style="overflow: auto"><label><input type="radio" style="position: absolute">Loose</label></div>`);
   expect(await faulty.evaluate(layoutProblems)).toEqual([
     'overprints: Long / words',
     'scrolls sideways: Low',
     '40 px to scroll in: Low',
+    'input stays behind: Loose',
     'out of reach: Cut',
   ]);
   await faulty.emulateMedia({ forcedColors: 'active' });

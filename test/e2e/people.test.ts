@@ -28,8 +28,10 @@ test('a newcomer attends, types before answering, and takes over "@sam"', async 
   await sam.keyboard.type(' all');
   await minutesOf(host).getByText('Hello all').waitFor();
   expect(await axeViolations(sam)).toEqual([]);
-  // It is announced, and at 400% it stands above the minutes, where it scrolls away.
-  await question.getByRole('status').waitFor();
+  // F6 reaches it, and at 400% it stands above the minutes, where it scrolls away.
+  await sam.getByRole('link', { name: 'Home' }).focus();
+  await sam.keyboard.press('F6');
+  await question.locator(':focus').waitFor();
   await sam.setViewportSize({ width: 320, height: 256 });
   const gap = async () => {
     const [above, below] = [await question.boundingBox(), await sam.getByRole('main').boundingBox()];

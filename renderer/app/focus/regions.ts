@@ -6,7 +6,7 @@ import { FOCUSABLE } from '../../ui/keyboard/replay-key.ts';
 
 // i18n-ignore: a CSS selector
 const LANDMARKS =
-  'header, nav, main, aside, [role="banner"], [role="navigation"], [role="main"], [role="complementary"], [data-clock-region]';
+  'header, nav, main, aside, [role="banner"], [role="navigation"], [role="main"], [role="complementary"], [data-clock-region], [data-region], [data-notices]:has(button)';
 const DRAWER_STOP = '[data-drawer-stop]';
 // i18n-ignore: a CSS selector
 const DRAWER = '[data-drawer-stop] + :is(nav, aside)';

@@ -153,7 +153,7 @@ function Publish(
   return (
     <div className={styles.view}>
       <PrintSheet options={printed} series={series} files={pdf.outgoing.record.attachments} />
-      <section className={styles.options} aria-label={t('publish.options')}>
+      <section className={styles.options} aria-label={t('publish.options')} data-region>
         <div className={styles.lead}>
           <h1>{t(`publish.heading.${options.what}`)}</h1>
           <div className={styles.buttons}>

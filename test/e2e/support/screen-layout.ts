@@ -93,6 +93,16 @@ export function layoutProblems(): string[] {
       found.add(`${room} px to scroll in: ${name(box)}`);
   }
 
+  // A hidden input that does not scroll with its label pulls the view out of the window when it gets the focus.
+  for (const label of elements.filter((element) => element.matches('label:has(input)'))) {
+    const hidden = boxesOf(label.querySelector('input')).find(
+      (box) => label.contains(box) && style(box).position === 'absolute',
+    );
+    const scroller = boxesOf(label).find((box) => scrolls(style(box).overflowY));
+    if (hidden instanceof HTMLElement && scroller?.contains(hidden.offsetParent) === false)
+      found.add(`input stays behind: ${name(label)}`);
+  }
+
   const scrolled = elements.map((box) => [box, box.scrollLeft, box.scrollTop] as const);
   /** Scrolls only what a user can scroll, until the point is `share` of the way down each box. */
   const canShow = (element: Element, point: () => { x: number; y: number }, share: number): boolean => {
