@@ -462,7 +462,8 @@ describe('late', () => {
     await open({ query: '?run=before', now: '2026-03-11T02:27:10Z' });
     await button(/^Start: Welcome/).click();
     const pace = page.getByRole('region', { name: 'Pace' });
-    await pace.getByRole('status').getByText('Started 10 h 27 later than planned.').waitFor();
+    await pace.getByText('Started 10 h 27 later than planned.').waitFor();
+    await said(/later than planned\. You can choose “Move agenda to now”/);
     expect(await violations('aside')).toEqual([]);
     await button('Move agenda to now').click();
     await pace.waitFor({ state: 'detached' });

@@ -7,12 +7,14 @@ import { MINUTE } from '../../shared/domain/time.ts';
 import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { startDesktop } from '../electron/support/desktop.ts';
 import { startApp } from './support/app.ts';
-import { appendToMinutes, inviteLink, minutesOf } from './support/meeting.ts';
+import { importPage } from './support/import-page.ts';
+import { appendToMinutes, inviteLink, minutesOf, openView } from './support/meeting.ts';
 import { hasOrca, type Orca, startOrca } from './support/orca.ts';
 import { button } from './support/team.ts';
 
 const HAS_ORCA = hasOrca();
 const ACCESSIBLE = ['--force-renderer-accessibility', '--ozone-platform=x11'];
+const PAGE = process.env.QUORUM_PAGE ?? 'test/fixtures/pages/spring-review.md';
 const LONG = { timeout: 6 * MINUTE };
 
 async function listen(): Promise<Orca> {
@@ -167,6 +169,24 @@ test.runIf(HAS_ORCA)(
     expect(await minutesOf(chair).textContent()).toBe('');
   },
 );
+
+test.runIf(HAS_ORCA)('news is heard among long minutes, and by somebody who is typing', LONG, async () => {
+  const [orca, app] = [await listen(), await startApp()];
+  onTestFinished(() => app.close());
+  const page = await openBrowser(orca, app.url);
+  await importPage(page, PAGE);
+  await inviteLink(page);
+  await openView(page, 'Run');
+  await orca.hear(/Start today/, () =>
+    button(page, /^Start/)
+      .first()
+      .click(),
+  );
+  await orca.hear(/Current item/, () => button(page, 'Start today').click());
+  for (let move = 0; move < 4; move++) await orca.hear(/Current item/, () => orca.press('ctrl+Return'));
+  await orca.hear(/Current item/, () => orca.press('ctrl+z'));
+  await orca.hear(/Decision\./, () => orca.type('\n\nd: we meet in May\nand go on typing'));
+});
 
 async function chairByEar(orca: Orca, page: Page): Promise<void> {
   const command = async (name: string): Promise<void> => {

@@ -65,7 +65,7 @@ export function StateNotices(props: {
         <Notice kind="read-only">
           <Strip
             tone={access.reason === 'view-only' ? 'neutral' : 'warn'}
-            role="status"
+            role={access.reason === 'view-only' && !isDemoted ? undefined : 'status'}
             icon={<Lock />}
             actions={
               access.reason === 'meeting-deleted' && (

@@ -13,7 +13,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Notice } from '../../ui/notices/notice.tsx';
-import { announce } from '../../ui/overlays/live-region.tsx';
+import { announce, useAnnouncement } from '../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './who-are-you.module.css';
 
@@ -31,6 +31,7 @@ function Choice({ question: { candidates, likely } }: { readonly question: Quest
   const [services, open, toasts] = [useServices(), useOpenMeeting(), useToasts()];
   const [picked, setPicked] = useState<PersonId | typeof NOT_LISTED | null>(null);
   const [isBusy, setBusy] = useState(false);
+  useAnnouncement(t('people.who.spoken'));
   const items = [
     ...candidates.map((each) => ({
       id: each.id,
@@ -54,7 +55,6 @@ function Choice({ question: { candidates, likely } }: { readonly question: Quest
     <Notice kind="who-are-you" label={t('people.who.question')}>
       <Strip
         tone="accent"
-        role="status"
         icon={<CircleUserRound />}
         actions={
           <>

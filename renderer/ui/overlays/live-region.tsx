@@ -3,8 +3,13 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { debounce, throttle } from '../../../shared/base/debounce.ts';
+import { listen } from '../../stores/listen.ts';
 
 const JOIN_WITHIN = 150;
+/** Every key cuts speech off, so messages wait for this pause in the writing. */
+const AFTER_KEY = 500;
+/** Orca drops messages while it is flooded with the changes of a new page. */
+const AFTER_PAGE = 1000;
 /** Messages take turns in these regions, because a busy Orca skips a change once the same element has changed again. */
 const REGIONS = [0, 1, 2, 3, 4, 5] as const;
 /** Then a message is removed, so that nobody who reads to the end of the page finds old news there. */
@@ -21,6 +26,13 @@ export function announce(text: string, subject?: string): void {
   for (const listener of listeners) listener(words, subject ?? Symbol());
 }
 
+/** Says `text` when it appears or changes. An element with role="status" is said again whenever a dialog has hidden it. */
+export function useAnnouncement(text: string | null | false): void {
+  useEffect(() => {
+    if (text) announce(text);
+  }, [text]);
+}
+
 /** Rendered once, by the app. */
 export function LiveRegion(): ReactNode {
   const [spoken, setSpoken] = useState<Readonly<Record<number, string>>>({});
@@ -31,6 +43,7 @@ export function LiveRegion(): ReactNode {
     const write = (region: number, text: string): void => setSpoken((all) => ({ ...all, [region]: text }));
     const clearLater = REGIONS.map((region) => debounce(() => write(region, ''), KEPT_FOR));
     const flush = throttle(() => {
+      if (waiting.size === 0 || typed.isPending() || moved.isPending()) return;
       const text = [...waiting.values()].join(' ');
       waiting.clear();
       // Orca takes the same words twice in a row for a duplicate event.
@@ -41,14 +54,28 @@ export function LiveRegion(): ReactNode {
       // The next message is then a change, whatever its words.
       write(turn, '');
     }, JOIN_WITHIN);
-    const listen: Listener = (text, subject) => {
+    const resume = (): void => void (waiting.size > 0 && flush());
+    const [typed, moved] = [debounce(resume, AFTER_KEY), debounce(resume, AFTER_PAGE)];
+    const isInText = ({ target }: Event): boolean =>
+      target instanceof HTMLElement && target.isContentEditable;
+    const stop = listen(
+      window,
+      {
+        keydown: (event) => isInText(event) && typed(),
+        focusin: (event) => isInText(event) && moved(),
+        hashchange: () => moved(),
+      },
+      { capture: true },
+    );
+    const onMessage: Listener = (text, subject) => {
       waiting.set(subject, text);
       flush();
     };
-    listeners.add(listen);
+    listeners.add(onMessage);
     return () => {
-      listeners.delete(listen);
-      for (const timer of [flush, ...clearLater]) timer.cancel();
+      stop();
+      listeners.delete(onMessage);
+      for (const timer of [flush, typed, moved, ...clearLater]) timer.cancel();
     };
   }, []);
   // React Aria makes everything outside a dialog or menu inert, except for an element with this data attribute.

@@ -16,6 +16,7 @@ import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Notice } from '../../../ui/notices/notice.tsx';
+import { useAnnouncement } from '../../../ui/overlays/live-region.tsx';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './pace.module.css';
@@ -43,9 +44,11 @@ function Offer({ asNotice }: Props): ReactNode {
       return minutes !== null && !isEmptyText(readOwnLines(minutes));
     });
   const left = find();
+  const words = left && t('run.leftOver.text', { titles: formatList(left.items.map(shownTitle)) });
+  const date = left ? plannedDay(times, left.to).date('short') : '';
+  useAnnouncement(words && t('run.spokenOffer', { text: words, action: t('run.leftOver.move', { date }) }));
   if (!left || (asNotice && isDismissed)) return null;
 
-  const date = plannedDay(times, left.to).date('short');
   const move = (): void => {
     // A colleague's notes may have arrived since this was rendered.
     const items = find()?.items.map(({ id }) => id) ?? [];
@@ -57,7 +60,6 @@ function Offer({ asNotice }: Props): ReactNode {
     moveLeftOver(open, services, { items, from: left.from.id, to: left.to.id });
     tell(t('run.leftOver.moved', { count: items.length, date }));
   };
-  const words = t('run.leftOver.text', { titles: formatList(left.items.map(shownTitle)) });
   const action = (
     <Button size="sm" onPress={move}>
       {t('run.leftOver.move', { date })}
@@ -66,7 +68,7 @@ function Offer({ asNotice }: Props): ReactNode {
   if (!asNotice)
     return (
       <section aria-label={t('run.leftOver.title')} className={styles.pace}>
-        <p role="status">{words}</p>
+        <p>{words}</p>
         {action}
       </section>
     );
@@ -78,7 +80,6 @@ function Offer({ asNotice }: Props): ReactNode {
   return (
     <Notice kind="left-over" label={t('run.leftOver.title')}>
       <Strip
-        role="status"
         actions={
           <>
             {action}

@@ -1,6 +1,6 @@
 // The one warning about the day's pace, with what can be done about it. Shows nothing while all is well.
 
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { type PaceWarning, paceWarning } from '../../../../shared/domain/run/pace-warning.ts';
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
@@ -12,7 +12,7 @@ import { useProjection, useProjectionTime } from '../../../session/meeting/run/u
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Notice } from '../../../ui/notices/notice.tsx';
-import { announce } from '../../../ui/overlays/live-region.tsx';
+import { useAnnouncement } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
 import styles from './pace.module.css';
 
@@ -43,21 +43,23 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
       past: missed.isPast,
     });
   // In a narrow window the bar announces it, and the sidebar only repeats it.
-  const spoken = (props.brief || !props.only) && due;
-  useEffect(() => {
-    if (spoken) announce(spoken);
-  }, [spoken]);
+  useAnnouncement((props.brief || !props.only) && due);
+  const words =
+    warning?.kind === 'off-plan' &&
+    t(wallTime(now, zone).date === day.date ? 'run.pace.offPlan' : 'run.pace.offPlanOtherDate', {
+      duration: minutesWord(warning.minutes * MINUTE),
+      late: warning.minutes > 0,
+    });
+  useAnnouncement(
+    canControl &&
+      props.only !== 'late' &&
+      words &&
+      t('run.spokenOffer', { text: words, action: t('run.pace.move') }),
+  );
   if (!warning || warning.kind !== (props.only ?? warning.kind)) return null;
 
   if (warning.kind === 'off-plan') {
     const { minutes } = warning;
-    const words = t(
-      wallTime(now, zone).date === day.date ? 'run.pace.offPlan' : 'run.pace.offPlanOtherDate',
-      {
-        duration: minutesWord(minutes * MINUTE),
-        late: minutes > 0,
-      },
-    );
     const actions = (
       <>
         <Button size="sm" onPress={() => controls.shift(day.id, minutes)}>
@@ -71,13 +73,11 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
     if (!canControl) return null;
     return props.only ? (
       <Notice kind="off-plan" label={t('run.pace.title')}>
-        <Strip role="status" actions={actions}>
-          {words}
-        </Strip>
+        <Strip actions={actions}>{words}</Strip>
       </Notice>
     ) : (
       <section aria-label={t('run.pace.title')} className={styles.pace}>
-        <p role="status">{words}</p>
+        <p>{words}</p>
         {actions}
       </section>
     );

@@ -100,6 +100,19 @@ test('a repeated announcement is heard every time, and differs from its predeces
   }
 });
 
+test('news waits for a pause in the writing, and for a new page to settle', () => {
+  render(<div contentEditable />);
+  act(() => announce('Decision.'));
+  for (let key = 0; key < 20; key++) {
+    document.querySelector('[contenteditable]')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'a' }));
+    expect(heard()).toBe('');
+  }
+  expect(heard(500)).toBe('Decision.');
+  act(() => announce('Current item: Budget.'));
+  window.dispatchEvent(new Event('hashchange'));
+  expect([heard(900), heard(300)]).toEqual(['', 'Current item: Budget.']);
+});
+
 test('a title that is a question gets no full stop', () => {
   act(() => announce('Current item: What next?. Timer paused.'));
   expect(heard()).toBe('Current item: What next? Timer paused.');
