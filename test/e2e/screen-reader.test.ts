@@ -195,7 +195,7 @@ async function chairByEar(orca: Orca, page: Page): Promise<void> {
     await orca.press('Return');
   };
   await orca.hear(/Action item entry/, () => command('Add an action item'));
-  await orca.type('call the bank\n');
+  await orca.hear(/Action item added/, () => orca.type('call the bank\n'));
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await seek(orca, 'Tab', /notes.*call the bank/i);
   await orca.hear(/entry/, () => orca.press('space'));

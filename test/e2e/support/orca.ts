@@ -32,8 +32,12 @@ orca.settings.enableKeyEcho = False
 orca.settings.sayAllOnLoad = False
 `;
 
-/** Orca has finished a command of its own, or the event in which it spoke a new focus. */
-const MOVED = /\^ CONSUME |Changing locusOfFocus.*SPEECH OUTPUT.*EVENT MANAGER: _inFocusMode/s;
+/**
+ * Orca has finished a command of its own, or the event in which it spoke a new focus. If it lost its place when a dialog
+ * closed, it moves to the next control without a word.
+ */
+const MOVED =
+  /\^ CONSUME |(?:Changing locusOfFocus.*SPEECH OUTPUT|obj None is null.*Changing locusOfFocus).*EVENT MANAGER: _inFocusMode/s;
 
 const PATIENT = { timeout: 30_000 };
 
