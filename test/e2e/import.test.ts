@@ -124,14 +124,20 @@ test('corrects one file by keyboard, and with it the rest of the archive, and ke
   await button('Review Rowing club').waitFor();
   await page.getByRole('textbox', { name: 'Series' }).fill('Boats');
   await page.goBack();
-  await page.getByText(/^Your corrections to a.md are kept/).waitFor();
+  await page
+    .locator('[data-toasts]')
+    .getByText(/^Your corrections to a.md are kept/)
+    .waitFor();
   await choose(files);
   await page.getByText(/^b.md · 2 items/).waitFor();
   await expect.poll(() => page.getByRole('textbox', { name: 'Series' }).inputValue()).toBe('Boats');
   await button('Import 2 meetings').click();
-  await page.getByText('Imported 2 meetings', { exact: true }).waitFor();
+  await page.locator('[data-toasts]').getByText('Imported 2 meetings', { exact: true }).waitFor();
   await button(/^Undo/).click();
-  await page.getByText(/^Your corrections to a.md are kept/).waitFor();
+  await page
+    .locator('[data-toasts]')
+    .getByText(/^Your corrections to a.md are kept/)
+    .waitFor();
   await goHome();
   await choose(files);
   await button('Review Rowing club').waitFor();

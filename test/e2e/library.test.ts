@@ -59,7 +59,10 @@ test('an empty library leads to the templates, one press and a date make a meeti
 test('a meeting becomes a template, which is edited like a plan, listed apart and never run', async () => {
   await page.getByRole('button', { name: 'Options for Spring days' }).click();
   await page.getByRole('menuitem', { name: 'Save as template' }).click();
-  await page.getByText('Saved as a template: Spring days', { exact: true }).waitFor();
+  await page
+    .locator('[data-toasts]')
+    .getByText('Saved as a template: Spring days', { exact: true })
+    .waitFor();
   await page.getByRole('link', { name: /^Templates/ }).click();
   await page.getByRole('link', { name: 'Spring days' }).click();
   await page.getByText(/^Meetings created from this template/).waitFor();

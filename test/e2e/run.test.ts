@@ -165,7 +165,10 @@ describe('moving on', () => {
     await minutes().click();
     const text = await minutes().textContent();
     await page.keyboard.press('ControlOrMeta+Enter');
-    await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
+    await page
+      .locator('[data-toasts]')
+      .getByText('Moved on to Recovery rehearsals', { exact: true })
+      .waitFor();
     await expect.poll(heading).toBe('Recovery rehearsals');
     await button('Undo').click();
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
@@ -186,7 +189,10 @@ describe('moving on', () => {
     await page.keyboard.press(shortcut('liveItem'));
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
     await button(/^Next:/).click();
-    await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
+    await page
+      .locator('[data-toasts]')
+      .getByText('Moved on to Recovery rehearsals', { exact: true })
+      .waitFor();
     await writing.waitFor();
   });
 
@@ -291,7 +297,7 @@ describe('moving on', () => {
     await open();
     await page.getByRole('link', { name: /Summer hours/ }).click();
     await button('Move on to this item').click();
-    await page.getByText('Moved on to Summer hours', { exact: true }).waitFor();
+    await page.locator('[data-toasts]').getByText('Moved on to Summer hours', { exact: true }).waitFor();
     expect((await log()).at(-1)).toBe('next');
     expect(await button('Move on to this item').count()).toBe(0);
   });
@@ -514,7 +520,7 @@ describe('chair and note-taker', () => {
     const chair = button(/^(Chair.*Mara Okafor|Mara Okafor.*Chair)/);
     await chair.click();
     await page.getByRole('option', { name: 'Sten Krol' }).click();
-    await page.getByText('Sten Krol is now chairing', { exact: true }).waitFor();
+    await page.locator('[data-toasts]').getByText('Sten Krol is now chairing', { exact: true }).waitFor();
     await button('Undo').click();
     await chair.waitFor();
     expect((await log()).slice(-2)).toEqual(['hand-over', 'undo']);

@@ -53,7 +53,7 @@ test.each([
   await button(host, /^Start: /).click();
   await write(host, 'd: Go ahead\na: @Ben order the sandwiches\nq: Who pays?\n');
   await minutesOf(guest).getByText('Who pays?').waitFor();
-  await check('run', guest.getByText(/^Started /));
+  await check('run', guest.getByRole('main').getByText(/^Started /));
   await button(guest, /^Take attendance/)
     .first()
     .click();
