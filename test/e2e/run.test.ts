@@ -336,6 +336,11 @@ describe('moving on', () => {
     await open();
     await button(/^Next:/).dblclick();
     await expect.poll(heading).toBe('Recovery rehearsals');
+    // A busy page handles the second click late.
+    await seconds(2);
+    await button(/^Next:/).hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
     expect((await log()).filter((type) => type === 'next')).toHaveLength(4);
   });
 

@@ -77,6 +77,9 @@ export type RunQuestion =
 /** Screen readers hear of a move from `announceRun`, and need not hear its toast too. */
 const ANNOUNCED = { isSilent: true };
 
+/** A busy page can handle the two halves of a double click seconds apart, so the time between them is not enough. */
+const isSecondClick = (): boolean => window.event instanceof MouseEvent && window.event.detail === 2;
+
 export function useRunControls(deps: {
   readonly facts: RunFacts;
   readonly runners: Runners;
@@ -104,7 +107,7 @@ export function useRunControls(deps: {
       if (!runners.includesMe) tell(t('run.runners.keyHint'), { step: null, subject: 'take-over' });
       return !runners.includesMe;
     };
-    const justMoved = () => hasJustMoved(state, sync.clock.now());
+    const justMoved = () => isSecondClick() || hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
 
     /** Undoing it, also by key, leads back to what was live. */
