@@ -17,8 +17,15 @@ export function layoutProblems(): string[] {
       : [element, ...(style(element).position === 'fixed' ? [] : boxesOf(element.parentElement))].filter(
           (box) => style(box).display !== 'contents',
         );
+  /** The active comment stands beside its words, and may push others off the page. Their words or Tab bring them back. */
+  const isPushedAway = (element: Element): boolean => {
+    const card = element.closest('[data-margin=cards] :not([data-active]) > article');
+    const page = card?.closest('[data-margin]');
+    return !!card && !!page && card.getBoundingClientRect().top < page.getBoundingClientRect().top;
+  };
   const isShown = (element: Element): boolean =>
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
+    !isPushedAway(element) &&
     !element.closest('[inert], [data-page], [role=tooltip]') &&
     !boxesOf(element).some((box) => style(box).clipPath === 'inset(50%)');
   const scrolls = (overflow: string): boolean => /auto|scroll/.test(overflow);
@@ -138,13 +145,6 @@ export function layoutProblems(): string[] {
     rect: () => DOMRect | undefined,
     edge: 'left' | 'right',
   ): void => {
-    // The active comment stands beside its words, and may push others off the page. Their words or Tab bring them back.
-    const note = element.closest('[data-margin] div:has(> article)');
-    if (
-      note?.matches(':not([data-active])') &&
-      document.querySelector('[data-margin] [data-active] > article')
-    )
-      return;
     const point = () => {
       const { [edge]: x, top, height } = rect() ?? new DOMRect();
       return { x: x + (edge === 'left' ? 4 : -4), y: top + height / 2 };
