@@ -78,7 +78,9 @@ function hasOthersSteps(open: OpenMeeting, { me }: Services): boolean {
 
 /** For the palette only: the clock has buttons for these. */
 export function useClockCommands(): readonly ViewCommand[] {
-  const { state, limit, canControl, controls } = useRun();
+  const { state, days, zone, next, limit, canControl, controls } = useRun();
+  // Before the last item, `useRunCommands` has it.
+  const end = state.item !== null && !next && t('run.end', { unit: endUnit(days, state, zone) });
   const hasLength = limit !== null;
   return useMemo(() => {
     if (!canControl || state.phase === 'ended') return [];
@@ -92,6 +94,7 @@ export function useClockCommands(): readonly ViewCommand[] {
       command('next', controls.next),
       command('pause', controls.pauseOrResume),
       ...(hasLength ? [command('addFive', () => controls.extend(5))] : []),
+      ...(end ? [{ id: 'run-end', label: end, run: controls.endDay }] : []),
     ];
-  }, [state.phase, hasLength, canControl, controls]);
+  }, [state.phase, hasLength, end, canControl, controls]);
 }
