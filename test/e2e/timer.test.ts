@@ -1,7 +1,7 @@
 // The timer for a second screen, beside the window in which the meeting is run: both in one hand, with the clock.
 
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
@@ -107,4 +107,30 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await wall.keyboard.press('Escape').catch(() => undefined);
   await closed;
   expect(app.problems).toEqual([]);
+});
+
+test('a double click on the small timer moves on once, however late its second half is handled', async () => {
+  const own = await startApp();
+  onTestFinished(() => own.close());
+  const { clock } = own.context;
+  await clock.install({ time: '2026-03-10T16:00:00Z' });
+  const chair = await own.open();
+  await chair.getByRole('heading', { level: 1 }).waitFor();
+  await openSample(chair);
+  const mini = await own.open(new URL(chair.url()).hash.replace(/(\/m\/[^/]+).*/, '$1/mini'));
+  const sent = await mini.evaluateHandle(() => {
+    const wishes: string[] = [];
+    const { postMessage } = BroadcastChannel.prototype;
+    BroadcastChannel.prototype.postMessage = function (message) {
+      wishes.push(message.wish);
+      postMessage.call(this, message);
+    };
+    return wishes;
+  });
+  await mini.getByRole('button', { name: /^Start: / }).click();
+  await mini.getByRole('button', { name: /^Next: / }).hover();
+  await clock.runFor(2_000);
+  await mini.mouse.down({ clickCount: 2 });
+  await mini.mouse.up({ clickCount: 2 });
+  expect((await sent.jsonValue()).filter((wish) => wish === 'next')).toHaveLength(1);
 });

@@ -12,6 +12,7 @@ import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.t
 import { useClock } from '../../session/meeting/run/use-clock.ts';
 import { useListen } from '../../stores/listen.ts';
 import { IconButton } from '../../ui/controls/button.tsx';
+import { isSecondClick } from '../../ui/controls/second-click.ts';
 import { RoomTime, type TimerFacts, useFollowedRun } from './followed-run.tsx';
 import styles from './mini-timer.module.css';
 import { useFollowed } from './use-followed.ts';
@@ -65,7 +66,9 @@ function Running(props: { readonly followed: FollowedMeeting; readonly facts: Ti
           preventFocusOnPress
           isDisabled={isAlone}
           icon={<StepForward size={16} />}
-          onPress={() => followed.line.next(state.item)}
+          onPress={() => {
+            if (!isSecondClick()) followed.line.next(state.item);
+          }}
         />
       )}
       <div aria-hidden className={styles.bar}>

@@ -39,6 +39,7 @@ import {
 import { editTimes } from '../../../session/meeting/run/timer-memory.ts';
 import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
 import { useServices } from '../../../session/services.tsx';
+import { isSecondClick } from '../../../ui/controls/second-click.ts';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import type { FocusMinutes } from './use-typing-focus.ts';
 
@@ -76,9 +77,6 @@ export type RunQuestion =
 
 /** Screen readers hear of a move from `announceRun`, and need not hear its toast too. */
 const ANNOUNCED = { isSilent: true };
-
-/** A busy page can handle the two halves of a double click seconds apart, so the time between them is not enough. */
-const isSecondClick = (): boolean => window.event instanceof MouseEvent && window.event.detail === 2;
 
 export function useRunControls(deps: {
   readonly facts: RunFacts;
