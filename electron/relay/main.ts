@@ -204,6 +204,8 @@ function obeySignals(relay: Relay, command: ServeCommand): void {
 function stop(code: number, reason: string): void {
   console.error(`relay: ${reason}`);
   process.exitCode = code;
+  // Electron's utility process does not end by itself, and can lose its last output if it exits. So the desktop app ends it.
+  if ('parentPort' in process) process.stdout.write(`${JSON.stringify({ exitCode: code, reason })}\n`);
 }
 
 await run();

@@ -42,6 +42,8 @@ export interface LanEffects {
   defaultRouteAddress(): Promise<string | null>;
   hostname(): string;
   onChange(state: LanState): void;
+  /** The relay should run, but has failed too often to be tried again. */
+  onGiveUp(reason: string): void;
   readonly settings: SettingsFile;
 }
 
@@ -80,6 +82,11 @@ async function fill<Report>(slot: Slot<Report>, key: unknown, child: Child<Repor
   return ready;
 }
 
+/** Where the relay listens; `null` if none should run. */
+function relayHost({ hostsLan, peerMode }: Hosting): string | null {
+  return hostsLan ? '::' : peerMode === 'host' ? '127.0.0.1' : null;
+}
+
 export function createLanHost(effects: LanEffects): LanService {
   const { settings } = effects;
   const relay: Slot<RelayReport> = { running: null };
@@ -103,7 +110,7 @@ export function createLanHost(effects: LanEffects): LanService {
 
   /** Resolves with why it failed, or `null`. */
   const reconcile = async ({ hostsLan, peerMode, standsIn = false }: Hosting): Promise<string | null> => {
-    const host = hostsLan ? '::' : peerMode === 'host' ? '127.0.0.1' : null;
+    const host = relayHost({ hostsLan, peerMode });
     if (relay.running?.key !== host) await empty(relay);
     if (host !== null && relay.running === null && !closed) {
       let ready = await fill(relay, host, effects.startRelay(host, settings.current.lanPort ?? USUAL_PORT));
@@ -147,8 +154,11 @@ export function createLanHost(effects: LanEffects): LanService {
       }),
     refresh: () =>
       inTurn(async () => {
-        if (failures < MAX_FAILURES)
-          failures = (await reconcile(settings.current)) === null ? 0 : failures + 1;
+        if (failures >= MAX_FAILURES) return null;
+        const problem = await reconcile(settings.current);
+        failures = problem === null ? 0 : failures + 1;
+        const lacksRelay = relayHost(settings.current) !== null && relay.running === null;
+        if (problem !== null && failures === MAX_FAILURES && lacksRelay) effects.onGiveUp(problem);
         return null;
       }),
     close() {

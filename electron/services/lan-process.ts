@@ -21,13 +21,19 @@ type Process = Pick<UtilityProcess, 'stdout' | 'stderr' | 'kill'> & {
   once(event: 'exit', listener: (code: number) => void): unknown;
 };
 
+/** What a relay that cannot start reports. */
+interface Failure {
+  readonly exitCode: number;
+  readonly reason: string;
+}
+
 /** `folder` is that of the built main process. */
 export function hostingProcesses(
   { fork }: Fork,
   folder: string,
   userData: string,
 ): Pick<LanEffects, 'startRelay' | 'startTunnel'> {
-  const start = <T>(file: string, args: string[]): Child<T> =>
+  const start = <T extends object>(file: string, args: string[]): Child<T> =>
     supervise(fork(join(folder, file), args, { stdio: 'pipe', env: withoutRelayVariables(process.env) }));
   return {
     startRelay: (host, port) =>
@@ -48,7 +54,7 @@ export function hostingProcesses(
   };
 }
 
-function supervise<T>(child: Process): Child<T> {
+function supervise<T extends object>(child: Process): Child<T> {
   let errors = '';
   let latest: T | undefined;
   child.stderr?.on('data', (chunk) => {
@@ -67,8 +73,14 @@ function supervise<T>(child: Process): Child<T> {
       const line = lines.findLast((each) => /^\{.*\}$/.test(each));
       if (line === undefined) return;
       clearTimeout(late);
-      latest = JSON.parse(line) as T;
-      resolve(ok(latest));
+      const report = JSON.parse(line) as T | Failure;
+      if ('exitCode' in report) {
+        child.kill();
+        resolve(fail({ portTaken: report.exitCode === PORT_TAKEN, reason: report.reason }));
+      } else {
+        latest = report;
+        resolve(ok(report));
+      }
     });
     void ended.then((code) => {
       clearTimeout(late);

@@ -1,5 +1,8 @@
 // The real page in the shell, at a meeting that it hosts on its network.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { once } from 'node:events';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -76,3 +79,24 @@ test.runIf(SHELL_RUNS_ON === 'electron')(
     await chip(guest).getByText(ENGLISH.format('share.status.unreachable.host')).waitFor();
   },
 );
+
+test('sharing names a damaged database, and moves to a free port when its own is taken', async () => {
+  const other = createServer().listen(0);
+  onTestFinished(() => void other.close());
+  await once(other, 'listening');
+  const lanPort = (other.address() as AddressInfo).port;
+  const userData = temporaryFolder();
+  writeFileSync(join(userData, 'settings.json'), JSON.stringify({ lanPort }));
+  writeFileSync(join(userData, 'relay.sqlite'), 'damaged '.repeat(512));
+  const { page } = await startDesktop({ args: ONLY_LOOPBACK, prepare: putOnNetwork, userData });
+  const start = () => page.evaluate(() => window.desktop?.startLan());
+  await button(page, 'library.startNow').waitFor();
+  expect.soft(await start()).toMatchObject({
+    error: { message: expect.stringContaining('relay.sqlite: file is not a database') },
+  });
+
+  rmSync(join(userData, 'relay.sqlite'));
+  const started = await start();
+  expect(started).toMatchObject({ value: { running: true } });
+  expect(JSON.stringify(started)).not.toContain(`:${lanPort}/`);
+});

@@ -81,6 +81,7 @@ function hostWith(saved: Partial<Settings> = {}, failing: Record<string, string>
     defaultRouteAddress: async () => world.address,
     hostname: () => 'Annas-Laptop.example',
     onChange: (state) => changes.push(state),
+    onGiveUp: (reason) => events.push(`gave up: ${reason}`),
     settings: {
       current,
       change: async (change) => {
@@ -166,11 +167,11 @@ describe('hosting', () => {
     expect([events.at(-1), current.peerMode]).toEqual(['stop relay 127.0.0.1 4718', 'off']);
   });
 
-  test('gives up after five failed starts, until the user tries again', async () => {
+  test('gives up after five failed starts and says why, until the user tries again', async () => {
     const failing = { 'relay :: 4718': 'broken' };
     const { lan, events } = hostWith(ON, failing);
     for (let n = 0; n < 9; n += 1) await lan.refresh();
-    expect(events).toHaveLength(5);
+    expect(events).toEqual([...Array(5).fill('relay :: 4718'), 'gave up: broken']);
     failing['relay :: 4718'] = 'throws';
     await expect(lan.set(ON)).rejects.toThrow('no such file');
     failing['relay :: 4718'] = '';
