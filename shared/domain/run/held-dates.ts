@@ -22,6 +22,25 @@ export interface MeetingDates {
   readonly plannedDay?: CalendarDate;
 }
 
+/** Days that were past when the meeting was entered, as in imported minutes, keep their dates until all have been timed anew. */
+function daysKeepingDates(
+  { days, meta }: Omit<Timed<Day>, 'run'>,
+  zone: TimeZone,
+  isTimed: (day: Day) => boolean,
+): readonly Day[] {
+  const entered = wallTime(meta.createdAt, zone).date;
+  const past = days.filter(({ date }) => date < entered);
+  return past.every(isTimed) ? [] : past;
+}
+
+/** Whether this day will still have its planned date once it has been timed. */
+export function keepsDateIfTimed(meeting: Timed<Day>, day: Day, zone: TimeZone): boolean {
+  const held = heldTimes(meeting.days, deriveRun(meeting.run), zone);
+  return daysKeepingDates(meeting, zone, ({ id }) => id === day.id || held.has(id)).some(
+    ({ id }) => id === day.id,
+  );
+}
+
 /** The real date of a day, of some of its items, or of a line in them. Items have that of the day if they had time then, or had none. */
 function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, isLegacy = false) {
   const known = meta.timeZone ?? ownZone;
@@ -29,10 +48,7 @@ function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, isLegacy
   const held = run.length === 0 ? null : heldTimes(days, deriveRun(run), zone);
   // The date in UTC may be one off the local one.
   const tolerance = known ? 0 : 1;
-  // Days that were past when the meeting was entered, as in imported minutes, keep their dates until all have been timed anew.
-  const entered = held && !isLegacy ? wallTime(meta.createdAt, zone).date : '';
-  const past = days.filter(({ date }) => date < entered);
-  const kept = past.every(({ id }) => held?.has(id)) ? [] : past;
+  const kept = held && !isLegacy ? daysKeepingDates({ days, meta }, zone, (day) => held.has(day.id)) : [];
   return (day: Day, items: readonly AgendaItem[] = [], line = ''): CalendarDate => {
     const isKept = kept.some(({ id }) => id === day.id);
     const ofDay = (isKept ? undefined : held?.get(day.id)?.date) ?? day.date;

@@ -1,7 +1,7 @@
 // Minutes of 2020 are imported in 2027, and somebody starts the timer in them.
 
 import { expect, test } from 'vitest';
-import { datesOfItems, datesOfMeeting } from '../../../shared/domain/run/held-dates.ts';
+import { datesOfItems, datesOfMeeting, keepsDateIfTimed } from '../../../shared/domain/run/held-dates.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
@@ -28,6 +28,14 @@ test.each([
 
 test('a meeting that was planned ahead and is held late takes the new date at once', () => {
   expect(datesOfMeeting(meeting(first, instant('2020-02-01T10:00Z'))).lastDay).toBe('2027-01-01');
+});
+
+test('it is known before the start whether a day will keep its date', () => {
+  const keeps = (of: ReturnType<typeof meeting>) =>
+    days.map((each) => keepsDateIfTimed(of, each, 'UTC' as never));
+  expect(keeps(meeting([]))).toEqual([true, true]);
+  expect(keeps(meeting(first))).toEqual([true, false]);
+  expect(keeps(meeting([], instant('2020-02-01T10:00Z')))).toEqual([false, false]);
 });
 
 test('an imported line keeps its date, and one that is written under the timer has today’s', () => {

@@ -5,6 +5,7 @@ import { readItemFate } from '../../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { keepsDateIfTimed } from '../../../../shared/domain/run/held-dates.ts';
 import type { Gap, Move } from '../../../../shared/domain/run/off-plan.ts';
 import { isOtherDate, isReopening } from '../../../../shared/domain/run/off-plan.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
@@ -24,6 +25,7 @@ import form from './length-dialog.module.css';
 export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
   const { state, days, zone, times, runners, controls } = useRun();
   const { now } = useSync().clock;
+  const { meeting } = useOpenMeeting();
   const found = findItem(days, item);
   const held = dayOfTurn(days, state, zone, { item, now: now(), goesOn: false });
   if (!found || !held) return null;
@@ -31,6 +33,7 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
   const unit = runUnit(days);
   const reopens = isReopening(days, held, state);
   const isOther = isOtherDate(held, state, zone, now());
+  const keepsDate = keepsDateIfTimed(meeting.getState(), held, zone);
   const [title, label] = reopens
     ? [t('run.reopen.title', { unit }), t('run.reopen.confirm')]
     : isOther
@@ -47,7 +50,7 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
         {!runners.includesMe && <p>{t('run.attendeeStart.text')}</p>}
         {isOther && (
           <p>
-            {t('run.otherDate.text', {
+            {t(keepsDate ? 'run.otherDate.kept' : 'run.otherDate.text', {
               title: shownTitle(found.item),
               date: day,
               today: times.date(now(), 'weekday'),
