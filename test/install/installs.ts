@@ -21,6 +21,8 @@ export const USER_ENV: NodeJS.ProcessEnv = {
     .join(delimiter),
   npm_config_prefer_offline: 'true',
   CI: '1',
+  // A draft prints the minute in which it was made.
+  SOURCE_DATE_EPOCH: '1790000000',
 };
 
 export async function exec(cwd: string, [program = '', ...args]: Command): Promise<string> {
