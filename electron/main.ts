@@ -36,6 +36,7 @@ import { guardNavigation } from './security/navigation.ts';
 import { limitPermissions } from './security/permissions.ts';
 import { limitRequests } from './security/requests.ts';
 import { setSwitches } from './security/switches.ts';
+import { dataFolderProblem, refuseStart } from './services/data-folder.ts';
 import { createFileDialogs } from './services/file-dialogs.ts';
 import { finishWrites } from './services/finish-writes.ts';
 import { createHandedFiles, filesInArguments } from './services/handed-files.ts';
@@ -66,7 +67,9 @@ const HERE = import.meta.dirname;
 /** Outside the archive, because the system reads it itself. */
 const ICON = join(HERE.replace(/app\.asar(?=[\\/])/, 'app.asar.unpacked'), 'icon.png');
 
-if (app.requestSingleInstanceLock())
+const problem = dataFolderProblem();
+if (problem !== null) void refuseStart(problem);
+else if (app.requestSingleInstanceLock())
   boot().catch((error: unknown) => tellStartFailure(error, { dialog, app }));
 else app.quit();
 

@@ -144,6 +144,8 @@ function firstReason(said: string): string {
   const line = said.split('\n').find((each) => each.trim() !== '') ?? 'no reason given';
   return line
     .replace(/^\w*Error: /, '')
+    .replace(/^terminated\s*$/, 'the connection was cut')
+    .replace(/ for https?:\/\/\S+/g, '')
     .replace(/https?:\/\/\S+/g, '(address)')
     .trim()
     .slice(0, 120);

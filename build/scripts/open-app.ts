@@ -1,5 +1,6 @@
 // `quorum` and `npm start`: opens the built app in Electron, or in a browser with `--browser` or when Electron cannot run.
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { findElectron } from './electron-binary.ts';
 import { ROOT } from './project.ts';
 import { runElectron } from './run-electron.ts';
@@ -8,6 +9,11 @@ import { type ServedApp, serveApp } from './serve.ts';
 /** Fixed, because a browser keeps its data by address: another port would show an empty library. */
 const PORT = Number(process.env.QUORUM_PORT ?? 4717);
 
+if (process.argv.includes('--help')) {
+  const { USAGE } = await import('../../electron/cli/usage.ts');
+  await new Promise((resolve) => process.stdout.write(USAGE, resolve));
+  process.exit(0);
+}
 if (!Number.isInteger(PORT) || PORT < 1 || PORT > 65_535) {
   console.error(`QUORUM_PORT is ${process.env.QUORUM_PORT}; it must be a port number from 1 to 65535.`);
   process.exit(1);
@@ -28,6 +34,8 @@ async function startElectron(path: string): Promise<void> {
 async function startServer(reason: string): Promise<void> {
   // On a line of its own and first: it may end in a command to copy, and holds also when the port is taken.
   console.error(`Using a browser, because ${reason}`);
+  for (const file of process.argv.slice(2).filter((argument) => existsSync(argument)))
+    console.error(`To open ${file} in the browser, choose Import on Home.`);
   let served: ServedApp;
   try {
     served = await serveApp(PORT);

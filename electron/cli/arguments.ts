@@ -49,7 +49,8 @@ export function readArguments(args: readonly string[]): Result<Command, string> 
   if (values.schema) return ok({ kind: 'schema' });
   const [command, input, output, ...more] = positionals;
   if (command === undefined) return fail('Nothing to do. Try: quorum convert IN OUT');
-  if (command !== 'convert') return fail(`There is no command '${command}'. There is: convert`);
+  if (command !== 'convert')
+    return fail(`There is no command '${command}'. The commands are start, convert and relay.`);
   if (input === undefined || output === undefined || more.length > 0) {
     return fail(`convert takes two files, IN and OUT; it was given ${positionals.length - 1}.`);
   }

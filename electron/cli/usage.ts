@@ -4,7 +4,7 @@ import { INPUT_ENDINGS } from './input-arguments.ts';
 
 export const USAGE = `Quorum on the command line.
 
-  quorum [start [--browser]]         opens the app
+  quorum [start [--browser] [FILE]]  opens the app
   quorum convert IN OUT [options]    in a checkout: npm run -s quorum -- convert IN OUT
   quorum convert --schema            prints the JSON Schema of the json format
   quorum relay --help                the sync server

@@ -75,7 +75,9 @@ describe('fetching it', () => {
     const file = await installer(
       "console.error('\\nTypeError: fetch failed for https://example.org/electron.zip\\n    at somewhere'); process.exit(1)",
     );
-    expect(await fetchElectron(file)).toBe('fetch failed for (address)');
+    expect(await fetchElectron(file)).toBe('fetch failed');
+    await installer("console.error('TypeError: terminated'); process.exit(1)");
+    expect(await fetchElectron(file)).toBe('the connection was cut');
   });
 
   test.for(['HTTPS_PROXY', 'npm_config_https_proxy'])('goes through the proxy in %s', async (name) => {

@@ -1,5 +1,5 @@
 // The launcher with the built app on a real Electron, and the app's wait for the keychain.
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { runElectron } from '../../build/scripts/run-electron.ts';
@@ -14,7 +14,7 @@ const CLOSE_WHEN_LOADED = `
   E.app.on('web-contents-created', (_, page) => page.on('did-stop-loading', () => setImmediate(() => E.app.exit(0))));`;
 
 /** Runs `script` in the main process, with Electron as `E`. The app exits with `REPORTED` when it reports success. */
-async function launch(script: string, prepare = (_dist: string) => {}) {
+async function launch(script: string, prepare = (_dist: string) => {}, profile = temporaryFolder()) {
   const app = await stageApp(RENDERER);
   onTestFinished(app.remove);
   prepare(join(app.folder, 'dist'));
@@ -24,7 +24,7 @@ async function launch(script: string, prepare = (_dist: string) => {}) {
   writeFileSync(`${app.mainFile}.test.js`, `import E from 'electron'; ${exitOnReport} ${script}`);
   appendFileSync(app.mainFile, `\nimport './main.js.test.js';`);
   const path = 'path' in electron ? electron.path : '';
-  return runElectron(path, [app.folder, `--user-data-dir=${temporaryFolder()}`]);
+  return runElectron(path, [app.folder, `--user-data-dir=${profile}`]);
 }
 
 describe.runIf('path' in electron && process.getuid?.() !== 0)('the launcher', () => {
@@ -34,6 +34,14 @@ describe.runIf('path' in electron && process.getuid?.() !== 0)('the launcher', (
       const handle = E.ipcMain.handle.bind(E.ipcMain);
       E.ipcMain.handle = (name, answer) => handle(name, name.startsWith('key:') ? () => new Promise(() => {}) : answer);`);
     expect(end).toEqual({ exitCode: REPORTED });
+  });
+
+  test.skipIf(process.platform === 'win32')('falls back when the data folder is read-only', async () => {
+    const profile = temporaryFolder();
+    chmodSync(profile, 0o500);
+    expect(await launch('', undefined, profile)).toEqual({
+      failure: 'Electron could not start here, see above',
+    });
   });
 
   test('falls back when a window is closed whose script did not run', async () => {
