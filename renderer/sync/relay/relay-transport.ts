@@ -242,7 +242,11 @@ export function createRelayTransport(
 
   function remove(peer: string): void {
     // After a drop, a late heartbeat of the old connection can displace the new one, which may not speak for minutes.
-    for (const other of peers.get(peer)?.replaced ?? []) log.send({ type: 'receiptRequest' }, other);
+    for (const other of peers.get(peer)?.replaced ?? []) {
+      // The same may have happened there, and only a listed connection is answered.
+      sendHeartbeat(other);
+      log.send({ type: 'receiptRequest' }, other);
+    }
     if (peers.delete(peer)) publishChange();
   }
 

@@ -8,11 +8,12 @@ import type { RoomListener } from '../../../../renderer/sync/relay/room-log.ts';
 
 const helloOf = (session: string) => ({ session, device: session }) as never;
 
-/** Ana's transport in a large meeting. Ben only reads, and answers on his connection "new" while it is open. */
+/** Ana's transport in a large meeting. Ben only reads, and answers on his connection "new" while it is open and he knows hers. */
 function watchReader() {
   vi.useFakeTimers();
   let listener: RoomListener = {};
   let isOpen = true;
+  let knowsAna = true;
   const hear = (connection: string) => {
     const presence = writeHeartbeat({ state: {}, nextMs: 300_000, peerId: undefined, isReply: false });
     const heartbeat = { type: 'heartbeat', hello: helloOf('Ben'), presence, savedSeq: 0 } as const;
@@ -24,7 +25,8 @@ function watchReader() {
       listener = given;
     },
     send: ({ type }: Ephemeral, to?: string) => {
-      if (type === 'receiptRequest' && to === 'new' && isOpen) setTimeout(hear, 10, to);
+      knowsAna ||= type === 'heartbeat' && to === 'new';
+      if (type === 'receiptRequest' && to === 'new' && isOpen && knowsAna) setTimeout(hear, 10, to);
     },
   };
   const transport = createRelayTransport(
@@ -43,6 +45,9 @@ function watchReader() {
   });
   return {
     hear,
+    displaceAna: () => {
+      knowsAna = false;
+    },
     close: (connection: string) => {
       isOpen &&= connection !== 'new';
       listener.onPeerLeft?.(connection);
@@ -73,4 +78,13 @@ test('a reader who leaves is gone although the relay still holds his old connect
   hear('new');
   close('new');
   expect(present()).toEqual([]);
+});
+
+test('two readers find each other although each has heard the other’s old connection last', () => {
+  const { hear, displaceAna, close, present } = watchReader();
+  hear('new');
+  hear('old');
+  displaceAna();
+  close('old');
+  expect(present()).toEqual(['Ben']);
 });
