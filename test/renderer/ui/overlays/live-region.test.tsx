@@ -3,10 +3,12 @@ import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { usePageTitle } from '../../../../renderer/app/routes/use-page-title.ts';
-import { IS_MAC } from '../../../../renderer/ui/keyboard/shortcuts.ts';
 import { Dialog } from '../../../../renderer/ui/overlays/dialog.tsx';
 import { announce, LiveRegion } from '../../../../renderer/ui/overlays/live-region.tsx';
 import { ToastProvider, type Toasts, useToasts } from '../../../../renderer/ui/overlays/toast.tsx';
+
+/** As the library of key bindings decides it. */
+const IS_MAC = navigator.platform.includes('Mac');
 
 let toasts: Toasts;
 let render: (children: ReactNode) => void;
