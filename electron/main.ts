@@ -174,6 +174,7 @@ async function boot(): Promise<void> {
   };
   const lan = startHosting(HERE, settings, (state) => {
     relays.allowGateway(state.peer?.gateway ?? null);
+    if (state.fault) log.write('takenPort' in state.fault ? 'hosting:port-taken' : 'hosting:failed');
     window.tell('lan:changed', state);
   });
   handleRequests(

@@ -16,6 +16,8 @@ const USUAL_PORT = 4718;
 const MAX_IP_ADDRESSES = 3;
 /** Failed starts in a row after which only the user tries again. */
 const MAX_FAILURES = 5;
+/** But a taken port is tried again after this many refreshes. */
+const PORT_RETRY = 5;
 
 export interface Child<Report> {
   readonly ready: Promise<Result<Report, { readonly portTaken: boolean; readonly reason: string }>>;
@@ -42,8 +44,6 @@ export interface LanEffects {
   defaultRouteAddress(): Promise<string | null>;
   hostname(): string;
   onChange(state: LanState): void;
-  /** The relay should run, but has failed too often to be tried again. */
-  onGiveUp(reason: string): void;
   readonly settings: SettingsFile;
 }
 
@@ -82,11 +82,6 @@ async function fill<Report>(slot: Slot<Report>, key: unknown, child: Child<Repor
   return ready;
 }
 
-/** Where the relay listens; `null` if none should run. */
-function relayHost({ hostsLan, peerMode }: Hosting): string | null {
-  return hostsLan ? '::' : peerMode === 'host' ? '127.0.0.1' : null;
-}
-
 export function createLanHost(effects: LanEffects): LanService {
   const { settings } = effects;
   const relay: Slot<RelayReport> = { running: null };
@@ -94,6 +89,7 @@ export function createLanHost(effects: LanEffects): LanService {
   let last: Promise<unknown> = Promise.resolve();
   let announced = '';
   let failures = 0;
+  let fault: LanState['fault'];
   let closed = false;
 
   const state = async (): Promise<LanState> => {
@@ -105,17 +101,31 @@ export function createLanHost(effects: LanEffects): LanService {
       addresses: port ? addressesAt(effects, port, await effects.defaultRouteAddress()) : [],
       ...(storeId && { storeId }),
       ...(peer && { peer }),
+      ...(fault && { fault }),
     };
   };
 
-  /** Resolves with why it failed, or `null`. */
-  const reconcile = async ({ hostsLan, peerMode, standsIn = false }: Hosting): Promise<string | null> => {
-    const host = relayHost({ hostsLan, peerMode });
+  /**
+   * Resolves with why it failed, or `null`. Links name the port on the network, and a guest's browser keeps its unsent
+   * changes under it. So that port moves only if the user asks to share.
+   */
+  const reconcile = async (
+    { hostsLan, peerMode, standsIn = false }: Hosting,
+    mayMove = false,
+  ): Promise<string | null> => {
+    const host = hostsLan ? '::' : peerMode === 'host' ? '127.0.0.1' : null;
+    fault = undefined;
     if (relay.running?.key !== host) await empty(relay);
     if (host !== null && relay.running === null && !closed) {
-      let ready = await fill(relay, host, effects.startRelay(host, settings.current.lanPort ?? USUAL_PORT));
-      if (!ready.ok && ready.error.portTaken) ready = await fill(relay, host, effects.startRelay(host, 0));
-      if (!ready.ok) return ready.error.reason;
+      const wanted = settings.current.lanPort ?? USUAL_PORT;
+      let ready = await fill(relay, host, effects.startRelay(host, wanted));
+      if (!ready.ok && ready.error.portTaken && (mayMove || !hostsLan))
+        ready = await fill(relay, host, effects.startRelay(host, 0));
+      if (!ready.ok) {
+        const { portTaken, reason } = ready.error;
+        fault = portTaken ? { takenPort: wanted } : { reason };
+        return reason;
+      }
       await settings.change({ lanPort: ready.value.listening });
     }
     const port = peerMode === 'host' ? settings.current.lanPort : null;
@@ -146,7 +156,7 @@ export function createLanHost(effects: LanEffects): LanService {
     set: (change) =>
       inTurn(async () => {
         failures = 0;
-        const problem = await reconcile({ ...settings.current, ...change });
+        const problem = await reconcile({ ...settings.current, ...change }, change.hostsLan);
         const turnsOff = change.hostsLan === false || change.peerMode === 'off';
         if (problem === null || turnsOff) await settings.change(change);
         else await reconcile(settings.current);
@@ -154,11 +164,10 @@ export function createLanHost(effects: LanEffects): LanService {
       }),
     refresh: () =>
       inTurn(async () => {
-        if (failures >= MAX_FAILURES) return null;
-        const problem = await reconcile(settings.current);
-        failures = problem === null ? 0 : failures + 1;
-        const lacksRelay = relayHost(settings.current) !== null && relay.running === null;
-        if (problem !== null && failures === MAX_FAILURES && lacksRelay) effects.onGiveUp(problem);
+        const retriesPort = fault && 'takenPort' in fault && failures % PORT_RETRY === 0;
+        const isRunning =
+          (failures < MAX_FAILURES || retriesPort) && (await reconcile(settings.current)) === null;
+        failures = isRunning ? 0 : failures + 1;
         return null;
       }),
     close() {

@@ -31,11 +31,6 @@ export function startHosting(
     hostname,
     settings,
     onChange,
-    onGiveUp: (reason) => {
-      const notice = { type: 'error', message: t('desktop.hosting.failed', { reason }) } as const;
-      const window = BrowserWindow.getAllWindows().find((each) => each.isVisible() && !each.isAlwaysOnTop());
-      (window ? dialog.showMessageBox(window, notice) : dialog.showMessageBox(notice)).catch(console.error);
-    },
   });
   const refresh = (): void => void lan.refresh().catch(console.error);
   refresh();

@@ -80,6 +80,8 @@ export interface LanState {
   readonly storeId?: string;
   /** While this computer is on the peer-to-peer network. */
   readonly peer?: PeerState;
+  /** While this computer's relay should run, but does not start. */
+  readonly fault?: { readonly takenPort: number } | { readonly reason: string };
 }
 
 export type PeerMode = Payload<'lan:peers'>;

@@ -6,10 +6,12 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { NO_SETTINGS } from '../../electron/services/settings-file.ts';
 import { ENGLISH } from '../../shared/i18n/message.ts';
 import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { answerQuestions, answerSaveDialog, questionsAsked } from '../doubles/shell-answers.ts';
 import { startApp } from '../e2e/support/app.ts';
+import { freePort } from '../e2e/support/free-port.ts';
 import { appendToMinutes, minutesOf, openView } from '../e2e/support/meeting.ts';
 import { join as joinAs } from '../e2e/support/team.ts';
 import { button, chooseInMenu, startDesktop, temporaryFolder } from './support/desktop.ts';
@@ -86,7 +88,7 @@ test('sharing names a damaged database, and moves to a free port when its own is
   await once(other, 'listening');
   const lanPort = (other.address() as AddressInfo).port;
   const userData = temporaryFolder();
-  writeFileSync(join(userData, 'settings.json'), JSON.stringify({ lanPort }));
+  writeFileSync(join(userData, 'settings.json'), JSON.stringify({ ...NO_SETTINGS, lanPort }));
   writeFileSync(join(userData, 'relay.sqlite'), 'damaged '.repeat(512));
   const { page } = await startDesktop({ args: ONLY_LOOPBACK, prepare: putOnNetwork, userData });
   const start = () => page.evaluate(() => window.desktop?.startLan());
@@ -100,3 +102,33 @@ test('sharing names a damaged database, and moves to a free port when its own is
   expect(started).toMatchObject({ value: { running: true } });
   expect(JSON.stringify(started)).not.toContain(`:${lanPort}/`);
 });
+
+test.runIf(SHELL_RUNS_ON === 'electron')(
+  'a host whose port was taken overnight is told so, and keeps the link once it is free',
+  async () => {
+    const [userData, lanPort] = [temporaryFolder(), await freePort()];
+    writeFileSync(join(userData, 'settings.json'), JSON.stringify({ ...NO_SETTINGS, lanPort }));
+    const start = () => startDesktop({ args: ONLY_LOOPBACK, prepare: putOnNetwork, userData });
+    const first = await start();
+    await button(first.page, 'library.startNow').click();
+    await first.page.getByRole('button', { name: 'Share' }).click();
+    await button(first.page, 'share.hosting.shareLan').click();
+    await first.page.getByRole('textbox', { name: 'Invite link' }).waitFor();
+    const { hash } = new URL(first.page.url());
+    await first.app.quit();
+    // The relay's process may outlive the app by a moment.
+    const other = createServer((socket) => socket.destroy());
+    onTestFinished(() => void other.close());
+    await vi.waitFor(() => once(other.listen(lanPort), 'listening'), 60_000);
+
+    const { page } = await start();
+    await button(page, 'library.startNow').waitFor();
+    await page.evaluate((to) => location.assign(to), hash);
+    const notice = page.locator('[data-notices]').getByText(`Another program uses port ${lanPort}`);
+    await notice.waitFor();
+    other.close();
+    await notice.waitFor({ state: 'detached' });
+    const state = await page.evaluate(() => window.desktop?.lanState());
+    expect(JSON.stringify(state)).toContain(`http://host.lan:${lanPort}/`);
+  },
+);

@@ -15,6 +15,7 @@ import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { historyPath, type MeetingPlace } from '../routes/paths.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
 import { GuestWarning } from './guest-warning.tsx';
+import { HostingNotice } from './hosting-notice.tsx';
 import { LostFilesNotice } from './lost-files-notice.tsx';
 import { RoundNotices } from './round-notices.tsx';
 import { SeriesNotices } from './series-notices.tsx';
@@ -53,6 +54,7 @@ export function MeetingNotices(props: {
         <LazyView code={APPROVED} props={{}} waiting={null} />
       )}
       {place.view !== 'history' && <DeletionNotice />}
+      <HostingNotice />
       <LostFilesNotice />
       <WhoAreYou />
       <RoundNotices />

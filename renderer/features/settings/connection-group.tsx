@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { awaitRelay, proxyWords, type RelayCheck } from '../../platform/check-relay.ts';
 import { isLoopback, pageWantsToken, relayName, relayOfPage } from '../../platform/relay-places.ts';
 import { EXAMPLE_ADDRESS, readRelaySetting, splitToken } from '../../platform/relay-setting.ts';
-import { useLan } from '../../session/access/use-lan.ts';
+import { hostingFault, useLan } from '../../session/access/use-lan.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -150,7 +150,10 @@ function LanRow(): ReactNode {
   const page = state.addresses[0]?.page;
   const on = page ? t('settings.hosting.on', { address: page }) : t('settings.hosting.noNetwork');
   return (
-    <Row label={t('settings.hosting')} hint={problem || (state.running ? on : t('settings.hosting.off'))}>
+    <Row
+      label={t('settings.hosting')}
+      hint={problem || hostingFault(state) || (state.running ? on : t('settings.hosting.off'))}
+    >
       <Button isDisabled={busy} onPress={() => change((lan) => (state.running ? lan.stop() : lan.start()))}>
         {state.running ? t('settings.hosting.stop') : t('settings.hosting.start')}
       </Button>

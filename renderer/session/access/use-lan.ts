@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { errorText } from '../../../shared/i18n/translate.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { LanState } from '../../../shared/ipc/contract.ts';
 import type { LanHost } from '../../platform/host.ts';
 import { useServices } from '../services.tsx';
@@ -11,6 +11,14 @@ export interface Lan {
   /** Why the last change failed; '' if it did not. */
   readonly problem: string;
   change(action: (lan: LanHost) => Promise<unknown>): void;
+}
+
+/** Why hosting has not resumed; '' if nothing is wrong. */
+export function hostingFault(state: LanState | null): string {
+  if (!state?.fault) return '';
+  return 'takenPort' in state.fault
+    ? t('share.hosting.portTaken', { port: String(state.fault.takenPort) })
+    : t('share.hosting.notResumed', state.fault);
 }
 
 /** What the desktop app hosts, live. */

@@ -1,7 +1,7 @@
 // The priorities of a meeting's notices.
 
 /** Work is at risk, cannot go on, or is being read by guests. */
-const URGENT = ['save-failed', 'damaged', 'read-only', 'split', 'repaired', 'guests'] as const;
+const URGENT = ['save-failed', 'damaged', 'read-only', 'split', 'repaired', 'guests', 'hosting'] as const;
 /** These leave after a few seconds, so they would be missed behind one that waits for an answer. */
 const PASSING = ['moved-on', 'sync'] as const;
 

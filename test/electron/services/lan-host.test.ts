@@ -81,7 +81,6 @@ function hostWith(saved: Partial<Settings> = {}, failing: Record<string, string>
     defaultRouteAddress: async () => world.address,
     hostname: () => 'Annas-Laptop.example',
     onChange: (state) => changes.push(state),
-    onGiveUp: (reason) => events.push(`gave up: ${reason}`),
     settings: {
       current,
       change: async (change) => {
@@ -143,6 +142,15 @@ describe('hosting', () => {
     expect([events, current.lanPort]).toEqual([['relay :: 5000', 'relay :: 0'], 40_001]);
   });
 
+  test('waits for its port when it resumes, because links name it', async () => {
+    const failing = { 'relay :: 4718': 'taken' };
+    const { lan, changes } = hostWith({ ...ON, lanPort: 4_718 }, failing);
+    for (let n = 0; n < 22; n += 1) await lan.refresh();
+    failing['relay :: 4718'] = '';
+    for (let n = 0; n < 5; n += 1) await lan.refresh();
+    expect(changes).toEqual([{ ...STOPPED, fault: { takenPort: 4_718 } }, RUNNING]);
+  });
+
   test('over the internet opens no port on the network, and a guest runs no relay', async () => {
     const { lan, events } = hostWith();
     await lan.set({ peerMode: 'guest' });
@@ -171,7 +179,8 @@ describe('hosting', () => {
     const failing = { 'relay :: 4718': 'broken' };
     const { lan, events } = hostWith(ON, failing);
     for (let n = 0; n < 9; n += 1) await lan.refresh();
-    expect(events).toEqual([...Array(5).fill('relay :: 4718'), 'gave up: broken']);
+    expect(events).toHaveLength(5);
+    expect(await lan.refresh()).toEqual(ok({ ...STOPPED, fault: { reason: 'broken' } }));
     failing['relay :: 4718'] = 'throws';
     await expect(lan.set(ON)).rejects.toThrow('no such file');
     failing['relay :: 4718'] = '';

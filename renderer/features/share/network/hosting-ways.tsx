@@ -8,7 +8,7 @@ import { servedAt } from '../../../../shared/invite/stand-in.ts';
 import type { LanHost } from '../../../platform/host.ts';
 import { ownPeerProblem } from '../../../platform/peer-problem.ts';
 import { relayName } from '../../../platform/relay-places.ts';
-import { useLan } from '../../../session/access/use-lan.ts';
+import { hostingFault, useLan } from '../../../session/access/use-lan.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -44,7 +44,12 @@ function LanWay({ relays, onAdd }: HostingProps): ReactNode {
     ? t('share.hosting.lanOn', { address: relayName(shared.relay) })
     : t('share.hosting.lanHint');
   return (
-    <Way icon={<Network />} name={t('share.hosting.lan')} text={text} problem={problem}>
+    <Way
+      icon={<Network />}
+      name={t('share.hosting.lan')}
+      text={text}
+      problem={problem || hostingFault(state)}
+    >
       {!shared && (
         <Button isDisabled={busy || !state} onPress={() => change(share)}>
           {t('share.hosting.shareLan')}
