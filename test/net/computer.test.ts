@@ -22,6 +22,8 @@ labTest(
     expect(b.computer?.signal('SIGKILL', '--type=renderer')).toBeGreaterThan(0);
     await watchGhost(a, b);
     await b.restart(item);
+    // The last keys may have reached only A. Typing before they are back would split a word.
+    await untilAllHave([b], b.words, HANG_MS);
     await b.type(2);
     expect(await findFaults(peers)).toEqual([]);
   },
