@@ -35,10 +35,10 @@ export function BesideView(
     readonly itemHref: (item: ItemId) => string;
   },
 ) {
-  const { beside, show } = props;
+  const { beside, show, close } = props;
   const { me } = useServices();
   const onClose = () => {
-    show(null);
+    close();
     requestAnimationFrame(keepFocus);
   };
   switch (beside?.kind) {
@@ -61,7 +61,7 @@ export function BesideView(
         <LazyView
           code={ERASE}
           onMovedOn={onClose}
-          props={{ onClose: beside.from ? () => show({ kind: 'share' }) : onClose }}
+          props={{ onClose: beside.from ? () => close({ kind: 'share' }) : onClose }}
           waiting={null}
         />
       );

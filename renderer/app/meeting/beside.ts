@@ -13,6 +13,8 @@ export type Beside =
 export interface BesideMeeting {
   readonly beside: Beside | null;
   readonly show: (beside: Beside | null) => void;
+  /** Closes `beside`, and shows `next`. Does nothing if the user has gone on, as when slow work ends after its dialog. */
+  readonly close: (next?: Beside) => void;
   /** Shows what is not shown, and takes away what is. */
   readonly toggle: (beside: Beside) => void;
 }
@@ -30,5 +32,14 @@ export function useBeside(meeting: MeetingId | undefined): BesideMeeting {
       ),
     [meeting],
   );
-  return { beside, show, toggle };
+  const kind = beside?.kind;
+  const close = useCallback(
+    (next?: Beside) =>
+      setOf((old) => {
+        if (old?.meeting !== meeting || old?.beside.kind !== kind) return old;
+        return next ? { meeting, beside: next } : null;
+      }),
+    [meeting, kind],
+  );
+  return { beside, show, close, toggle };
 }

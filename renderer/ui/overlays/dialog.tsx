@@ -26,6 +26,8 @@ export interface DialogProps {
   readonly bare?: boolean | undefined;
 }
 
+const OPEN_POPOVER = '[data-placement][role=dialog]:not([data-exiting], [inert] *)';
+
 /** Traps focus, gives it back, closes on Escape and on a press beside it. */
 export function Dialog(props: DialogProps) {
   const { title, size = 'md', isOpen = true, bare, footer, action } = props;
@@ -36,7 +38,7 @@ export function Dialog(props: DialogProps) {
       isDismissable={props.role !== 'alertdialog'}
       className={cx(styles.scrim, bare && styles.top)}
     >
-      <ReturnToText />
+      <ReturnFocus />
       <Modal data-modal className={cx(styles.modal, styles[size])}>
         <RacDialog ref={keepFocus} className={styles.dialog ?? ''} role={props.role ?? 'dialog'}>
           {bare ? (
@@ -103,13 +105,20 @@ export function FormDialog(
   );
 }
 
-/** React Aria gives the focus back a frame late, and a typist's next keys would be lost. */
-function ReturnToText(): null {
+/**
+ * React Aria gives the focus back a frame late, and a typist's next keys would be lost. A menu over which the dialog opened
+ * may not get it back at all, and would not close on Escape.
+ */
+function ReturnFocus(): null {
   const [opener] = useState(() => document.activeElement);
   useEffect(() => {
-    if (!(opener instanceof HTMLElement && opener.isContentEditable)) return;
     const focus = (): void => {
-      if (document.activeElement === document.body) opener.focus({ preventScroll: true });
+      if (document.activeElement !== document.body) return;
+      const popover = document.querySelector<HTMLElement>(OPEN_POPOVER);
+      const returns =
+        opener instanceof HTMLElement && (opener.isContentEditable || popover?.contains(opener));
+      const target = returns ? opener : popover;
+      target?.focus({ preventScroll: true });
     };
     // By then the page is no longer inert.
     return () => queueMicrotask(focus);
