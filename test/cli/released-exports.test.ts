@@ -51,6 +51,7 @@ async function exportsOf(root: string, file: string): Promise<Record<string, unk
     ...load('publish/publish-options').defaultPublishOptions('minutes', NOW),
     versionFormat: 2,
     roomCounts: true,
+    legacyDays: true,
     placeholders: false,
   };
   const states = [
