@@ -13,6 +13,9 @@ interface SyncAccess {
   close(): void;
 }
 
+/** Chromium writes beside the file first. A crash leaves that behind, with text that a later erasure would miss. */
+const isSwapFile = (name: string): boolean => name.endsWith('.crswap');
+
 /**
  * In the file system that a browser keeps for each origin (WHATWG File System, 3), which the database is no part of.
  * A page on plain HTTP has none, and uses localStorage.
@@ -36,7 +39,9 @@ export async function openCopyFolder(
     names: async () => {
       const names: string[] = [];
       for await (const name of folder.keys()) names.push(name);
-      return names;
+      // The swap file of a write that is still going on is locked, and stays.
+      await Promise.allSettled(names.filter(isSwapFile).map((name) => folder.removeEntry(name)));
+      return names.filter((name) => !isSwapFile(name));
     },
     read: async (name) => {
       const spare = await readFile(await spares(), name);

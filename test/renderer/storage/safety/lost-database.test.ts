@@ -123,6 +123,17 @@ test('a meeting without a safety copy comes back from its newest whole backup, a
   expect(await next.open(purged)).toMatchObject({ error: { code: 'not-found' } });
 });
 
+test('the swap files that a killed Chromium leaves are deleted, and do not stop a recovery', async () => {
+  const { disk, id, write, stored, loseAndRestart } = await start();
+  await write('one');
+  await disk.copy();
+  for (const ending of ['crswap', '1.crswap'])
+    disk.copies.set(`${id}.${ending}`, present(disk.copies.get(id)));
+  const next = await loseAndRestart();
+  expect([await stored(), await next.settings.get('safety.brought-back')]).toEqual(['one', 1]);
+  expect([...disk.copies.keys()]).toEqual([id]);
+});
+
 test('a database that is cleared under an open meeting is reported at once, and stays empty until the user asks', async () => {
   const { disk, library, meeting, write, stored } = await start();
   await library.settings.put('identity.key', 'a'.repeat(64));
