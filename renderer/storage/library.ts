@@ -31,6 +31,7 @@ import { replayJournals } from './log/unload-journal.ts';
 import { withWhole } from './log/whole-meeting.ts';
 import { type Joining, joinMeeting, joinTables, purgeMeeting } from './meeting-rows.ts';
 import { type FreeBytes, guardConnection, requireSpace } from './reconnect.ts';
+import type { ScheduleCopies } from './safety/copy-schedule.ts';
 import { keepMemoryCopy, type MemoryCopy } from './safety/memory-copy.ts';
 import type { BackupReader } from './safety/merge-copies.ts';
 import { openSafetyCopies } from './safety/safety-copies.ts';
@@ -109,6 +110,7 @@ export interface LibraryOptions extends DatabaseOptions {
   readonly backups?: BackupReader | undefined;
   readonly freeBytes?: FreeBytes | undefined;
   readonly compactor?: Compactor;
+  readonly scheduleCopies?: ScheduleCopies;
   /** A meeting that is about to be opened. It is read at once, before any housekeeping. */
   readonly preload?: MeetingId | undefined;
 }
@@ -120,6 +122,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     preload,
     backups,
     freeBytes,
+    scheduleCopies,
     storage = globalThis.navigator?.storage,
     ...place
   } = options;
@@ -137,7 +140,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   };
   const [connection, copies] = await Promise.all([
     guardConnection(db, { place, freeBytes, onCleared }),
-    openSafetyCopies(db, storage, now, backups),
+    openSafetyCopies(db, storage, now, backups, scheduleCopies),
   ]);
   await replayJournals(db, now()).catch(console.warn);
   // If this fails, `open` reads again and reports why.

@@ -83,5 +83,5 @@ export function rereadAll(): void {
 /** `null` for a range of keys. */
 function keysOf(tree: IntervalTree | null | undefined): readonly (string | null)[] {
   if (!tree || !('from' in tree)) return [];
-  return [tree.from === tree.to ? (tree.from as string) : null, ...keysOf(tree.l), ...keysOf(tree.r)];
+  return [tree.from === tree.to ? String(tree.from) : null, ...keysOf(tree.l), ...keysOf(tree.r)];
 }

@@ -1,5 +1,7 @@
 // One long job over the library in a worker of its own, so that it never delays a key press.
 
+import type { Dispose } from '../../shared/base/disposer.ts';
+import { whileUnfrozen } from './freezing.ts';
 import { LibraryDb } from './library-db.ts';
 
 export interface WorkerJob {
@@ -9,8 +11,7 @@ export interface WorkerJob {
 /** The worker's script did not load, as happens offline in a browser that has not cached it. */
 export class WorkerStartError extends Error {}
 
-/** Gives `job` to a fresh worker and ends it with the answer. Rejects with an Error that begins with `failure`. */
-export function askWorker<Answer>(worker: Worker, job: WorkerJob, failure: string): Promise<Answer> {
+function askOnce<Answer>(worker: Worker, job: WorkerJob, failure: string): Promise<Answer> {
   return new Promise((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<Answer>) => {
       worker.terminate();
@@ -26,6 +27,23 @@ export function askWorker<Answer>(worker: Worker, job: WorkerJob, failure: strin
     };
     worker.postMessage(job);
   });
+}
+
+/**
+ * Gives `job` to a fresh worker and ends it with the answer. Rejects with an Error that begins with `failure`.
+ *
+ * A worker freezes with its page, and its open transaction would block other windows. It is ended then, and the job is
+ * repeated when the page resumes.
+ */
+export function askWorker<Answer>(start: () => Worker, job: WorkerJob, failure: string): Promise<Answer> {
+  let stop: Dispose | undefined;
+  return new Promise<Answer>((resolve, reject) => {
+    stop = whileUnfrozen(() => {
+      const worker = start();
+      askOnce<Answer>(worker, job, failure).then(resolve, reject);
+      return () => worker.terminate();
+    });
+  }).finally(() => stop?.());
 }
 
 /** The worker's end of it. */

@@ -18,7 +18,8 @@ const copied = (page: Page) =>
     const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle('quorum-safety-copies');
     let size = 0;
     for await (const entry of folder.values())
-      if (entry instanceof FileSystemFileHandle) size += (await entry.getFile()).size;
+      if (entry instanceof FileSystemFileHandle && !entry.name.endsWith('.crswap'))
+        size += (await entry.getFile()).size;
     return size;
   });
 
@@ -62,6 +63,68 @@ test.each([
     expect(after.problems).toEqual([]);
   },
 );
+
+/** The safety copies' files by name, as text. */
+const copies = (page: Page) =>
+  page.evaluate(async () => {
+    const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle('quorum-safety-copies');
+    const files: Record<string, string> = {};
+    for await (const [name, entry] of folder)
+      if (entry instanceof FileSystemFileHandle) files[name] = await (await entry.getFile()).text();
+    return files;
+  });
+
+test('the words of a short visit survive a lost database, and the meeting says what happened', async () => {
+  const profile = mkdtempSync(join(tmpdir(), 'quorum-lost-'));
+  const served = await serveApp(0);
+  onTestFinished(async () => {
+    await served.close();
+    rmSync(profile, { recursive: true, force: true });
+  });
+  const before = await startApp({ profile, served });
+  // However slow the machine is, the visit ends before its first minute.
+  await before.context.addInitScript(`{
+    const set = setInterval;
+    window.setInterval = (run, ms) => (ms >= 60_000 ? 0 : set(run, ms));
+  }`);
+  const page = await before.open();
+  await page.getByRole('button', { name: 'Start now' }).click();
+  await appendToMinutes(page, 'Roof. ');
+  await page.keyboard.insertText('Gutters');
+  await expect
+    .poll(async () => Object.values(await copies(page)))
+    .toEqual([expect.stringContaining('Gutters')]);
+  const address = page.url();
+  await before.close();
+  rmSync(join(profile, 'Default', 'IndexedDB'), { recursive: true });
+
+  const after = await startApp({ profile, served });
+  onTestFinished(() => after.close());
+  const again = await after.open();
+  await again.goto(address);
+  await again.getByText('Roof. Gutters').waitFor();
+  const notice = again.getByRole('status').filter({ hasText: 'Your meeting was recovered' });
+  await notice.getByRole('button', { name: 'Close' }).click();
+  await notice.waitFor({ state: 'detached' });
+  expect(after.problems).toEqual([]);
+});
+
+test('a window that opens while another writes a safety copy leaves that write alone', async () => {
+  const app = await startApp();
+  onTestFinished(() => app.close());
+  const page = await app.open();
+  await page.getByRole('button', { name: 'Start now' }).waitFor();
+  const writing = await page.evaluateHandle(async () => {
+    const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle('quorum-safety-copies');
+    const file = await (await folder.getFileHandle('spring', { create: true })).createWritable();
+    await file.write('whole');
+    return file;
+  });
+  await (await app.open()).getByRole('button', { name: 'Start now' }).waitFor();
+  await writing.evaluate((file) => file.close());
+  expect(await copies(page)).toEqual({ spring: 'whole' });
+  expect(app.problems).toEqual([]);
+});
 
 test('clearing the site’s data under a shared meeting is reported at once, and Save again keeps its words and its link', async () => {
   const app = await startApp();

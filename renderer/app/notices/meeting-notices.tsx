@@ -4,12 +4,14 @@ import { type ReactNode, useMemo } from 'react';
 import { useLocation } from 'wouter';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { WhoAreYou } from '../../features/join/who-are-you.tsx';
+import { RecoveredStrip } from '../../features/library/recovered-strip.tsx';
 import { MovedOnStrip } from '../../features/presence/moved-on.tsx';
 import { SyncStrips } from '../../features/share/merges/sync-strips.tsx';
 import { useCalendarStatus } from '../../session/desktop/use-calendar.ts';
+import { useBroughtBack } from '../../session/library/use-brought-back.ts';
 import { isApproved, useMeeting } from '../../session/meeting/meeting-context.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
-import { NoticeArea } from '../../ui/notices/notice.tsx';
+import { Notice, NoticeArea } from '../../ui/notices/notice.tsx';
 import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { historyPath, type MeetingPlace } from '../routes/paths.ts';
@@ -35,6 +37,7 @@ export function MeetingNotices(props: {
   const isLive = useMemo(() => deriveRun(run).item !== null, [run]);
   const approved = useMeeting(isApproved);
   const calendar = useCalendarStatus();
+  const broughtBack = useBroughtBack();
   // Minutes are also taken without the timer, so Run counts as a meeting until they are approved.
   const floats = place.view === 'run' && (isLive || !approved);
   return (
@@ -55,6 +58,11 @@ export function MeetingNotices(props: {
       )}
       {place.view !== 'history' && <DeletionNotice />}
       <HostingNotice />
+      {broughtBack && (
+        <Notice kind="recovered">
+          <RecoveredStrip {...broughtBack} />
+        </Notice>
+      )}
       <LostFilesNotice />
       <WhoAreYou />
       <RoundNotices />

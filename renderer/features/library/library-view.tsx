@@ -11,8 +11,6 @@ import { useBroughtBack } from '../../session/library/use-brought-back.ts';
 import { comingMeetings } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
-import { Strip } from '../../ui/display/strip.tsx';
-import { rich } from '../../ui/rich-message.ts';
 import {
   type ArrangedMeetings,
   arrangeMeetings,
@@ -27,6 +25,7 @@ import { LiveCard } from './live-card.tsx';
 import { MeetingList } from './meeting-list.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { NewMeetingButton } from './new-meeting-button.tsx';
+import { RecoveredStrip } from './recovered-strip.tsx';
 import { TemplateLists } from './template-lists.tsx';
 import { useClock } from './use-clock.ts';
 import type { LibraryActs } from './use-library-acts.ts';
@@ -62,6 +61,7 @@ export interface LibraryViewProps {
 export function LibraryView(props: LibraryViewProps) {
   const { meetings, place, acts } = props;
   const { ownZone } = useServices();
+  const broughtBack = useBroughtBack();
   const now: Instant = useClock(60_000);
   const today = wallTime(now, ownZone).date;
   const listed = [...meetings, ...comingMeetings(props.all, (zone) => wallTime(now, zone ?? ownZone).date)];
@@ -98,8 +98,10 @@ export function LibraryView(props: LibraryViewProps) {
             <NewMeetingButton templates={templatesOf(meetings)} acts={acts} />
           </div>
         </div>
-        {place.kind === 'home' && <BroughtBackStrip />}
-        <div className={styles.notices}>{props.notices}</div>
+        <div className={styles.notices}>
+          {place.kind === 'home' && broughtBack && <RecoveredStrip {...broughtBack} boxed />}
+          {props.notices}
+        </div>
         {place.kind === 'templates' ? (
           <TemplateLists templates={arranged.templates} acts={acts} hrefOf={hrefOf} />
         ) : place.kind === 'deleted' ? (
@@ -169,26 +171,4 @@ function titleOf(place: LibraryPlace, today: CalendarDate): string {
     case 'deleted':
       return t('library.deleted.title');
   }
-}
-
-/** Says, once, that this computer lost its meetings and has them again. */
-function BroughtBackStrip() {
-  const broughtBack = useBroughtBack();
-  if (!broughtBack) return null;
-  const { count, close } = broughtBack;
-  return (
-    <Strip
-      boxed
-      tone="warn"
-      role="status"
-      className={styles.notice}
-      actions={
-        <Button size="sm" onPress={close}>
-          {t('common.close')}
-        </Button>
-      }
-    >
-      {rich('library.recovered', { count, b: (text) => <strong>{text}</strong> })}
-    </Strip>
-  );
 }

@@ -12,7 +12,7 @@ export interface IndexJob extends WorkerJob {
 export function updateIndex(db: LibraryDb, anew: Instant | null = null): Promise<void> {
   // Node (the tests) has no workers of this kind, and nobody typing.
   if (typeof Worker === 'undefined') return anew === null ? refreshIndex(db) : rebuildIndex(db, anew);
-  const worker = new Worker(new URL('./index-worker.ts', import.meta.url), { type: 'module' });
+  const start = (): Worker => new Worker(new URL('./index-worker.ts', import.meta.url), { type: 'module' });
   const job: IndexJob = { database: db.name, anew };
-  return askWorker(worker, job, 'The index was not made');
+  return askWorker(start, job, 'The index was not made');
 }

@@ -13,8 +13,9 @@ export function createCompactor(db: LibraryDb): Compactor {
   // Node (the tests) has no workers of this kind, and nobody typing.
   if (typeof Worker === 'undefined') return (meeting, options) => compact(db, meeting, options);
   return (meeting, options) => {
-    const worker = new Worker(new URL('./compaction-worker.ts', import.meta.url), { type: 'module' });
+    const start = (): Worker =>
+      new Worker(new URL('./compaction-worker.ts', import.meta.url), { type: 'module' });
     const job: CompactionJob = { database: db.name, meeting, ...options };
-    return askWorker(worker, job, 'Compaction failed');
+    return askWorker(start, job, 'Compaction failed');
   };
 }

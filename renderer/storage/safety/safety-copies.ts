@@ -2,6 +2,7 @@
 
 import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { readUnfrozen } from '../freezing.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
 import { watchRows } from '../watch-rows.ts';
@@ -9,29 +10,28 @@ import { askWorker, WorkerStartError } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
 import { aloneWithCopies, type CopyFolder, openCopyFolder } from './copy-folder.ts';
 import { copyMeetings, copyUnderLock, type MadeCopies, storeCopies } from './copy-meetings.ts';
+import { type ScheduleCopies, scheduleCopies } from './copy-schedule.ts';
 import type { BackupReader } from './merge-copies.ts';
 
 export interface SafetyCopies {
   /** Lets go of the copy first, then of the meeting by `purge`: one that only its copy knows would come back. */
   forget(meeting: MeetingId, purge: () => Promise<void>): Promise<void>;
-  /** Lists a new meeting at once, so that it comes back from its backup even before it has a copy. */
+  /** Copies a new meeting soon, and lists it at once, so that it comes back from its backup even before that. */
   note(meeting: MeetingId): void;
-  /** Copies what has changed, without waiting for the minute. */
+  /** Copies what has changed, without waiting for a pause. */
   refresh(): Promise<void>;
   /** Brings back what `target` lacks. */
   recover(target: LibraryDb): Promise<void>;
   readonly stop: Dispose;
 }
 
-const EVERY_MS = 60_000;
-
 /** Where no worker runs, the page does the work. */
 async function copyInWorker(db: LibraryDb, folder: CopyFolder, now: number): Promise<void> {
   if (typeof Worker === 'undefined') return copyMeetings(db, folder, now);
-  const worker = new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
+  const start = (): Worker => new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
   const job = { database: db.name, now };
   try {
-    const made = await askWorker<MadeCopies | undefined>(worker, job, 'Safety copies failed');
+    const made = await askWorker<MadeCopies | undefined>(start, job, 'Safety copies failed');
     if (made) await storeCopies(db, folder, made);
   } catch (error) {
     if (!(error instanceof WorkerStartError)) throw error;
@@ -45,6 +45,7 @@ export async function openSafetyCopies(
   storage: StorageManager | undefined,
   now: () => number,
   backups?: BackupReader,
+  startSchedule: ScheduleCopies = scheduleCopies,
 ): Promise<SafetyCopies> {
   let folder: CopyFolder | null = null;
   let noting: Promise<unknown> = Promise.resolve();
@@ -65,7 +66,7 @@ export async function openSafetyCopies(
 
   async function copy(): Promise<void> {
     if (!folder || !db.isOpen()) return;
-    const [last] = await db.updates.reverse().limit(1).primaryKeys();
+    const [last] = await readUnfrozen(db, [db.updates], () => db.updates.reverse().limit(1).primaryKeys());
     const state = `${last} ${changes}`;
     if (last === undefined || state === copied) return;
     await copyInWorker(db, folder, now());
@@ -80,11 +81,14 @@ export async function openSafetyCopies(
     return copying;
   };
   const off = createDisposer();
-  if (folder) {
-    const timer = setInterval(refresh, EVERY_MS);
-    off.add(() => clearInterval(timer));
+  const schedule = folder ? startSchedule(refresh) : null;
+  if (schedule) {
+    off.add(schedule.stop);
+    // Each watcher also reports when it starts, so the end of the previous visit is copied too.
+    const read = async (): Promise<void> => schedule.changed();
+    off.add(watchRows(db, { tables: [db.updates], read }, () => {}, console.warn));
     for (const rows of [{ tables: [db.meetings] }, { tables: [db.settings], prefix: ROOMS }])
-      off.add(watchRows(db, { ...rows, read: async () => {} }, () => changes++, console.warn));
+      off.add(watchRows(db, { ...rows, read }, () => changes++, console.warn));
   }
   return {
     forget: (meeting, purge) =>
@@ -98,6 +102,7 @@ export async function openSafetyCopies(
           })
         : purge(),
     note: (meeting) => {
+      schedule?.added();
       if (backups) noting = noting.then(() => folder?.touch?.(meeting)).catch(console.warn);
     },
     refresh,

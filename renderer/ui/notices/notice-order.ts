@@ -11,6 +11,7 @@ export const NOTICE_ORDER = [
   ...PASSING,
   // These stay until somebody acts.
   'large-deletion',
+  'recovered',
   'lost-files',
   'approved',
   'who-are-you',

@@ -3,6 +3,7 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { readUnfrozen } from '../../../renderer/storage/freezing.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';
 import { withLock } from '../../../renderer/storage/window-lock.ts';
+import { askWorker } from '../../../renderer/storage/worker-job.ts';
 import { MEETING, newPlace, openTestDb, openTestMeeting, testClock, writeRows } from './test-db.ts';
 
 const page = vi.hoisted(() => {
@@ -64,6 +65,22 @@ test('a read that a freeze interrupts is aborted, and repeated on resuming', asy
   expect(attempts).toBe(1);
   resume();
   expect([await reading, attempts]).toEqual([2, 2]);
+});
+
+test('a worker is ended when its page freezes, and its job is repeated until it has answered', async () => {
+  const newWorker = () => ({ terminate: vi.fn(), postMessage: vi.fn(), onmessage: (_: object) => {} });
+  const [first, second] = [newWorker(), newWorker()];
+  const start = vi.fn().mockReturnValueOnce(first).mockReturnValue(second);
+  const answer = askWorker(start, { database: 'quorum' }, 'Failed');
+  freeze();
+  expect(first.terminate).toHaveBeenCalled();
+  resume();
+  expect(second.postMessage).toHaveBeenCalledWith({ database: 'quorum' });
+  second.onmessage({ data: 'done' });
+  expect(await answer).toBe('done');
+  freeze();
+  resume();
+  expect(start).toHaveBeenCalledTimes(2);
 });
 
 test('a frozen window answers no ping, so that its lock can be stolen', async () => {

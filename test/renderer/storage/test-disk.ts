@@ -66,7 +66,9 @@ export function testDisk(now: () => number) {
     read: (entry) => readBackup(root, entry).then(unwrap),
     write: (entry) => writeBackup(root, entry, saveFile).then(unwrap),
   } as Partial<BackupFolder> as BackupFolder;
-  const place = { ...newPlace(), name: newId(), storage: privateFiles(copies), backups };
+  // The test decides how old a safety copy is.
+  const scheduleCopies = () => ({ changed: () => {}, added: () => {}, stop: () => {} });
+  const place = { ...newPlace(), name: newId(), storage: privateFiles(copies), backups, scheduleCopies };
   const withDb = <T>(work: (db: LibraryDb) => Promise<T>): Promise<T> => {
     const db = new LibraryDb(place);
     return work(db).finally(() => db.close());
