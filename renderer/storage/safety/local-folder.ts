@@ -10,14 +10,18 @@ export function openLocalFolder(database: string): CopyFolder {
   const prefix = `quorum:copy:${database}:`;
   const keys = (): string[] => Object.keys(localStorage).filter((key) => key.startsWith(prefix));
 
-  /** An entry is a number that counts the writes, a space, and the bytes in base64. */
+  const remove = async (name: string): Promise<void> => localStorage.removeItem(prefix + name);
+
+  /**
+   * An entry is a number that counts the writes, a space, and the bytes in base64. It is replaced in one step, because the page
+   * can close between two. The previous copy may hold erased text, so it goes even if this one does not fit.
+   */
   async function write(name: string, bytes: Uint8Array): Promise<void> {
-    // The previous copy may hold erased text, so it goes even if this one does not fit.
-    localStorage.removeItem(prefix + name);
     const text = toBase64(bytes);
     let free = MAX_CHARACTERS - text.length;
-    if (free < 0) return;
+    if (free < 0) return remove(name);
     const newestFirst = keys()
+      .filter((key) => key !== prefix + name)
       .map((key) => {
         const entry = localStorage.getItem(key) ?? '';
         return { key, size: entry.length, count: Number.parseInt(entry, 10) || 0 };
@@ -27,7 +31,12 @@ export function openLocalFolder(database: string): CopyFolder {
       if (size > free) localStorage.removeItem(key);
       else free -= size;
     }
-    localStorage.setItem(prefix + name, `${(newestFirst[0]?.count ?? 0) + 1} ${text}`);
+    try {
+      localStorage.setItem(prefix + name, `${(newestFirst[0]?.count ?? 0) + 1} ${text}`);
+    } catch (error) {
+      await remove(name);
+      throw error;
+    }
   }
 
   return {
@@ -42,6 +51,6 @@ export function openLocalFolder(database: string): CopyFolder {
       }
     },
     write,
-    remove: async (name) => localStorage.removeItem(prefix + name),
+    remove,
   };
 }

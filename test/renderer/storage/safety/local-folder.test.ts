@@ -21,3 +21,20 @@ test('a meeting that has outgrown the space keeps no stale copy, and displaces n
   await folder.write('a', share(1.1));
   expect([await folder.read('a'), await folder.read('b')]).toEqual([null, Uint8Array.of(0, 255)]);
 });
+
+test('a page that closes while a copy is replaced still has one, and other copies keep their space', async () => {
+  for (const name of 'ba') await folder.write(name, share(0.4));
+  const removed = vi.spyOn(localStorage, 'removeItem');
+  await folder.write('a', share(0.5));
+  expect(removed).not.toHaveBeenCalled();
+  expect((await folder.read('a'))?.length).toBe(share(0.5).length);
+});
+
+test('a copy that the browser refuses leaves no stale one', async () => {
+  await folder.write('a', Uint8Array.of(1));
+  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new DOMException('No space', 'QuotaExceededError');
+  });
+  await expect(folder.write('a', Uint8Array.of(2))).rejects.toThrow('No space');
+  expect(await folder.read('a')).toBeNull();
+});
