@@ -53,6 +53,29 @@ export function writeEntry(meeting: MeetingId, field: string, lines: readonly st
   }
 }
 
+const erasuresKey = (meeting: MeetingId): string => `quorum.erasures:${meeting}`;
+
+/** How many erasures the meeting's entries have followed. */
+export function readEntryErasures(meeting: MeetingId): number {
+  try {
+    return Number(window.localStorage.getItem(erasuresKey(meeting)));
+  } catch {
+    return 0;
+  }
+}
+
+/** False when the storage is blocked or full. */
+export function writeEntryErasures(meeting: MeetingId, count: number): boolean {
+  try {
+    if (count === 0) window.localStorage.removeItem(erasuresKey(meeting));
+    else window.localStorage.setItem(erasuresKey(meeting), String(count));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 export function forgetEntries(meeting: MeetingId): void {
+  writeEntryErasures(meeting, 0);
   for (const field of listEntries(meeting)) writeEntry(meeting, field, []);
 }

@@ -22,6 +22,7 @@ import { type AllRegisters, watchRegisters } from './lists/registers.ts';
 import { crc32 } from './log/checksum.ts';
 import { compact } from './log/compaction.ts';
 import { type Compactor, createCompactor } from './log/compactor.ts';
+import { eraseAgainFromDrafts } from './log/erase-drafts.ts';
 import { loadMeeting, setAside } from './log/load-meeting.ts';
 import { damagedError, notFoundError, type OpenError, storageError } from './log/open-error.ts';
 import { reuseDocument } from './log/reuse-document.ts';
@@ -145,13 +146,14 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   await replayJournals(db, now()).catch(console.warn);
   // If this fails, `open` reads again and reports why.
   let preloaded = preload && loadMeeting(db, preload).catch(() => null);
+  eraseAgainFromDrafts(db).catch(console.warn);
   const memory = keepMemoryCopy(db);
   const runCompaction = options.compactor ?? createCompactor(db);
   const compactor: Compactor = async (id, how) => {
     // The worker's own connection has no guard.
     if (!db.isOpen() && db.beforeOpen) await reconnect();
     const outcome = await runCompaction(id, how);
-    if (how.erase) await copies.refresh();
+    if (how.erase && !(await copies.refresh())) throw new Error('The safety copy was not replaced');
     return outcome;
   };
   const settings = createSettings(db);

@@ -6,15 +6,24 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
-import { startApp } from './support/app.ts';
+import { removeFolder } from '../support/remove-folder.ts';
+import { type App, startApp } from './support/app.ts';
+import { selectWords } from './support/comments.ts';
 import { shortcut } from './support/keys.ts';
-import { appendToMinutes, inviteLink } from './support/meeting.ts';
+import { appendToMinutes, inviteLink, minutesOf } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 /** Bytes of the safety copies. */
 const copied = (page: Page) =>
   page.evaluate(async () => {
-    if (!isSecureContext) return Object.values(localStorage).join('').length;
+    if (!isSecureContext) {
+      const call = (of: object, method: string, ...values: unknown[]) =>
+        new Promise<never>((resolve, reject) => Reflect.get(of, method).call(of, ...values, resolve, reject));
+      const { root } = await call(window, 'webkitRequestFileSystem', 0, 0);
+      const folder: FileSystemDirectoryEntry = await call(root, 'getDirectory', 'quorum-safety-copies', {});
+      const [entry]: FileSystemEntry[] = await call(folder.createReader(), 'readEntries');
+      return entry ? Reflect.get(await call(entry, 'file'), 'size') : 0;
+    }
     const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle('quorum-safety-copies');
     let size = 0;
     for await (const entry of folder.values())
@@ -107,6 +116,69 @@ test('the words of a short visit survive a lost database, and the meeting says w
   await notice.getByRole('button', { name: 'Close' }).click();
   await notice.waitFor({ state: 'detached' });
   expect(after.problems).toEqual([]);
+});
+
+async function erase(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Meeting options' }).click();
+  await page.getByRole('menuitem', { name: /^Erase/ }).click();
+  await page.getByRole('button', { name: 'Erase now' }).click();
+  await page.getByText('Deleted text was erased').first().waitFor();
+}
+
+/** Ends the browser, its storage service first, so that it cannot write what it has held back. */
+async function kill({ context }: App): Promise<void> {
+  const chrome = await context.browser()?.newBrowserCDPSession();
+  const all = (await chrome?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
+  const closed = context.waitForEvent('close');
+  for (const kind of [/storage/i, /^browser$/])
+    for (const { id } of all.filter(({ type }) => kind.test(type))) process.kill(id, 'SIGKILL');
+  await closed;
+  await context.close();
+}
+
+test('on plain HTTP, erased text stays out of the minutes and an unsent comment after a crash that costs the database', async () => {
+  const profile = mkdtempSync(join(tmpdir(), 'quorum-lost-'));
+  const server = await serveApp(0);
+  onTestFinished(async () => {
+    await server.close();
+    await removeFolder(profile);
+  });
+  const visit = async (hash?: string) => {
+    const app = await startApp({
+      profile,
+      served: { ...server, url: server.url.replace('127.0.0.1', 'host.test') },
+      flags: ['--host-resolver-rules=MAP host.test 127.0.0.1', '--no-proxy-server'],
+    });
+    onTestFinished(() => app.close());
+    return { app, page: await app.open(hash) };
+  };
+  let { app, page } = await visit();
+  const shown = () => page.evaluate(() => document.body.innerHTML + JSON.stringify(localStorage));
+  await page.getByRole('button', { name: 'Start now' }).click();
+  await appendToMinutes(page, 'Use swordfish today');
+  await selectWords(minutesOf(page), 'swordfish');
+  await page.getByRole('button', { name: 'Comment', exact: true }).click();
+  await page.getByRole('textbox', { name: 'Comment', exact: true }).fill('Half a thought');
+  // An erasure waits for its safety copy, which here still has the word.
+  await erase(page);
+  const { hash } = new URL(page.url());
+  await app.close();
+
+  ({ app, page } = await visit(hash));
+  await selectWords(minutesOf(page), 'swordfish');
+  await page.keyboard.insertText('keys');
+  await erase(page);
+  expect.soft((await shown()).includes('swordfish')).toBe(false);
+  await kill(app);
+  await removeFolder(join(profile, 'Default', 'IndexedDB'));
+
+  ({ page } = await visit(hash));
+  await page.getByText('Your meeting was recovered').waitFor();
+  await expect.poll(() => minutesOf(page).textContent()).toBe('Use keys today');
+  await expect.poll(async () => (await shown()).includes('swordfish')).toBe(false);
+  expect(await page.getByRole('textbox', { name: 'Comment', exact: true }).inputValue()).toBe(
+    'Half a thought',
+  );
 });
 
 test('a window that opens while another writes a safety copy leaves that write alone', async () => {

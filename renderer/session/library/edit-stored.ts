@@ -4,6 +4,7 @@
 import type * as Y from 'yjs';
 import { LimitError } from '../../../shared/base/limit-error.ts';
 import { fail, ok, type Result } from '../../../shared/base/result.ts';
+import { erasuresOf } from '../../../shared/doc/schema.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t, translate } from '../../../shared/i18n/translate.ts';
@@ -79,6 +80,7 @@ async function openAndEdit(
       hasWork ||= !BOOKKEEPING.has(origin);
     };
     doc.on('update', onUpdate);
+    const erasures = erasuresOf(doc).length;
     const found = act(doc);
     doc.off('update', onUpdate);
     offWriting();
@@ -88,7 +90,10 @@ async function openAndEdit(
     // Background sync may have written to it meanwhile.
     await stored.catchUp();
     await stored.putDerived(derive(id, doc, services.now()));
-    return ok({ shared: await noteUnsent(services, id, hasWork) });
+    const shared = await noteUnsent(services, id, hasWork);
+    if (erasuresOf(doc).length > erasures && !(await stored.erased()))
+      return fail(t('history.erase.notStored'));
+    return ok({ shared });
   } catch (error) {
     if (error instanceof LimitError) return fail(translate(error.reason));
     console.error(error);

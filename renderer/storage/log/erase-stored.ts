@@ -9,7 +9,6 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type LibraryDb, snapshotsFrom } from '../library-db.ts';
 import { filesOf } from '../lists/derived.ts';
 import { crc32 } from './checksum.ts';
-import { eraseFromDrafts } from './erase-drafts.ts';
 import { loadMeeting } from './load-meeting.ts';
 
 /** False for a damaged meeting, which is left as it is. */
@@ -17,7 +16,6 @@ export async function eraseStored(db: LibraryDb, meeting: MeetingId): Promise<bo
   const loaded = await loadMeeting(db, meeting);
   if (!loaded || loaded.damage) return !loaded;
   const { doc, rows, base, through } = loaded;
-  eraseFromDrafts(meeting, doc);
   const versions = [
     [db.snapshots, db.snapshotBytes, await snapshotsFrom(db, meeting).toArray()],
     [db.kept, db.keptBytes, await db.kept.where('meeting').equals(meeting).toArray()],

@@ -4,6 +4,7 @@ import { erasuresOf, metaOf } from '../../../shared/doc/schema.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { roomKey } from '../meeting-rows.ts';
+import { eraseFromDrafts } from './erase-drafts.ts';
 
 export interface Erasing {
   /** Whether the disk is rid of all that was erased so far. */
@@ -16,6 +17,7 @@ export function followErasures(
   db: LibraryDb,
   id: MeetingId,
   doc: Y.Doc,
+  mayWrite: boolean,
   erase: () => Promise<boolean>,
 ): Erasing {
   const erasures = erasuresOf(doc);
@@ -28,8 +30,9 @@ export function followErasures(
     });
   };
   const eraseAll = async (): Promise<boolean> => {
+    if (mayWrite) await eraseFromDrafts(db, id, doc);
     await forgetOldTitle(db, id, doc);
-    return erase();
+    return mayWrite && erase();
   };
   const onErasure = (): void => {
     if (isQueued) return;

@@ -103,8 +103,8 @@ export function openStoredMeeting(
   let closed = false;
   const compactInPause = debounce(startCompaction, PAUSE_MS);
 
-  const erasing = followErasures(db, id, doc, async () => {
-    if (part !== 'write' || (await log.settled()).state === 'failed') return false;
+  const erasing = followErasures(db, id, doc, part === 'write', async () => {
+    if ((await log.settled()).state === 'failed') return false;
     return (await compactor(id, { minRows: COMPACT_AT, erase: true })) === 'compacted';
   });
 

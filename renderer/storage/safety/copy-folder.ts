@@ -1,7 +1,8 @@
 import { withLock } from '../window-lock.ts';
 import { isWholeCopy } from './copy-format.ts';
 import type { CopyFolder } from './folder-type.ts';
-import { openLocalFolder } from './local-folder.ts';
+import { ifThere } from './if-there.ts';
+import { openPlainFolder } from './plain-http/plain-folder.ts';
 
 export type { CopyFolder };
 
@@ -18,7 +19,6 @@ const isSwapFile = (name: string): boolean => name.endsWith('.crswap');
 
 /**
  * In the file system that a browser keeps for each origin (WHATWG File System, 3), which the database is no part of.
- * A page on plain HTTP has none, and uses localStorage.
  *
  * Safari before 26 can only overwrite a file in place. There a copy goes to a folder of spares first, so that one of the
  * two is whole whenever the writing is cut off.
@@ -27,9 +27,11 @@ export async function openCopyFolder(
   database: string,
   storage: StorageManager | undefined,
 ): Promise<CopyFolder | null> {
-  if (!storage?.getDirectory) return globalThis.isSecureContext === false ? openLocalFolder(database) : null;
+  const folderName = `${database}-safety-copies`;
+  if (!storage?.getDirectory)
+    return globalThis.isSecureContext === false ? openPlainFolder(database, folderName) : null;
   const root = await storage.getDirectory();
-  const folder = await root.getDirectoryHandle(`${database}-safety-copies`, { create: true });
+  const folder = await root.getDirectoryHandle(folderName, { create: true });
   const sparesName = `${database}-safety-spares`;
   const spares = (): Promise<FileSystemDirectoryHandle | null> =>
     ifThere(root.getDirectoryHandle(sparesName));
@@ -95,15 +97,6 @@ async function overwrite(
     file.flush();
   } finally {
     file.close();
-  }
-}
-
-async function ifThere<T>(entry: Promise<T> | undefined): Promise<T | null> {
-  try {
-    return (await entry) ?? null;
-  } catch (error) {
-    if (error instanceof DOMException && error.name === 'NotFoundError') return null;
-    throw error;
   }
 }
 

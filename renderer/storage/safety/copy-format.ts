@@ -17,6 +17,8 @@ export interface SafetyCopy {
   readonly update: Uint8Array<ArrayBuffer> | null;
 }
 
+export const timeOfCopy = (copy: SafetyCopy | null): number => copy?.copiedAt ?? copy?.at ?? 0;
+
 /** Checksum and length, 32 bits each. */
 const HEAD = 8;
 

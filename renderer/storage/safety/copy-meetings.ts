@@ -16,14 +16,6 @@ import { encodeCopy } from './copy-format.ts';
 /** Settings of these copies themselves: part of none. */
 const OWN = 'safety.';
 
-type Target = Pick<CopyFolder, 'write' | 'remove'>;
-
-/** Copies that a worker has made for a folder that only the page can reach. */
-export interface MadeCopies {
-  readonly files: ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
-  readonly copied: Record<string, string>;
-}
-
 /** A frozen window loses the lock, and may learn that only after it has stored an outdated copy. It therefore copies again. */
 export async function copyUnderLock(db: LibraryDb, folder: CopyFolder, now: number): Promise<void> {
   const wasStolen = await aloneWithCopies(db.name, async (stolen) => {
@@ -40,33 +32,7 @@ export async function copyMeetings(
   now?: number,
   stolen?: AbortSignal,
 ): Promise<void> {
-  const there = folder.isLocal ? null : new Set(await folder.names());
-  await createSettings(db).put('safety.copied', await copyChanged(db, folder, there, now, stolen));
-}
-
-export async function makeCopies(db: LibraryDb, now: number): Promise<MadeCopies> {
-  const files = new Map<string, Uint8Array<ArrayBuffer>>();
-  const target: Target = {
-    write: async (name, bytes) => void files.set(name, bytes),
-    remove: async (name) => void files.delete(name),
-  };
-  return { files, copied: await copyChanged(db, target, null, now) };
-}
-
-export async function storeCopies(db: LibraryDb, folder: CopyFolder, made: MadeCopies): Promise<void> {
-  for (const [id, bytes] of made.files)
-    if (await db.meetings.get(id as MeetingId)) await folder.write(id, bytes);
-  await createSettings(db).put('safety.copied', made.copied);
-}
-
-/** Returns the state of each copy. Without `there`, a copy that has given way is made again only after a change. */
-async function copyChanged(
-  db: LibraryDb,
-  folder: Target,
-  there: ReadonlySet<string> | null,
-  now?: number,
-  stolen?: AbortSignal,
-): Promise<MadeCopies['copied']> {
+  const there = new Set(await folder.names());
   const before = await createSettings(db).get('safety.copied');
   const copied: Record<string, string> = {};
   for (const meeting of await db.meetings.toArray()) {
@@ -75,16 +41,16 @@ async function copyChanged(
     // An encrypted invite changes with every write. The desktop app's backups follow its keys instead.
     const keys = room ? ` ${crc32(encodeAny(room.invite ?? null))}` : '';
     const state = `${await lastChange(db, id)} ${deletedAt}${keys}`;
-    const isCopied = (there?.has(id) ?? true) && before[id] === state;
+    const isCopied = there.has(id) && before[id] === state;
     if (isCopied || (await copyMeeting(db, folder, meeting, now, stolen))) copied[id] = state;
   }
-  return copied;
+  await createSettings(db).put('safety.copied', copied);
 }
 
 /** False without the lock, and for a damaged meeting: its last copy may have more of it. */
 async function copyMeeting(
   db: LibraryDb,
-  folder: Target,
+  folder: CopyFolder,
   meeting: MeetingRow,
   copiedAt?: number,
   stolen?: AbortSignal,
@@ -103,13 +69,19 @@ async function copyMeeting(
     .toArray();
   const update = through > 0 ? new Uint8Array(Y.encodeStateAsUpdate(doc)) : null;
   doc.destroy();
-  await folder.write(
-    meeting.id,
-    encodeCopy({ meeting, settings, at: at as Instant, copiedAt, update }),
-    stolen,
-  );
-  // If this window was frozen, another may have taken the lock and purged the meeting.
-  if (!(await db.meetings.get(meeting.id)) && (await db.settings.get('safety.database'))?.value === database)
+  // Plain HTTP has no locks and a frozen window loses its own, so another may erase in the meeting or purge it meanwhile.
+  let current = await db.meetings.get(meeting.id);
+  if (current?.erasures === meeting.erasures) {
+    await folder.write(
+      meeting.id,
+      encodeCopy({ meeting, settings, at: at as Instant, copiedAt, update }),
+      stolen,
+    );
+    current = await db.meetings.get(meeting.id);
+  }
+  if (current && current.erasures !== meeting.erasures)
+    return copyMeeting(db, folder, current, copiedAt, stolen);
+  if (!current && (await db.settings.get('safety.database'))?.value === database)
     await folder.remove(meeting.id);
   return !stolen?.aborted;
 }

@@ -1,7 +1,5 @@
 /** A folder of files outside the database. */
 export interface CopyFolder {
-  /** It is in localStorage, which no worker can reach. */
-  readonly isLocal?: true;
   names(): Promise<readonly string[]>;
   /** `null` when there is no such file. */
   read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;

@@ -66,7 +66,8 @@ export function keepMemoryCopy(db: LibraryDb): MemoryCopy {
         const { room } = Object(db.vault.open(key, stored?.value));
         if ((!room || room.ended) && !open.some((each) => each.id === id)) continue;
         const row = { id, createdAt: at, deletedAt: null, ...(room && { invitedAs: room.invite.title }) };
-        await target.meetings.put({ ...row, ...meetings.get(id), erasures: 0 });
+        // localStorage was cleared too, so what it holds is newer than any erasure.
+        await target.meetings.put({ ...row, ...meetings.get(id), erasures: 0, drafts: undefined });
         if (stored) await target.settings.put(stored);
       }
       // A window that started after the clearing may have shared something with a new key.

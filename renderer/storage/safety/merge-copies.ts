@@ -17,7 +17,7 @@ import { loadMeeting } from '../log/load-meeting.ts';
 import { roomKey } from '../meeting-rows.ts';
 import { createSettings } from '../settings.ts';
 import { type CopyFolder, openCopyFolder } from './copy-folder.ts';
-import { decodeCopy, type SafetyCopy } from './copy-format.ts';
+import { decodeCopy, type SafetyCopy, timeOfCopy } from './copy-format.ts';
 
 export type BackupReader = Pick<BackupFolder, 'list' | 'read'>;
 
@@ -27,8 +27,6 @@ interface Backup {
   readonly isDeleted: boolean;
   readonly read: ReadBackup;
 }
-
-const timeOf = (copy: SafetyCopy | null): number => copy?.copiedAt ?? copy?.at ?? 0;
 
 export async function mergeCopies(
   db: LibraryDb,
@@ -42,7 +40,7 @@ export async function mergeCopies(
     found.push({ id: name as MeetingId, copy: bytes && decodeCopy(bytes) });
   }
   // Every copy has the device's settings, and the first to bring one wins.
-  found.sort((a, b) => timeOf(b.copy) - timeOf(a.copy));
+  found.sort((a, b) => timeOfCopy(b.copy) - timeOfCopy(a.copy));
   const { device } = Object(found[0]?.copy?.settings.find(({ key }) => key === 'identity')?.value);
   const listed = await backups?.list('backups').catch(console.warn);
   const recovered: MeetingId[] = [];
@@ -100,10 +98,10 @@ function putBack(
   copy: SafetyCopy | null,
   backup: Backup | null,
 ): Promise<void> {
-  const newer = backup && backup.time >= timeOf(copy) ? backup : null;
+  const newer = backup && backup.time >= timeOfCopy(copy) ? backup : null;
   const deletedAt = newer?.isDeleted ? (copy?.meeting.deletedAt ?? newer.time) : null;
   const { erasures: _, ...row } = (
-    newer ? { ...newer.archive.meeting, id, deletedAt } : { ...copy?.meeting }
+    newer ? { ...copy?.meeting, ...newer.archive.meeting, id, deletedAt } : { ...copy?.meeting }
   ) as MeetingRow;
   const { identity, signingKey, userName } = backup?.archive ?? {};
   const settings: readonly SettingRow[] = [

@@ -9,7 +9,7 @@ import { watchRows } from '../watch-rows.ts';
 import { askWorker, WorkerStartError } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
 import { aloneWithCopies, type CopyFolder, openCopyFolder } from './copy-folder.ts';
-import { copyMeetings, copyUnderLock, type MadeCopies, storeCopies } from './copy-meetings.ts';
+import { copyMeetings, copyUnderLock } from './copy-meetings.ts';
 import { type ScheduleCopies, scheduleCopies } from './copy-schedule.ts';
 import type { BackupReader } from './merge-copies.ts';
 
@@ -18,8 +18,8 @@ export interface SafetyCopies {
   forget(meeting: MeetingId, purge: () => Promise<void>): Promise<void>;
   /** Copies a new meeting soon, and lists it at once, so that it comes back from its backup even before that. */
   note(meeting: MeetingId): void;
-  /** Copies what has changed, without waiting for a pause. */
-  refresh(): Promise<void>;
+  /** Copies what has changed, without waiting for a pause. False if that failed, which leaves the earlier copies. */
+  refresh(): Promise<boolean>;
   /** Brings back what `target` lacks. */
   recover(target: LibraryDb): Promise<void>;
   readonly stop: Dispose;
@@ -31,8 +31,7 @@ async function copyInWorker(db: LibraryDb, folder: CopyFolder, now: number): Pro
   const start = (): Worker => new Worker(new URL('./safety-worker.ts', import.meta.url), { type: 'module' });
   const job = { database: db.name, now };
   try {
-    const made = await askWorker<MadeCopies | undefined>(start, job, 'Safety copies failed');
-    if (made) await storeCopies(db, folder, made);
+    await askWorker(start, job, 'Safety copies failed');
   } catch (error) {
     if (!(error instanceof WorkerStartError)) throw error;
     await copyUnderLock(db, folder, now);
@@ -75,9 +74,15 @@ export async function openSafetyCopies(
 
   await recover(db);
   // One worker at a time, because a mark can reach all meetings of a series at once.
-  let copying = Promise.resolve();
-  const refresh = (): Promise<void> => {
-    copying = copying.then(copy).catch(console.warn);
+  let copying = Promise.resolve(true);
+  const refresh = (): Promise<boolean> => {
+    copying = copying.then(copy).then(
+      () => true,
+      (error: unknown) => {
+        console.warn(error);
+        return false;
+      },
+    );
     return copying;
   };
   const off = createDisposer();
@@ -98,7 +103,7 @@ export async function openSafetyCopies(
             await folder?.remove(meeting);
             await purge();
             // Plain HTTP has no locks, so a copy may have been stored meanwhile.
-            if (folder?.isLocal) await folder.remove(meeting);
+            await folder?.remove(meeting);
           })
         : purge(),
     note: (meeting) => {

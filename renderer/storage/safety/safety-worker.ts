@@ -1,8 +1,8 @@
 import { answerJob, type WorkerJob } from '../worker-job.ts';
 import { openCopyFolder } from './copy-folder.ts';
-import { copyUnderLock, makeCopies } from './copy-meetings.ts';
+import { copyUnderLock } from './copy-meetings.ts';
 
 answerJob<WorkerJob & { readonly now: number }>(async (db, { now }) => {
   const folder = await openCopyFolder(db.name, navigator.storage);
-  return folder?.isLocal ? makeCopies(db, now) : folder && copyUnderLock(db, folder, now);
+  return folder && copyUnderLock(db, folder, now);
 });

@@ -10,6 +10,7 @@ import { EraseDialog } from '../../../../renderer/features/erase/erase-dialog.ts
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
 import { readEntry, writeEntry } from '../../../../renderer/storage/kept-entries.ts';
+import { eraseAgainFromDrafts } from '../../../../renderer/storage/log/erase-drafts.ts';
 import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { commentOnPassage, markThread, removeComment } from '../../../../shared/doc/commands/comments.ts';
 import { removeItem } from '../../../../shared/doc/commands/items.ts';
@@ -71,7 +72,7 @@ async function meeting() {
     );
   };
   const said = () => readThreads(doc).map(({ first, rest }) => [first, ...rest].map(({ text }) => text));
-  return { services, open, doc, words, signature, comment, show, said };
+  return { db: desk.db, services, open, doc, words, signature, comment, show, said };
 }
 
 test.each(['reply-', ''])(
@@ -131,4 +132,23 @@ test('the erase dialog counts the threads that go with deleted items', async () 
   expect(document.body.textContent).not.toMatch(/thread/);
   removeItem(doc, NEWS);
   await says(/2 comment threads on deleted/);
+});
+
+test('an erasure is repeated in drafts that a crash has set back, and later drafts stay', async () => {
+  const { db, services, open, doc, words } = await meeting();
+  writeEntry(ID, NEW, ['Half']);
+  writeEntry(ID, `${NEW}-words`, [JSON.stringify(words)]);
+  writeEntry(ID, 'reply-sent', ['It is hunter2']);
+  const onDisk = Object.entries(localStorage);
+  writeEntry(ID, 'reply-sent', []);
+  removeItem(doc, NEWS);
+  eraseDeletedText(doc, services.now());
+  await open.versions.erased();
+  localStorage.clear();
+  for (const [key, value] of onDisk) localStorage.setItem(key, value);
+  await eraseAgainFromDrafts(db);
+  expect(JSON.stringify(Object.values(localStorage))).not.toMatch(/hunter2/);
+  writeEntry(ID, 'reply-later', ['Later']);
+  await eraseAgainFromDrafts(db);
+  expect([readEntry(ID, NEW), readEntry(ID, 'reply-later')]).toEqual([['Half'], ['Later']]);
 });

@@ -122,10 +122,10 @@ export function deskOf(services: Parameters<typeof openMeeting>[0] & { ownZone: 
 
 /** A device of its own, with a clock that the test sets. */
 export async function startDesk(today: string) {
-  const { library, id } = await startTestSession();
+  const { library, db, id } = await startTestSession();
   await library.purge(id);
   const clock = { today };
   let ticks = 0;
   const now = () => (instantOf(date(clock.today), 9 * 60, ZONE) + ++ticks) as Instant;
-  return { clock, ...deskOf({ library, host: testHost(), newId, me: ME, ownZone: ZONE, now }) };
+  return { clock, db, ...deskOf({ library, host: testHost(), newId, me: ME, ownZone: ZONE, now }) };
 }

@@ -4,6 +4,7 @@ import { inspect } from 'node:util';
 import { forceCloseDatabase, IDBDatabase } from 'fake-indexeddb';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
+import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { type Library, openLibrary } from '../../../../renderer/storage/library.ts';
 import { withWhole } from '../../../../renderer/storage/log/whole-meeting.ts';
@@ -16,6 +17,7 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { createScene, fork, newId, present, type } from '../../../shared/doc/peers.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
+import { ME } from '../../session/test-session.ts';
 import { testDisk } from '../test-disk.ts';
 
 async function start() {
@@ -213,4 +215,20 @@ test('a series’ own documents are not counted or backed up as meetings, and al
   const labels = (await disk.place.backups.list('backups')).map(({ label }) => label);
   for (const kind of ['series', 'tasks'])
     expect(labels).toContainEqual(expect.objectContaining({ kind, title: 'Board', date: null }));
+});
+
+test('an erasure is not done while its safety copy cannot be replaced, in an open meeting or a closed one', async () => {
+  const { disk, library, id, meeting, now } = await start();
+  await disk.copy();
+  const refusal = vi.spyOn(disk.copies, 'set').mockImplementation(() => {
+    throw new DOMException('No space', 'QuotaExceededError');
+  });
+  const erase = (doc: Y.Doc) => eraseDeletedText(doc, now());
+  erase(meeting.doc);
+  expect(await meeting.erased()).toBe(false);
+  await meeting.close();
+  const edit = editStored({ library, now, newId, me: ME });
+  expect(await edit(id, erase)).toMatchObject({ error: expect.stringContaining('may still hold the text') });
+  refusal.mockRestore();
+  expect(await edit(id, erase)).toMatchObject({ ok: true });
 });

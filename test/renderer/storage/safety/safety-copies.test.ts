@@ -118,3 +118,13 @@ test('a copy that is cut off or altered anywhere is none', () => {
     }),
   );
 });
+
+test('a copy that lands after another window’s erasure is replaced at once', async () => {
+  const [db, folder] = [await openWritten(), memoryFolder()];
+  const write: CopyFolder['write'] = async (name, bytes) => {
+    await db.meetings.update(MEETING, { erasures: 1 });
+    await folder.write(name, bytes);
+  };
+  await copyMeetings(db, { ...folder, write });
+  expect(decodeCopy(folder.files.get(MEETING) ?? new Uint8Array())?.meeting.erasures).toBe(1);
+});
