@@ -15,6 +15,7 @@ import { App } from './app/app.tsx';
 import { KeychainWait, watchKeychain } from './app/desktop/keychain-wait.tsx';
 import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/errors/failure.tsx';
+import { RecoverButton } from './app/errors/recover-button.tsx';
 import { isOpenedByInvite } from './app/routes/guest-code.ts';
 import { readMeetingPath } from './app/routes/paths.ts';
 import { JOINING, preloadMeeting } from './app/routes/places.tsx';
@@ -35,8 +36,10 @@ import { createVault } from './storage/keys/vault.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
 import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
-import { libraryName, setLibraryName } from './storage/library-name.ts';
+import { isLibraryReplaced, libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/log/save-problem.ts';
+import { mergeCopiesOf } from './storage/safety/bring-back.ts';
+import { listen } from './stores/listen.ts';
 import { onPrint } from './stores/printing.ts';
 import { guardClearedFields } from './ui/keyboard/cleared-field.ts';
 import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
@@ -71,7 +74,8 @@ async function start(root: Root): Promise<void> {
   // Started on a meeting: its code compiles in the background while its document is decoded.
   const place = readMeetingPath(location.hash.slice(1));
   if (place) preloadMeeting(place);
-  const name = host.backupFolder ? libraryName() : DATABASE_NAME;
+  const name = libraryName();
+  listen(window, { storage: (event) => isLibraryReplaced(name, event) && location.reload() });
   const library = await openLibrary({
     name,
     preload: place?.id,
@@ -80,6 +84,7 @@ async function start(root: Root): Promise<void> {
     now,
     backups: host.backupFolder,
     freeBytes: host.shell?.freeBytes,
+    onStoreAgain: () => name !== DATABASE_NAME && setLibraryName(name),
   });
   guardWindow(host, library.failures);
   const put: typeof library.settings.put = (key, value) =>
@@ -151,7 +156,6 @@ start(root).catch(async (error: unknown) => {
   const backups = code === 'storage-broken' && backupsOf(new LibraryDb({ name, vault }));
   if (backups) {
     const { SafeMode } = await import('./app/errors/safe-mode.tsx');
-    const { mergeCopiesOf } = await import('./storage/safety/merge-copies.ts');
     const openRestored = async (): Promise<void> => {
       await mergeCopiesOf(libraryName(), new LibraryDb({ name, vault }), host.backupFolder).catch(
         console.warn,
@@ -169,6 +173,7 @@ start(root).catch(async (error: unknown) => {
       text={t(`app.storage.advice.${code}`)}
       detail={detail}
       hideHome
+      actions={code === 'storage-broken' && <RecoverButton detail={detail} />}
       onRetry={() => location.reload()}
     />,
   );

@@ -10,6 +10,7 @@ export const UNANSWERED_OFFER = 'unanswered-offer';
 
 const LINES = v.array(v.string());
 const prefixOf = (meeting: MeetingId): string => `quorum.entry:${meeting}:`;
+const revisionKey = (meeting: MeetingId): string => `quorum.revision:${meeting}`;
 
 type Watcher = (meeting: MeetingId, field: string, lines: readonly string[]) => void;
 const watchers = new Set<Watcher>();
@@ -45,6 +46,7 @@ export function writeEntry(meeting: MeetingId, field: string, lines: readonly st
   try {
     if (lines.join('') === '') localStorage.removeItem(prefixOf(meeting) + field);
     else localStorage.setItem(prefixOf(meeting) + field, JSON.stringify(lines));
+    revise(meeting);
     return true;
   } catch {
     return false;
@@ -53,29 +55,36 @@ export function writeEntry(meeting: MeetingId, field: string, lines: readonly st
   }
 }
 
-const erasuresKey = (meeting: MeetingId): string => `quorum.erasures:${meeting}`;
+type Entries = Readonly<Record<string, readonly string[]>>;
 
-/** How many erasures the meeting's entries have followed. */
-export function readEntryErasures(meeting: MeetingId): number {
+export function readEntries(meeting: MeetingId): Entries {
+  return Object.fromEntries(listEntries(meeting).map((field) => [field, readEntry(meeting, field)]));
+}
+
+/** Grows with every write. It follows the clock, so that it also does after the storage was cleared. */
+export function revisionOf(meeting: MeetingId): number {
   try {
-    return Number(window.localStorage.getItem(erasuresKey(meeting)));
+    return Number(window.localStorage.getItem(revisionKey(meeting))) || 0;
   } catch {
     return 0;
   }
 }
 
-/** False when the storage is blocked or full. */
-export function writeEntryErasures(meeting: MeetingId, count: number): boolean {
+function revise(meeting: MeetingId, revision = Math.max(Date.now(), revisionOf(meeting) + 1)): void {
   try {
-    if (count === 0) window.localStorage.removeItem(erasuresKey(meeting));
-    else window.localStorage.setItem(erasuresKey(meeting), String(count));
-    return true;
+    if (revision === 0) window.localStorage.removeItem(revisionKey(meeting));
+    else window.localStorage.setItem(revisionKey(meeting), String(revision));
   } catch {
-    return false;
+    // Without a revision, the database's entries never replace these.
   }
 }
 
+export function replaceEntries(meeting: MeetingId, entries: Entries, revision: number): void {
+  for (const field of new Set([...listEntries(meeting), ...Object.keys(entries)]))
+    writeEntry(meeting, field, entries[field] ?? []);
+  revise(meeting, revision);
+}
+
 export function forgetEntries(meeting: MeetingId): void {
-  writeEntryErasures(meeting, 0);
-  for (const field of listEntries(meeting)) writeEntry(meeting, field, []);
+  replaceEntries(meeting, {}, 0);
 }

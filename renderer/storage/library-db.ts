@@ -21,8 +21,6 @@ export interface MeetingRow {
   readonly invitedAs?: string;
   /** How many erasures its log and versions have followed (log/erase-stored.ts). */
   readonly erasures?: number;
-  /** The last erasure that its unsent text has followed, and the fields that held some then (log/erase-drafts.ts). */
-  readonly drafts?: { readonly erasures: number; readonly fields: readonly string[] } | undefined;
 }
 
 /** Something derived from a meeting (derived.ts), as of log row `through`. */

@@ -22,7 +22,6 @@ import { type AllRegisters, watchRegisters } from './lists/registers.ts';
 import { crc32 } from './log/checksum.ts';
 import { compact } from './log/compaction.ts';
 import { type Compactor, createCompactor } from './log/compactor.ts';
-import { eraseAgainFromDrafts } from './log/erase-drafts.ts';
 import { loadMeeting, setAside } from './log/load-meeting.ts';
 import { damagedError, notFoundError, type OpenError, storageError } from './log/open-error.ts';
 import { reuseDocument } from './log/reuse-document.ts';
@@ -38,6 +37,7 @@ import type { BackupReader } from './safety/merge-copies.ts';
 import { openSafetyCopies } from './safety/safety-copies.ts';
 import { createSearch, type Search } from './search/search.ts';
 import { askToPersist, createSettings, type Settings } from './settings.ts';
+import { restoreEntries, storeChangedEntries } from './stored-entries.ts';
 import type { VersionFacts } from './versions/version-policy.ts';
 import { copyVersion, listVersions, readVersion, type Version } from './versions/versions.ts';
 
@@ -110,6 +110,8 @@ export interface LibraryOptions extends DatabaseOptions {
   readonly storage?: StorageManager;
   readonly backups?: BackupReader | undefined;
   readonly freeBytes?: FreeBytes | undefined;
+  /** Puts back what else was cleared with the database. */
+  readonly onStoreAgain?: () => void;
   readonly compactor?: Compactor;
   readonly scheduleCopies?: ScheduleCopies;
   /** A meeting that is about to be opened. It is read at once, before any housekeeping. */
@@ -123,6 +125,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     preload,
     backups,
     freeBytes,
+    onStoreAgain,
     scheduleCopies,
     storage = globalThis.navigator?.storage,
     ...place
@@ -144,9 +147,10 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     openSafetyCopies(db, storage, now, backups, scheduleCopies),
   ]);
   await replayJournals(db, now()).catch(console.warn);
+  const entriesRestored = restoreEntries(db).catch(console.warn);
+  const stopStoringEntries = storeChangedEntries(db);
   // If this fails, `open` reads again and reports why.
   let preloaded = preload && loadMeeting(db, preload).catch(() => null);
-  eraseAgainFromDrafts(db).catch(console.warn);
   const memory = keepMemoryCopy(db);
   const runCompaction = options.compactor ?? createCompactor(db);
   const compactor: Compactor = async (id, how) => {
@@ -214,6 +218,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     preloaded = undefined;
     try {
       const loaded = (await early) ?? (await loadMeeting(db, id, { wholeOnly: how === 'whole-copy' }));
+      await entriesRestored;
       if (!loaded) return fail(notFoundError());
       const { damage } = loaded;
       if (damage?.lost && how === 'normal') return fail(damagedError(damage));
@@ -247,6 +252,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   }
 
   async function storeAgain(): Promise<void> {
+    onStoreAgain?.();
     await connection.adopt(async (target) => {
       await copies.recover(target);
       await memory.storeIn(target, [...writing], now());
@@ -294,6 +300,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     close: () => {
       connection.stop();
       memory.stop();
+      stopStoringEntries();
       copies.stop();
       search.close();
       db.close();

@@ -37,6 +37,12 @@ const MEETING = {
   'refused:*': REFUSED_CHANGES,
   /** The large deletions whose notice the user has dismissed. */
   'deletions.dismissed.*': STRINGS,
+  /** Unsubmitted lines by field, and how many erasures they have followed. */
+  'entries:*': fields({
+    revision: or(v.number(), 0),
+    erasures: or(v.number(), 0),
+    fields: recordOf(STRINGS),
+  }),
   'publish.meeting.*': or(MEETING_CHOICES, null),
   'publish.single.*': LAYOUT,
   'calendar.links': recordOf(EVENT_LINK),

@@ -39,7 +39,7 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
   'navigator.storage': [
     'features/share/status/connection-panel.tsx',
     'storage/library.ts',
-    'storage/safety/merge-copies.ts',
+    'storage/safety/bring-back.ts',
     'storage/safety/safety-worker.ts',
   ],
   'navigator.wakeLock': ['platform/browser-screen-lock.ts'],

@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { removeFolder } from '../support/remove-folder.ts';
 import { type App, startApp } from './support/app.ts';
+import { axeViolations } from './support/axe.ts';
 import { selectWords } from './support/comments.ts';
 import { shortcut } from './support/keys.ts';
 import { appendToMinutes, inviteLink, minutesOf } from './support/meeting.ts';
@@ -158,7 +159,7 @@ test('on plain HTTP, erased text stays out of the minutes and an unsent comment 
   await appendToMinutes(page, 'Use swordfish today');
   await selectWords(minutesOf(page), 'swordfish');
   await page.getByRole('button', { name: 'Comment', exact: true }).click();
-  await page.getByRole('textbox', { name: 'Comment', exact: true }).fill('Half a thought');
+  await page.getByRole('textbox', { name: 'Comment', exact: true }).fill('Half a swordfish');
   // An erasure waits for its safety copy, which here still has the word.
   await erase(page);
   const { hash } = new URL(page.url());
@@ -167,6 +168,7 @@ test('on plain HTTP, erased text stays out of the minutes and an unsent comment 
   ({ app, page } = await visit(hash));
   await selectWords(minutesOf(page), 'swordfish');
   await page.keyboard.insertText('keys');
+  await page.getByRole('textbox', { name: 'Comment', exact: true }).fill('Half a thought');
   await erase(page);
   expect.soft((await shown()).includes('swordfish')).toBe(false);
   await kill(app);
@@ -179,6 +181,41 @@ test('on plain HTTP, erased text stays out of the minutes and an unsent comment 
   expect(await page.getByRole('textbox', { name: 'Comment', exact: true }).inputValue()).toBe(
     'Half a thought',
   );
+});
+
+test('a browser that keeps a database which it cannot read offers the safety copies, and its other windows follow', async () => {
+  const app = await startApp();
+  onTestFinished(() => app.close());
+  const first = await app.open();
+  await first.getByRole('button', { name: 'Start now' }).click();
+  await appendToMinutes(first, 'Roof. ');
+  await first.keyboard.insertText('Gutters');
+  await expect.poll(async () => Object.values(await copies(first)).join()).toContain('Gutters');
+  await app.context.addInitScript(`{
+    const open = indexedDB.open.bind(indexedDB);
+    indexedDB.open = (name, ...rest) => {
+      if (name === 'quorum') throw new DOMException('The operation failed', 'UnknownError');
+      return open(name, ...rest);
+    };
+  }`);
+  const page = await app.open(new URL(first.url()).hash);
+  await page.getByRole('button', { name: 'Recover meetings…' }).click();
+  expect(await axeViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Recover', exact: true }).click();
+  await appendToMinutes(page, ' leak');
+  await first.getByText('Gutters leak').waitFor();
+  await first.close();
+
+  // Clearing the site's data also clears the new database's name.
+  const chrome = await app.context.newCDPSession(page);
+  await chrome.send('Storage.clearDataForOrigin', { origin: new URL(app.url).origin, storageTypes: 'all' });
+  await page.getByRole('button', { name: 'Save again' }).click();
+  await page.getByText('Saved on this device').first().waitFor();
+  await page.reload();
+  await page.getByText('Gutters leak').waitFor();
+  // Refused reads and writes are logged, but nothing may be thrown.
+  expect(await page.pageErrors()).toEqual([]);
+  app.problems.length = 0;
 });
 
 test('a window that opens while another writes a safety copy leaves that write alone', async () => {

@@ -6,6 +6,7 @@ import type { Opening, OpeningMode } from '../meeting/use-opening.ts';
 import { damageAdvice } from './damage-advice.ts';
 import { Failure } from './failure.tsx';
 import { NotHere } from './not-here.tsx';
+import { RecoverButton } from './recover-button.tsx';
 
 /** A meeting that does not open: what is known of it, and what can be opened instead. */
 export function NotOpened(props: {
@@ -13,7 +14,8 @@ export function NotOpened(props: {
   readonly onReopen: (mode: OpeningMode) => void;
 }) {
   const { error, onReopen } = props;
-  const times = timeFormat(useServices());
+  const services = useServices();
+  const times = timeFormat(services);
   switch (error.code) {
     case 'not-found':
       return <NotHere title={translate(error.reason)} />;
@@ -41,6 +43,10 @@ export function NotOpened(props: {
           title={translate(error.reason)}
           text={t(`app.storage.advice.${error.problem.code}`)}
           detail={error.problem.detail}
+          actions={
+            error.problem.code === 'storage-broken' &&
+            !services.host.backupFolder && <RecoverButton detail={error.problem.detail} />
+          }
           onRetry={() => onReopen('normal')}
         />
       );

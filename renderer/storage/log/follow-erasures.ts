@@ -4,6 +4,8 @@ import { erasuresOf, metaOf } from '../../../shared/doc/schema.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { roomKey } from '../meeting-rows.ts';
+import { createSettings } from '../settings.ts';
+import { entriesKey, storeEntries } from '../stored-entries.ts';
 import { eraseFromDrafts } from './erase-drafts.ts';
 
 export interface Erasing {
@@ -29,8 +31,12 @@ export function followErasures(
       return false;
     });
   };
+  const eraseDrafts = async (): Promise<void> => {
+    if (!mayWrite) return;
+    eraseFromDrafts(id, doc);
+    await storeEntries(db, id, erasures.length);
+  };
   const eraseAll = async (): Promise<boolean> => {
-    if (mayWrite) await eraseFromDrafts(db, id, doc);
     await forgetOldTitle(db, id, doc);
     return mayWrite && erase();
   };
@@ -39,14 +45,17 @@ export function followErasures(
     isQueued = true;
     queue(() => {
       isQueued = false;
-      return eraseAll();
+      return eraseDrafts().then(eraseAll);
     });
   };
   const off = createDisposer();
   erasures.observe(onErasure);
   off.add(() => erasures.unobserve(onErasure));
   if (erasures.length > 0)
-    queue(async () => (await db.meetings.get(id))?.erasures === erasures.length || eraseAll());
+    queue(async () => {
+      if ((await createSettings(db).get(entriesKey(id))).erasures < erasures.length) await eraseDrafts();
+      return (await db.meetings.get(id))?.erasures === erasures.length || eraseAll();
+    });
   return { done: () => last, stop: off.dispose };
 }
 

@@ -10,6 +10,7 @@ import { crc32 } from '../log/checksum.ts';
 import { loadMeeting } from '../log/load-meeting.ts';
 import { ROOMS, roomKey } from '../meeting-rows.ts';
 import { createSettings } from '../settings.ts';
+import { ENTRIES, entriesKey } from '../stored-entries.ts';
 import { aloneWithCopies, type CopyFolder } from './copy-folder.ts';
 import { encodeCopy } from './copy-format.ts';
 
@@ -34,13 +35,15 @@ export async function copyMeetings(
 ): Promise<void> {
   const there = new Set(await folder.names());
   const before = await createSettings(db).get('safety.copied');
+  const entries = await createSettings(db).getAll(ENTRIES);
   const copied: Record<string, string> = {};
   for (const meeting of await db.meetings.toArray()) {
     const { id, deletedAt } = meeting;
     const { room } = Object((await db.settings.get(roomKey(id)))?.value);
     // An encrypted invite changes with every write. The desktop app's backups follow its keys instead.
     const keys = room ? ` ${crc32(encodeAny(room.invite ?? null))}` : '';
-    const state = `${await lastChange(db, id)} ${deletedAt}${keys}`;
+    const revision = entries.get(id)?.revision;
+    const state = `${folder.tag ?? ''}${await lastChange(db, id)} ${deletedAt}${keys}${revision ? ` ${revision}` : ''}`;
     const isCopied = there.has(id) && before[id] === state;
     if (isCopied || (await copyMeeting(db, folder, meeting, now, stolen))) copied[id] = state;
   }
@@ -61,10 +64,11 @@ async function copyMeeting(
   if (!loaded || loaded.damage) return false;
   const { doc, rows, base, through } = loaded;
   const at = rows.at(-1)?.at ?? base?.at ?? meeting.createdAt;
-  const room = roomKey(meeting.id);
+  const own: readonly string[] = [roomKey(meeting.id), entriesKey(meeting.id)];
   const settings = await db.settings
     .filter(
-      ({ key }) => key === room || ![ROOMS, 'checkpoints:', OWN].some((prefix) => key.startsWith(prefix)),
+      ({ key }) =>
+        own.includes(key) || ![ROOMS, ENTRIES, 'checkpoints:', OWN].some((prefix) => key.startsWith(prefix)),
     )
     .toArray();
   const update = through > 0 ? new Uint8Array(Y.encodeStateAsUpdate(doc)) : null;

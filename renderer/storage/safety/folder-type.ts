@@ -1,5 +1,7 @@
 /** A folder of files outside the database. */
 export interface CopyFolder {
+  /** Part of each copy's noted state, so that one that was made for another kind of folder is made again. */
+  readonly tag?: string;
   names(): Promise<readonly string[]>;
   /** `null` when there is no such file. */
   read(name: string): Promise<Uint8Array<ArrayBuffer> | null>;

@@ -66,8 +66,7 @@ export function keepMemoryCopy(db: LibraryDb): MemoryCopy {
         const { room } = Object(db.vault.open(key, stored?.value));
         if ((!room || room.ended) && !open.some((each) => each.id === id)) continue;
         const row = { id, createdAt: at, deletedAt: null, ...(room && { invitedAs: room.invite.title }) };
-        // localStorage was cleared too, so what it holds is newer than any erasure.
-        await target.meetings.put({ ...row, ...meetings.get(id), erasures: 0, drafts: undefined });
+        await target.meetings.put({ ...row, ...meetings.get(id), erasures: 0 });
         if (stored) await target.settings.put(stored);
       }
       // A window that started after the clearing may have shared something with a new key.

@@ -16,7 +16,7 @@ import { eraseStored } from '../log/erase-stored.ts';
 import { loadMeeting } from '../log/load-meeting.ts';
 import { roomKey } from '../meeting-rows.ts';
 import { createSettings } from '../settings.ts';
-import { type CopyFolder, openCopyFolder } from './copy-folder.ts';
+import type { CopyFolder } from './copy-folder.ts';
 import { decodeCopy, type SafetyCopy, timeOfCopy } from './copy-format.ts';
 
 export type BackupReader = Pick<BackupFolder, 'list' | 'read'>;
@@ -65,12 +65,6 @@ export async function mergeCopies(
   if (count > 0) await createSettings(db).put('safety.brought-back', count);
 }
 
-/** Adds the safety copies of a database that does not open to the one that replaces it. */
-export async function mergeCopiesOf(broken: string, db: LibraryDb, backups?: BackupReader): Promise<void> {
-  const folder = await openCopyFolder(broken, navigator.storage);
-  if (folder) await mergeCopies(db, folder, await folder.names(), backups);
-}
-
 /** Skips damaged backups, and those of another computer that uses the same folder. */
 async function newestBackup(
   backups: BackupReader,
@@ -101,7 +95,7 @@ function putBack(
   const newer = backup && backup.time >= timeOfCopy(copy) ? backup : null;
   const deletedAt = newer?.isDeleted ? (copy?.meeting.deletedAt ?? newer.time) : null;
   const { erasures: _, ...row } = (
-    newer ? { ...copy?.meeting, ...newer.archive.meeting, id, deletedAt } : { ...copy?.meeting }
+    newer ? { ...newer.archive.meeting, id, deletedAt } : { ...copy?.meeting }
   ) as MeetingRow;
   const { identity, signingKey, userName } = backup?.archive ?? {};
   const settings: readonly SettingRow[] = [

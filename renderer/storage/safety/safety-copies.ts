@@ -5,6 +5,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { readUnfrozen } from '../freezing.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
+import { ENTRIES } from '../stored-entries.ts';
 import { watchRows } from '../watch-rows.ts';
 import { askWorker, WorkerStartError } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
@@ -48,7 +49,7 @@ export async function openSafetyCopies(
 ): Promise<SafetyCopies> {
   let folder: CopyFolder | null = null;
   let noting: Promise<unknown> = Promise.resolve();
-  /** Counts the writes to meetings' rows and rooms, which are in no log. */
+  /** Counts the writes to meetings' rows, rooms and entries, which are in no log. */
   let changes = 0;
   let copied = '';
 
@@ -92,7 +93,8 @@ export async function openSafetyCopies(
     // Each watcher also reports when it starts, so the end of the previous visit is copied too.
     const read = async (): Promise<void> => schedule.changed();
     off.add(watchRows(db, { tables: [db.updates], read }, () => {}, console.warn));
-    for (const rows of [{ tables: [db.meetings] }, { tables: [db.settings], prefix: ROOMS }])
+    const settings = [ROOMS, ENTRIES].map((prefix) => ({ tables: [db.settings], prefix }));
+    for (const rows of [{ tables: [db.meetings] }, ...settings])
       off.add(watchRows(db, { ...rows, read }, () => changes++, console.warn));
   }
   return {

@@ -15,7 +15,11 @@ export async function openPlainFolder(database: string, folderName: string): Pro
   // Chromium loses all of an origin's databases together.
   const folder = request ? await openEntryFolder(request, folderName) : openDatabaseFolder(folderName);
   await moveOldCopies(`quorum:copy:${database}:`, folder);
-  return { ...folder, names: async () => (await folder.names()).filter((name) => name !== MOVED) };
+  return {
+    ...folder,
+    tag: 'plain ',
+    names: async () => (await folder.names()).filter((name) => name !== MOVED),
+  };
 }
 
 /** Release 0.6 kept its copies in localStorage. */

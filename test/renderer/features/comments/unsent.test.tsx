@@ -10,7 +10,7 @@ import { EraseDialog } from '../../../../renderer/features/erase/erase-dialog.ts
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
 import { readEntry, writeEntry } from '../../../../renderer/storage/kept-entries.ts';
-import { eraseAgainFromDrafts } from '../../../../renderer/storage/log/erase-drafts.ts';
+import { entriesKey, restoreEntries } from '../../../../renderer/storage/stored-entries.ts';
 import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { commentOnPassage, markThread, removeComment } from '../../../../shared/doc/commands/comments.ts';
 import { removeItem } from '../../../../shared/doc/commands/items.ts';
@@ -134,21 +134,49 @@ test('the erase dialog counts the threads that go with deleted items', async () 
   await says(/2 comment threads on deleted/);
 });
 
-test('an erasure is repeated in drafts that a crash has set back, and later drafts stay', async () => {
+test('an erasure holds in drafts that a crash has set back, and later drafts stay', async () => {
   const { db, services, open, doc, words } = await meeting();
-  writeEntry(ID, NEW, ['Half']);
   writeEntry(ID, `${NEW}-words`, [JSON.stringify(words)]);
   writeEntry(ID, 'reply-sent', ['It is hunter2']);
+  writeEntry(ID, NEW, ['Half hunter2']);
   const onDisk = Object.entries(localStorage);
+  writeEntry(ID, NEW, ['Half']);
   writeEntry(ID, 'reply-sent', []);
   removeItem(doc, NEWS);
   eraseDeletedText(doc, services.now());
   await open.versions.erased();
   localStorage.clear();
   for (const [key, value] of onDisk) localStorage.setItem(key, value);
-  await eraseAgainFromDrafts(db);
+  await restoreEntries(db);
   expect(JSON.stringify(Object.values(localStorage))).not.toMatch(/hunter2/);
   writeEntry(ID, 'reply-later', ['Later']);
-  await eraseAgainFromDrafts(db);
+  await restoreEntries(db);
   expect([readEntry(ID, NEW), readEntry(ID, 'reply-later')]).toEqual([['Half'], ['Later']]);
+});
+
+test('a draft that localStorage had not written before a crash comes back, and goes with its meeting', async () => {
+  const { db, services } = await meeting();
+  const stored = () => db.settings.get(entriesKey(ID));
+  writeEntry(ID, NEW, ['Half']);
+  await expect.poll(stored, SOON).toBeDefined();
+  localStorage.clear();
+  await restoreEntries(db);
+  expect(readEntry(ID, NEW)).toEqual(['Half']);
+  await services.library.purge(ID);
+  expect([await stored(), localStorage.length]).toEqual([undefined, 0]);
+});
+
+test.each([
+  ['cuts a quotation that an erasure in 0.6.0 has missed', false],
+  ['keeps a quotation from after the last erasure', true],
+])('opening a meeting %s', async (_, hasFollowed) => {
+  const { db, services, open, doc, words } = await meeting();
+  removeItem(doc, NEWS);
+  eraseDeletedText(doc, services.now());
+  await open.versions.erased();
+  writeEntry(ID, `${NEW}-words`, [JSON.stringify(words)]);
+  await (hasFollowed ? db.meetings.update(ID, { erasures: 0 }) : db.settings.delete(entriesKey(ID)));
+  const again = await services.library.open(ID);
+  await present(again.ok ? again.value : null).close();
+  expect(readEntry(ID, `${NEW}-words`).join().includes('hunter2')).toBe(hasFollowed);
 });

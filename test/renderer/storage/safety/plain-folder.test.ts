@@ -3,10 +3,11 @@ import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { Storage } from 'happy-dom';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openCopyFolder } from '../../../../renderer/storage/safety/copy-folder.ts';
-import { encodeCopy } from '../../../../renderer/storage/safety/copy-format.ts';
+import { decodeCopy, encodeCopy } from '../../../../renderer/storage/safety/copy-format.ts';
+import { copyMeetings } from '../../../../renderer/storage/safety/copy-meetings.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { present } from '../../../shared/doc/peers.ts';
-import { MEETING } from '../test-db.ts';
+import { MEETING, openTestDb, openTestMeeting, writeRows } from '../test-db.ts';
 
 const at = 1 as Instant;
 const meeting = { id: MEETING, createdAt: at, deletedAt: null };
@@ -59,4 +60,18 @@ test('after 0.6.0 has run again, the newer of two copies is kept', async () => {
   keepAsIn060('b', 4);
   await open();
   expect([await folder.read('a'), await folder.read('b')]).toEqual([copyAt(3), copyAt(4)]);
+});
+
+test('a moved copy is made again, because a crash may have set it back', async () => {
+  const db = await openTestDb();
+  await openTestMeeting(db);
+  await writeRows(db, ['one'], () => at);
+  await db.settings.put({
+    key: 'safety.copied',
+    value: { [MEETING]: `${await db.updates.toCollection().lastKey()} null` },
+  });
+  keepAsIn060(MEETING, 2);
+  const folder = await open();
+  await copyMeetings(db, folder, 5);
+  expect(decodeCopy(present(await folder.read(MEETING)))?.copiedAt).toBe(5);
 });

@@ -45,10 +45,15 @@ async function openWritten() {
 test('a meeting whose database is gone is back with its words, its room and the name of its writer', async () => {
   const [db, folder] = [await openWritten(), memoryFolder()];
   const settings = [
+    { key: `entries:${MEETING}`, value: { revision: 1, fields: { topic: ['Half'] } } },
     { key: 'preferences', value: { name: 'Ines Maur' } },
     { key: roomKey(MEETING), value: { room: 'secret' } },
   ];
-  await db.settings.bulkPut([...settings, { key: roomKey('other' as MeetingId), value: 'secret' }]);
+  await db.settings.bulkPut([
+    ...settings,
+    { key: roomKey('other' as MeetingId), value: 'secret' },
+    { key: 'entries:other', value: 'secret' },
+  ]);
   await copyMeetings(db, folder);
   const next = await openTestDb();
   await bringBack(next, folder);
