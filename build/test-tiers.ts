@@ -47,7 +47,7 @@ export const SIMULATION_TESTS: readonly string[] = [
 
 /** Long runs of a fixed seed and full matrices, in Node. `test:release` runs them; an earlier tier has examples of each. */
 export const LONG_TESTS: readonly string[] = [
-  'test/renderer/editor/{corrections/rule,merge/pairs,typists/random}.test.ts',
+  'test/renderer/editor/{corrections/rule,merge/pairs,typists/phrase-pairs,typists/random}.test.ts',
   'test/renderer/session/access/many-desktops.test.ts',
   'test/shared/{doc/hostile,import/hostile-pages}.test.ts',
 ];
@@ -63,7 +63,7 @@ export const SHELL_TESTS: readonly string[] = ['test/electron/*.test.ts'];
 
 /** `npm run test:release`: proxies, PostgreSQL, packages, the last release, the network lab and long browser runs. */
 export const RELEASE_TESTS: readonly string[] = [
-  'test/e2e/{crowd/hundred,large-meeting,lines-at-random}.test.ts',
+  'test/e2e/{crowd/hundred,large-meeting,lines-at-random,walk/random-walk}.test.ts',
   'test/e2e/last-release*.test.ts',
   'test/electron/{proxy,radicale}.test.ts',
   'test/electron/relay/{caddy,pgbouncer,postgres}.test.ts',

@@ -1,69 +1,24 @@
 // @vitest-environment happy-dom
 // Two people type new words at one place, live. Both phrases stay whole, and there is no conflict at any time.
 import { describe, expect, test } from 'vitest';
+import { KEY, PAIRS, testAtEveryPlace, typeTogether } from './phrases.ts';
 import { Room, type Typist } from './room.ts';
-
-const KEY = 110;
-const PAIRS = [
-  ['Budget is next', 'Not approved yet'],
-  ['Anna will call', 'Agreed to wait'],
-  ['The roof leaks', 'The door sticks'],
-  ['I agree', 'I do not'],
-  ['12 members', '130 euros'],
-  ['Monday', 'Friday'],
-  ['We pay now', 'We pay now'],
-] as const;
 
 describe.each([
   [1, 2],
   [2, 1],
 ])('D69: clients %i and %i', (...clients) => {
-  /** `|` is where both click, the second of them `late` keys later; without it, they click at the end. */
-  async function typeTogether(line: string, phrases: readonly string[], lag: number, late = 0) {
-    const room = new Room([line.replace('|', '')], clients);
-    const merged = await room.play(
-      function* (typist, i) {
-        typist.lag = (lag * KEY) / 2 + 1;
-        if (line.includes('|')) typist.selectRange(1 + line.indexOf('|'));
-        yield i * late * KEY;
-        if (!line.includes('|')) typist.selectRange(typist.editor.state.doc.content.size - 1);
-        for (const key of phrases[i] ?? '') {
-          if (key === '\n') typist.press('Enter');
-          else typist.type(key);
-          yield KEY;
-        }
-      },
-      (typist) => expect(typist.offered, typist.shown).toEqual([]),
-    );
-    return merged.marked.join('\n');
-  }
-
-  describe.each([
-    ['Notes.|', ' _', 'Notes. _ _'],
-    ['Notes. |', '_', 'Notes. _ _'],
-    ['Start| end', ' _', 'Start _ _ end'],
-    ['Start |end', '_ ', 'Start _ _ end'],
-    ['Yes|', ', _', 'Yes, _, _'],
-    ['Notes|', '\n_', 'Notes\n_\n_'],
-    ['Start| end', '\n_', 'Start\n_ _ end'],
-    ['|', '_', '_\n_'],
-  ])('in %j, each types %j', (line, form, result) => {
-    test.each(PAIRS)('%s; %s', async (a, b) => {
-      const phrases = [a, b].map((phrase) => form.replace('_', phrase));
-      const right = [result.replace('_', a).replace('_', b), result.replace('_', b).replace('_', a)];
-      for (const lag of [1, 2, 4, 27])
-        expect(await typeTogether(line, phrases, lag), `lag ${lag}`).toBeOneOf(right);
-    });
-  });
+  // phrase-pairs.test.ts has the other pairs.
+  testAtEveryPlace(clients, PAIRS.slice(2, 3));
 
   test.each([4, 5, 6, 7, 8, 9, 10, 11, 12])('one clicks behind the other’s first %i keys', async (late) => {
-    expect(await typeTogether('Notes.', [' Budget is next', ' Not approved'], 3, late)).toBe(
+    expect(await typeTogether(clients, 'Notes.', [' Budget is next', ' Not approved'], 3, late)).toBe(
       'Notes. Budget is next Not approved',
     );
   });
 
   test('one has the caret there already, and begins when the other’s words have come', async () => {
-    expect(await typeTogether('Notes. |', ['Budget is next', 'Not approved'], 1, 5)).toBe(
+    expect(await typeTogether(clients, 'Notes. |', ['Budget is next', 'Not approved'], 1, 5)).toBe(
       'Notes. Not approved Budget is next',
     );
   });
@@ -143,7 +98,7 @@ describe.each([
   );
 
   test('in a script without spaces', async () => {
-    expect(await typeTogether('会议|', ['预算通过', '预计下周'], 2)).toBeOneOf([
+    expect(await typeTogether(clients, '会议|', ['预算通过', '预计下周'], 2)).toBeOneOf([
       '会议预算通过预计下周',
       '会议预计下周预算通过',
     ]);
@@ -164,8 +119,8 @@ describe.each([
   });
 
   test('the same correction still counts once', async () => {
-    expect(await typeTogether('Pay 4000|', ['0', '0'], 4)).toBe('Pay 40000');
-    expect(await typeTogether('It was approve|', ['d by all', 'd today'], 4)).toBeOneOf([
+    expect(await typeTogether(clients, 'Pay 4000|', ['0', '0'], 4)).toBe('Pay 40000');
+    expect(await typeTogether(clients, 'It was approve|', ['d by all', 'd today'], 4)).toBeOneOf([
       'It was approved by all today',
       'It was approved today by all',
     ]);
