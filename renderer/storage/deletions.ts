@@ -4,7 +4,7 @@ import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { LibraryDb } from './library-db.ts';
-import { watchQuery } from './watch-rows.ts';
+import { watchRows } from './watch-rows.ts';
 
 export interface Deletions {
   /** Can be taken back by `restore`, for DELETED_KEPT. What is removed together has the same `deletedAt`. */
@@ -22,7 +22,8 @@ export function deletionsIn(db: LibraryDb, now: () => Instant): Deletions {
     remove: (...ids) => removeMeetings(db, ids, now()),
     restore: async (...ids) => void (await db.meetings.where('id').anyOf(ids).modify({ deletedAt: null })),
     isDeleted,
-    watchDeleted: (id, onChange) => watchQuery(() => isDeleted(id), onChange),
+    watchDeleted: (id, onChange) =>
+      watchRows(db, { tables: [db.meetings], key: id, read: () => isDeleted(id) }, onChange, console.error),
   };
 }
 

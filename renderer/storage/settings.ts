@@ -7,7 +7,7 @@ import {
   type SettingValue,
 } from '../../shared/settings/settings.ts';
 import type { LibraryDb } from './library-db.ts';
-import { watchQuery, watchRows } from './watch-rows.ts';
+import { watchRows } from './watch-rows.ts';
 
 /** The settings of this device, which are not synced. `shared/settings/settings.ts` declares them. */
 export interface Settings {
@@ -59,7 +59,8 @@ export function createSettings(db: LibraryDb): Settings {
         await db.settings.put({ key, value: db.vault.encrypt(key, value) });
         return value;
       }),
-    watch: (key, onChange) => watchQuery(() => get(key), onChange),
+    watch: (key, onChange) =>
+      watchRows(db, { tables: [db.settings], key, read: () => get(key) }, onChange, console.error),
   };
 }
 

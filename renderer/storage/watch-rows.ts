@@ -9,6 +9,8 @@ export interface RowQuery<T> {
   readonly tables: readonly { readonly name: string }[];
   /** Only of rows whose key begins so. */
   readonly prefix?: string;
+  /** Only of the row with this key. */
+  readonly key?: string;
   /** Gets the keys that have changed since its last call; `null` stands for all. */
   readonly read: (changed: string[] | null) => Promise<T>;
 }
@@ -47,10 +49,13 @@ export function watchRows<T>(
     Dexie.ignoreTransaction(() => void read());
   }
 
+  const isWatched = (key: string): boolean =>
+    query.key === undefined ? key.startsWith(query.prefix ?? '') : key === query.key;
+
   function onMutated(parts: ObservabilitySet): void {
     const trees = query.tables.map(({ name }) => parts[`idb://${db.name}/${name}/`]);
     const all = 'all' in parts ? [null] : trees.flatMap(keysOf);
-    const keys = all.filter((key) => key === null || key.startsWith(query.prefix ?? ''));
+    const keys = all.filter((key) => key === null || isWatched(key));
     changed = changed.concat(keys);
     if (keys.length > 0) schedule();
   }
@@ -67,7 +72,10 @@ export function watchRows<T>(
   };
 }
 
-/** Dexie's own live query, for small results. It rests while the page is frozen. */
+/**
+ * Dexie's own live query, for small results. It rests while the page is frozen. A result may wait for a timer, and so arrive
+ * after a later write has finished: use `watchRows` for a value that the page also changes in memory.
+ */
 export function watchQuery<T>(read: () => Promise<T>, onChange: (result: T) => void): Dispose {
   return whileUnfrozen(() => {
     const subscription = liveQuery(read).subscribe({ next: onChange, error: console.error });
