@@ -11,19 +11,24 @@ export interface WorkerJob {
 /** The worker's script did not load, as happens offline in a browser that has not cached it. */
 export class WorkerStartError extends Error {}
 
+/** Logs a worker's error and marks it as handled, so that the browser does not throw it again in the page. */
+export function takeWorkerError(event: ErrorEvent, failure: string): Error {
+  if (!event.message) return new WorkerStartError(`${failure}: its worker did not start`);
+  event.preventDefault();
+  const error = new Error(`${failure}: ${event.message}`);
+  console.error(error);
+  return error;
+}
+
 function askOnce<Answer>(worker: Worker, job: WorkerJob, failure: string): Promise<Answer> {
   return new Promise((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<Answer>) => {
       worker.terminate();
       resolve(data);
     };
-    worker.onerror = ({ message }) => {
+    worker.onerror = (event) => {
       worker.terminate();
-      reject(
-        message
-          ? new Error(`${failure}: ${message}`)
-          : new WorkerStartError(`${failure}: its worker did not start`),
-      );
+      reject(takeWorkerError(event, failure));
     };
     worker.postMessage(job);
   });

@@ -95,6 +95,23 @@ test('words that reach the index after the question are found without asking aga
   await other.close();
 });
 
+test('a storage error in the search worker is logged with its cause, and the next question is answered', async () => {
+  const worker = page.workers().find((each) => each.url().includes('search-worker'));
+  if (!worker) throw new Error('Search has no worker');
+  await worker.evaluate(() => {
+    IDBTransaction.prototype.objectStore = () => {
+      throw new DOMException('The disk failed', 'UnknownError');
+    };
+  });
+  await page.evaluate(() => location.assign('#/'));
+  await startNow(page);
+  await expect.poll(() => page.workers().includes(worker)).toBe(false);
+  await page.evaluate(() => location.assign('#/search/q=zeppelin'));
+  await page.getByRole('link', { name: /^Minutes.*zeppelin/ }).waitFor();
+  expect(app.problems.splice(0)).toEqual([expect.stringContaining('The disk failed')]);
+  expect(await page.pageErrors()).toEqual([]);
+});
+
 test('leaving at once after typing does not lead back to the search', async () => {
   await page.evaluate(() => location.assign('#/search'));
   const field = page.getByRole('searchbox', { name: 'Search everything' });

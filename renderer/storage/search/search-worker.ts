@@ -10,7 +10,7 @@ self.onmessage = ({ data }: MessageEvent<SearchCall | { readonly database: strin
     const db = new LibraryDb({ name: data.database });
     ({ engine } = openSearchEngine(db, {
       onProgress: (progress) => tell({ progress }),
-      onError: reportError,
+      onError: (error) => reportError(String(error)),
     }));
     return;
   }

@@ -4,6 +4,7 @@
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
+import { takeWorkerError } from '../worker-job.ts';
 import { openSearchEngine, type SearchEngine } from './search-engine.ts';
 import type { EarlierTalk, SearchAnswer, SearchProgress, SearchQuestion, Topic } from './search-types.ts';
 
@@ -126,8 +127,7 @@ function hireClerk(db: LibraryDb, hear: (news: SearchNews) => void, fail: (error
   }
   const worker = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' });
   worker.onmessage = ({ data }: MessageEvent<SearchNews>) => hear(data);
-  worker.onerror = ({ message }) =>
-    fail(new Error(`Search stopped: ${message || 'its worker did not start'}`));
+  worker.onerror = (event) => fail(takeWorkerError(event, 'Search stopped'));
   worker.postMessage({ database: db.name });
   return { send: (call) => worker.postMessage(call), close: () => worker.terminate() };
 }
