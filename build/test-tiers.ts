@@ -39,17 +39,26 @@ export const SIMULATION_TESTS: readonly string[] = [
   'test/convergence/leaks/leaks.test.ts',
   'test/renderer/editor/merge/random.test.ts',
   'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
-  'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward,whoever-drops}.test.ts',
+  'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward}.test.ts',
   'test/renderer/session/meeting/room/crowd.test.ts',
-  'test/renderer/session/series/weeks.test.ts',
   'test/shared/doc/{restore-version,texts}.test.ts',
 ];
 
 /** Long runs of a fixed seed and full matrices, in Node. `test:release` runs them; an earlier tier has examples of each. */
 export const LONG_TESTS: readonly string[] = [
   'test/renderer/editor/{corrections/rule,merge/pairs,typists/phrase-pairs,typists/random}.test.ts',
-  'test/renderer/session/access/many-desktops.test.ts',
+  'test/renderer/session/{access/many-desktops,access/whoever-drops,series/weeks}.test.ts',
   'test/shared/{doc/hostile,import/hostile-pages}.test.ts',
+];
+
+/**
+ * Long stories and the details of single screens, in a browser. `test:release` runs them, so that CI ends in time on a slow
+ * machine. Keep the main tests of co-editing, the timer, working offline, the PDF, redaction and released data out of this list.
+ */
+export const EXTENDED_TESTS: readonly string[] = [
+  'test/e2e/{added-twice,board,follow-up,one-person,share-series,team,three-weeks}.test.ts',
+  'test/e2e/{attendance,frame,headcount,import,letterhead,library,plan,presence,proposals,publish-ahead}.test.ts',
+  'test/e2e/{any-keyboard,beside-call,enlarged,late-focus,languages/checks,languages/desktop}.test.ts',
 ];
 
 /** Slow tests on the whole Chromium, with animations, as the core tests are. The others get its headless shell. */

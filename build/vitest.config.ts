@@ -5,6 +5,7 @@ import { ROOT } from './scripts/project.ts';
 import { findHeadlessShell } from './scripts/tools.ts';
 import {
   CORE_TESTS,
+  EXTENDED_TESTS,
   FULL_BROWSER_TESTS,
   LONG_TESTS,
   OPT_IN_TESTS,
@@ -43,6 +44,7 @@ const PROJECTS = [
   { ...serial, name: 'shell', include: SHELL_TESTS },
   { ...serial, ...headless, name: 'serial', include: SERIAL_TESTS },
   { ...parallel, name: 'full-browser', include: FULL_BROWSER_TESTS },
+  { ...parallel, ...headless, name: 'extended', include: EXTENDED_TESTS },
   { ...parallel, ...headless, name: 'slow', include: SYSTEM_TESTS },
   { ...unit, name: 'long', include: LONG_TESTS },
   { ...unit, name: 'scenario', include: SCENARIO_TESTS },

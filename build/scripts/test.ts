@@ -18,12 +18,13 @@ const TIERS: Readonly<Record<string, readonly string[]>> = {
   fast: ['pure', 'fast'],
   default: ['pure', 'fast', 'core'],
   slow: ['scenario', 'simulation', 'shell', 'full-browser', 'slow', 'serial'],
-  release: ['long', 'release'],
+  release: ['long', 'extended', 'release'],
 };
 /** Where a filter finds more than its tier. An empty list means every project. */
 const FILTERED: Readonly<Record<string, readonly string[]>> = {
   fast: ['pure', 'fast', 'scenario', 'simulation', 'long'],
   default: [],
+  slow: [...(TIERS.slow ?? []), 'long', 'extended'],
 };
 const VITEST = bin('vitest');
 const QUIET = ['--reporter=./build/progress-reporter.ts', '--silent=passed-only'];
@@ -83,7 +84,7 @@ async function runTier(): Promise<readonly Report[]> {
     optionalTool(['squid'], ['squid']);
     const [proxy, hosting] = ['test/electron/proxy.test.ts', 'test/net/hosting.test.ts'];
     return [
-      await runTests(VITEST, select(['long'])),
+      await runTests(VITEST, select(['long', 'extended'])),
       await runTests(VITEST, [...QUIET, ...filesOf(RELEASE_TESTS, [proxy, hosting])]),
       await runTests(electron.command, [...QUIET, proxy], env),
       // The network lab needs root, and starts each Electron as a user itself.
