@@ -16,7 +16,7 @@ export function takeWorkerError(event: ErrorEvent, failure: string): Error {
   if (!event.message) return new WorkerStartError(`${failure}: its worker did not start`);
   event.preventDefault();
   const error = new Error(`${failure}: ${event.message}`);
-  console.error(error);
+  console.warn(error);
   return error;
 }
 

@@ -98,6 +98,8 @@ test('words that reach the index after the question are found without asking aga
 test('a storage error in the search worker is logged with its cause, and the next question is answered', async () => {
   const worker = page.workers().find((each) => each.url().includes('search-worker'));
   if (!worker) throw new Error('Search has no worker');
+  const logged: string[] = [];
+  page.on('console', (message) => logged.push(message.text()));
   await worker.evaluate(() => {
     IDBTransaction.prototype.objectStore = () => {
       throw new DOMException('The disk failed', 'UnknownError');
@@ -108,7 +110,7 @@ test('a storage error in the search worker is logged with its cause, and the nex
   await expect.poll(() => page.workers().includes(worker)).toBe(false);
   await page.evaluate(() => location.assign('#/search/q=zeppelin'));
   await page.getByRole('link', { name: /^Minutes.*zeppelin/ }).waitFor();
-  expect(app.problems.splice(0)).toEqual([expect.stringContaining('The disk failed')]);
+  expect(logged).toContainEqual(expect.stringContaining('The disk failed'));
   expect(await page.pageErrors()).toEqual([]);
 });
 
