@@ -54,6 +54,8 @@ export interface PublishOptions {
   readonly legacyDates?: boolean;
   /** For versions that were published before a day's Close, its roll call and what it took from other days were told apart. */
   readonly legacyDays?: boolean;
+  /** For versions that were published before 0.8.0, which print wordless lines and take any tick for a roll call. */
+  readonly legacyRecord?: boolean;
   /** For versions that were published with the quorum that the list of attendance alone gives. */
   readonly quorumByTicks?: boolean;
   /** For versions that were published with "Quorum" or "online" twice in a line, and with separators after empty parts. */

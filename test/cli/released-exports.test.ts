@@ -52,6 +52,7 @@ async function exportsOf(root: string, file: string): Promise<Record<string, unk
     versionFormat: 2,
     roomCounts: true,
     legacyDays: true,
+    legacyRecord: true,
     placeholders: false,
   };
   const states = [

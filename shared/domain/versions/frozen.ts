@@ -28,6 +28,8 @@ export interface Frozen {
   readonly hasDetailsApart?: boolean;
   /** Without it, copies read as those of 0.6.0: see `legacyDays`. A new format would lock that release out. */
   readonly hasDayEnds?: boolean;
+  /** Without it, copies read as those of 0.7.0: see `legacyRecord`. */
+  readonly hasTidyRecord?: boolean;
   readonly logo?: Attachment;
   /** The item in which each reviewed task stood, in its own meeting. */
   readonly taskItems?: Readonly<Record<string, string>>;

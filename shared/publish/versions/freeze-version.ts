@@ -48,6 +48,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     layout: layoutOptions(options),
     hasDetailsApart: true,
     hasDayEnds: true,
+    hasTidyRecord: true,
     record: {
       ...own,
       meta: { ...meta, language: meetingLanguage(record, options.fallbackLanguage) },

@@ -86,6 +86,7 @@ export function openVersion(
       ...layoutOptions(frozen.layout),
       ...(!frozen.hasDetailsApart && { detailsAsWays: true }),
       ...(!frozen.hasDayEnds && { legacyDays: true }),
+      ...(!frozen.hasTidyRecord && { legacyRecord: true }),
       versionFormat: format,
       ...(format < 3 && { roomCounts: true, placeholders: false }),
       ...(format === 1 && { legacyDates: true, quorumByTicks: true, legacyWords: true }),
