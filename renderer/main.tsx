@@ -42,6 +42,7 @@ import { mergeCopiesOf } from './storage/safety/bring-back.ts';
 import { listen } from './stores/listen.ts';
 import { onPrint } from './stores/printing.ts';
 import { guardClearedFields } from './ui/keyboard/cleared-field.ts';
+import { trackFocusOrigin } from './ui/keyboard/focus-origin.ts';
 import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
 import { finishPressOnRollover } from './ui/keyboard/rollover.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
@@ -49,6 +50,7 @@ import { tolerateTranslation } from './ui/page-translation.ts';
 
 maskInputMethodKeys();
 finishPressOnRollover();
+trackFocusOrigin();
 guardClearedFields();
 const host = createHost();
 /** The notice of a slow keychain must not replace the app or an error page. */

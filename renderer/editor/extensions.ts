@@ -5,6 +5,7 @@ import { Dropcursor, Gapcursor, Placeholder } from '@tiptap/extensions';
 import type { NewId } from '../../shared/domain/ids.ts';
 import { UNKNOWN_FLOOR } from '../../shared/domain/voting/quorum.ts';
 import type { TextImages } from '../ui/text/text-images.tsx';
+import { arrival } from './arrival.ts';
 import type { CaretSource } from './carets/caret-source.ts';
 import { Carets } from './carets/carets.ts';
 import styles from './editor.module.css';
@@ -65,6 +66,7 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
   return [
     ...schemaExtensions({ actions, openLink: host.openLink, images: host.images }),
     Lines.configure({ newId }),
+    arrival(),
     Tables,
     Keys,
     CaretKeys,

@@ -1,27 +1,20 @@
-import type { Editor } from '@tiptap/core';
+import type { Editor, TiptapEditorHTMLElement } from '@tiptap/core';
 
-const focusEnd = (editor: Editor): boolean =>
-  editor.commands.focus('end', { scrollIntoView: !editor.isEmpty });
+/** The element around an item's minutes in Run. The attribute's value is the item's id. */
+export const MINUTES = '[data-minutes-of]';
+export const CURRENT_MINUTES = '[data-current-minutes]';
 
-/** Unlike `focusText`, this does not focus again in the next frame, by when an arrow key may have gone on to another note. */
-export function focusNote(place: Element | null): boolean {
-  return focusText(place, (editor) =>
-    editor.chain().setTextSelection(editor.state.doc.content.size).scrollIntoView().run(),
-  );
+export function editorIn(place: Element | null): Editor | undefined {
+  return place?.querySelector<TiptapEditorHTMLElement>('[contenteditable="true"]')?.editor;
 }
 
-/**
- * Focuses the editor inside `place` at once: where the caret was, else at the end. False if it cannot be focused yet.
- * An empty text is not scrolled to until a key is typed: what stands above it, such as a review, is to be read first.
- */
-export function focusText(place: Element | null, toEnd: (editor: Editor) => unknown = focusEnd): boolean {
-  const field = place?.querySelector<HTMLElement & { readonly editor?: Editor }>('[contenteditable="true"]');
-  const editor = field?.editor;
-  if (!editor) return false;
-  if (document.activeElement === field) return true;
+/** Focuses the editor inside `place` at once: where the caret was, else at the end. */
+export function focusNote(place: Element | null): void {
+  const editor = editorIn(place);
+  if (!editor || document.activeElement === editor.view.dom) return;
   const { $to } = editor.state.selection;
   // Tiptap's own command takes the focus a frame later, which is too late for the key that is being pressed.
   editor.view.focus();
-  if ($to.pos === $to.depth) toEnd(editor);
-  return document.activeElement === field;
+  if ($to.pos === $to.depth)
+    editor.chain().setTextSelection(editor.state.doc.content.size).scrollIntoView().run();
 }

@@ -88,7 +88,7 @@ const TOOLS: readonly Tool[] = [
     keys: 'Ctrl Shift D',
     icon: <Diamond {...ICON} />,
     wide: true,
-    run: (e) => e.chain().focus().makeLine('decision').run(),
+    run: (e) => e.chain().focus().convertLine('decision').run(),
   },
   {
     id: 'actionItem',
@@ -96,7 +96,7 @@ const TOOLS: readonly Tool[] = [
     keys: 'Ctrl Shift A',
     icon: <SquareCheck {...ICON} />,
     wide: true,
-    run: (e) => e.chain().focus().makeLine('actionItem').run(),
+    run: (e) => e.chain().focus().convertLine('actionItem').run(),
   },
   { id: 'insert', label: 'editor.insert.title', keys: '', icon: <Plus {...ICON} />, opens: 'menu' },
 ];
@@ -157,6 +157,7 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
           onFocus={() => setStop(index)}
           onClick={(event) => {
             anchor.current = event.currentTarget;
+            editor?.commands.ensureLine();
             if (editor) tool.run?.(editor);
             setOpened(tool.opens && tool);
           }}

@@ -17,7 +17,7 @@ export function typeText(view: EditorView, text: string, start?: number): void {
   }
 }
 
-function pressEnter(view: EditorView): boolean {
+export function pressEnter(view: EditorView): boolean {
   const event = new KeyboardEvent('keydown', { key: 'Enter' });
   return view.someProp('handleKeyDown', (handle) => handle(view, event)) === true;
 }

@@ -1,10 +1,14 @@
 // Keys that are about moving and leaving: indenting in lists, the way out of them by keyboard, marks, a line below the last.
 
 import { Extension } from '@tiptap/core';
-import { type EditorState, Plugin, TextSelection } from '@tiptap/pm/state';
+import { type EditorState, NodeSelection, Plugin, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
+import { focusOrigin } from '../../ui/keyboard/focus-origin.ts';
+import { isShortcut } from '../../ui/keyboard/replay-key.ts';
 import { KEYS } from '../../ui/keyboard/shortcuts.ts';
+import { needsOwnLine } from '../binding/own-line.ts';
+import { MINUTES } from '../focus-text.ts';
 import { lineAt } from '../line-nodes.ts';
 import { clearFormatting, toggleStyle } from '../nodes/marks.ts';
 import { cellAt } from '../table/place.ts';
@@ -61,22 +65,39 @@ function focusControl(view: EditorView, which: 'first' | 'last'): boolean {
 }
 
 /**
- * In a list Tab always indents, or does nothing, so that one Tab too many does not throw the caret out of the text. Esc,
- * then Tab, leaves: no keyboard trap.
+ * In the minutes and in any list, Tab indents or does nothing, so that one Tab too many does not throw the caret out of the text.
+ * Esc, then Tab, leaves: no keyboard trap. Somebody who only tabs through the page is not stopped on a plain line.
  */
 function wayOut(): Plugin {
   let leaving = false;
+  let isPassing = false;
   return new Plugin({
     props: {
       handleDOMEvents: {
+        focus: () => {
+          [leaving, isPassing] = [false, focusOrigin.isTabbing];
+        },
+        mousedown: () => {
+          leaving = isPassing = false;
+        },
         keydown: (view, event) => {
+          const { key, shiftKey } = event;
           const wasLeaving = leaving;
-          leaving = event.key === 'Escape' || (leaving && event.key === 'Shift');
+          leaving = key === 'Escape' || (leaving && key === 'Shift');
+          isPassing &&= key === 'Tab' || key === 'Shift';
+          if (key !== 'Tab' || isChoosing(view.dom)) return false;
           // True keeps the editor's own keys away from it; the browser then moves the focus.
-          return event.key === 'Tab' && !isChoosing(view.dom) && (wasLeaving || !usesTab(view.state));
+          if (wasLeaving || isShortcut(event)) return true;
+          const { selection } = view.state;
+          if (isPassing || selection instanceof NodeSelection || !view.dom.closest(MINUTES))
+            return !usesTab(view.state);
+          const kind = lineAt(selection.$from)?.kind;
+          const hasUse = kind ? shiftKey || kind === 'actionItem' || kind === 'motion' : usesTab(view.state);
+          if (!hasUse || needsOwnLine(view.state)) event.preventDefault();
+          return event.defaultPrevented;
         },
       },
-      handleKeyDown: (view, event) => event.key === 'Tab' && usesTab(view.state),
+      handleKeyDown: (_view, event) => event.key === 'Tab',
     },
   });
 }

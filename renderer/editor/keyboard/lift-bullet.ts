@@ -3,13 +3,32 @@
 
 import type { Editor } from '@tiptap/core';
 import { Fragment } from '@tiptap/pm/model';
-import type { EditorState, Transaction } from '@tiptap/pm/state';
+import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
+import { setMoved } from '../binding/sync-state.ts';
+import { type Line, lineAt } from '../line-nodes.ts';
 import { takeOut } from './take-out.ts';
 
 export function liftBullet(editor: Editor): boolean {
+  const line = lineAt(editor.state.selection.$from);
+  if (line) return liftLine(editor.view, line);
   const ready = takeAlong(editor.state);
   if (ready) editor.view.dispatch(ready);
   return editor.commands.liftListItem('listItem');
+}
+
+/** Moves a nested decision or action item up a level. Nothing can be nested in it, so it passes its parent's other points. */
+function liftLine({ state: { selection, tr }, dispatch }: EditorView, { node, pos, depth }: Line): boolean {
+  const { $from, from, to } = selection;
+  if ($from.node(depth - 1).type.name !== 'listItem') return false;
+  const [list, above, end] = [$from.node(depth - 2), $from.indexAfter(depth - 2), $from.after(depth - 1)];
+  const attrs = 'start' in list.attrs ? { start: Number(list.attrs.start) + above } : null;
+  if (above < list.childCount) tr.split(end, 1, [{ type: list.type, attrs }]);
+  tr.insert(end + 1, node).delete(pos, pos + node.nodeSize);
+  const shift = end + 1 - node.nodeSize - pos;
+  tr.setSelection(TextSelection.create(tr.doc, from + shift, Math.min(to, $from.end()) + shift));
+  dispatch(setMoved(tr, [node]).scrollIntoView());
+  return true;
 }
 
 /** Enter in an empty bullet is the way out of its list, also where lines are nested below or behind it. */

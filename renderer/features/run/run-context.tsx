@@ -3,6 +3,7 @@
 
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
+import { useStore } from 'zustand';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
@@ -25,6 +26,7 @@ import { type RunControls, type RunQuestion, useRunControls } from './controls/u
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
 import { useFollowLive } from './use-follow-live.ts';
 import { useShownAnnounced } from './use-shown-announced.ts';
+import { interruptedItem, useVisit } from './visit.ts';
 
 export interface Run extends RunFacts {
   /** Open items that come only when somebody picks them. */
@@ -43,6 +45,8 @@ export interface Run extends RunFacts {
   readonly runners: Runners;
   /** This person runs the meeting and can edit it, so is offered the timer's controls. */
   readonly canControl: boolean;
+  /** The items in whose minutes this person has typed since opening the meeting. */
+  readonly typedIn: ReadonlySet<ItemId>;
   /** The meeting was opened on its notes. */
   readonly isReading: boolean;
   readonly stopReading: () => void;
@@ -76,7 +80,14 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const passed = useMemo(() => passedOver(days, state), [days, state]);
   const confidential = useMemo(() => confidentialItems(days), [days]);
   const previous = useMemo(() => previousItem(runOrder(live ? [live.day] : []), live, state), [live, state]);
-  const asked = useMemo(() => findItem(days, props.item ?? null), [days, props.item]);
+  const visit = useVisit();
+  const typedIn = useStore(visit.typedIn);
+  const [interrupted, setInterrupted] = useState(() => interruptedItem(visit, state.item));
+  if (interrupted && props.item) setInterrupted(null);
+  useEffect(() => {
+    visit.live = state.item;
+  }, [visit, state.item]);
+  const asked = useMemo(() => findItem(days, props.item ?? interrupted), [days, props.item, interrupted]);
   // Whoever writes in an item that somebody removes would go on writing in another one.
   const gone = useMemo(() => {
     const wanted = props.item ?? state.item;
@@ -98,7 +109,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const withheld = useWithheld();
   useFollowLive(state.item, shownId, show, withheld);
   useShownAnnounced(shown?.item, state.item, confidential);
-  const focusMinutes = useTypingFocus();
+  const canControl = !readOnly && runners.includesMe;
+  const focusMinutes = useTypingFocus(shownId, canControl);
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {
     if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);
@@ -114,7 +126,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     gone,
     readOnly,
     runners,
-    canControl: !readOnly && runners.includesMe,
+    canControl,
+    typedIn,
     isReading,
     stopReading,
     controls,

@@ -1,5 +1,6 @@
 // The browser does nothing by itself for a key that a script presses, so this does what it would have done.
 
+import { shortcutKey } from './bind-keys.ts';
 import { IS_MAC } from './shortcuts.ts';
 
 export type HeldKey = Pick<KeyboardEvent, 'key' | 'keyCode' | 'shiftKey'>;
@@ -41,6 +42,20 @@ export const isCharacter = (key: string): boolean => [...key].length === 1;
 /** AltGr, and Option on a Mac, type characters. */
 export const isShortcut = (event: KeyboardEvent): boolean =>
   (event.metaKey || event.ctrlKey || (event.altKey && !IS_MAC)) && !event.getModifierState('AltGraph');
+
+/** The editor's shortcuts for what is typed next: marks, lists, a decision or an action item. */
+export const isFormatShortcut = (event: KeyboardEvent): boolean =>
+  (IS_MAC ? event.metaKey : event.ctrlKey) &&
+  !event.altKey &&
+  (event.shiftKey
+    ? /^[adx]$/.test(shortcutKey(event)) || /^Digit[89]$/.test(event.code)
+    : /^[biu]$/.test(shortcutKey(event)));
+
+/** Whether a key types, formats or pastes where a text has the focus. */
+export const isWritingKey = (event: KeyboardEvent): boolean =>
+  isShortcut(event)
+    ? isFormatShortcut(event) || (!event.altKey && shortcutKey(event) === 'v')
+    : /^(?:.|Dead|Process|Enter|Backspace)$/u.test(event.key);
 
 export const canReplay = (key: string): boolean =>
   isCharacter(key) || key === 'Escape' || Object.hasOwn(DEFAULT_ACTIONS, key);

@@ -16,7 +16,6 @@ import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { runDay } from '../../../session/meeting/run/run-day.ts';
-import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
@@ -34,7 +33,6 @@ import styles from './item-page.module.css';
 import { ItemTitle } from './item-title.tsx';
 import { Preparation } from './preparation.tsx';
 import { RoundOffer } from './round-offer.tsx';
-import { useCaretKept } from './use-caret-kept.ts';
 import { useCaretSource } from './use-caret-source.ts';
 import { useItemCommands } from './use-item-commands.ts';
 import { useShownFromTop } from './use-shown-from-top.ts';
@@ -47,7 +45,6 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const people = usePeople();
   const prep = itemText(doc, item.id, 'prep');
   const minutes = itemText(doc, item.id, 'minutes');
-  const caret = useCaretKept(item.id);
   const carets = useCaretSource(item.id, 'minutes');
   const title = shownTitle(item);
   const { listOf } = useFilesView();
@@ -66,15 +63,13 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
       </NoteCaretsContext>
       {minutes && (
         <section
-          ref={caret.place}
           className={styles.minutes}
           aria-label={t('common.minutes')}
+          data-minutes-of={item.id}
           data-current-minutes
         >
           <TextEditor
             key={item.id}
-            autoFocus={isToWrite(item.id)}
-            onReady={caret.onReady}
             text={minutes}
             carets={carets}
             label={t('run.minutesOf', { title })}

@@ -12,7 +12,6 @@ import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
-import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
@@ -57,12 +56,11 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
     return () => observer.disconnect();
   }, [scroller]);
 
-  // Selected from outside (the agenda, Next, a shortcut): scroll there, and take the caret along.
+  // Selected from outside (the agenda, Next, a shortcut): scroll there.
   useLayoutEffect(() => {
     if (!isSelected || box.current?.contains(document.activeElement)) return;
     box.current?.scrollIntoView({ block: 'start' });
-    if (isToWrite(item.id) || document.activeElement?.matches('[contenteditable="true"]')) focusMinutes(true);
-  }, [isSelected, item.id, focusMinutes]);
+  }, [isSelected]);
 
   const isMounted = isNear || isSelected;
   return (
@@ -104,7 +102,11 @@ function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }:
         <ReviewSlot item={item.id} />
       </NoteCaretsContext>
       {minutes && (
-        <div className={styles.minutes} data-current-minutes={isSelected || undefined}>
+        <div
+          className={styles.minutes}
+          data-minutes-of={item.id}
+          data-current-minutes={isSelected || undefined}
+        >
           <TextEditor
             text={minutes}
             carets={carets}

@@ -1,0 +1,92 @@
+// The commands with which the app takes a writer into a text, back to it and out of it.
+
+import { type Command, Extension } from '@tiptap/core';
+import { Plugin } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
+import type { SharedText } from '../../shared/text/crdt/model.ts';
+import { indexOf, layoutOf } from '../../shared/text/crdt/read/text-index.ts';
+import { arrive, beginFreshLine, needsOwnLine } from './binding/own-line.ts';
+import { restoreSelection, type SavedSelection, saveSelection } from './binding/selection.ts';
+import { isFromDocument, isRemote, sharedTextOf } from './binding/sync-state.ts';
+import { pressEnter } from './input/type-text.ts';
+
+declare module '@tiptap/core' {
+  interface Commands<ReturnType> {
+    arrival: {
+      /** Puts the caret at the end, where the first word will begin a new line. Writes nothing. */
+      arrive: () => ReturnType;
+      /** Puts the caret where the text's last editor had it, unless this one has its own. Without either, arrives. */
+      restoreCaret: () => ReturnType;
+      /** Opens a new line for a command of the toolbar, if the user has chosen no line for it. */
+      ensureLine: () => ReturnType;
+      /** Reads the line that was just typed as Enter would, and arrives. */
+      finishLine: () => ReturnType;
+    };
+  }
+}
+
+const carets = new WeakMap<SharedText, { readonly saved: SavedSelection; readonly wasEmpty: boolean }>();
+
+export function arrival(): Extension {
+  let hasCaret = false;
+  let isJustTyped = false;
+  let isFinishing = false;
+  return Extension.create({
+    name: 'arrival',
+    // Enter comes here after all that reads a line, and before all that makes a new one.
+    priority: 240,
+    addProseMirrorPlugins: () => [new Plugin({ props: { handleKeyDown: () => isFinishing } })],
+    onTransaction: ({ transaction: tr }) => {
+      if (isRemote(tr) || !(tr.docChanged || tr.selectionSet)) return;
+      hasCaret = true;
+      isJustTyped = tr.docChanged && !isFromDocument(tr);
+    },
+    onFocus: () => {
+      hasCaret = true;
+    },
+    onDestroy() {
+      const { state } = this.editor;
+      const { doc, selection } = state;
+      const text = sharedTextOf(state);
+      if (!hasCaret || !text || text._item?.deleted) return;
+      const saved = !needsOwnLine(state) && saveSelection({ layout: layoutOf(text), doc }, selection);
+      if (saved) carets.set(text, { saved, wasEmpty: selection.$head.parent.content.size === 0 });
+      else carets.delete(text);
+    },
+    addCommands: () => ({
+      arrive: onView(arrive),
+      restoreCaret: onView((view) => hasCaret || restore(view)),
+      ensureLine: onView((view) => {
+        if (!hasCaret) arrive(view);
+        beginFreshLine(view);
+      }),
+      finishLine: onView((view) => {
+        isFinishing = true;
+        if (isJustTyped) pressEnter(view);
+        isFinishing = false;
+        arrive(view);
+      }),
+    }),
+  });
+}
+
+/** Makes a command of a function that dispatches its own transactions. */
+function onView(act: (view: EditorView) => unknown): () => Command {
+  return () =>
+    ({ tr, editor, dispatch }) => {
+      tr.setMeta('preventDispatch', true);
+      if (dispatch) act(editor.view);
+      return true;
+    };
+}
+
+function restore(view: EditorView): void {
+  const { doc, tr } = view.state;
+  const text = sharedTextOf(view.state);
+  const kept = text && carets.get(text);
+  const selection =
+    text && kept && restoreSelection(indexOf(text), { layout: layoutOf(text), doc }, kept.saved);
+  // A colleague may have begun to write in the empty line.
+  if (!selection || (kept?.wasEmpty && selection.$head.parent.content.size > 0)) arrive(view);
+  else view.dispatch(tr.setSelection(selection));
+}

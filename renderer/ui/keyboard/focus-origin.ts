@@ -1,0 +1,68 @@
+// Tracks how the focus got where it is. Somebody who went to a control by keyboard or screen reader means their keys for it.
+// A control that was only clicked, or was handed the focus by something that closed, has no claim to them.
+
+import { listen } from '../../stores/listen.ts';
+import { FIELD } from './replay-key.ts';
+
+export const OVERLAY = '[role$="dialog"], [role="menu"], [role="listbox"]';
+
+interface FocusOrigin {
+  /** The device that was used last: `keyboard`, which includes screen readers, or a pointer's type. */
+  input: string;
+  /** The user moved the focus with Tab, F6, an arrow or a screen reader, and has not clicked or entered a text since. */
+  isNavigating: boolean;
+  /** The last thing that the user did was to press Tab. */
+  isTabbing: boolean;
+  /** The element that has the focus, or had it until it was removed from the page. */
+  element: Element | null;
+}
+
+const origin: FocusOrigin = { input: 'keyboard', isNavigating: false, isTabbing: false, element: null };
+
+export const focusOrigin: Readonly<FocusOrigin> = origin;
+
+export function trackFocusOrigin(): void {
+  let isPressing = false;
+  // The click, and what it does to the focus, follow the release in the same task.
+  const release = (): void => void setTimeout(() => (isPressing = false));
+  listen(
+    window,
+    {
+      pointerdown: ({ width, height, pointerType }) => {
+        // A screen reader presses with a pointer that has no size.
+        isPressing = width > 0 || height > 0;
+        origin.input = isPressing ? pointerType : 'keyboard';
+        origin.isNavigating = !isPressing;
+        origin.isTabbing = false;
+      },
+      mousedown: () => (isPressing = origin.input !== 'keyboard'),
+      mouseup: release,
+      pointerup: release,
+      pointercancel: release,
+      keydown: ({ key, altKey, ctrlKey, metaKey }) => {
+        isPressing = false;
+        origin.input = 'keyboard';
+        origin.isTabbing = key === 'Tab' && !altKey && !ctrlKey && !metaKey;
+        if (key === 'F6') origin.isNavigating = true;
+      },
+      focusin: ({ target }) => {
+        const from = origin.element;
+        if (!(target instanceof HTMLElement) || target === from) return;
+        origin.element = target;
+        const isHandedOver = from !== null && (!from.isConnected || from.closest(OVERLAY) !== null);
+        if (isPressing || target.closest(OVERLAY)) return;
+        // A screen reader keeps its navigation keys from the page, which sees only the focus move.
+        if (target.isContentEditable) origin.isNavigating = false;
+        else if (origin.isTabbing || !(isHandedOver || target.matches(FIELD))) origin.isNavigating = true;
+      },
+      // A screen reader that moves on to a heading gives the focus to nothing, and so does a click on the background.
+      focusout: ({ target, relatedTarget }) =>
+        queueMicrotask(() => {
+          const { element } = origin;
+          const isLeft = element === target && element?.isConnected && document.activeElement !== element;
+          if (isLeft && !relatedTarget && !element.closest(OVERLAY)) origin.element = null;
+        }),
+    },
+    { capture: true },
+  );
+}
