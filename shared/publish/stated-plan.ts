@@ -4,7 +4,7 @@
 import type { AgendaItem, Day, MeetingRecord } from '../domain/meeting.ts';
 import { parseEstimate } from '../domain/plan/estimate.ts';
 import { type DayPlan, type PlannedStretch, planDay } from '../domain/plan/plan-times.ts';
-import { hasUnplannedStart, wasAddedDuring } from '../domain/plan/unplanned.ts';
+import { hasUnplannedStart, wasAddedDuring, type ZonedLog } from '../domain/plan/unplanned.ts';
 import type { RunState } from '../domain/run/run-state.ts';
 import { REVIEW_ID } from '../domain/series/standing.ts';
 import type { TimeZone } from '../domain/time.ts';
@@ -41,7 +41,7 @@ export function withoutStartNow(day: Day, meeting: MeetingRecord): Day {
 }
 
 /** The day as it was planned: without the items that were added after it had begun. */
-export function withoutAddedItems(day: Day, { stays }: RunState, meeting: MeetingRecord): Day {
+export function withoutAddedItems(day: Day, { stays }: RunState, meeting: ZonedLog): Day {
   const isAdded = wasAddedDuring(day, stays, meeting);
   const all = day.blocks.flatMap(({ items }) => items);
   const first = all.find((item) => !isAdded(item));

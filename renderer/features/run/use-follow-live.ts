@@ -1,5 +1,6 @@
 // A reader who is on the current item moves on with the meeting. Someone who is typing, has paused in mid-sentence or is
-// selecting stays. A guest waits out a confidential item, and goes on with the next public one.
+// selecting stays, and so does a reader of All notes who has scrolled away.
+// A guest waits out a confidential item, and goes on with the next public one.
 
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
@@ -21,6 +22,8 @@ export function useFollowLive(
   const previous = useRef(live);
   /** The last item that the page did not follow into. A guest may have gone there by hand. */
   const skipped = useRef<ItemId | null>(null);
+  /** The item that stayed selected when its reader had scrolled away. Scrolling back to the running item follows again. */
+  const scrolledFrom = useRef<ItemId | null>(null);
   const isWithheld = live !== null && withheld.includes(live);
 
   const onInput = (): void => {
@@ -35,8 +38,12 @@ export function useFollowLive(
       (typedIn.current?.item === shown && isInSentence(typedIn.current.field)) ||
       getSelection()?.isCollapsed === false ||
       document.activeElement?.closest('input, textarea, [role$="dialog"], [role="menu"]');
-    const wasAlong = from === null || from === shown || (shown !== null && shown === skipped.current);
-    if (!isBusy && shown !== to && wasAlong) show(to);
+    const wasAlong =
+      from === null || (shown !== null && [from, skipped.current, scrolledFrom.current].includes(shown));
+    const isAway =
+      from !== null && isOutOfSight(from) && isOutOfSight(to) && isOutOfSight(skipped.current ?? from);
+    scrolledFrom.current = wasAlong && isAway ? shown : null;
+    if (!isBusy && !isAway && shown !== to && wasAlong) show(to);
   });
   useEffect(() => {
     if (isWithheld) {
@@ -48,4 +55,11 @@ export function useFollowLive(
     if (live !== null && live !== from) follow(from, live);
     skipped.current = null;
   }, [live, isWithheld]);
+}
+
+/** Whether All notes is scrolled so that nothing of the item shows. */
+function isOutOfSight(item: ItemId): boolean {
+  const section = document.querySelector(`[data-all-notes] > [data-files-of="${CSS.escape(item)}"]`);
+  const [box, page] = [section, section?.closest('main')].map((each) => each?.getBoundingClientRect());
+  return box !== undefined && page !== undefined && (box.top >= page.bottom || box.bottom <= page.top);
 }

@@ -10,6 +10,7 @@ import { type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { agendaItems } from './find-item.ts';
 
 type Held = Pick<Meeting, 'meta' | 'run'>;
+export type ZonedLog = Pick<Held, 'run'> & { readonly meta: Pick<Held['meta'], 'timeZone'> };
 type ItemTest = (item: AgendaItem) => boolean;
 
 /** The fields of days and items that store these facts. No other meeting inherits them. */
@@ -54,7 +55,7 @@ export function hasUnplannedStart({ unplannedStart }: Day, { meta, run }: Held):
  * Tests whether an item was added after `day` had begun, or was left over for it. One that was added in a rehearsal or on the
  * day before was planned.
  */
-export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: Held): ItemTest {
+export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: ZonedLog): ItemTest {
   const own = new Set(agendaItems([day]).map(({ id }) => id));
   const first = stays.find(({ item }) => own.has(item));
   // A reopened export may lack the timer's log.

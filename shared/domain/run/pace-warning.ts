@@ -2,7 +2,7 @@
 
 import { momentOf } from '../calendar/day-clock.ts';
 import type { ItemId } from '../ids.ts';
-import { hasPlannedLength } from '../plan/plan-times.ts';
+import { type DayPlan, hasPlannedLength } from '../plan/plan-times.ts';
 import { type Duration, type Instant, MINUTE } from '../time.ts';
 import { shiftOf } from './announced-plan.ts';
 import { heldOn, latestSitting, minuteOf } from './held-times.ts';
@@ -36,8 +36,7 @@ export function paceWarning(
   const minutes = shiftOf(day, run) === null ? startOffset(running) : 0;
   if (Math.abs(minutes) >= OFF_PLAN) return { kind: 'off-plan', minutes };
 
-  // A tenth of the day, from two to five minutes: what nobody notices in a workshop matters in a stand-up.
-  const tolerance = Math.min(5, Math.max(2, ((plan.to ?? 0) - (plan.from ?? 0)) / 10)) * MINUTE;
+  const tolerance = toleranceOf(plan);
   const [missed = null] = [...items].flatMap(([item, { pin, kept, short, start }]): FixedStart[] =>
     pin !== null && (kept ? short * MINUTE : start.likely - pin) >= tolerance
       ? [{ item, at: pin, isPast: !kept }]
@@ -47,6 +46,21 @@ export function paceWarning(
   if (behind !== null && behind >= tolerance && (missed || dayOver >= tolerance))
     return { kind: 'late', behind, missed };
   return missed && missed.at - now <= NEAR ? { kind: 'late', behind: null, missed } : null;
+}
+
+/** A tenth of the day, from two to five minutes: what nobody notices in a workshop matters in a stand-up. */
+function toleranceOf({ from, to }: DayPlan): number {
+  return Math.min(5, Math.max(2, ((to ?? 0) - (from ?? 0)) / 10)) * MINUTE;
+}
+
+/** The expected and the planned end of a day that is heading past its plan; `null` for any other day. */
+export function lateEnd(
+  { day, plan, run, zone }: Omit<RunningDay, 'pace' | 'now'>,
+  { end }: DayProjection,
+): { readonly expected: Instant; readonly planned: Instant } | null {
+  if (!end || plan.to === null) return null;
+  const planned = momentOf(heldOn(day, run, zone), plan.to, zone);
+  return end.likely - planned >= toleranceOf(plan) ? { expected: end.likely, planned } : null;
 }
 
 /** Minutes by which a day that kept its times could still be moved; `null` for any other day. */

@@ -9,6 +9,7 @@ import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { type FixedTurn, turnsAhead } from './fixed-starts.ts';
 import { heldOn } from './held-times.ts';
 import { passedOver } from './next-item.ts';
+import type { PromisedPlan } from './promised-plan.ts';
 import { lengthInRun, restOfLive } from './run-length.ts';
 import { placeOf, type RunItem, runOrder } from './run-order.ts';
 import { isOpen, type RunState } from './run-state.ts';
@@ -70,7 +71,7 @@ const ONE_TIME = 2 * MINUTE;
 
 export function projectDay(
   day: Day,
-  plan: DayPlan,
+  plan: PromisedPlan,
   run: RunState,
   zone: TimeZone,
   now: Instant,
@@ -95,14 +96,19 @@ export function projectDay(
   const isTimed = breakEnd !== null || itemEstimate(current.item) !== null;
   let isOpenEnded = !isTimed && current.item.kind !== 'close';
   let stop: BreakAhead | null = null;
-  const behind = isTimed ? late(cursor.likely, plan.slots.get(current.item.id)?.to) : null;
+  const behind = isTimed
+    ? late(cursor.likely, plan.added?.get(current.item.id) ?? plan.slots.get(current.item.id)?.to)
+    : null;
   const most = mostBehind(turns, cursor.likely, run);
   const items = new Map<ItemId, ProjectedItem>();
   let waiting: { readonly id: ItemId; readonly start: Instant }[] = [];
+  /** A pinned Close stops nobody: the day ends when the items before it do. */
+  let pastClose: Expected | null = null;
   for (const { item, pin } of turns) {
     const kept = pin !== null && pin >= now;
     const short = kept ? Math.max(0, Math.round((cursor.likely - pin) / MINUTE)) : 0;
     if (pin !== null && item.kind === 'break') stop ??= { at: pin, short };
+    pastClose = item.kind === 'close' && short > 0 ? after(cursor, item, run, pace) : null;
     if (kept) {
       for (const { id, start } of waiting) {
         const before = items.get(id);
@@ -124,10 +130,13 @@ export function projectDay(
       behind === null
         ? null
         : wholeMinutes(
-            Math.min(most, behind + outOfTurn(order, current, run) - untimed(order, current, plan, run)),
+            Math.min(
+              most,
+              behind + outOfTurn(order, current, plan, run) - untimed(order, current, plan, run),
+            ),
           ),
     dayOver: late(cursor.likely, plan.to),
-    end: isOpenEnded ? null : joined(cursor),
+    end: isOpenEnded ? null : joined(pastClose ?? cursor),
     notReached: [...items.values()].filter((item) => !item.reached).length,
     stop,
   };
@@ -156,7 +165,7 @@ function wholeMinutes(length: number): Duration {
  * Planned time by which the live item's place in the plan misleads: what stands before it and is still to come is behind,
  * what stands after it and had its turn is ahead.
  */
-function outOfTurn(order: readonly RunItem[], live: RunItem, run: RunState): number {
+function outOfTurn(order: readonly RunItem[], live: RunItem, plan: PromisedPlan, run: RunState): number {
   const isLive = ({ item, round }: RunItem) => item.id === live.item.id || round === live.item.id;
   const place = order.findIndex(isLive);
   const passed = passedOver([live.day], run);
@@ -166,7 +175,8 @@ function outOfTurn(order: readonly RunItem[], live: RunItem, run: RunState): num
     const planned = itemEstimate(each.item)?.low ?? 0;
     const had = run.done.get(id)?.spent ?? 0;
     const rest = isOpen(run, id) ? Math.max(0, planned - had) : 0;
-    return sum + (i < place || isLive(each) ? rest : rest - planned);
+    if (i < place || isLive(each)) return sum + rest;
+    return plan.added?.has(id) ? sum : sum + rest - planned;
   }, 0);
 }
 

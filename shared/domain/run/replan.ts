@@ -4,10 +4,11 @@
 import { momentOf } from '../calendar/day-clock.ts';
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
-import { type DayPlan, hasPlannedLength } from '../plan/plan-times.ts';
+import { hasPlannedLength } from '../plan/plan-times.ts';
 import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { turnsAhead } from './fixed-starts.ts';
 import { heldOn } from './held-times.ts';
+import type { PromisedPlan } from './promised-plan.ts';
 import type { LengthChange } from './run-event.ts';
 import { lengthInRun, restOfLive } from './run-length.ts';
 import { placeOf, runOrder } from './run-order.ts';
@@ -16,7 +17,7 @@ import type { UsualPace } from './usual-pace.ts';
 
 export interface RunningDay {
   readonly day: Day;
-  readonly plan: DayPlan;
+  readonly plan: PromisedPlan;
   readonly run: RunState;
   readonly zone: TimeZone;
   readonly now: Instant;
@@ -129,12 +130,22 @@ export function replanDay(running: RunningDay, { extend, shorten, without }: Wis
 }
 
 /** What leaves the day gives its time and what was free before it. A slot gives it to its round. */
-export function takeOut(day: Day, { slots }: DayPlan, without: ItemId | null): readonly LengthChange[] {
+export function takeOut(
+  day: Day,
+  { slots, added }: PromisedPlan,
+  without: ItemId | null,
+): readonly LengthChange[] {
   const items = day.blocks.flatMap((block) => block.items);
   const after = items[items.findIndex(({ id }) => id === without) - 1]?.id;
   const slot = without === null ? null : slots.get(without);
   if (after === undefined || !slot || slot.from === null || slot.to === null || without === null) return [];
-  return [{ item: without, minutes: slot.from - slot.to - slot.gap + slot.overlap, after }];
+  return [
+    {
+      item: without,
+      minutes: added?.has(without) ? 0 : slot.from - slot.to - slot.gap + slot.overlap,
+      after,
+    },
+  ];
 }
 
 interface Limit {

@@ -33,7 +33,7 @@ export function ClockColumn(props: { readonly withClock: boolean }) {
             <TimerButton />
           </div>
         )}
-        <ClockControls />
+        <ClockControls isInDrawer={!props.withClock} />
         <Pace only={props.withClock ? undefined : 'late'} />
         {props.withClock && <LeftOver />}
         <Roles />

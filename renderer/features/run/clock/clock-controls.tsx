@@ -16,9 +16,10 @@ import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useRunCommands } from '../controls/use-run-commands.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
+import { Offers } from './offers.tsx';
 
 /** The controls: the largest names what it will do, the rarer ones are in the menu. */
-export function ClockControls() {
+export function ClockControls({ isInDrawer }: { readonly isInDrawer: boolean }) {
   const { state, days, limit, next, readOnly, runners, controls } = useRun();
   const acts = useRunCommands();
   const paused = state.phase === 'paused';
@@ -27,6 +28,7 @@ export function ClockControls() {
   return (
     <div className={styles.controls}>
       <MainPress />
+      {!isInDrawer && <Offers className={styles.offers} />}
       {isMeetingOver(days, state) && next && (
         <Button
           variant="quiet"
@@ -103,7 +105,7 @@ function AttendeeControls(): ReactNode {
 
 /** Start, Next, End or Send minutes: whatever moves the meeting on from here. */
 export function MainPress(props: { readonly short?: boolean }) {
-  const { state, days, zone, next, readOnly, runners, controls } = useRun();
+  const { state, days, zone, next, startsMidway, readOnly, runners, controls } = useRun();
   const { id } = useOpenMeeting();
   const leads = runners.includesMe;
   if (isMeetingOver(days, state)) {
@@ -124,7 +126,9 @@ export function MainPress(props: { readonly short?: boolean }) {
       : ([<Square key="end" />, t('run.endShort')] as const);
   const yieldsToResume = props.short && state.phase === 'paused';
   const named = next
-    ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })
+    ? t(isLive ? 'run.nextNamed' : startsMidway ? 'run.startWith' : 'run.startNamed', {
+        title: shownTitle(next.item),
+      })
     : t('run.end', { unit: endUnit(days, state, zone) });
   return (
     <Button
@@ -133,10 +137,10 @@ export function MainPress(props: { readonly short?: boolean }) {
       isDisabled={readOnly}
       icon={icon}
       {...(props.short && { 'aria-label': named })}
-      className={props.short ? undefined : styles.main}
+      className={props.short ? styles.short : styles.main}
       onPress={controls.next}
     >
-      <span className={styles.mainName}>{props.short ? verb : named}</span>
+      <span className={styles.mainName}>{props.short && !startsMidway ? verb : named}</span>
       {!props.short && leads && <Kbd keys="Ctrl ↵" inherit />}
     </Button>
   );

@@ -1,16 +1,14 @@
 // After End day: the items that were not reached, and one press that moves them to the next day.
 
 import { type ReactNode, useState } from 'react';
-import { readOwnLines } from '../../../../shared/doc/read-minutes.ts';
-import { itemText } from '../../../../shared/doc/texts.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { leftOver } from '../../../../shared/domain/run/left-over.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
-import { isEmptyText } from '../../../../shared/publish/cut-record.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { moveLeftOver } from '../../../session/meeting/run/change-day.ts';
+import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import { useTick } from '../../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -39,10 +37,7 @@ function Offer({ asNotice }: Props): ReactNode {
   const [isDismissed, setDismissed] = useState(false);
   const today = useTick((now) => wallTime(now, zone).date);
   const find = (): ReturnType<typeof leftOver> =>
-    leftOver(days, state, zone, today, ({ id }) => {
-      const minutes = itemText(open.doc, id, 'minutes');
-      return minutes !== null && !isEmptyText(readOwnLines(minutes));
-    });
+    leftOver(days, state, zone, today, ({ id }) => hasMinutes(open.doc, id));
   const left = find();
   const words = left && t('run.leftOver.text', { titles: formatList(left.items.map(shownTitle)) });
   const date = left ? plannedDay(times, left.to).date('short') : '';

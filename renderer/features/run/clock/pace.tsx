@@ -7,6 +7,8 @@ import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { lateEndWords } from '../../../session/meeting/run/moment-words.ts';
 import { minutesWord } from '../../../session/meeting/run/pace-words.ts';
 import { useProjection, useProjectionTime } from '../../../session/meeting/run/use-projection.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -56,9 +58,10 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
       words &&
       t('run.spokenOffer', { text: words, action: t('run.pace.move') }),
   );
-  if (!warning || warning.kind !== (props.only ?? warning.kind)) return null;
+  const events = useMeeting((meeting) => meeting.run);
+  if (props.only && props.only !== (warning?.kind ?? 'late')) return null;
 
-  if (warning.kind === 'off-plan') {
+  if (warning?.kind === 'off-plan') {
     const { minutes } = warning;
     const actions = (
       <>
@@ -82,13 +85,28 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
       </section>
     );
   }
-  const behind = warning.behind !== null && t('run.pace.behind', { duration: minutesWord(warning.behind) });
-  if (props.brief) return <span className={styles.brief}>{behind || due}</span>;
+  const ends = lateEndWords(run, events, projection);
+  if (!warning && !ends) return null;
+  const behind =
+    warning && warning.behind !== null && t('run.pace.behind', { duration: minutesWord(warning.behind) });
+  if (props.brief)
+    return (
+      <>
+        {warning && <span className={styles.brief}>{behind || due}</span>}
+        {ends && (
+          <span className={styles.brief} data-ends>
+            {ends}
+          </span>
+        )}
+      </>
+    );
   return (
     <section aria-label={t('run.pace.title')} className={styles.pace} data-late>
       {behind && <p>{behind}</p>}
       {due && <p>{due}</p>}
-      {canControl && (
+      {ends && <p>{ends}</p>}
+      {/* Time that was added on purpose asks for nothing. */}
+      {canControl && warning && (
         <Button size="sm" onPress={() => ask('replan')}>
           {t('run.replan.open')}
         </Button>

@@ -13,6 +13,7 @@ import type { Columns } from '../use-columns.ts';
 import { MainPress } from './clock-controls.tsx';
 import { ClockLine } from './clock-face.tsx';
 import { LeftOver } from './left-over.tsx';
+import { Offers } from './offers.tsx';
 import { Pace } from './pace.tsx';
 import styles from './run-bar.module.css';
 
@@ -56,6 +57,7 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
       </div>
       {isElsewhere && <CatchUp isMain={!leads} />}
       {leads && state.item !== null && (!isElsewhere || isPaused) && <TimeControls />}
+      <Offers className={styles.offers} />
       {leads && <MainPress short />}
       <IconButton
         label={t('run.toggleSidebar')}

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
 import { type Duration, minutes } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { readLength } from '../../../session/meeting/run/read-length.ts';
 import { useClock } from '../../../session/meeting/run/use-clock.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
@@ -11,7 +12,6 @@ import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useRun } from '../run-context.tsx';
 import styles from './length-dialog.module.css';
-import { readLength } from './read-length.ts';
 
 const QUICK = [-5, 5, 10, 15] as const;
 

@@ -1,4 +1,4 @@
-// A drawer lies over the minutes, so it closes on Escape and as soon as somebody writes in them.
+// A drawer lies over the minutes, so it closes on Escape, on a click outside it, and as soon as somebody writes in them.
 
 import { useListen } from '../../../stores/listen.ts';
 import type { Columns } from '../use-columns.ts';
@@ -21,6 +21,16 @@ export function useCloseDrawers({ closeDrawers, width }: Columns): void {
     }
     closeDrawers();
   };
+  // Capturing comes before the press of a button that opens a drawer, and buttons stop their clicks from bubbling.
+  const onClick = ({ target }: MouseEvent): void => {
+    const drawers = width === 'small' ? ':is(nav, aside)' : 'aside';
+    const isOutside =
+      target instanceof Element &&
+      target.closest('[data-run], header') &&
+      !target.closest(`[data-run] > ${drawers}, [data-opens], [data-drawer-stop], [role$="dialog"]`);
+    if (isOutside) closeDrawers();
+  };
+  useListen(width === 'wide' ? null : window, { click: onClick }, { capture: true });
   useListen(width === 'wide' ? null : window, { keydown: onKey, beforeinput: onInput, paste: onInput });
 }
 

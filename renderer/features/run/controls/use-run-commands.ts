@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
-import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { endUnit, runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
@@ -22,6 +22,7 @@ export function useRunCommands(): readonly ViewCommand[] {
   const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
   const hasLength = limit !== null;
   const unit = endUnit(days, state, zone);
+  const resetUnit = runUnit(days);
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
     const takeOver = { id: 'run-take-over', label: t('run.takeOver.open'), run: () => ask('take-over') };
@@ -30,7 +31,11 @@ export function useRunCommands(): readonly ViewCommand[] {
       ? [{ id: 'run-history', label: t('run.history.open'), run: () => ask('history') }]
       : [];
     if (state.phase === 'before') return [times, ...history];
-    const reset = { id: 'run-reset', label: t('run.reset'), run: () => controls.reset() };
+    const reset = {
+      id: 'run-reset',
+      label: t('run.reset', { unit: resetUnit }),
+      run: () => controls.reset(),
+    };
     if (state.phase === 'ended') return [times, ...history, reset];
     return [
       previous && {
@@ -58,6 +63,7 @@ export function useRunCommands(): readonly ViewCommand[] {
   }, [
     state.phase,
     unit,
+    resetUnit,
     live,
     hasLength,
     offset,

@@ -10,6 +10,7 @@ import { type CallSource, mergeCallSecrets } from '../../../../shared/domain/pla
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { datesOfMeeting } from '../../../../shared/domain/run/held-dates.ts';
+import { promisedDay } from '../../../../shared/domain/run/promised-plan.ts';
 import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import {
   deltaWord,
@@ -50,7 +51,17 @@ export function TimesView() {
   const events = useMeeting((meeting) => meeting.run);
   const zone = times.meetingZone ?? times.ownZone;
   const run = useMemo(() => deriveRun(events), [events]);
-  const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
+  const report = useMemo(
+    () =>
+      heldDays(
+        reportRun(
+          days.map((day) => promisedDay(day, run, events, zone)),
+          run,
+          zone,
+        ),
+      ),
+    [days, run, events, zone],
+  );
   const [shown, printed] = usePrinted(report, (all) => redactReport(all, readCalls()));
   return (
     <main className={styles.page} aria-label={t('run.times.title')}>

@@ -5,10 +5,9 @@ import { useMemo } from 'react';
 import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
-import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
-import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
 import { liveLength } from '../../../../shared/domain/run/fixed-starts.ts';
 import { nextItem } from '../../../../shared/domain/run/next-item.ts';
+import { type PromisedPlan, promisedPlan } from '../../../../shared/domain/run/promised-plan.ts';
 import { placeOf, type RunItem, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
 import { daysAsRun } from '../../../../shared/domain/run/running-day.ts';
@@ -17,14 +16,16 @@ import type { Duration, Instant, TimeZone } from '../../../../shared/domain/time
 export interface RunFacts {
   readonly state: RunState;
   readonly days: Meeting['days'];
-  /** As they were announced: without what re-planning did to them. */
-  readonly plans: ReadonlyMap<string, DayPlan>;
+  /** As they were announced: without what re-planning and added items did to them. */
+  readonly plans: ReadonlyMap<string, PromisedPlan>;
   /** In the day that is running, whichever it was planned for. `null` also when it was cancelled or removed. */
   readonly live: RunItem | null;
   /** What the live item's timer counts down from, without added minutes; `null` if it has no time limit. */
   readonly limit: Duration | null;
   /** What *Next* (or *Start*) would make live: of the live day, or of the one that is due. */
   readonly next: RunItem | null;
+  /** `next` is the item in which this person is already taking minutes, rather than the first. */
+  readonly startsMidway?: boolean;
   /** Zone that planned times are read in: the meeting's, or where it has none this computer's. */
   readonly zone: TimeZone;
   readonly floating: boolean;
@@ -43,8 +44,8 @@ export function useRunFacts(
   const asRun = useMemo(() => daysAsRun(days, state, clocks), [days, state, clocks]);
   const order = useMemo(() => runOrder(asRun), [asRun]);
   const plans = useMemo(
-    () => new Map(days.map((day) => [day.id, announcedPlan(day, state, clocks)])),
-    [days, state, clocks],
+    () => new Map(days.map((day) => [day.id, promisedPlan(day, state, events, clocks)])),
+    [days, state, events, clocks],
   );
   const live = useMemo(() => placeOf(order, state.item), [order, state.item]);
   const limit = useMemo(() => live && liveLength(days, state, clocks), [live, days, state, clocks]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readLength } from '../../../../../renderer/features/run/controls/read-length.ts';
+import { readLength } from '../../../../../renderer/session/meeting/run/read-length.ts';
 import { minutes } from '../../../../../shared/domain/time.ts';
 
 test.each([
