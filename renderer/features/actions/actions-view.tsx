@@ -29,6 +29,7 @@ import { DecisionsPane } from './decisions/decisions-pane.tsx';
 import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
 import { ActionDetails } from './details/action-details.tsx';
 import { useWriteOpen } from './editing/use-write.ts';
+import { LastSynced } from './last-synced.tsx';
 import { ReviewList } from './lists/review-tasks.tsx';
 import { isOpen } from './model/action-entry.ts';
 import { BY_DUE, type GroupBy } from './model/arrange-actions.ts';
@@ -156,6 +157,7 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
         <main className={styles.main}>
           <h1 className="visually-hidden">{t(TITLES[shown])}</h1>
           <PrintedHeading title={`${fileTitle(register)}: ${t(TITLES[shown])}`} />
+          <LastSynced />
           {shown === 'actions' ? (
             <ActionsPane
               state={state}

@@ -104,9 +104,8 @@ function TimeControls(): ReactNode {
 
 /** For an attendee it takes the place of Next. */
 function CatchUp({ isMain }: { readonly isMain: boolean }): ReactNode {
-  const { live, show } = useRun();
+  const go = useRun().controls.goToCurrent;
   const label = t('run.goToCurrent');
-  const go = (): void => void (live && show(live.item.id));
   return isMain ? (
     <Button variant="primary" aria-label={label} onPress={go}>
       {t('run.goToCurrentShort')}

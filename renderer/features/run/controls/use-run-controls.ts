@@ -24,6 +24,7 @@ import type { Runners } from '../../../../shared/domain/run/runners.ts';
 import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { finishLine } from '../../../editor/finish-line.ts';
 import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -62,6 +63,8 @@ export interface RunControls {
   readonly shift: (day: DayId, minutes: number) => void;
   readonly handOver: (role: RunRole, person: PersonId, name: string) => void;
   readonly endDay: () => void;
+  /** Shows the live item. Attendees can do this too. */
+  readonly goToCurrent: () => void;
   /** Clears the times of the day that was timed last, and starts `item` if one is given. */
   readonly reset: (item?: ItemId) => void;
 }
@@ -114,8 +117,12 @@ export function useRunControls(deps: {
       tell(text, options);
     };
 
+    /** Somebody who already writes in the coming item keeps their sentence. A resumed item gets a fresh line. */
+    const finishBefore = (to: ItemId | null): void => finishLine(to && !state.done.has(to) ? to : null);
+
     const make = (move: Move, endedAt?: Instant) => {
       if (blocked() || state.item === null) return;
+      if (move.type !== 'resume') finishBefore('to' in move ? move.to : null);
       focusMinutes(move.type !== 'resume');
       const from = state.item;
       const press = () => makeMove(open, services, from, move, endedAt);
@@ -150,6 +157,7 @@ export function useRunControls(deps: {
       const isOffPlan = day && (isOtherDate(day, state, zone, now) || isReopening(days, day, state));
       if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
       if (asksAboutGuests(open, services, item, () => start(item, true))) return;
+      finishBefore(item);
       takeUp(open, services, { item, zone, goesOn: false, press: () => append({ type: 'start', item }) });
       tell(t('run.toast.started', { title: titleOf(item) }), ANNOUNCED);
       show(item);
@@ -158,6 +166,11 @@ export function useRunControls(deps: {
     return {
       start,
       endDay,
+      goToCurrent: () => {
+        if (state.item === null) return;
+        finishLine(state.item);
+        show(state.item);
+      },
       // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
       answer: (asked, endedAt) =>
         make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),

@@ -13,7 +13,7 @@ export function useRunKeys(columns: Columns): void {
   const run = useRun();
 
   useEffect(() => {
-    const { controls, state, next, shown, days, show } = run;
+    const { controls, next, shown, days, show } = run;
     const step = (by: 1 | -1) => {
       const lines = agendaItems(days);
       const at = lines.findIndex(({ id }) => id === shown?.item.id);
@@ -44,7 +44,7 @@ export function useRunKeys(columns: Columns): void {
         [toBinding(KEYS.takeFive)]: key(() => controls.extend(-5)),
         [toBinding(KEYS.addOne)]: key(() => controls.extend(1)),
         [toBinding(KEYS.takeOne)]: key(() => controls.extend(-1)),
-        [toBinding(KEYS.liveItem)]: key(() => state.item && show(state.item)),
+        [toBinding(KEYS.liveItem)]: key(controls.goToCurrent),
         [toBinding(KEYS.itemAbove)]: key(() => step(-1)),
         [toBinding(KEYS.itemBelow)]: key(() => step(1)),
         [toBinding(KEYS.leftColumn)]: key(() => columns.toggle('rail')),

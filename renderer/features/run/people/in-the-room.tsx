@@ -2,7 +2,7 @@
 
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useLocked } from '../../../session/meeting/meeting-context.tsx';
+import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { nameList } from '../../../session/meeting/people/people-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Kbd } from '../../../ui/keyboard/kbd.tsx';
@@ -11,20 +11,19 @@ import clock from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './attendance.module.css';
+import { awayPeople } from './away-people.ts';
 import { useRoom } from './room-context.tsx';
 import { isHere, presencesIn } from './sitting.ts';
 import { useConnected } from './use-connected.ts';
 import { useTaking } from './use-taking.ts';
 
 export function InTheRoom() {
-  const { times } = useRun();
+  const { times, zone } = useRun();
   const { attendance, sitting } = useRoom();
   const people = usePeople();
   const presencesOf = ({ id }: Person) => presencesIn(attendance, id, sitting);
   const here = people.filter((person) => isHere(presencesOf(person), sitting));
-  const away = people.filter(
-    (person) => !here.includes(person) && (person.kind === 'attendee' || person.kind === 'absent'),
-  );
+  const { absent, unrecorded } = awayPeople(useOpenMeeting().meeting.getState(), attendance, sitting, zone);
   const why = (person: Person) => {
     const left = presencesOf(person).at(-1)?.to;
     if (left) return t('people.nameLeft', { name: person.name, time: times.time(left) });
@@ -34,10 +33,15 @@ export function InTheRoom() {
     <section aria-label={t('people.inRoom')} className={clock.section}>
       <div className={clock.sectionHead}>
         <h3>{sitting.state === 'over' ? t('people.present') : t('people.inRoom')}</h3>
-        <span>{t('common.partOf', { part: here.length, total: here.length + away.length })}</span>
+        <span>
+          {t('common.partOf', { part: here.length, total: here.length + absent.length + unrecorded.length })}
+        </span>
       </div>
-      {away.length > 0 && (
-        <p className={styles.summary}>{t('people.absentNames', { names: nameList(away.map(why)) })}</p>
+      {absent.length > 0 && (
+        <p className={styles.summary}>{t('people.absentNames', { names: nameList(absent.map(why)) })}</p>
+      )}
+      {unrecorded.length > 0 && (
+        <p className={styles.summary}>{t('run.notTicked', { names: nameList(unrecorded.map(why)) })}</p>
       )}
       <NewlyConnected />
       <TakeButton label={t('people.attendance')} />

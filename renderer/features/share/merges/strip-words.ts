@@ -8,6 +8,7 @@ import { nextStep } from '../status/sync-words.ts';
 export type SyncStrip =
   | {
       readonly kind: 'offline';
+      /** When this device was last in sync, which may have been on an earlier visit. */
       readonly since: Instant | null;
       readonly unreachable?: SyncStatus['unreachable'];
     }

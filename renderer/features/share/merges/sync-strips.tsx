@@ -66,7 +66,9 @@ function Acts(props: SyncStripsProps & { readonly strip: SyncStrip; readonly clo
       return (
         <>
           {strip.since !== null && (
-            <span className={styles.since}>{t('share.notice.since', { time: times.time(strip.since) })}</span>
+            <span className={styles.since}>
+              {t('share.panel.lastSynced', { time: times.moment(strip.since) })}
+            </span>
           )}
           <Button size="sm" onPress={sync.tryNow}>
             {t('share.tryNow')}

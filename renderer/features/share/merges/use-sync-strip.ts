@@ -92,8 +92,8 @@ function watchSync(
     return state === 'offline' && room !== null && !room.offline && !room.ended && !waiting;
   };
   const tellOffline = () => {
-    const { since, unreachable } = sync.status.getState();
-    begin({ kind: 'offline', since, unreachable });
+    const { lastConfirmedAt, unreachable } = sync.status.getState();
+    begin({ kind: 'offline', since: lastConfirmedAt, unreachable });
   };
   if (isCut()) tellOffline();
   const offs = [

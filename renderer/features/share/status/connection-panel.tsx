@@ -131,7 +131,8 @@ function ConfirmedFact() {
   return (
     <Fact icon={isSynced ? <Check className={styles.good} /> : <Circle className={styles.quiet} />}>
       {isSynced ? t('share.panel.synced') : pending || t('share.panel.unconfirmed')}
-      {lastConfirmedAt !== null && ` · ${t('share.panel.lastSynced', { time: times.time(lastConfirmedAt) })}`}
+      {lastConfirmedAt !== null &&
+        ` · ${t('share.panel.lastSynced', { time: times.moment(lastConfirmedAt) })}`}
     </Fact>
   );
 }

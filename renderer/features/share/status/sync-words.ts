@@ -156,7 +156,12 @@ export function hintWords(hint: SyncHint): HintWords {
 /** "direct, up to date", "last seen 8 s ago, reconnecting", "away since 11:07"; cut off, "last seen 11:07". */
 export function personWords(person: PersonHere, now: Instant, times: TimeFormat, isCutOff: boolean): string {
   const doubt = isCutOff
-    ? t('share.person.lastSeen', { time: times.time(person.lastSeen) })
+    ? t('share.person.lastSeen', {
+        time:
+          times.dateOf(person.lastSeen) === times.dateOf(now)
+            ? times.time(person.lastSeen)
+            : times.moment(person.lastSeen),
+      })
     : doubtWords(person, now, times);
   const parts =
     doubt === null

@@ -60,6 +60,10 @@ const CONFIRMED_EVERY = 10_000;
 const LOOK_EVERY = 500;
 /** A page that reloads or crashes has no time to write down whom it last saw. */
 const KEEP_SEEN_EVERY = 30_000;
+/** A hidden tab still looks once a minute, so a longer gap was a sleep. */
+const SLEEP = 120_000;
+/** After a sleep, links that have died look alive for up to this long. */
+const WAKING = 30_000;
 /** Through a shorter drop, people are still typing together, and may be back in the middle of a word. */
 const APART_AFTER = 60_000;
 
@@ -81,6 +85,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   let reach: Reach = { hearing: false };
   let heardAt: number | null = null;
   let seenKeptAt = now();
+  let lookedAt = now();
+  let wokeAt = Number.NEGATIVE_INFINITY;
   const people = followPeople(memory.room ? memory.people : [], now());
   const status = createStore<SyncStatus>(() => state.status);
   const proxy = watchProxy(options.host, () => connection?.retryNow());
@@ -91,10 +97,13 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   function noteConfirmed(): void {
     if (options.waiting()) return;
     const at = now();
-    if (confirmedAt === null || at - confirmedAt >= CONFIRMED_EVERY) confirmedAt = at;
+    const isWaking = at - lookedAt > SLEEP || at - wokeAt < WAKING;
+    if (confirmedAt === null || (at - confirmedAt >= CONFIRMED_EVERY && !isWaking)) confirmedAt = at;
   }
 
   function changed(): void {
+    if (now() - lookedAt > SLEEP) wokeAt = now();
+    lookedAt = now();
     unsent.countFiles();
     const mesh = connection?.transport.state.getState() ?? null;
     const at = performance.now();
@@ -197,6 +206,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   }
 
   function keepSeen(): void {
+    // A reader sends nothing that could be confirmed.
+    if (state.status.state === 'live' && state.status.unsent === 0) noteConfirmed();
     seenKeptAt = now();
     const seen = people.seen(seenKeptAt);
     keeper
