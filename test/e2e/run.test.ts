@@ -689,7 +689,7 @@ describe('in the app', () => {
     await button('Start today').click();
     await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link').nth(1).click();
     await page.getByRole('heading', { level: 1, name: /^Welcome/ }).waitFor({ state: 'detached' });
-    await more('Reset timer');
+    await more('Clear the day’s times');
     await button(/^Start: Welcome/).waitFor();
     await page.getByRole('heading', { level: 1, name: /^Welcome/ }).waitFor();
     await button('Undo').click();

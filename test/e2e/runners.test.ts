@@ -63,7 +63,7 @@ test('once the host has started, an attendee has no control of the timer', async
   await guest.keyboard.press('ControlOrMeta+k');
   await guest.keyboard.type('timer');
   await guest.getByRole('menuitem', { name: /second screen/ }).waitFor();
-  expect(await guest.getByRole('menuitem', { name: /Reset timer|pause/ }).count()).toBe(0);
+  expect(await guest.getByRole('menuitem', { name: /Clear the|pause/ }).count()).toBe(0);
   await guest.getByRole('dialog').locator('input').fill('take over');
   await guest.getByRole('menuitem', { name: 'Take over…' }).click();
   await button(guest, 'Cancel').click();
@@ -106,7 +106,7 @@ test('a writer whose sentence is finished moves on with the meeting', async () =
 
 test('the host undoes somebody else’s reset, also after a reload', async () => {
   const next = await button(host, /^Next: /).textContent();
-  await more(guest, 'Reset timer');
+  await more(guest, 'Clear the day’s times');
   await messages(host).getByText('Zeno: Timer reset').waitFor();
   await host.reload();
   await more(host, 'Timer history…');

@@ -87,7 +87,7 @@ export function typedMoment(
   return isTwice && Math.abs(second - at) < Math.abs(first - at) ? second : first;
 }
 
-/** The presses that Reset timer clears: those of the day that was timed last. Who chairs and takes notes stays. */
+/** The presses that a reset clears: those of the day that was timed last. Who chairs and takes notes stays. */
 export function pressesToReset({ days, run: events }: Timed, zone: TimeZone): readonly EventId[] {
   const run = deriveRun(events);
   const sittings = sittingsByDay(days, run, zone);

@@ -84,6 +84,7 @@ export function withExtraMinutes(day: Day, extra: ReadonlyMap<ItemId, number>): 
   if (extra.size === 0) return day;
   const changed = (item: AgendaItem): AgendaItem => ({
     ...item,
+    // i18n-ignore: read by parseEstimate, never shown
     ...(extra.has(item.id) && { duration: `${totalMinutes(item, extra.get(item.id))} min` }),
     slots: item.slots.map(changed),
   });
