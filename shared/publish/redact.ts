@@ -33,6 +33,7 @@ import { redactSeries } from './redact-series.ts';
 import { statedDays } from './stated-days.ts';
 import { statedPlan, withoutAddedItems, withoutStartNow } from './stated-plan.ts';
 import { withoutAccess } from './without-access.ts';
+import { withoutBlankLines } from './without-blank-lines.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
 
@@ -136,8 +137,9 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const open = options.confidential ? whole : withoutConfidential(whole, plan);
   // A proposal or a guest outlasts the day of the item that made it confidential.
   const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
-  const record = redactSeries(cut, whole, options, meeting.publications.at(-1));
-  const withheld = record.review ? (whole.review?.tasks.length ?? 0) - record.review.tasks.length : 0;
+  const allowed = redactSeries(cut, whole, options, meeting.publications.at(-1));
+  const withheld = allowed.review ? (whole.review?.tasks.length ?? 0) - allowed.review.tasks.length : 0;
+  const record = options.legacyRecord ? allowed : withoutBlankLines(allowed);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, string>([

@@ -8,12 +8,16 @@ import type { Day, Meeting, Person } from '../domain/meeting.ts';
 import type { TimeZone } from '../domain/time.ts';
 import { isMember } from '../domain/voting/quorum.ts';
 
-/** `timed` are the days on which the timer ran. Without any, the ticks still say who came, but not when. */
+/**
+ * `timed` are the days on which the timer ran. Without any, the ticks still say who came, but not when.
+ * `countsLatecomers` takes the ticks of latecomers for a roll call too, as the quorum and earlier versions do.
+ */
 export function rollCall(
-  { people, days }: Meeting,
+  { people, days }: Pick<Meeting, 'people' | 'days'>,
   { presences, sittings }: Attendance,
   timed: readonly SatDay[],
   zone: TimeZone,
+  countsLatecomers = false,
 ): readonly SatDay[] {
   const untimed = ({ date }: Day): SatDay => {
     const all = people.map((person): Attended => {
@@ -25,17 +29,27 @@ export function rollCall(
     });
     return { date, within: [], attended: new Map(all.map((one) => [one.person.id, one])) };
   };
-  return (sittings.length > 0 || presences.size === 0 ? timed : days.map(untimed)).map(withoutUnasked);
+  // A copy may lack a day's first item, so `times` alone cannot tell who was there when the sitting began.
+  const isLatecomer = ({ person, times: [first] }: Attended): boolean => {
+    if (countsLatecomers || !first) return false;
+    const [sitting, presence] = [sittings, presences.get(person.id) ?? []].map((all) =>
+      all.findLast(({ from }) => from <= first.from),
+    );
+    return Boolean(sitting && presence && presence.from > sitting.from);
+  };
+  const all = sittings.length > 0 || presences.size === 0 ? timed : days.map(untimed);
+  return all.map((day) => withoutUnasked(day, isLatecomer));
 }
 
-/** Ticking only guests, or one latecomer in a group, is no roll call: it does not make the others absent. */
-function withoutUnasked(day: SatDay): SatDay {
+/** Ticking only guests, only latecomers, or one person in a group is no roll call: it does not make the others absent. */
+function withoutUnasked(day: SatDay, isLatecomer: (one: Attended) => boolean): SatDay {
   const all = [...(day.attended?.values() ?? [])];
   const came = all.filter(({ part }) => part !== 'none');
-  const members = came.filter(({ person }) => isMember(person)).length;
+  const members = came.filter(({ person }) => isMember(person));
   const unticked = all.filter(({ person, part }) => person.kind === 'attendee' && part === 'none').length;
   if (came.length === 0) return { ...day, attended: null };
-  if (members > 1 || members >= unticked) return day;
+  const isEnough = members.length > 1 || members.length >= unticked;
+  if (unticked === 0 || (isEnough && !members.every(isLatecomer))) return day;
   return { ...day, attended: new Map(came.map((one) => [one.person.id, one])) };
 }
 

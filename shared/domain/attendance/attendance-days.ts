@@ -98,7 +98,7 @@ export function attendedWords(
   clock: ClockOf | null,
   phrases: SummaryPhrases = ENGLISH_PHRASES,
 ): string {
-  if (person.kind === 'named' || days.every(({ attended }) => attended === null)) return '';
+  if (person.kind === 'named' || days.every(({ attended }) => !attended?.has(person.id))) return '';
   const { came, words } = daysOf(person, days, clock, phrases);
   return came ? words || phrases.present : phrases.absent;
 }

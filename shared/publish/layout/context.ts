@@ -91,8 +91,10 @@ export function createContext(copy: Copy): Context {
   const dayZone = zone ?? ('UTC' as TimeZone);
   const isOld = predates(3, copy.options);
   const timed = attendedByDay(attendance, record.people, held, dayZone, isOld);
-  const sittings = isOld ? timed : rollCall(record, attendance, timed, dayZone);
-  const hasRoll = isOld || sittings.some((day) => isFullRoll(day, record.people));
+  const sittings = isOld ? timed : rollCall(record, attendance, timed, dayZone, copy.options.legacyRecord);
+  const isTaken = (days: typeof timed): boolean =>
+    isOld || days.some((day) => isFullRoll(day, record.people));
+  const hasRoll = isTaken(rollCall(record, attendance, timed, dayZone, true));
   const dates = datesOfItems(record, copy.options.legacyDays);
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
@@ -141,7 +143,10 @@ export function createContext(copy: Copy): Context {
     },
     roomOf: (item, decision) => {
       const room =
-        zone && copy.options.roomCounts && hasRoll && roomOfDecision(record, attendance, item, decision);
+        zone &&
+        copy.options.roomCounts &&
+        isTaken(sittings) &&
+        roomOfDecision(record, attendance, item, decision);
       // The heading above has the item's date.
       const [date, ofItem] = [decision.attrs.id, undefined].map((line) => dates.get(item.id)?.(line));
       const when =

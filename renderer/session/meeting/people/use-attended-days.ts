@@ -3,6 +3,7 @@ import { readAttendance } from '../../../../shared/domain/attendance/attendance.
 import { attendedByDay, type SatDay } from '../../../../shared/domain/attendance/attendance-days.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { rollCall } from '../../../../shared/publish/roll-call.ts';
 import { useMeeting } from '../meeting-context.tsx';
 
 /** The days on which the open meeting sat and attendance was taken, by the clocks of `zone`. */
@@ -14,6 +15,6 @@ export function useAttendedDays(zone: TimeZone): readonly SatDay[] {
     if (spans.length === 0) return [];
     const attendance = readAttendance({ people, attendance: spans }, deriveRun(run).stays);
     const days = attendedByDay(attendance, people, attendance.sittings, zone);
-    return days.filter(({ attended }) => attended !== null);
+    return rollCall({ people, days: [] }, attendance, days, zone).filter(({ attended }) => attended !== null);
   }, [people, spans, run, zone]);
 }

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
+import { freeze, thaw } from '../../../shared/domain/versions/frozen.ts';
+import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
+import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
+import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
+import { present } from '../doc/peers.ts';
+import { A, B, next, plain, start } from '../domain/presses.ts';
+import { exportedText } from './export-samples.ts';
+import {
+  action,
+  day,
+  decision,
+  doc,
+  emptyRecord,
+  instant,
+  item,
+  motion,
+  NOW,
+  person,
+} from './sample-record.ts';
+
+const at = (time: string) => instant(`2026-03-11T${time}Z`);
+
+function held(ticks: Record<string, string>, confidential = false): MeetingRecord {
+  const minutes = doc(
+    ...[decision('said', 'Mend the roof'), decision('blank', ' '), motion('m', ' ')],
+    ...[action('assigned', ' ', { assignees: ['Ana' as never] }), action('nothing', ' ')],
+  );
+  return emptyRecord({
+    meta: { ...emptyRecord().meta, timeZone: 'UTC' as TimeZone },
+    people: ['Ana', 'Mia', 'Noor', 'Ola'].map((name) => person(name, name)),
+    days: [day('d', '2026-03-11', [item('a', { confidential }), item('b', { minutes })])],
+    run: [start('1', at('09:00'), A), next('2', at('09:30'), A, B), plain('3', at('10:00'), 'end')],
+    attendance: Object.entries(ticks).map(([id, from]) => ({
+      id,
+      person: id,
+      from: at(from),
+      to: null,
+      note: '',
+    })) as never,
+  });
+}
+const LATE = { Mia: '09:01', Noor: '09:20' };
+const numbersIn = (text: string) => [...new Set(text.match(/\b[ADM]\d\b/g))].sort();
+
+test('a line without words, assignee, vote or notes is not printed', async () => {
+  expect(numbersIn(await exportedText('readable', held({})))).toEqual(['A1', 'D1']);
+});
+
+test.each([false, true])(
+  'ticking only latecomers marks nobody absent (first item confidential: %s)',
+  async (isSecret) => {
+    const text = await exportedText('readable', held(LATE, isSecret), { roomCounts: true });
+    expect(text).toMatch(/Attendees.*Ana.*Mia.*Noor.*Ola/);
+    expect(text).not.toMatch(/Absent|in the room/);
+  },
+);
+
+test('one tick from the start makes the latecomers’ ticks a roll call', async () => {
+  expect(await exportedText('readable', held({ ...LATE, Ana: '09:00' }))).toMatch(/Absent.*Ola/);
+});
+
+test.each([true, false])(
+  'only a version that 0.7.0 published prints blank lines and those absences: %s',
+  async (isOld) => {
+    const draft = held(LATE);
+    const version = {
+      id: 'v' as never,
+      ...freezeVersion(draft, { by: '', options: defaultPublishOptions('minutes', NOW) }),
+    };
+    const { hasTidyRecord: _, ...old } = present(thaw(version));
+    const today = { ...draft, publications: [isOld ? { ...version, frozen: freeze(old) } : version] };
+    const opened = openVersion(today, present(standingVersion(today)));
+    const text = opened.ok ? await exportedText('readable', opened.value.record, opened.value.options) : '';
+    expect(numbersIn(text)).toEqual(isOld ? ['A1', 'A2', 'D1', 'D2', 'M1'] : ['A1', 'D1']);
+    expect(/Absent.*Ana, Ola/.test(text)).toBe(isOld);
+  },
+);
