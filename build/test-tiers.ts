@@ -85,6 +85,6 @@ export const OPT_IN_TESTS: readonly string[] = [
   'test/cli/released-exports.test.ts',
   'test/e2e/languages/{accidents,attachments,editor,history,home,import-publish,import-review,plan,run,sharing,storage-errors}.test.ts',
   'test/e2e/{hidden-tab,screen-reader,zones-tour}.test.ts',
-  'test/electron/full-disk.test.ts',
+  'test/electron/{blind-job,full-disk}.test.ts',
   'test/net/forks.test.ts',
 ];

@@ -8,7 +8,7 @@ import { indexOf, layoutOf } from '../../shared/text/crdt/read/text-index.ts';
 import { arrive, beginFreshLine, needsOwnLine } from './binding/own-line.ts';
 import { restoreSelection, type SavedSelection, saveSelection } from './binding/selection.ts';
 import { isFromDocument, isRemote, sharedTextOf } from './binding/sync-state.ts';
-import { pressEnter } from './input/type-text.ts';
+import { pressEnter, typeText } from './input/type-text.ts';
 
 declare module '@tiptap/core' {
   interface Commands<ReturnType> {
@@ -61,6 +61,10 @@ export function arrival(): Extension {
         beginFreshLine(view);
       }),
       finishLine: onView((view) => {
+        // An address becomes a link once something follows it.
+        const { nodeBefore, nodeAfter } = view.state.selection.$head;
+        if (isJustTyped && !nodeAfter && /(?::\/\/|\bwww\.)\S+$/.test(nodeBefore?.text ?? ''))
+          typeText(view, ' ');
         isFinishing = true;
         if (isJustTyped) pressEnter(view);
         isFinishing = false;

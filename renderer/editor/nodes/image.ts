@@ -7,6 +7,7 @@ import { NodeSelection, Plugin, TextSelection, type Transaction } from '@tiptap/
 import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
+import { undoWithLastStep } from '../paste/undo-files.ts';
 import { attributesOf } from './attributes.ts';
 import { imageView } from './image-view.ts';
 
@@ -128,12 +129,13 @@ async function insertImages(
   if (kept.length === 0) return;
   if (editor.isDestroyed) return images.warn(t('editor.image.interrupted'));
   const { schema, tr } = editor.state;
-  const nodes = kept.map((file) => schema.node('image', { file }));
+  const nodes = kept.map(({ id }) => schema.node('image', { file: id }));
   const place = placeFor(tr.doc.resolve(Math.min(at, tr.doc.content.size)), nodes);
   const needsLine = goOn && !place.above;
   tr.insert(place.pos, needsLine ? [...nodes, schema.node('paragraph')] : nodes);
   if (needsLine) tr.setSelection(TextSelection.near(tr.doc.resolve(place.pos + nodes.length + 1)));
   editor.view.dispatch(tr.scrollIntoView());
+  undoWithLastStep(editor.state, kept);
   editor.view.focus();
 }
 

@@ -1,7 +1,8 @@
-import { Fragment, Slice } from '@tiptap/pm/model';
+import { Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { takeOut } from '../keyboard/take-out.ts';
+import { isList, takeOut } from '../keyboard/take-out.ts';
+import { kindOf, onlyWords } from '../line-nodes.ts';
 
 /** Several plain lines that are pasted into a list become an item each. */
 export function asItems(slice: Slice, { state: { selection, schema } }: EditorView): Slice {
@@ -35,4 +36,39 @@ export function pasteIntoList(view: EditorView, { content, openStart }: Slice): 
   tr.setSelection(Selection.near(tr.doc.resolve(end), -1));
   view.dispatch(tr.scrollIntoView().setMeta('paste', true).setMeta('uiEvent', 'paste'));
   return true;
+}
+
+/** Points, decisions and action items take the place of an empty point, at its level. ProseMirror would nest them under it. */
+export function pasteOverEmptyItem(view: EditorView, { content, openStart }: Slice): boolean {
+  const { selection, tr } = view.state;
+  const out = selection.$from.parent.content.size === 0 ? takeOut(selection.$from) : null;
+  const first = content.firstChild;
+  if (!out || !first) return false;
+  // ProseMirror joins words, and the points of one open list, to the list that is there.
+  if (openStart > 0 && (onlyWords(content) || (content.childCount === 1 && isList(first)))) return false;
+  const lines = withoutEmptyParents(content.content.map(complete));
+  if (!isList(first) && !lines.some(kindOf)) return false;
+  const upToCaret = Fragment.from([...out.before, ...lines]);
+  tr.replaceWith(out.from, out.to, upToCaret.append(Fragment.from(out.after)));
+  const end = Selection.findFrom(tr.doc.resolve(out.from + upToCaret.size), -1, true);
+  if (end) tr.setSelection(end);
+  view.dispatch(tr.scrollIntoView().setMeta('paste', true).setMeta('uiEvent', 'paste'));
+  return true;
+}
+
+/** Lines that were cut from a nested list come inside an empty point for each level above them. */
+function withoutEmptyParents(lines: readonly Node[]): readonly Node[] {
+  const [list, ...rest] = lines;
+  const item = list && isList(list) ? list.firstChild : null;
+  if (!list || !item || item.childCount < 2 || item.firstChild?.content.size !== 0) return lines;
+  const others = list.childCount > 1 ? [list.cut(item.nodeSize)] : [];
+  return withoutEmptyParents([...item.children.slice(1), ...others, ...rest]);
+}
+
+/** With what it has to hold and the clipboard left out, as it may at its edges: the line of an empty task. */
+export function complete(node: Node): Node {
+  if (node.isLeaf) return node;
+  const inside = Fragment.from(node.children.map(complete));
+  const missing = node.type.contentMatch.fillBefore(inside, true);
+  return node.copy(missing ? missing.append(inside) : inside);
 }

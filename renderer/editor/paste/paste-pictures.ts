@@ -2,10 +2,12 @@
 
 import type { Editor } from '@tiptap/core';
 import type { Transaction } from '@tiptap/pm/state';
+import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
 import type { Pictures } from './pictures.ts';
+import { undoWithLastStep } from './undo-files.ts';
 
 const MOST_NAMED = 3;
 
@@ -21,11 +23,11 @@ export async function storeThenPaste(
     place = place.map(transaction.mapping);
   };
   editor.on('transaction', follow);
-  const kept = new Map<string, AttachmentId>();
+  const kept = new Map<string, AttachedFile>();
   try {
     for (const [src, file] of embedded) {
-      const [id] = await images.keep([file], editor.view.dom);
-      if (id !== undefined) kept.set(src, id);
+      const [stored] = await images.keep([file], editor.view.dom);
+      if (stored) kept.set(src, stored);
       if (editor.isDestroyed) break;
     }
   } finally {
@@ -33,7 +35,8 @@ export async function storeThenPaste(
     if (editor.isDestroyed) images.warn(t('editor.paste.interrupted'));
     else {
       editor.view.dispatch(editor.state.tr.setSelection(place.resolve(editor.state.doc)));
-      paste(kept);
+      paste(new Map([...kept].map(([src, { id }]) => [src, id])));
+      undoWithLastStep(editor.state, [...kept.values()]);
     }
   }
 }

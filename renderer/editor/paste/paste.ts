@@ -19,7 +19,7 @@ import { pasteCells } from '../table/paste-cells.ts';
 import { cellAt } from '../table/place.ts';
 import type { PeopleHost } from '../typed/people-choices.ts';
 import { fresh } from './fresh.ts';
-import { asItems, pasteIntoList } from './into-list.ts';
+import { asItems, complete, pasteIntoList, pasteOverEmptyItem } from './into-list.ts';
 import { pastedPlain } from './markdown-parser.ts';
 import { isMoved, noteCut, wholeLines } from './moved-lines.ts';
 import { storeThenPaste, warnOfMissing } from './paste-pictures.ts';
@@ -121,6 +121,7 @@ export const PasteAsText = Extension.create<PasteHost>({
             arriving = null;
             clearLines(view);
             if (pasteCells(view, slice) || (isForeign && pasteIntoList(view, slice))) return true;
+            if (pasteOverEmptyItem(view, slice)) return true;
             const placed = withLineBelow(asItems(slice, view));
             return pasteAtLine(view, placed) || (placed !== slice && put(view, placed));
           },
@@ -219,12 +220,4 @@ function withWholeLines({ content, openStart, openEnd }: Slice): Slice {
   if (end?.type.name === 'image')
     return new Slice(Fragment.from([...nodes, end.type.schema.node('paragraph')]), first ? 0 : openStart, 1);
   return new Slice(Fragment.from(nodes), first ? 0 : openStart, last ? 0 : openEnd);
-}
-
-/** With what it has to hold and the clipboard left out, as it may at its edges: the line of an empty task. */
-function complete(node: Node): Node {
-  if (node.isLeaf) return node;
-  const inside = Fragment.from(node.children.map(complete));
-  const missing = node.type.contentMatch.fillBefore(inside, true);
-  return node.copy(missing ? missing.append(inside) : inside);
 }

@@ -2,6 +2,7 @@
 // until `dispose`.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import { mediaType, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
@@ -15,7 +16,7 @@ export interface TextImagesHost {
   readonly open: Pick<OpenMeeting, 'meeting' | 'files'>;
   readonly show: (id: AttachmentId) => void;
   readonly warn: TextImages['warn'];
-  readonly attach: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachmentId[]>;
+  readonly attach: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachedFile[]>;
 }
 
 export function createTextImages(host: TextImagesHost): TextImages & { readonly dispose: Dispose } {

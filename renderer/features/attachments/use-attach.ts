@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import { transcriptDay } from '../../../shared/domain/files/transcript.ts';
-import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
@@ -26,7 +26,7 @@ export interface Attach {
   /** Lets the user choose the files that this device has lost. */
   readonly again: () => Promise<void>;
   /** For images that stand in a text then: nothing more is said of them. */
-  readonly forText: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachmentId[]>;
+  readonly forText: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachedFile[]>;
 }
 
 /** After this many milliseconds one wonders whether anything happens. */
@@ -89,8 +89,7 @@ export function useAttach(): Attach {
         const { length: count } = await tell(given, attachAgain(open, services, given));
         if (count > 0) toasts.show({ text: t('attachments.lost.found', { count }) });
       },
-      forText: async (given, item) =>
-        (await tell(given, keepFiles(open, services, given, item))).map(({ id }) => id),
+      forText: (given, item) => tell(given, keepFiles(open, services, given, item)),
     };
 
     function saidOf(attached: readonly AttachedFile[], item: ItemId | null): string {

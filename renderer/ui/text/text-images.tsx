@@ -3,6 +3,7 @@
 
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -24,7 +25,7 @@ export interface TextImages {
   /** Shows it large. */
   open(id: AttachmentId): void;
   /** Keeps images with the item to which `place` belongs. What could not be kept is said to the user, and left out. */
-  keep(files: readonly File[], place: Element): Promise<readonly AttachmentId[]>;
+  keep(files: readonly File[], place: Element): Promise<readonly AttachedFile[]>;
   /** The same for an earlier state of the meeting, whose files may have been removed since. */
   among(files: readonly Attachment[]): TextImages;
   /** Tells the user of images that did not reach the text. */
