@@ -26,6 +26,7 @@ import { type RunControls, type RunQuestion, useRunControls } from './controls/u
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
 import { useFollowLive } from './use-follow-live.ts';
 import { useShownAnnounced } from './use-shown-announced.ts';
+import { useStartWith } from './use-start-with.ts';
 import { interruptedItem, useVisit } from './visit.ts';
 
 export interface Run extends RunFacts {
@@ -73,8 +74,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const [question, ask] = useState<RunQuestion | null>(null);
   const [folds] = useState(() => new Map<ItemId, boolean>());
 
-  const facts = useRunFacts(days, events, times, sync.clock.now);
-  const { state, live, next } = facts;
+  const inOrder = useRunFacts(days, events, times, sync.clock.now);
+  const { state, live, next } = inOrder;
   const ticker = useRunTicker(sync.clock.now, state);
   const order = useMemo(() => runOrder(days), [days]);
   const passed = useMemo(() => passedOver(days, state), [days, state]);
@@ -111,6 +112,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   useShownAnnounced(shown?.item, state.item, confidential);
   const canControl = !readOnly && runners.includesMe;
   const focusMinutes = useTypingFocus(shownId, canControl);
+  const facts = useStartWith(inOrder, shownId, typedIn);
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {
     if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);

@@ -4,6 +4,7 @@
 import { useCallback, useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { CURRENT_MINUTES, editorIn, MINUTES } from '../../../editor/focus-text.ts';
+import { isToPrepare } from '../../../session/meeting/run/to-prepare.ts';
 import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useListen } from '../../../stores/listen.ts';
 import { isHoldingTyping, whenComposed } from '../../../ui/hold-typing.ts';
@@ -92,6 +93,7 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean): Focus
     if (visit.caretIn !== item) visit.caretIn = null;
     const focus = (): void => void (enter(visit) || focusSoon(true));
     if (isAsked && mayTakeFocus()) return whenComposed(focus);
+    if (item && isToPrepare(item)) return;
     const { element, input, isNavigating } = focusOrigin;
     // In All notes, it was the focus that chose this item.
     if (
