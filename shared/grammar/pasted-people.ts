@@ -3,6 +3,7 @@
 
 import type { Person } from '../domain/meeting.ts';
 import { splitAbsent } from './absent-people.ts';
+import { type Named, personNamed } from './known-name.ts';
 import { shortNameAmong } from './names.ts';
 import { anyOf, only } from './words.ts';
 
@@ -53,8 +54,25 @@ function labelledLines(lines: readonly string[]): number {
 const attendingBy = (label: string): Attending | undefined =>
   LABELS.find(([words]) => only(words).test(label))?.[1];
 
+/** In a list of several, and behind "Apologies:", "Tom" means the only Tom who is `listed`. */
+export function matchPastedPeople(text: string, listed: readonly Named[]): readonly PastedPerson[] {
+  const pasted = parsePastedPeople(text);
+  return pasted.map((person) => {
+    const mayBeShort = (pasted.length > 1 || person.kind === 'absent') && !person.name.includes(' ');
+    const name = mayBeShort && personNamed(person.name, listed)?.name;
+    return name && !pasted.some((other) => other.name === name) ? { ...person, name } : person;
+  });
+}
+
 export function parsePastedPeople(text: string): readonly PastedPerson[] {
-  const parts = ['', ...text.replaceAll('\r\n', '\n').split(LABEL)];
+  const plain = text
+    .replace(/\r\n?/g, '\n')
+    .replace(/\[([^[\]\n]+)\]\((?:mailto:([^\s[)]+)|http[^\s[)]+)\)/g, (_, name, mail) =>
+      mail && mail !== name ? `${name} <${mail}>` : name,
+    )
+    .replace(/^#+ (.*?):?$/gm, '$1:')
+    .replaceAll('**', '');
+  const parts = ['', ...plain.split(LABEL)];
   const people = parts.flatMap((label, i) => {
     if (i % 2 === 1) return [];
     const [attending, names = ''] = [attendingBy(label), parts[i + 1]];
@@ -89,7 +107,9 @@ function withOwnLabel(person: PastedPerson): PastedPerson {
 function readList(text: string, attending?: Attending): readonly PastedPerson[] {
   const lines = text
     .split(/\r?\n/)
-    .map((line) => line.replace(/^\s*(?:[-*•–]|\d+[.)])\s+/, '').replace(/^\[[ xX]?\]\s*/, ''))
+    .map((line) =>
+      line.replace(/^\s*(?:[-*+•◦▪●·–\uf0b7]|\d+[.)])(?:\s+|$)/, '').replace(/^\[[ xX]?\]\s*/, ''),
+    )
     .filter(
       (line, at, all) =>
         line.trim() !== '' &&

@@ -5,7 +5,8 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { Day, RecordItem } from '../domain/meeting.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { calendarDate } from '../grammar/dates.ts';
-import { readAgendaLines } from './paste/paste-lines.ts';
+import { isFullName } from './paste/entry-line.ts';
+import { readOutlineAgenda } from './paste/outline-agenda.ts';
 import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
 import type { DayDraft } from './recognise/agenda/agenda-draft.ts';
 import { readAgenda } from './recognise/agenda/agenda-reader.ts';
@@ -35,13 +36,16 @@ const MOST_ITEMS = 1000;
 
 export function readPastedAgenda(text: string, options: AgendaOptions): Result<PastedAgenda, PasteProblem> {
   const { newId, date, readLine } = options;
-  const { text: rest, ...call } = splitCall(text);
+  const { text: rest, link, dialIn } = splitCall(text);
+  const call = { link, dialIn: dialIn.map(withPlainLinks) };
   if (rest.trim() === '' && call.dialIn.length > 0) return ok({ days: [], people: [], findings: [], call });
   const agenda = readPasted(withoutHeading(rest), options, (parts, { report, people }) => {
-    const accepts = (name: string) => people.isKnown(name) || (people.isEmpty() && name.includes(' '));
+    const mayBeNew = (name: string): boolean =>
+      parts.kind === 'table' ? name.includes(' ') : isFullName(name);
+    const accepts = (name: string): boolean => people.isKnown(name) || (people.isEmpty() && mayBeNew(name));
     const drafts =
-      parts.kind === 'lines'
-        ? readAgendaLines(parts.lines, { report, accepts, readLine })
+      parts.kind === 'outline'
+        ? readOutlineAgenda(parts.points, { report, accepts, readLine })
         : readAgenda([placedText('agenda', '', parts.table)], { report, accepts });
     const count = drafts.flatMap(({ blocks }) => blocks.flatMap(({ items }) => items)).length;
     if (count === 0) return fail('empty');
@@ -68,12 +72,21 @@ export function readPastedAgenda(text: string, options: AgendaOptions): Result<P
 /** "Agenda" over the items is none of them. Its line stays, so that findings name the lines of the text. */
 function withoutHeading(text: string): string {
   const [first = ''] = text.trimStart().split('\n', 1);
-  return first.length < 80 && zoneOf(first.replace(/[#*]/g, '')) === 'agenda'
-    ? text.replace(first, '')
+  return first.length < 80 &&
+    !/^(?:[-*+•]|\d+[.)])\s/.test(first) &&
+    zoneOf(first.replace(/[#*]/g, '')) === 'agenda'
+    ? text.replace(first, '').replace(/^(\s*)(?:={3,}|-{3,})$/my, '$1')
     : text;
 }
 
 function isDated(draft: DayDraft | undefined, date: CalendarDate): boolean {
   const written = draft?.label?.date;
   return written != null && calendarDate(written, Number(date.slice(0, 4))) !== null;
+}
+
+/** Call details are plain text. */
+function withPlainLinks(line: string): string {
+  return line.replace(/\[([^[\]]*)\]\(([^\s[]+)\)/g, (_, words: string, href: string) =>
+    words === href ? href : `${words} ${href}`,
+  );
 }

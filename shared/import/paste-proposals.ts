@@ -5,9 +5,10 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { RecordProposal } from '../domain/meeting.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
 import { message } from '../i18n/message.ts';
-import { type LineContext, readItem } from './paste/paste-lines.ts';
-import type { TextLine } from './paste/paste-rows.ts';
+import { isFullName } from './paste/entry-line.ts';
+import { readOutlineAgenda } from './paste/outline-agenda.ts';
 import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
+import type { DayDraft } from './recognise/agenda/agenda-draft.ts';
 import { type ItemDraft, paragraphNode, textNode } from './recognise/agenda/agenda-draft.ts';
 import { lengthOf } from './recognise/agenda/agenda-times.ts';
 import { finishProposal, type KnownItem, knownItems } from './recognise/agenda/finish-proposal.ts';
@@ -37,42 +38,45 @@ export function readPastedProposals(
   const items = knownItems(options.items);
   return readPasted(text, options, (parts, { report, people }) => {
     const context: TextContext = { newId, report, people, from: null };
-    const accepts = (name: string) => people.isKnown(name) || name.includes(' ');
+    const accepts = (name: string) => people.isKnown(name) || isFullName(name);
     const proposals =
       parts.kind === 'table'
         ? readProposals([placedText('proposals', '', parts.table)], items, context)
-        : readLines(parts.lines, { report, accepts, readLine }).map((draft) =>
-            finishProposal(proposalOf(draft, report), items, context),
+        : draftsOf(readOutlineAgenda(parts.points, { report, accepts, readLine }), report).map(
+            (draft): RecordProposal =>
+              // A draft that has a reason keeps its notes, which would otherwise become the reason.
+              draft.reason === undefined
+                ? finishProposal(draft, items, context)
+                : {
+                    ...finishProposal({ ...draft, cancelled: false }, new Map(), context),
+                    state: 'declined',
+                  },
           );
     if (proposals.length === 0) return fail('empty');
     return proposals.length > MOST_PROPOSALS ? fail('too-long') : ok({ proposals });
   });
 }
 
-function readLines(lines: readonly TextLine[], context: LineContext): readonly ItemDraft[] {
-  const { report } = context;
-  const drafts: ItemDraft[] = [];
-  for (const { line, text, isInner } of lines) {
-    const last = drafts.at(-1);
-    if (last && isInner) last.notes.push(paragraphNode([textNode(text)], line));
-    else if (!/[\p{L}\p{N}]/u.test(text))
-      report.find('leftover', line, text, message('import.finding.noWords'));
-    else if (zoneOf(text) === 'proposals') report.read(line, text, 'section');
-    else {
-      const draft = readItem(text, line, context);
-      if (draft.start !== null)
-        report.find('leftover', line, formatClock(draft.start), message('import.finding.proposalStart'));
-      drafts.push(draft);
-    }
-  }
-  return drafts;
-}
-
-function proposalOf(draft: ItemDraft, report: ReportDraft): ItemDraft {
-  const title = [draft.title, ...(draft.tickets ?? []).map((ticket) => `#${ticket}`)].join(' ');
-  return {
-    ...draft,
-    title,
-    duration: draft.end === null ? draft.duration : lengthOf(draft, undefined, report),
-  };
+/** Proposals have no days, sections or moderators, so those go into the notes. */
+function draftsOf(days: readonly DayDraft[], report: ReportDraft): readonly ItemDraft[] {
+  return days.flatMap(({ label, blocks }) =>
+    blocks.flatMap(({ title, moderators, items }) => {
+      const above = [label?.read, label?.title, zoneOf(title) !== 'proposals' && title, ...moderators].filter(
+        Boolean,
+      );
+      return items.flatMap((item, index) => {
+        const { line, start, end, tickets = [], prep } = item;
+        if (index === 0 && prep.length === 0 && zoneOf(item.title) === 'proposals') return [];
+        if (start !== null)
+          report.find('leftover', line, formatClock(start), message('import.finding.proposalStart'));
+        const next = items[index + 1];
+        return {
+          ...item,
+          title: [item.title, ...tickets.map((ticket) => `#${ticket}`)].join(' '),
+          duration: end === null && next?.start == null ? item.duration : lengthOf(item, next, report),
+          notes: [paragraphNode([textNode(above.join(' · '))], line), ...prep],
+        };
+      });
+    }),
+  );
 }

@@ -12,7 +12,7 @@ import { useToasts } from '../../ui/overlays/toast.tsx';
 /**
  * Undo and redo of what was done to the meeting. A text that has the focus keeps these keys for itself, but for what was done
  * after all that was typed: whoever moves on from within the minutes takes that back, and no words. So does a field marked
- * `data-undoable` once it is submitted.
+ * `data-undoable` once it is submitted, and an entry field (`data-adds-to`) whenever it is empty.
  */
 export function useMeetingKeys(): void {
   const { doc, undo } = useOpenMeeting();
@@ -23,7 +23,12 @@ export function useMeetingKeys(): void {
         event.target instanceof Element &&
         event.target.closest('[data-undoable]') &&
         wasCleared(event.target);
-      const isTexts = hasTextFocus() && !isSubmitted && !(isInRichText() && undo.isNewest(way));
+      const isEmptyEntry =
+        event.target instanceof HTMLInputElement &&
+        event.target.value === '' &&
+        event.target.closest('[data-adds-to]');
+      const isTexts =
+        hasTextFocus() && !isSubmitted && !isEmptyEntry && !(isInRichText() && undo.isNewest(way));
       if (event.defaultPrevented || isTexts) return;
       event.preventDefault();
       event.stopPropagation();

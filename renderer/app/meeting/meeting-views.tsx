@@ -21,6 +21,7 @@ import {
   REPORT,
 } from '../routes/paths.ts';
 import { VIEWS } from './meeting-code.ts';
+import { RunPaste } from './run-paste.tsx';
 import { useRecord } from './use-record.ts';
 
 const REVIEW = lazyCode(
@@ -61,7 +62,9 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
       return (
         <ReviewContext value={review}>
           <FollowUp>
-            <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+            <RunPaste>
+              <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+            </RunPaste>
           </FollowUp>
         </ReviewContext>
       );

@@ -33,6 +33,7 @@ function addItem(page: Document, line: Element, level: number): void {
     list = nested;
   }
   const item = page.createElement('li');
+  item.setAttribute('aria-level', String(level));
   if (tag === 'ol') item.setAttribute(LIST_LABEL, mark.replace(/\s+/g, ' '));
   item.append(...line.childNodes);
   list.append(item);

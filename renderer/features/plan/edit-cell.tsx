@@ -30,6 +30,8 @@ export interface EditCellProps {
   readonly startEditing?: boolean | undefined;
   /** Where Enter leads from a cell that started in editing, in place of the cell. */
   readonly findNext?: (() => HTMLElement | null) | undefined;
+  /** Enter has saved a cell that was opened with a pointer. This moves the focus on. */
+  readonly onEnterAfterClick?: (() => void) | undefined;
   /** The field is closed again, whether or not it changed anything. */
   readonly onClosed?: (() => void) | undefined;
   readonly className?: string | undefined;
@@ -40,6 +42,7 @@ export function EditCell(props: EditCellProps) {
   const button = useRef<HTMLButtonElement>(null);
   const takeFocus = useRef(false);
   const isFirstEdit = useRef(editing);
+  const wasClicked = useRef(false);
   useEffect(() => {
     if (editing || !takeFocus.current) return;
     takeFocus.current = false;
@@ -50,7 +53,10 @@ export function EditCell(props: EditCellProps) {
     const close = (byKey: boolean, isEntered: boolean) => {
       const next = isEntered && isFirstEdit.current ? props.findNext?.() : null;
       isFirstEdit.current = false;
-      takeFocus.current = byKey && !next;
+      const goOn = isEntered && wasClicked.current ? props.onEnterAfterClick : undefined;
+      wasClicked.current = false;
+      takeFocus.current = byKey && !next && !goOn;
+      goOn?.();
       next?.focus();
       setEditing(false);
       props.onClosed?.();
@@ -66,7 +72,12 @@ export function EditCell(props: EditCellProps) {
       // No hidden text beside what is seen: each would be one more thing to lay out and paint when an item moves.
       aria-label={props.spoken}
       className={cx(styles.cell, props.value === '' && styles.empty, props.className)}
-      onClick={() => setEditing(true)}
+      onClick={({ detail, currentTarget }) => {
+        // A key or a screen reader clicks too, but with no pointer over the cell.
+        wasClicked.current =
+          detail > 0 && (currentTarget.matches(':hover') || matchMedia('(hover: none)').matches);
+        setEditing(true);
+      }}
       onKeyDown={(event) => {
         if (event.key === 'F2') setEditing(true);
         if ((event.key === 'Backspace' || event.key === 'Delete') && props.onClear) {

@@ -12,6 +12,7 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
+import { submitEntries } from '../../session/meeting/agenda/submit-entries.ts';
 import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { asksAboutGuests } from '../../session/meeting/people/guests.ts';
 import { appendPress } from '../../session/meeting/run/press.ts';
@@ -22,6 +23,7 @@ import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { usePlan } from './plan-context.tsx';
 
 /** Tells what starts a day at this moment; `null` where there is nothing to start: no item, or something runs already. */
@@ -31,29 +33,32 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
   const open = useOpenMeeting();
   const services = useServices();
   const { now } = useSync().clock;
+  const toasts = useToasts();
   const [, navigate] = useLocation();
   return (day) => {
     const first = readOnly ? null : firstPress(read(), day, times, now());
     if (!first) return null;
     const { includesMe } = readRunners(open, services);
     if (!includesMe && deriveRun(read().run).phase !== 'before') return null;
-    const { item, label } = first;
     return {
-      label,
-      act: function act() {
-        const { days, meta, run } = read();
-        const state = deriveRun(run);
-        const reopens = days.some((each) => each.id === day && isReopening(days, each, state));
-        const rehearsed = rehearsedDay(days, state, meta.timeZone ?? ownZone, now());
-        // Run asks whether it is meant, or what becomes of the rehearsal's times.
-        if (!includesMe || reopens || rehearsed?.id === day)
-          return navigate(itemPath(item), { state: toStart(item) });
-        if (asksAboutGuests(open, services, item, act)) return;
-        appendPress(open, services, { type: 'start', item });
-        holdTyping({ changesView: true });
-        navigate(itemPath(item), { state: toWrite(item) });
-      },
+      label: first.label,
+      act: () =>
+        start(submitEntries(open, { ...services, times }, first.item, (text) => toasts.show({ text }))),
     };
+
+    function start(item: ItemId): void {
+      const { days, meta, run } = read();
+      const state = deriveRun(run);
+      const reopens = days.some((each) => each.id === day && isReopening(days, each, state));
+      const rehearsed = rehearsedDay(days, state, meta.timeZone ?? ownZone, now());
+      // Run asks whether it is meant, or what becomes of the rehearsal's times.
+      if (!includesMe || reopens || rehearsed?.id === day)
+        return void navigate(itemPath(item), { state: toStart(item) });
+      if (asksAboutGuests(open, services, item, () => start(item))) return;
+      appendPress(open, services, { type: 'start', item });
+      holdTyping({ changesView: true });
+      navigate(itemPath(item), { state: toWrite(item) });
+    }
   };
 }
 

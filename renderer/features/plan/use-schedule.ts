@@ -14,11 +14,11 @@ import { freePlace } from '../../../shared/domain/plan/free-time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { dayPlan, plannedDay } from '../../session/meeting/agenda/day-plan.ts';
+import { firstStart } from '../../session/meeting/agenda/first-start.ts';
 import { withInsert } from '../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../session/meeting/agenda/pins-after-move.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
-import { firstStart } from './logic/first-start.ts';
 import { usualPlace } from './logic/usual-place.ts';
 import { usePlan } from './plan-context.tsx';
 

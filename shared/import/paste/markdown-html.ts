@@ -15,7 +15,7 @@ const LONGEST = 500_000;
 const LITERAL =
   /__(?:[a-z][a-z\d_]{0,40}|[A-Z][A-Z\d_]{0,40})__|(?<![\\\p{L}\d:])\\\\(?=[\p{L}\d])|\\(?<=(?:(?<![\\\p{L}\d:])\\\\[\p{L}\d]|\b[A-Z]:(?=\\[^\\]))\S{1,260})/uy;
 
-function keepLiterals(markdown: MarkdownIt): void {
+export function keepLiterals(markdown: MarkdownIt): void {
   markdown.inline.ruler.before('escape', 'literals', (state, silent) => {
     LITERAL.lastIndex = state.pos;
     const [literal] = LITERAL.exec(state.src) ?? [];

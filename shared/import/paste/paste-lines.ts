@@ -1,4 +1,4 @@
-// An agenda as lines of text: days, blocks, moderators, items in the app's short form or as a page would write them, and
+// An agenda as lines of text: days, blocks, moderators, items as a page would write them, and
 // under an item its preparation.
 
 import { message } from '../../i18n/message.ts';
@@ -18,23 +18,18 @@ import type { ReportDraft } from '../report/fidelity-report.ts';
 import { idsOf } from '../tree/line-ids.ts';
 import type { TextLine } from './paste-rows.ts';
 
-/** An item as one typed line says it. */
-export interface PastedLine extends Pick<ItemDraft, 'kind' | 'start' | 'duration' | 'title' | 'presenters'> {
-  readonly tickets: readonly string[];
-  /** Names that several people answer to. */
-  readonly unclear: readonly { readonly typed: string; readonly candidates: readonly string[] }[];
-}
-
 export interface LineContext {
   readonly report: ReportDraft;
   readonly accepts: (name: string) => boolean;
-  readonly readLine: (line: string) => PastedLine | null;
 }
 
 /** Hours that stand over items. */
 type HoursLine = WrittenTime & { readonly line: number };
 
-export function readAgendaLines(lines: readonly TextLine[], context: LineContext): DayDraft[] {
+/** A pasted outline has decided already which of its lines are items and sections. */
+export type AgendaLine = TextLine & { readonly item?: ItemDraft; readonly isSection?: boolean };
+
+export function readAgendaLines(lines: readonly AgendaLine[], context: LineContext): DayDraft[] {
   const { report } = context;
   const builder = createAgendaBuilder(report);
   const { days } = builder;
@@ -46,18 +41,20 @@ export function readAgendaLines(lines: readonly TextLine[], context: LineContext
   };
   const written = new Map<DayDraft, string>();
 
-  for (const { line, text, isInner, isHeading, nodes = [textNode(text)] } of lines) {
+  for (const { line, text, isInner, isHeading, item, isSection, nodes = [textNode(text)] } of lines) {
     const { words, hours } = isInner ? { words: text, hours: null } : takeHours(text);
     const over = hours && { ...hours, line };
     const begin = over && { ...over, end: null };
     const day = isInner ? null : readDayLabel(words);
-    if (moderatorLabel(text) > 0) builder.startModerators([textNode(text)], line);
+    if (item) addItem(item);
+    else if (moderatorLabel(text) > 0) builder.startModerators([textNode(text)], line);
     else if (isInner && at.open) at.open.notes.push(paragraphNode(nodes, line));
     else if (day) {
       startDay(day, line, text);
       startHours(begin);
     } else if (over && words === '') startHours(over);
     else if (
+      isSection ||
       (isHeading && readTime(words) === null) ||
       (text.endsWith(':') && /^[^:]{1,60}:?$/.test(words))
     ) {
@@ -109,17 +106,7 @@ export function readAgendaLines(lines: readonly TextLine[], context: LineContext
   }
 }
 
-/** A line as an item, in either form. */
-export function readItem(text: string, line: number, { report, accepts, readLine }: LineContext): ItemDraft {
-  const short = readLine(text);
-  if (short) {
-    const { unclear, ...item } = short;
-    for (const { typed, candidates } of unclear) {
-      const reason = message('import.finding.severalPeople', { names: candidates.join(', ') });
-      report.find('look-alike', line, typed, reason);
-    }
-    return { ...plainItem(item.title, line), ...item };
-  }
+function readItem(text: string, line: number, { accepts }: LineContext): ItemDraft {
   const { words, hours } = takeHours(text);
   const after =
     words !== '' && hours?.end != null

@@ -7,17 +7,16 @@ import { foldName } from '../../domain/people/person-search.ts';
 import { createPeopleBook, type PeopleBook } from '../recognise/people/people-book.ts';
 import { draftReport, type Finding, type FindingKind, type ReportDraft } from '../report/fidelity-report.ts';
 import { TooComplex } from '../tree/html-tree.ts';
-import type { PastedLine } from './paste-lines.ts';
+import { type Point, readOutline, withoutListTabs } from './outline.ts';
+import type { OutlineContext } from './outline-agenda.ts';
 import { type PastedParts, pastedParts } from './paste-rows.ts';
 
-export interface PasteOptions {
+export interface PasteOptions extends Pick<OutlineContext, 'readLine'> {
   readonly newId: NewId;
   /** Of the meeting. */
   readonly people: readonly Person[];
   /** The name of a person for one that was pasted; the same where there is none. */
   readonly meant: (name: string) => string;
-  /** Reads a line in the app's own short form; `null` for one that is not in it. */
-  readonly readLine: (line: string) => PastedLine | null;
 }
 
 export interface Pasted {
@@ -38,7 +37,17 @@ export const LONGEST_PASTE = 200_000;
 /** What a page should say, and a pasted text need not. */
 const EXPECTED: readonly FindingKind[] = ['person', 'preparation', 'untimed', 'date', 'no-date'];
 
-type Read<Content> = (parts: PastedParts, context: PasteContext) => Result<Content, PasteProblem>;
+type Parts =
+  | Extract<PastedParts, { kind: 'table' }>
+  | { readonly kind: 'outline'; readonly points: readonly Point[] };
+
+function partsOf(text: string): Parts {
+  const parts = pastedParts(text);
+  const isTable = parts.kind === 'table' && pastedParts(withoutListTabs(text)).kind === 'table';
+  return isTable ? parts : { kind: 'outline', points: readOutline(text) };
+}
+
+type Read<Content> = (parts: Parts, context: PasteContext) => Result<Content, PasteProblem>;
 
 /** Any text gives an answer; `read` says what its rows or lines are. */
 export function readPasted<Content>(
@@ -49,7 +58,10 @@ export function readPasted<Content>(
   if (text.trim() === '') return fail('empty');
   if (text.length > LONGEST_PASTE) return fail('too-long');
   const known = new Set(options.people.map(({ id }) => id));
-  const readWith = (names: ReadonlyMap<string, string>): Result<Content & Pasted, PasteProblem> => {
+  const readWith = (
+    parts: Parts,
+    names: ReadonlyMap<string, string>,
+  ): Result<Content & Pasted, PasteProblem> => {
     const meant = (name: string): string => names.get(foldName(options.meant(name))) ?? options.meant(name);
     const report = draftReport();
     const book = createPeopleBook(options.newId, report, options.people);
@@ -58,16 +70,17 @@ export function readPasted<Content>(
       name: (name, line, as) => book.name(meant(name), line, as),
       isKnown: (name) => names.has(foldName(name)) || book.isKnown(meant(name)),
     };
-    const content = read(pastedParts(text), { report, people });
+    const content = read(parts, { report, people });
     if (!content.ok) return content;
     const fresh = book.finish().filter(({ id }) => !known.has(id));
     const findings = report.finish().findings.filter(({ kind }) => !EXPECTED.includes(kind));
     return ok({ ...content.value, people: fresh, findings });
   };
   try {
-    const first = readWith(new Map());
+    const parts = partsOf(text);
+    const first = readWith(parts, new Map());
     // "Anna" may stand above the "Anna Berg" that she is: who is in a text is known when it has been read.
-    return first.ok ? readWith(namesIn(options.people, first.value.people)) : first;
+    return first.ok ? readWith(parts, namesIn(options.people, first.value.people)) : first;
   } catch (error) {
     if (error instanceof TooComplex) return fail('too-long');
     throw error;

@@ -78,7 +78,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const accepts = (name: string): boolean =>
     people.isKnown(people.fullName(name)) || (takesNames && name.includes(' '));
   const agenda = readAgenda(parts, { report, accepts, roles, isOwn: page.isOwn }, titles.notes);
-  const typed = readAgendaLines(lines, { report, accepts, readLine: () => null });
+  const typed = readAgendaLines(lines, { report, accepts });
   typed[0]?.blocks.unshift(...agenda.splice(0).flatMap(({ blocks }) => blocks));
   agenda.push(...typed);
   if (agenda.length === 0 && !parts.some(({ zone }) => zone === 'proposals'))

@@ -1,5 +1,6 @@
 // What rows ask of the table they stand in. One stable object, so that handing it down draws no row again.
 
+import type { Dispatch, SetStateAction } from 'react';
 import type { Place } from '../../../../shared/doc/commands/item-places.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
@@ -16,6 +17,8 @@ export interface DayActs {
   readonly openDialog: (kind: ItemDialogKind, items: readonly ItemId[]) => void;
   /** Shows an item that was just made with the cursor in its title; `null` is none, or one that could not be made. */
   readonly startTitle: (item: ItemId | null) => void;
+  /** Opens an entry line below the last of these items that exists, so that it goes back up when one is undone. */
+  readonly setAnchors: Dispatch<SetStateAction<readonly ItemId[]>>;
 }
 
 export const [DayActsContext, useDayActs] = createRequiredContext<DayActs>('DayActsContext');

@@ -10,7 +10,7 @@ import {
   Trash2,
   TriangleAlert,
 } from 'lucide-react';
-import { memo, useMemo, useState } from 'react';
+import { memo, use, useMemo, useState } from 'react';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { editDay, removeDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../../shared/doc/commands/items.ts';
@@ -22,6 +22,8 @@ import { freePlace } from '../../../../shared/domain/plan/free-time.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
+import { NOTHING_COPIED, PasteAgendaContext } from '../../../session/meeting/agenda/copied.ts';
+import { firstStart } from '../../../session/meeting/agenda/first-start.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
@@ -29,9 +31,7 @@ import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/overlays/menu.tsx';
 import { EditCell } from '../edit-cell.tsx';
 import { clockNotes } from '../logic/clock-notes.ts';
-import { firstStart } from '../logic/first-start.ts';
 import { dayTimes } from '../logic/slot-words.ts';
-import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useStartDay } from '../start-day.tsx';
 import { useTicketEntries } from '../use-ticket-entries.tsx';
@@ -141,7 +141,7 @@ const DayMenu = memo(function DayMenu(props: {
 }) {
   const { day, format, count, onNaming } = props;
   const { doc, newId, undoable, read } = usePlan();
-  const paste = usePasteAgenda();
+  const paste = use(PasteAgendaContext);
   const startOf = useStartDay();
   const tickets = useTicketEntries(props.title);
   const [dating, setDating] = useState(false);
@@ -151,7 +151,11 @@ const DayMenu = memo(function DayMenu(props: {
     const entries: readonly MenuEntry[] = [
       ...(start ? [{ label: start.label, icon: <Play />, onAction: () => startOf(day)?.act() }] : []),
       ...tickets(),
-      { label: t('plan.paste.open'), icon: <ClipboardPaste />, onAction: () => paste(day, '') },
+      {
+        label: t('plan.paste.open'),
+        icon: <ClipboardPaste />,
+        onAction: () => paste({ day: day, copied: NOTHING_COPIED }),
+      },
       {
         label: t('plan.block.add'),
         icon: <Layers />,

@@ -51,6 +51,7 @@ export function DayTable(props: { readonly dayId: DayId; readonly onDay: (day: D
     if (first) focusMenu(first);
   }, [dialog]);
   const [fresh, setFresh] = useState<ItemId | null>(null);
+  const [anchors, setAnchors] = useState<readonly ItemId[]>([]);
   const table = useRef<HTMLTableElement>(null);
   const onDayIndex = useCallback((index: number) => onDay(read().days[index]?.id ?? null), [onDay, read]);
   const moves = useItemMoves(onDayIndex);
@@ -63,6 +64,7 @@ export function DayTable(props: { readonly dayId: DayId; readonly onDay: (day: D
       select,
       openDialog: (kind, items) => setDialog({ kind, items }),
       startTitle: setFresh,
+      setAnchors,
     }),
     [moves, select],
   );
@@ -111,6 +113,7 @@ export function DayTable(props: { readonly dayId: DayId; readonly onDay: (day: D
               warnings={open}
               onLeave={leave}
               fresh={fresh}
+              anchors={anchors}
               drag={drag.preview}
               selected={selected}
             />

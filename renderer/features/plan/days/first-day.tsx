@@ -2,10 +2,11 @@
 // that takes the first item.
 
 import { CalendarDays, ClipboardPaste } from 'lucide-react';
-import { useState } from 'react';
+import { use, useState } from 'react';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { NOTHING_COPIED, PasteAgendaContext } from '../../../session/meeting/agenda/copied.ts';
 import { useMeetingCalendar } from '../../../session/meeting/use-time-format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
@@ -14,7 +15,6 @@ import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { holdTyping } from '../../../ui/hold-typing.ts';
 import { asCalendarDate } from '../logic/calendar-date.ts';
-import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './first-day.module.css';
 import { useAddDays } from './use-add-days.ts';
@@ -35,7 +35,7 @@ export function FirstDay({ onDay }: { readonly onDay: (day: DayId) => void }) {
 
 function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
   const { addFrom, next } = useAddDays();
-  const paste = usePasteAgenda();
+  const paste = use(PasteAgendaContext);
   const [text, setText] = useState<string>(next);
   const [length, setLength] = useState('1');
   const date = asCalendarDate(text);
@@ -76,7 +76,11 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
         <Button type="submit" variant="primary" isDisabled={!date}>
           {count === 1 ? t('plan.dates.set') : t('plan.dates.addDays', { count })}
         </Button>
-        <Button variant="quiet" icon={<ClipboardPaste />} onPress={() => paste(null, '')}>
+        <Button
+          variant="quiet"
+          icon={<ClipboardPaste />}
+          onPress={() => paste({ day: null, copied: NOTHING_COPIED })}
+        >
           {t('plan.paste.open')}
         </Button>
       </div>

@@ -7,8 +7,7 @@ import { findPerson } from '../../../../shared/domain/people/aliases.ts';
 import { claimIn, ownPersonId } from '../../../../shared/domain/people/claims.ts';
 import { namesakeHint } from '../../../../shared/domain/people/namesakes.ts';
 import { findByName, withShortName } from '../../../../shared/domain/people/person-search.ts';
-import { personNamed } from '../../../../shared/grammar/known-name.ts';
-import { parsePastedPeople } from '../../../../shared/grammar/pasted-people.ts';
+import { matchPastedPeople } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
@@ -67,12 +66,7 @@ function AddPeople() {
   const [text, setText] = useState('');
   useUnsubmitted(text.trim() !== '');
   const members = list.filter(({ kind }) => kind !== 'named');
-  // "Apologies: Tom" means the only Tom who is listed.
-  const pasted = parsePastedPeople(text).map((person) => {
-    const listed =
-      person.kind === 'absent' && !person.name.includes(' ') && personNamed(person.name, members);
-    return listed ? { ...person, name: listed.name } : person;
-  });
+  const pasted = matchPastedPeople(text, members);
   // A label such as "Apologies:" also changes somebody who is listed already.
   const fresh = pasted.filter(({ name, kind, apology = null }) => {
     const listed = findByName(members, name);

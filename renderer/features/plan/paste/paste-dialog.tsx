@@ -2,6 +2,8 @@
 
 import { useDeferredValue, useMemo, useState } from 'react';
 import { addAgenda } from '../../../../shared/doc/commands/add-agenda.ts';
+import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
+import { command } from '../../../../shared/doc/entity.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
@@ -9,30 +11,33 @@ import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
+import type { AgendaPaste } from '../../../session/meeting/agenda/copied.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { withMove } from '../../../session/meeting/agenda/moved-days.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
-import { usePlan, usePlanPeople } from '../plan-context.tsx';
+import { PlanProvider, usePlan, usePlanPeople } from '../plan-context.tsx';
+import { clipboardText } from './clipboard-text.ts';
 import styles from './paste.module.css';
 import { PasteForm } from './paste-form.tsx';
 import { PasteFindings, PastePreview, type PreviewDay } from './paste-preview.tsx';
 import { callWays, placeDays, readPaste } from './read-paste.ts';
 
-export interface PasteDialogProps {
-  /** The day it goes into; `null` where the meeting has none yet. */
-  readonly day: DayId | null;
-  readonly text: string;
-  readonly onDay: (day: DayId) => void;
+export interface PasteDialogProps extends AgendaPaste {
+  readonly onDay?: (day: DayId) => void;
   readonly onClose: () => void;
 }
 
+/** Run opens this dialog too, so it has a provider of its own. */
 export function PasteDialog(props: PasteDialogProps) {
   return (
     <Dialog title={t('plan.paste.title')} size="xl" onClose={props.onClose}>
-      <AgendaForm {...props} />
+      <PlanProvider>
+        <AgendaForm {...props} />
+      </PlanProvider>
     </Dialog>
   );
 }
@@ -42,19 +47,19 @@ const PROBLEMS: Readonly<Record<PasteProblem, MessageKey>> = {
   'too-long': 'plan.paste.tooLong',
 };
 
-function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
+function AgendaForm({ copied, place, day, onDay, onClose }: PasteDialogProps) {
   const { doc, newId, undoable, read: readNow } = usePlan();
   const { now, ownZone } = useServices();
   const { list } = usePlanPeople();
   const days = useMeeting((meeting) => meeting.days);
   // An agenda from elsewhere is written in the meeting's times.
   const times = useTimeFormat().in('meeting');
-  const [text, setText] = useState(given);
+  const [text, setText] = useState(() => clipboardText(copied));
   const [into, setInto] = useState(day);
   const [aliases, setAliases] = useState<ReadonlyMap<string, string>>(new Map());
   const target = days.find(({ id }) => id === into) ?? null;
   const date = target?.date ?? wallTime(now(), ownZone).date;
-  const pasted = useDeferredValue(text);
+  const pasted = useDeferredValue(text ?? '');
   const result = useMemo(
     () => readPaste(pasted, { newId, people: list, date, aliases }),
     [pasted, newId, list, date, aliases],
@@ -72,6 +77,11 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
     (sum, { blocks }) => sum + blocks.reduce((all, { items }) => all + items.length, 0),
     0,
   );
+  const isList = placed.every(
+    ({ to, blocks }) =>
+      to === day && blocks.every(({ title, moderators }) => !title && moderators.length === 0),
+  );
+  const spot = isList ? place : undefined;
   const ways = agenda ? callWays(agenda.call, t('import.default.dialIn')) : [];
   const isOnlyCall = count === 0 && ways.length > 0;
   const add = () => {
@@ -81,11 +91,15 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
       const fresh = ways.filter(
         (way) => !logistics.some(({ value, details }) => value === way.value && details === way.details),
       );
-      const added = addAgenda(doc, newId, { people: agenda.people, days: placed, ways: fresh });
+      const added = command(doc, () => {
+        const items = addAgenda(doc, newId, { people: agenda.people, days: placed, ways: fresh });
+        if (spot) moveItems(doc, items, spot);
+        return items;
+      });
       const shown = readNow().days.find(({ blocks }) =>
         blocks.some(({ items }) => items.some(({ id }) => id === added[0])),
       );
-      if (shown) onDay(shown.id);
+      if (shown) onDay?.(shown.id);
       return added.length + fresh.length > 0;
     });
     onClose();
@@ -120,7 +134,7 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
     >
       {agenda && (
         <>
-          <PastePreview days={previewOf(placed, days)} times={times} people={people} />
+          <PastePreview days={previewOf(placed, days, spot)} times={times} people={people} />
           {ways.length > 0 && <p className={styles.quiet}>{t('plan.paste.call')}</p>}
           <PasteFindings
             people={agenda.people}
@@ -133,11 +147,23 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
   );
 }
 
-function previewOf(placed: ReturnType<typeof placeDays>, days: readonly Day[]): readonly PreviewDay[] {
+function previewOf(
+  placed: ReturnType<typeof placeDays>,
+  days: readonly Day[],
+  place: AgendaPaste['place'],
+): readonly PreviewDay[] {
   return placed.map(({ to, blocks }, i) => {
     const there = typeof to === 'string' ? days.find(({ id }) => id === to) : undefined;
     const base = there ?? { id: `new-${i}` as DayId, title: '', date: newDate(to), blocks: [] };
-    return { day: { ...base, blocks: [...base.blocks, ...blocks] }, isNew: there === undefined, blocks };
+    const day = { ...base, blocks: [...base.blocks, ...blocks] };
+    const [moved] = place
+      ? withMove(
+          [day],
+          blocks.flatMap(({ items }) => items.map(({ id }) => id)),
+          place,
+        )
+      : [];
+    return { day: moved ?? day, isNew: there === undefined, blocks };
   });
 }
 

@@ -1,19 +1,15 @@
 // Where pasted agendas are taken: from a menu, from several lines pasted into quick entry, and anywhere on the page while
 // no text has the focus.
 
-import { type ReactNode, useCallback, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import { type AgendaPaste, PasteAgendaContext, readCopied } from '../../../session/meeting/agenda/copied.ts';
 import { useListen } from '../../../stores/listen.ts';
-import { createRequiredContext } from '../../../stores/required-context.ts';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { usePlan } from '../plan-context.tsx';
 
 const DIALOG = lazyCode(async () => (await import('./paste-dialog.tsx')).PasteDialog);
-
-export type PasteAgenda = (day: DayId | null, text: string) => void;
-
-export const [PasteAgendaContext, usePasteAgenda] = createRequiredContext<PasteAgenda>('PasteAgendaContext');
 
 /** `day` is the one that is shown. */
 export function PasteHost(props: {
@@ -23,19 +19,18 @@ export function PasteHost(props: {
 }) {
   const { day } = props;
   const { readOnly } = usePlan();
-  const [pasted, setPasted] = useState<{ readonly day: DayId | null; readonly text: string } | null>(null);
-  const paste = useCallback<PasteAgenda>((to, text) => setPasted({ day: to, text }), []);
+  const [pasted, setPasted] = useState<AgendaPaste | null>(null);
   const isFree = !readOnly && pasted === null;
   useListen(isFree ? document : null, {
     paste: (event) => {
-      const text = event.clipboardData?.getData('text/plain') ?? '';
-      if (event.defaultPrevented || takesText(event.target) || !text.trim().includes('\n')) return;
+      const copied = readCopied(event.clipboardData);
+      if (event.defaultPrevented || takesText(event.target) || !copied.text.trim().includes('\n')) return;
       event.preventDefault();
-      paste(day, text);
+      setPasted({ day, copied });
     },
   });
   return (
-    <PasteAgendaContext value={paste}>
+    <PasteAgendaContext value={setPasted}>
       {props.children}
       {pasted && (
         <LazyDialog
@@ -48,8 +43,9 @@ export function PasteHost(props: {
   );
 }
 
-/** A text field, or a dialog over the page. */
+/** A text field, or a dialog over the page. An item's empty title is neither: a list would become one long title. */
 function takesText(target: EventTarget | null): boolean {
+  if (target instanceof HTMLInputElement && target.dataset.cell === 'title') return target.value !== '';
   return (
     target instanceof HTMLElement &&
     (target.isContentEditable || target.closest('input, textarea, [role=dialog]') !== null)

@@ -1,21 +1,22 @@
 import { CircleCheck } from 'lucide-react';
 import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
-import type { Block, Day, Person } from '../../../../shared/domain/meeting.ts';
+import type { Block, Day, Person, RecordItem } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
-import { KIND_NAMES } from '../days/rows/item-row.tsx';
+import { KIND_NAMES } from '../logic/kind-names.ts';
 import styles from './paste.module.css';
 
 export interface PreviewDay {
   /** As it will be: what is there, then what is added. */
   readonly day: Day;
   readonly isNew: boolean;
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly Block<RecordItem>[];
 }
 
 /** The agenda as it would be added, with the times it would have. */
@@ -66,7 +67,7 @@ export function PastePreview(props: {
 }
 
 function BlockLines(props: {
-  readonly block: Block;
+  readonly block: Block<RecordItem>;
   readonly plan: DayPlan;
   readonly format: DayFormat;
   readonly people: PeopleById;
@@ -94,6 +95,7 @@ function BlockLines(props: {
           <td dir="auto" className={styles.topic}>
             {item.title}
             {item.kind !== 'topic' && <Chip>{t(KIND_NAMES[item.kind])}</Chip>}
+            <p className={styles.notes}>{plainText(item.prep.content)}</p>
           </td>
           <td>{namesOf(item.presenters, people).join(', ')}</td>
         </tr>

@@ -8,7 +8,7 @@ import type { DayId, NewId } from '../../../../shared/domain/ids.ts';
 import type { Day, JoinWay, Person } from '../../../../shared/domain/meeting.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import type { PastedLine } from '../../../../shared/import/paste/paste-lines.ts';
+import type { PastedLine } from '../../../../shared/import/paste/outline-agenda.ts';
 import type { PasteOptions, PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import {
   type PastedAgenda,
@@ -46,9 +46,8 @@ function optionsOf({ newId, people, aliases }: PasteContext): PasteOptions {
     newId,
     people,
     meant: (name) => aliases.get(name) ?? findByName(people, name)?.name ?? name,
-    readLine: (line) => {
-      const entry = parseQuickEntry(line, people);
-      if (!isShort(line, entry.duration)) return null;
+    readLine: (line, accepts) => {
+      const entry = parseQuickEntry(line, people, accepts);
       const named = entry.presenters.flatMap((id) => nameOf.get(id) ?? []);
       const unclear = entry.unclear.filter(({ typed }) => !aliases.has(typed));
       const chosen = entry.unclear.flatMap(({ typed }) => aliases.get(typed) ?? []);
@@ -62,11 +61,6 @@ function optionsOf({ newId, people, aliases }: PasteContext): PasteOptions {
       } satisfies PastedLine;
     },
   };
-}
-
-/** Signs, or a length without what a page would write around it: "(30 min)", "Budget - Wanda Ferro". */
-function isShort(line: string, duration: string): boolean {
-  return /(?:^|\s)[@#][^\s@#]/.test(line) || (duration !== '' && !/[([]|\s[–—-]\s/.test(line));
 }
 
 /**

@@ -8,9 +8,11 @@ import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
+import type { Copied } from '../../../session/meeting/agenda/copied.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { clipboardText } from '../paste/clipboard-text.ts';
 import styles from '../paste/paste.module.css';
 import { PasteForm } from '../paste/paste-form.tsx';
 import { PasteFindings } from '../paste/paste-preview.tsx';
@@ -18,7 +20,7 @@ import { readProposalPaste } from '../paste/read-paste.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 
 export interface PasteProposalsProps {
-  readonly text: string;
+  readonly copied: Copied;
   readonly onClose: () => void;
   readonly onAdded: () => void;
 }
@@ -36,13 +38,13 @@ const PROBLEMS: Readonly<Record<PasteProblem, MessageKey>> = {
   'too-long': 'proposals.paste.tooLong',
 };
 
-function ProposalsForm({ text: given, onAdded }: PasteProposalsProps) {
+function ProposalsForm({ copied, onAdded }: PasteProposalsProps) {
   const { doc, newId, undoable } = usePlan();
   const { list } = usePlanPeople();
   const days = useMeeting((meeting) => meeting.days);
-  const [text, setText] = useState(given);
+  const [text, setText] = useState(() => clipboardText(copied));
   const [aliases, setAliases] = useState<ReadonlyMap<string, string>>(new Map());
-  const pasted = useDeferredValue(text);
+  const pasted = useDeferredValue(text ?? '');
   const result = useMemo(() => {
     const items = days.flatMap(({ blocks }) => blocks.flatMap((block) => block.items));
     return readProposalPaste(pasted, { newId, people: list, aliases, items });

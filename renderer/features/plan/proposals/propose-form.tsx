@@ -6,6 +6,12 @@ import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import {
+  type Copied,
+  NOTHING_COPIED,
+  readCopied,
+  takeAgenda,
+} from '../../../session/meeting/agenda/copied.ts';
 import { addTyped } from '../../../session/meeting/people/add-typed.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -33,7 +39,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
     keep([]);
     props.onClose();
   };
-  const [pasted, setPasted] = useState<string | null>(null);
+  const [pasted, setPasted] = useState<Copied | null>(null);
   const add = () => {
     doc.transact(() => {
       const requestedBy = (own !== '' && who === own ? [who] : names(who)).map((name) => {
@@ -47,10 +53,10 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
     onClose();
   };
   const onPaste = (event: ClipboardEvent) => {
-    const text = event.clipboardData.getData('text/plain');
-    if (!/[\n\t]/.test(text.trim())) return;
+    const copied = readCopied(event.clipboardData);
+    if (!takeAgenda(event) && !copied.text.trim().includes('\t')) return;
     event.preventDefault();
-    setPasted(text);
+    setPasted(copied);
   };
   const understood = estimate.trim() === '' || parseEstimate(estimate) !== null;
   return (
@@ -92,7 +98,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
           <Button type="submit" size="sm" variant="primary" isDisabled={title.trim() === ''}>
             {t('proposals.propose')}
           </Button>
-          <Button size="sm" variant="quiet" onPress={() => setPasted('')}>
+          <Button size="sm" variant="quiet" onPress={() => setPasted(NOTHING_COPIED)}>
             {t('proposals.paste.open')}
           </Button>
           <Button size="sm" variant="quiet" onPress={onClose}>
@@ -104,7 +110,7 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
         <LazyDialog
           code={SEVERAL}
           expectsTyping
-          props={{ text: pasted, onClose: () => setPasted(null), onAdded: onClose }}
+          props={{ copied: pasted, onClose: () => setPasted(null), onAdded: onClose }}
         />
       )}
     </>

@@ -1,4 +1,5 @@
 // In a small window, an item's heading, facts and preparation fold into one line, so that the minutes come first.
+// The running item's preparation notes stay in sight.
 
 import { ChevronDown, ChevronRight, Lock, NotebookText } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
@@ -10,8 +11,10 @@ import { useIsEmpty } from '../../../editor/use-is-empty.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
 import { useWidth } from '../use-columns.ts';
+import { usePeople } from '../use-names.ts';
 import { useIsFinding } from './find-in-run.tsx';
 import styles from './item-page.module.css';
+import { Preparation } from './preparation.tsx';
 
 type Text = TextEditorProps['text'];
 
@@ -23,7 +26,9 @@ export function ItemDetails(props: {
 }): ReactNode {
   const { item, prep } = props;
   const [isOpen, setOpen] = useState(false);
-  const { confidential } = useRun();
+  const { confidential, state } = useRun();
+  const people = usePeople();
+  const isRunning = state.item === item.id;
   const isFinding = useIsFinding();
   const folds = useWidth() === 'small' && !isFinding;
   return (
@@ -39,12 +44,15 @@ export function ItemDetails(props: {
             onPress={() => setOpen(!isOpen)}
           >
             {t('run.details')}
-            {prep && <PrepMark text={prep} />}
+            {prep && !isRunning && <PrepMark text={prep} />}
             {confidential.has(item.id) && <Lock size={14} role="img" aria-label={t('run.confidential')} />}
           </Button>
         </div>
       )}
       {folds && !isOpen ? <h1 className="visually-hidden">{shownTitle(item)}</h1> : props.children}
+      {folds && !isOpen && isRunning && prep && (
+        <Preparation key={item.id} item={item} text={prep} people={people} isCompact />
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// The preparation notes: quiet, foldable, an editor only on demand. Open until the item starts, then as it was left.
+// The preparation notes: quiet, foldable, an editor only on demand. Open until the item is over, then as it was left.
 
 import { ChevronDown, ChevronRight, Pencil } from 'lucide-react';
 import { useId, useState } from 'react';
@@ -26,11 +26,12 @@ export function Preparation(props: {
   const services = useTextServices(item.id);
   const { state, readOnly } = useRun();
   const [writing, setWriting] = useState(false);
-  const hasBegun = state.done.has(item.id) || state.item === item.id;
-  const [folded, setFolded] = useFolded(item.id, hasBegun);
+  const isRunning = state.item === item.id;
+  const [folded, setFolded] = useFolded(item.id, state.done.has(item.id) && !isRunning);
   const empty = useIsEmpty(text);
   const carets = useCaretSource(item.id, 'prep');
   const id = useId();
+  const isCapped = !useIsFinding() && isRunning && !writing;
   const write = (): void => {
     setFolded(false);
     setWriting(true);
@@ -47,7 +48,11 @@ export function Preparation(props: {
     );
   }
   return (
-    <section className={styles.prep} aria-labelledby={props.isCompact ? undefined : id}>
+    <section
+      className={styles.prep}
+      data-capped={isCapped || undefined}
+      aria-labelledby={props.isCompact ? undefined : id}
+    >
       <div className={styles.prepHead}>
         <h2 className={styles.heading} id={id}>
           <button type="button" data-folds-text aria-expanded={!folded} onClick={() => setFolded(!folded)}>
@@ -65,7 +70,7 @@ export function Preparation(props: {
         )}
       </div>
       {!folded && (
-        <div className={styles.prepText}>
+        <div className={styles.prepText} tabIndex={isCapped ? 0 : undefined}>
           <TextEditor
             text={text}
             carets={carets}
@@ -84,15 +89,15 @@ export function Preparation(props: {
 }
 
 /**
- * Whether the preparation of an item is folded: once it has begun, until this person says otherwise; never while one looks
+ * Whether the preparation of an item is folded: once it is over, until this person says otherwise; never while one looks
  * for words.
  */
-function useFolded(item: ItemId, hasBegun: boolean): readonly [boolean, (folded: boolean) => void] {
+function useFolded(item: ItemId, isOver: boolean): readonly [boolean, (folded: boolean) => void] {
   const { folds } = useRun();
   const isFinding = useIsFinding();
   const [, render] = useState(0);
   return [
-    !isFinding && (folds.get(item) ?? hasBegun),
+    !isFinding && (folds.get(item) ?? isOver),
     (folded) => {
       folds.set(item, folded);
       render((count) => count + 1);

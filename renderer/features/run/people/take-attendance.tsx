@@ -1,7 +1,7 @@
 // Taking attendance beside the minutes, which go on: a press or a typed name for each person, one press for all. Esc or
 // the same keys lead back to the words.
 
-import { useId, useState } from 'react';
+import { type ClipboardEvent, useId, useState } from 'react';
 import { countVotes } from '../../../../shared/doc/read-floor.ts';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
@@ -10,13 +10,14 @@ import { distinctName } from '../../../../shared/domain/people/namesakes.ts';
 import { findByName, searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { isMember } from '../../../../shared/domain/voting/quorum.ts';
-import { parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
+import { matchPastedPeople, parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import clock from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
@@ -32,6 +33,8 @@ import { type Taking, useTaking } from './use-taking.ts';
 
 /** So soon after the start, whoever is ticked was there from the start. */
 const ROLL_CALL = 10 * MINUTE;
+const MOST_PASTED = 500;
+const LONGEST_LIST = 50_000;
 
 export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   const { times, live, canControl } = useRun();
@@ -39,6 +42,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   const { now } = useSync().clock;
   const { doc } = useOpenMeeting();
   const people = usePeople();
+  const toasts = useToasts();
   const hintId = useId();
   const connected = useConnected();
   const mayBeGuest = useMayBeGuest(sitting);
@@ -82,6 +86,19 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
     taking.newcomer(typed.trim(), guestOf);
     setTyped('');
   };
+  const onPaste = (event: ClipboardEvent): void => {
+    const text = event.clipboardData.getData('text/plain').trim();
+    const pasted = text.length > LONGEST_LIST ? null : matchPastedPeople(text, people);
+    if (pasted && pasted.length < 2 && !text.includes('\n')) return;
+    event.preventDefault();
+    if (!pasted || pasted.length > MOST_PASTED)
+      return void toasts.show({ text: t('people.pasteTooLong', { count: MOST_PASTED }) });
+    const arrivals = pasted.map((each) => (each.kind === 'absent' ? null : findByName(people, each.name)));
+    taking.allHere(
+      people.filter((person) => arrivals.includes(person) && !taking.isHere(person)),
+      pasted.filter((_, index) => !arrivals[index]),
+    );
+  };
   const toggle = (person: Person): void => {
     if (!canControl && taking.isHere(person)) setLeaving(person);
     else taking.toggle(person);
@@ -123,6 +140,8 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
         autoFocus
         value={typed}
         onChange={setTyped}
+        onPaste={onPaste}
+        data-adds-to="attendance"
         placeholder={t('people.findOrAddHint')}
         aria-describedby={hintId}
         onKeyDown={(event) => {

@@ -24,9 +24,10 @@ import {
 import type { TypedTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { guestOfSeries } from '../../../../shared/domain/people/series-guest.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
-import { parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
+import { type PastedPerson, parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { seriesOfOpen } from '../../../session/meeting/people/guests.ts';
@@ -37,13 +38,22 @@ import { useRun } from '../run-context.tsx';
 import { useRoom } from './room-context.tsx';
 import { isHere, presencesIn, type Sitting } from './sitting.ts';
 
+type Newcomer = ReturnType<typeof parseTypedPerson>;
+
 export interface Taking {
   readonly presencesOf: (person: Person) => readonly Presence[];
   readonly isHere: (person: Person) => boolean;
   /** Says that they are here, or, for one who is, that they leave. */
   readonly toggle: (person: Person) => void;
-  /** Ticks the listed `people` and adds the unlisted `names`. With `from`, the listed ones count from that time. */
-  readonly allHere: (people: readonly Person[], names: readonly string[], from?: Instant) => void;
+  /**
+   * Ticks the listed `people` and adds the unlisted `names`. With `from`, the listed ones count from that time.
+   * A pasted person who is away is noted as such.
+   */
+  readonly allHere: (
+    people: readonly Person[],
+    names: readonly (string | PastedPerson)[],
+    from?: Instant,
+  ) => void;
   /** Somebody who is on no list: an attendee, or a guest for the items `guestOf`, or for the whole meeting if that is empty. */
   readonly newcomer: (name: string, guestOf: readonly ItemId[] | null) => void;
   /** Somebody who is listed turns out to be a guest: for `item`, or for the whole meeting. It ticks them if they were not. */
@@ -88,13 +98,23 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     record(person, (now) => arrive(now, at, from ?? at, missedVote));
     if (from === null || presencesOf(person).length > 0) noteActivity(doc, at);
   };
-  const add = (person: ReturnType<typeof parseTypedPerson>, guestOf: readonly ItemId[] | null) => {
+  const add = (person: Newcomer, guestOf: readonly ItemId[] | null) => {
     const id = addPerson(doc, newId, { ...person, kind: guestOf ? 'guest' : 'attendee' });
     if (guestOf) setGuestOf(doc, id, guestOf);
     // A guest for an item did not sit through those before it.
     const from = !guestOf?.length && since !== null ? since : sync.clock.now();
     recordAttendance(doc, newId, id, [], arrive([], from));
     if (from !== since) noteActivity(doc, from);
+  };
+  const excuse = (person: Newcomer): void => {
+    const listed = findByName(open.meeting.getState().people, person.name);
+    if (!listed) addPerson(doc, newId, person);
+    else if (presencesOf(listed).length === 0)
+      editPerson(doc, listed.id, {
+        kind: 'absent',
+        apology: person.apology || listed.apology || (person.apology ?? null),
+        remark: person.remark || listed.remark,
+      });
   };
   const go = (person: Person) => {
     const now = sync.clock.now();
@@ -132,12 +152,15 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
       announce(t('people.arrived', { name: person.name }));
     },
     allHere: (people, names, from) => {
+      const others = names.map((name): Newcomer => (typeof name === 'string' ? { name } : name));
+      const coming = others.filter(({ kind }) => kind !== 'absent');
       doc.transact(() => {
         const votes = countVotes(doc);
         for (const person of people) come(person, votes, from);
-        for (const name of names) add({ name }, hasVoting ? [] : null);
+        for (const person of coming) add(person, hasVoting || person.kind === 'guest' ? [] : null);
+        for (const person of others) if (person.kind === 'absent') excuse(person);
       }, LOCAL);
-      announce(t('people.markedPresent', { count: people.length + names.length }));
+      announce(t('people.markedPresent', { count: people.length + coming.length }));
     },
     newcomer: (name, guestOf) => {
       doc.transact(() => add(parseTypedPerson(name), guestOf), LOCAL);

@@ -2,12 +2,13 @@
 // item; it never moves the clock.
 
 import { Check, Undo2 } from 'lucide-react';
-import { memo, type ReactNode, useEffect, useState } from 'react';
+import { memo, type ReactNode, use, useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { PasteAgendaContext, takeAgenda } from '../../../session/meeting/agenda/copied.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endOfDay } from '../../../session/meeting/run/moment-words.ts';
@@ -138,6 +139,7 @@ function RailFoot({ day }: { readonly day: Day }) {
 const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
   const { add } = useAgendaEdits();
   const [[text = ''], setLines] = useKeptEntry(day);
+  const paste = use(PasteAgendaContext);
   const [problem, setProblem] = useState('');
   const submit = (): void => {
     const refusal = text.trim() === '' ? null : add(day, text);
@@ -145,13 +147,17 @@ const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }
     if (refusal === null) setLines([]);
   };
   return (
-    <Form className={styles.add} onSubmit={submit}>
+    <Form className={styles.add} onSubmit={submit} data-adds-to={day}>
       <TextField
         label={t('run.newItem')}
         hideLabel
         placeholder={t('run.newItemHint')}
         value={text}
         error={problem}
+        onPaste={(event) => {
+          const copied = takeAgenda(event);
+          if (copied) paste({ day, copied });
+        }}
         onChange={(typed) => {
           setLines([typed]);
           setProblem('');

@@ -16,9 +16,16 @@ export interface Mentions {
 }
 
 const MENTION =
-  /(^|\s)(?:(?:and|by|with|&)\s+)?@(?:"([^"]{1,80})"|([^\s@,;:"]{1,80})((?:[ ]\p{Lu}[\p{L}\p{M}'’.-]{0,40}){0,3}))[,;:]?/gu;
+  /(^|\s)(?:(?:and|by|with|&)\s+)?@(?:"([^"]{1,80})"|(?![\w-]+\/\w)([^\s@,;:"()[\]]{1,80})((?:[ ]\p{Lu}[\p{L}\p{M}'’.-]{0,40}){0,3}))[,;:]?/gu;
 
-export function readMentions(line: string, known: readonly Person[]): Mentions {
+export function readMentions(written: string, known: readonly Person[]): Mentions {
+  // In "(@ruya, 5 min)" the name moves behind the brackets.
+  const line = written.replace(/[([]([^()[\]]*)[)\]]/g, (all, inner: string) => {
+    const parts = inner.split(/, ?| (?:and|&) |(?<=@\S+)[ /]+(?=@)/);
+    const names = parts.filter((part) => /^@[^\s/]+(?: \p{Lu}\S*)*$/u.test(part));
+    const others = parts.filter((part) => !names.includes(part)).join(', ');
+    return names.length === 0 ? all : `${others && `(${others})`} ${names.join(' ')},`;
+  });
   const people = new Set<PersonId>();
   const newPeople = new Set<string>();
   const unclear: { typed: string; candidates: readonly Person[] }[] = [];
@@ -43,7 +50,12 @@ export function readMentions(line: string, known: readonly Person[]): Mentions {
       return [before, ...words.slice(count)].join(' ');
     },
   );
-  return { people: [...people], newPeople: [...newPeople], unclear, rest: rest.trim() };
+  return {
+    people: [...people],
+    newPeople: [...newPeople],
+    unclear,
+    rest: rest.replace(/ +(?=[)\]])/g, rest === line ? '$&' : '').trim(),
+  };
 }
 
 /**

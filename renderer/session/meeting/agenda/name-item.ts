@@ -10,6 +10,7 @@ import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { addTyped } from '../people/add-typed.ts';
+import { followOn } from './follow-on.ts';
 import { parseQuickEntry, splitLength } from './quick-entry.ts';
 import { moveDay, typedStart } from './typed-start.ts';
 
@@ -51,9 +52,11 @@ export function nameItem(
       kind: item.kind === 'topic' ? entry.kind : item.kind,
       start: typed?.value.start ?? item.start,
       duration: entry.duration || item.duration,
+      presenterNote: entry.presenterNote ?? item.presenterNote,
       tickets: [...item.tickets, ...entry.tickets],
     });
     setPresenters(doc, item.id, [...item.presenters, ...entry.presenters, ...added]);
+    if (typed && item.start === null) followOn(doc, item.id);
   }, LOCAL);
   return null;
 }

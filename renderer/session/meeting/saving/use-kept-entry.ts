@@ -10,6 +10,18 @@ type Lines = readonly string[];
 /** What the storage refused. It counts as a draft, so that no view says "Saved" and closing asks. */
 const refused = new Map<string, { readonly lines: Lines; readonly release: Dispose }>();
 
+export function keptEntry(id: MeetingId, field: string): Lines {
+  return refused.get(`${id}:${field}`)?.lines ?? readEntry(id, field);
+}
+
+export function keepEntry(id: MeetingId, field: string, lines: Lines): void {
+  const key = `${id}:${field}`;
+  refused.get(key)?.release();
+  refused.delete(key);
+  if (!writeEntry(id, field, lines) && lines.join('') !== '')
+    refused.set(key, { lines, release: holdDraft({}) });
+}
+
 /** Unsubmitted lines that are there again when their field is: after a look at another view, or a reload. */
 export function useKeptEntry(field: string): [Lines, (lines: Lines) => void] {
   return useKeptEntryOf(useOpenMeeting().id, field);
@@ -18,7 +30,7 @@ export function useKeptEntry(field: string): [Lines, (lines: Lines) => void] {
 /** The same for a document that is not open. */
 export function useKeptEntryOf(id: MeetingId, field: string): [Lines, (lines: Lines) => void] {
   const key = `${id}:${field}`;
-  const read = () => ({ key, lines: refused.get(key)?.lines ?? readEntry(id, field) });
+  const read = () => ({ key, lines: keptEntry(id, field) });
   const [held, setHeld] = useState(read);
   // A field may be on screen twice, and an erasure changes it too.
   useEffect(
@@ -27,10 +39,7 @@ export function useKeptEntryOf(id: MeetingId, field: string): [Lines, (lines: Li
     [key],
   );
   const write = (lines: Lines): void => {
-    refused.get(key)?.release();
-    refused.delete(key);
-    if (!writeEntry(id, field, lines) && lines.join('') !== '')
-      refused.set(key, { lines, release: holdDraft({}) });
+    keepEntry(id, field, lines);
     setHeld({ key, lines });
   };
   return [(held.key === key ? held : read()).lines, write];

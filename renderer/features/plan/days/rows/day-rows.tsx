@@ -30,6 +30,7 @@ export interface DayRowsProps {
   readonly warnings: readonly DayWarning[];
   readonly onLeave: (warning: DayWarning) => void;
   readonly fresh: ItemId | null;
+  readonly anchors: readonly ItemId[];
   /** Shown in place of the day as it is. */
   readonly drag: DragPreview | null;
   readonly selected: readonly ItemId[];
@@ -96,26 +97,40 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
     ];
   };
 
+  const anchor = props.anchors.findLast((id) => plan.slots.has(id));
   const rowsOf = (
     items: readonly AgendaItem[],
     block: Block,
     round: ItemId | null,
-  ): readonly React.ReactNode[] => [
-    ...items.flatMap((item) => [
+  ): readonly React.ReactNode[] => {
+    const at = items.findIndex(({ id }) => id === anchor);
+    const isBetween = at >= 0 && at < items.length - 1;
+    const [above, below] = isBetween ? [items.slice(0, at + 1), items.slice(at + 1)] : [items, []];
+    const withSlots = (item: AgendaItem): readonly React.ReactNode[] => [
       ...linesOf(item, block, round),
       ...(item.kind === 'round' ? rowsOf(item.slots, block, item.id) : []),
-    ]),
-    !readOnly && (
-      <QuickEntryRow
-        key={`add to ${round ?? block.id}`}
-        block={block.id}
-        round={round}
-        isFirst={isBlank}
-        format={format}
-        to={endOf(items, plan) ?? (round && plan.slots.get(round)?.from) ?? null}
-      />
-    ),
-  ];
+    ];
+    const entryLine = (isInserted: boolean): React.ReactNode => {
+      const isOpened = at >= 0 && isInserted === isBetween;
+      return (
+        !readOnly && (
+          <QuickEntryRow
+            key={`${isInserted ? 'insert' : 'add'} ${round ?? block.id}`}
+            day={day.id}
+            block={block.id}
+            round={round}
+            isInserted={isInserted}
+            after={isOpened ? anchor : undefined}
+            opening={isOpened ? props.anchors : undefined}
+            isFirst={isBlank}
+            format={format}
+            to={endOf(isInserted ? above : items, plan) ?? (round && plan.slots.get(round)?.from) ?? null}
+          />
+        )
+      );
+    };
+    return [...above.flatMap(withSlots), entryLine(true), ...below.flatMap(withSlots), entryLine(false)];
+  };
 
   return (
     <tbody ref={moveInPlace}>

@@ -24,6 +24,7 @@ import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
 import { TicketName } from '../../../../ui/text/tickets.tsx';
 import { EditCell } from '../../edit-cell.tsx';
+import { KIND_NAMES } from '../../logic/kind-names.ts';
 import { foreignCity, otherZone, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { FromProposals } from '../../proposals/from-proposals.tsx';
@@ -51,19 +52,12 @@ export interface ItemRowProps extends RowTimes {
   readonly wasFrom: number | null;
 }
 
-export const KIND_NAMES = {
-  topic: 'plan.topic',
-  round: 'plan.round',
-  break: 'common.kind.break',
-  close: 'common.kind.close',
-} as const;
-
 export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const { item, round, together, isNew } = props;
   const isSlot = round !== null;
   const { doc, newId, readOnly } = usePlan();
   const { me } = useServices();
-  const { startTitle } = useDayActs();
+  const { startTitle, setAnchors } = useDayActs();
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
     if (isNew) startTitle(null);
@@ -116,6 +110,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             value={item.title}
             startEditing={isNew}
             findNext={() => document.querySelector(`[data-adds-to="${CSS.escape(round ?? props.block)}"]`)}
+            onEnterAfterClick={() => setAnchors([item.id])}
             autosave={item.title !== ''}
             onCommit={(title) => nameItem(doc, newId, item, title, props.format.times, me)}
             readOnly={readOnly}
@@ -178,7 +173,11 @@ const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem
       readOnly={readOnly}
       placeholder="30"
     >
-      {seen}
+      <span
+        data-narrow={estimate || written === '' ? t('plan.duration.minutes', { minutes: '' }) : undefined}
+      >
+        {seen}
+      </span>
     </EditCell>
   );
 });

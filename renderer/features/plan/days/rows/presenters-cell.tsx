@@ -40,7 +40,7 @@ export const PresentersCell = memo(function PresentersCell(props: {
       value={item.presenters}
       onChange={(presenters) => setPresenters(doc, item.id, presenters)}
       newKind="attendee"
-      empty={t('common.add')}
+      empty={t('plan.item.addPresenter')}
       className={listed === '' && !note ? styles.addWho : styles.names}
       shown={listed === '' && !note ? undefined : <span>{shown}</span>}
       shownText={[listed, item.presenterNote].filter(Boolean).join(', ')}

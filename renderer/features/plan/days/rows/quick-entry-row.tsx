@@ -1,36 +1,55 @@
-// The line at the end of a block that becomes an item: understood as you type, shown as chips, added by Enter. Several
-// lines that are pasted here are shown as an agenda first; in a round they become slots at once.
+// The line that becomes an item: understood as you type, shown as chips, added by Enter. One ends each list, and another
+// opens below an item. Several lines that are pasted here are shown as an agenda first; plain ones become a round's slots at once.
 
 import { Plus } from 'lucide-react';
-import { type ClipboardEvent, type KeyboardEvent, memo, useId, useState } from 'react';
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  memo,
+  use,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import type { Result } from '../../../../../shared/base/result.ts';
-import { addItem } from '../../../../../shared/doc/commands/items.ts';
-import { LOCAL } from '../../../../../shared/doc/origins.ts';
-import type { DayFormat, TimeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
-import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
-import type { Day, Meeting } from '../../../../../shared/domain/meeting.ts';
+import type { DayFormat } from '../../../../../shared/domain/calendar/time-format.ts';
+import type { BlockId, DayId, ItemId } from '../../../../../shared/domain/ids.ts';
 import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
-import { freePlace } from '../../../../../shared/domain/plan/free-time.ts';
+import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import { MINUTE } from '../../../../../shared/domain/time.ts';
-import { formatList, t } from '../../../../../shared/i18n/translate.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import {
+  addEntry,
+  eitherName,
+  indexBelow,
+  placeEntry,
+} from '../../../../session/meeting/agenda/add-entry.ts';
+import { addSlots } from '../../../../session/meeting/agenda/add-slots.ts';
+import { PasteAgendaContext, takeAgenda } from '../../../../session/meeting/agenda/copied.ts';
 import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
-import { moveDay, type TypedStart, typedStart } from '../../../../session/meeting/agenda/typed-start.ts';
-import { addTyped } from '../../../../session/meeting/people/add-typed.ts';
+import { insertField } from '../../../../session/meeting/agenda/submit-entries.ts';
+import type { TypedStart } from '../../../../session/meeting/agenda/typed-start.ts';
 import { useKeptEntry } from '../../../../session/meeting/saving/use-kept-entry.ts';
 import { useServices } from '../../../../session/services.tsx';
+import { useListen } from '../../../../stores/listen.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
-import { firstStart } from '../../logic/first-start.ts';
-import { indexByTime } from '../../logic/index-by-time.ts';
-import { usePasteAgenda } from '../../paste/paste-host.tsx';
+import { KIND_NAMES } from '../../logic/kind-names.ts';
 import { usePlan, usePlanPeople } from '../../plan-context.tsx';
-import { addSlots } from '../add-slots.ts';
-import { KIND_NAMES } from './item-row.tsx';
+import { useDayActs } from '../day-acts.tsx';
 import styles from './quick-entry.module.css';
 
 export const QuickEntryRow = memo(function QuickEntryRow(props: {
+  readonly day: DayId;
+  /** This is the line between a list's items. It shows only while it is open or holds text. */
+  readonly isInserted: boolean;
+  /** The item that it was opened below. */
+  readonly after: ItemId | undefined;
+  /** The line takes the focus whenever this changes to a new list of anchors. */
+  readonly opening: readonly ItemId[] | undefined;
   readonly block: BlockId;
   /** The round that gets a slot; `null` adds an item to the block. */
   readonly round: ItemId | null;
@@ -42,56 +61,80 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
 }) {
   const { list } = usePlanPeople();
   const { doc, newId, read } = usePlan();
-  const { round } = props;
-  const addEntry = useAddEntry(props.block, props.format.times);
-  const paste = usePasteAgenda();
+  const { me } = useServices();
+  const { setAnchors } = useDayActs();
+  const { day, block, round, isInserted, after, opening } = props;
+  const paste = use(PasteAgendaContext);
+  const [[text = '', ...rest], keep] = useKeptEntry(
+    isInserted ? insertField(round ?? block) : (round ?? block),
+  );
   // Of several pasted lines those that are not clear yet wait behind the one in the field.
-  const [lines, setLines] = useKeptEntry(round ?? props.block);
-  const [text = '', ...waiting] = lines;
+  const waiting = isInserted ? [] : rest;
+  const field = { day, block, round, after: after ?? (isInserted ? rest[0] : undefined) };
+  const input = useRef<HTMLInputElement>(null);
+  const isOpened = after !== undefined;
+  useLayoutEffect(() => {
+    if (opening) input.current?.focus();
+  }, [opening]);
+  // Closing on blur would move the rows below between a press and its click.
+  const closeIfLeft = (): void => {
+    const isLeft = document.activeElement !== input.current && !input.current?.closest('[inert]');
+    if (isLeft && !(isInserted && text !== '')) setAnchors([]);
+  };
+  useListen(isOpened ? document : null, { click: closeIfLeft, keyup: closeIfLeft }, { capture: true });
   const [focused, setFocused] = useState(false);
   const hintId = useId();
   const isSlot = round !== null;
   const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
-  const label = t(isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
+  const label = t(isInserted ? 'plan.entry.insert' : isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
   const placeholder = props.isFirst ? t('plan.entry.firstItem') : focused ? hint : label;
   const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
   const { times } = props.format;
   // A slot follows the one before it, whatever start is typed.
-  const placed = entry && !isSlot ? placeEntry(read(), times, props.block, entry) : null;
+  const shownDay = read().days.find(({ id }) => id === day);
+  const placed = entry && !isSlot && shownDay ? placeEntry(read(), times, shownDay, field, entry) : null;
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.key === 'Escape' && lines.join('') !== '') {
+    if (event.key === 'Escape' && text + waiting.join('') !== '') {
       event.stopPropagation();
-      setLines(waiting);
+      keep(waiting);
+    } else if (after && text === '' && (event.key === 'Escape' || event.key === 'ArrowUp')) {
+      event.preventDefault();
+      document.querySelector<HTMLElement>(`[data-item="${CSS.escape(after)}"] [data-cell="title"]`)?.focus();
+      setAnchors([]);
     }
     if (event.key !== 'Enter' || !entry) return;
     event.preventDefault();
-    const [doubt] = entry.unclear;
-    if (doubt) {
-      announce(t('plan.entry.ambiguous', { typed: doubt.typed, names: eitherName(doubt.candidates) }));
-      return;
-    }
-    const problem = round === null ? addEntry(entry) : null;
-    if (problem !== null) {
-      announce(problem);
-      return;
-    }
-    if (round !== null) addSlots(doc, newId, round, [text], list);
-    announce(t('plan.entry.added', { title: entry.title || t('plan.item.label') }));
-    setLines(waiting);
+    const added = addEntry(doc, { newId, me, times }, field, text);
+    announce(added.ok ? t('plan.entry.added', { title: entry.title || t('plan.item.label') }) : added.error);
+    if (!added.ok) return;
+    keep(waiting);
+    const item = added.value;
+    if (item && field.after) setAnchors((anchors) => [...anchors, item]);
   };
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
-    const pasted = event.clipboardData.getData('text/plain');
-    if (!pasted.trim().includes('\n')) return;
-    event.preventDefault();
-    const day = read().days.find(({ blocks }) => blocks.some(({ id }) => id === props.block));
-    if (round !== null) {
-      const slots = pasted.split(/\r?\n/).filter((line) => line.trim() !== '');
-      const left = addSlots(doc, newId, round, slots, list);
-      setLines([...lines.filter((line) => line.trim() !== ''), ...left]);
-      announce(t('plan.entry.slotsAdded', { count: slots.length - left.length, left: left.length }));
-    } else if (day) paste(day.id, pasted);
+    const copied = takeAgenda(event);
+    if (!copied) return;
+    const index = indexBelow(read(), field);
+    if (round === null)
+      return paste({ day, copied, place: index === undefined ? undefined : { block, index } });
+    if (
+      isInserted ||
+      /^[ \t]+\S|https?:|\*\*/m.test(copied.text) ||
+      /<(?:li|a)\b|mso-list/i.test(copied.html)
+    )
+      return paste({
+        day,
+        copied,
+        place: { round, index: index ?? findItem(read().days, round)?.item.slots.length ?? 0 },
+      });
+    const slots = copied.text.split(/\r?\n/).filter((line) => line.trim() !== '');
+    const left = addSlots(doc, newId, round, slots, list);
+    keep([text, ...waiting, ...left].filter((line) => line.trim() !== ''));
+    setAnchors([]);
+    announce(t('plan.entry.slotsAdded', { count: slots.length - left.length, left: left.length }));
   };
+  if (isInserted && !isOpened && text === '') return null;
   return (
     <tr
       className={cx(styles.row, isSlot && styles.slot, props.isFirst && styles.first)}
@@ -101,6 +144,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       <td className={styles.cell}>
         <Plus size={14} aria-hidden className={styles.icon} />
         <input
+          ref={input}
           type="text"
           data-cell="quick"
           data-adds-to={round ?? props.block}
@@ -109,7 +153,9 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
           aria-describedby={hintId}
           placeholder={placeholder}
           value={text}
-          onChange={(event) => setLines([event.target.value, ...waiting])}
+          onChange={({ target: { value } }) =>
+            keep(isInserted && value ? [value, field.after ?? ''] : [value, ...waiting])
+          }
           onFocus={() => setFocused(true)}
           onBlur={() => setFocused(false)}
           onKeyDown={onKeyDown}
@@ -169,53 +215,4 @@ function EntryChips(props: {
       ))}
     </>
   );
-}
-
-function eitherName(people: readonly { readonly name: string }[]): string {
-  const names = people.map(({ name }) => name);
-  return formatList(names, 'disjunction');
-}
-
-interface Placed {
-  readonly day: Day | undefined;
-  readonly index: number | undefined;
-  /** `null` if none was typed. */
-  readonly start: Result<TypedStart, string> | null;
-  /** When the free time that it goes into begins. */
-  readonly free?: number;
-}
-
-function placeEntry(
-  meeting: Meeting,
-  times: TimeFormat,
-  block: BlockId,
-  { start, duration, kind }: Pick<QuickEntry, 'start' | 'duration' | 'kind'>,
-): Placed {
-  const day = meeting.days.find(({ blocks }) => blocks.some(({ id }) => id === block));
-  const free =
-    day &&
-    start === null &&
-    freePlace(meeting, day, { duration, kind }, { isAllowed: ({ id }) => id === block });
-  if (free) return { day, index: free.index, start: null, free: free.from };
-  const index = day && indexByTime(day, times, block, start);
-  if (!day || start === null) return { day, index, start: null };
-  return { day, index, start: typedStart(meeting, times, day, { block, index, duration }, start) };
-}
-
-/** The function returns why an entry was not added. */
-function useAddEntry(block: BlockId, times: TimeFormat): (entry: QuickEntry) => string | null {
-  const { doc, newId, read } = usePlan();
-  const { me } = useServices();
-  return ({ newPeople, unclear: _, ...entry }) => {
-    const { days, meta } = read();
-    const { day, index, start: typed } = placeEntry(read(), times, block, entry);
-    if (typed && !typed.ok) return typed.error;
-    const start = typed?.value.start ?? (day ? firstStart(days, day, meta.timeZone) : null);
-    doc.transact(() => {
-      if (day && typed) moveDay(doc, day, typed.value.date);
-      const added = newPeople.map((name) => addTyped(doc, newId, { name, kind: 'attendee' }, me));
-      addItem(doc, newId, block, { ...entry, start, presenters: [...entry.presenters, ...added] }, index);
-    }, LOCAL);
-    return null;
-  };
 }

@@ -61,7 +61,11 @@ export function TimeCell(props: {
       placeholder="9:10"
     >
       {props.wasFrom === null ? (
-        format.slot(from, to) || '–'
+        format.slot(from, to) || (
+          <span data-narrow={t('plan.time.none')}>
+            <span className={styles.wide}>–</span>
+          </span>
+        )
       ) : (
         <span className={styles.preview}>
           <s>{format.slot(props.wasFrom)}</s> {format.slot(from)}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { indexByTime } from '../../../../../renderer/features/plan/logic/index-by-time.ts';
+import { indexByTime } from '../../../../../renderer/session/meeting/agenda/index-by-time.ts';
 import { nameItem } from '../../../../../renderer/session/meeting/agenda/name-item.ts';
 import { dateForStarts, typedStart } from '../../../../../renderer/session/meeting/agenda/typed-start.ts';
 import { addBlock } from '../../../../../shared/doc/commands/blocks.ts';

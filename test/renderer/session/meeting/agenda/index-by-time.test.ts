@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { indexByTime } from '../../../../../renderer/features/plan/logic/index-by-time.ts';
+import { indexByTime } from '../../../../../renderer/session/meeting/agenda/index-by-time.ts';
 import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
 import type { BlockId } from '../../../../../shared/domain/ids.ts';
 import { parseClock } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
-import { day, item } from '../builders.ts';
+import { day, item } from '../../../features/plan/builders.ts';
 
 const times = timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' });
 const evening = day('1', [

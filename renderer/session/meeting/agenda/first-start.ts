@@ -1,6 +1,6 @@
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { type TimeOfDay, type TimeZone, timeOfDay } from '../../../../shared/domain/time.ts';
-import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { dayPlan } from './day-plan.ts';
 
 /**
  * When the first item of an empty day begins if nobody says: when the day before does, or else any other. `null` where

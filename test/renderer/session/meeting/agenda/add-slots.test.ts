@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addSlots } from '../../../../../renderer/features/plan/days/add-slots.ts';
+import { addSlots } from '../../../../../renderer/session/meeting/agenda/add-slots.ts';
 import { addPerson } from '../../../../../shared/doc/commands/people.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
 import { createUndoManager } from '../../../../../shared/doc/undo.ts';

@@ -2,8 +2,8 @@ import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.
 import type { BlockId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
-import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
-import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { beforeClose } from './before-close.ts';
+import { dayPlan, plannedDay } from './day-plan.ts';
 
 /**
  * Where something new goes in a block: a start that is typed, in the zone that is shown, says it; without one it comes last, before the close.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { firstStart } from '../../../../../renderer/features/plan/logic/first-start.ts';
-import { day, item } from '../builders.ts';
+import { firstStart } from '../../../../../renderer/session/meeting/agenda/first-start.ts';
+import { day, item } from '../../../features/plan/builders.ts';
 
 test('an empty day begins when the day before it does, or any other', () => {
   const [early, empty, late] = [

@@ -1,24 +1,26 @@
+import type * as Y from 'yjs';
 import { addSlot } from '../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
-import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
-import type { Plan } from '../plan-context.tsx';
+import { parseQuickEntry } from './quick-entry.ts';
 
 /**
  * Typed lines become slots of a round, in one step to undo. Who is new in one line is known in the next. Returns the lines
  * that were left out, because a name in them could be several people's.
  */
 export function addSlots(
-  doc: Plan['doc'],
+  doc: Y.Doc,
   newId: NewId,
   round: ItemId,
   lines: readonly string[],
   people: readonly Person[],
+  index?: number,
 ): readonly string[] {
   const known = [...people];
+  let at = index;
   return doc.transact(
     () =>
       lines.filter((line) => {
@@ -30,7 +32,7 @@ export function addSlots(
         });
         known.push(...added);
         const all = [...presenters, ...added.map(({ id }) => id)];
-        addSlot(doc, newId, round, { ...entry, start: null, presenters: all });
+        addSlot(doc, newId, round, { ...entry, start: null, presenters: all }, at === undefined ? at : at++);
         return false;
       }),
     LOCAL,
