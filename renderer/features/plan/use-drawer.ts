@@ -1,8 +1,8 @@
 // Whether the right column is shown. A wide window opens with it if it has content; in a narrow one it is a drawer
-// that Escape closes. A shortcut takes it away and brings it back in both.
+// that Escape or a click beside it closes. A shortcut takes it away and brings it back in both.
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { listen } from '../../stores/listen.ts';
+import { listen, useListen } from '../../stores/listen.ts';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 import { isInUse } from '../../ui/window-size.ts';
@@ -52,5 +52,9 @@ export function useDrawer(hasContent: boolean): Drawer {
       for (const stop of stops) stop();
     };
   }, [close, toggle, isWanted]);
+  const onClick = ({ target }: MouseEvent): void => {
+    if (target instanceof Element && target.closest('main') && !target.closest('[aria-expanded]')) close();
+  };
+  useListen(isNarrow && isOpen ? window : null, { click: onClick }, { capture: true });
   return { isOpen, replacesColumn: isWanted && isNarrow, open, toggle, close };
 }

@@ -9,6 +9,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan, plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { askedRound, forgetAskedRound } from '../../../session/meeting/agenda/to-round.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { extraMinutes, withExtraMinutes } from '../../../session/meeting/run/change-duration.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { dayWarnings } from '../logic/day-warnings.ts';
 import { minutesTooLong } from '../logic/warning.ts';
@@ -72,10 +73,11 @@ export function DayTable(props: { readonly dayId: DayId; readonly onDay: (day: D
   const picking = useMemo(() => ({ picked, pick }), [picked]);
   const drag = useDragItems(day, zone, moves, select.groupOf);
   const plan = day && dayPlan(day, zone);
-  const warnings = useMemo(
-    () => (day && plan ? dayWarnings(day, plan, byId, zone) : []),
-    [day, plan, byId, zone],
-  );
+  const extra = useMeeting(extraMinutes);
+  const warnings = useMemo(() => {
+    const current = day && withExtraMinutes(day, extra);
+    return current ? dayWarnings(current, dayPlan(current, zone), byId, zone) : [];
+  }, [day, extra, byId, zone]);
   const [open, leave] = useIgnoredWarnings(warnings);
   if (!day || !plan) return null;
 

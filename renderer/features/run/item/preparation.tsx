@@ -8,6 +8,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../../editor/use-is-empty.ts';
+import { isToPrepare } from '../../../session/meeting/run/to-prepare.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
@@ -25,7 +26,7 @@ export function Preparation(props: {
   const { item, text, people } = props;
   const services = useTextServices(item.id);
   const { state, readOnly } = useRun();
-  const [writing, setWriting] = useState(false);
+  const [writing, setWriting] = useState(() => !readOnly && isToPrepare(item.id));
   const isRunning = state.item === item.id;
   const [folded, setFolded] = useFolded(item.id, state.done.has(item.id) && !isRunning);
   const empty = useIsEmpty(text);

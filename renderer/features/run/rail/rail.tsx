@@ -110,13 +110,13 @@ function DayLines({ day }: { readonly day: Day }) {
 function RailFoot({ day }: { readonly day: Day }) {
   const open = useOpenMeeting();
   const run = useRun();
-  const { live, shown, show, state } = run;
+  const { live, shown, controls, state } = run;
   const ends = endOfDay(run, day, useProjection(run, day).end);
   const isAway = live !== null && state.item !== null && shown?.item.id !== state.item;
   return (
     <div className={styles.foot}>
       {isAway && (
-        <Button size="sm" icon={<Undo2 size={14} />} onPress={() => state.item && show(state.item)}>
+        <Button size="sm" icon={<Undo2 size={14} />} onPress={controls.goToCurrent}>
           {t('run.goToCurrent')}
         </Button>
       )}

@@ -5,7 +5,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import type { Reader } from '../../../../shared/domain/calendar/time-format.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
-import type { NewId } from '../../../../shared/domain/ids.ts';
+import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -26,6 +26,7 @@ export function nameItem(
   line: string,
   reader: Reader,
   writer?: User,
+  setDuration: (id: ItemId, text: string) => unknown = (id, duration) => editItem(doc, id, { duration }),
 ): string | null {
   if (item.title !== '') {
     editItem(doc, item.id, { title: line });
@@ -37,7 +38,10 @@ export function nameItem(
   if (entry.unclear.length > 0) {
     // The names stay in the title, where they can be seen and corrected.
     const { title, duration } = splitLength(line);
-    editItem(doc, item.id, { title, duration: duration || item.duration });
+    doc.transact(() => {
+      editItem(doc, item.id, { title });
+      if (duration) setDuration(item.id, duration);
+    }, LOCAL);
     return null;
   }
   const day = findItem(days, item.id)?.day;
@@ -51,10 +55,10 @@ export function nameItem(
       title: entry.title,
       kind: item.kind === 'topic' ? entry.kind : item.kind,
       start: typed?.value.start ?? item.start,
-      duration: entry.duration || item.duration,
       presenterNote: entry.presenterNote ?? item.presenterNote,
       tickets: [...item.tickets, ...entry.tickets],
     });
+    if (entry.duration) setDuration(item.id, entry.duration);
     setPresenters(doc, item.id, [...item.presenters, ...entry.presenters, ...added]);
     if (typed && item.start === null) followOn(doc, item.id);
   }, LOCAL);

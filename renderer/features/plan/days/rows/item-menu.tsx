@@ -27,6 +27,8 @@ import { useListedDays } from '../../../../session/library/use-listed-days.ts';
 import { plannedStart } from '../../../../session/meeting/agenda/day-plan.ts';
 import { useDisclose } from '../../../../session/meeting/agenda/disclosure.ts';
 import { type Step, stepTarget } from '../../../../session/meeting/agenda/move-target.ts';
+import { useSync } from '../../../../session/meeting/meeting-context.tsx';
+import { toPrepare } from '../../../../session/meeting/run/to-prepare.ts';
 import { earlierPath, useEarlierTalk } from '../../../../session/meeting/text/earlier-talk.tsx';
 import { Ellipsis } from '../../../../ui/display/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../../../ui/overlays/menu.tsx';
@@ -49,7 +51,8 @@ interface ItemMenuProps {
 /** Everything that can be done with an item; the way for one pointer where others drag. */
 export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
   const { item, name, together } = props;
-  const { readOnly, itemPath } = usePlan();
+  const { doc, readOnly, itemPath } = usePlan();
+  const { now } = useSync().clock;
   const [, navigate] = useLocation();
   const entriesOf = useEntries(props);
   const earlier = useEarlierTalk(item.id);
@@ -59,7 +62,7 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
     const open: MenuEntry = {
       label: t('plan.item.open'),
       icon: <NotebookPen />,
-      onAction: () => navigate(itemPath(item.id)),
+      onAction: () => navigate(itemPath(item.id), { state: toPrepare(doc, item.id, now()) }),
     };
     const before = earlier.slice(0, 2).map((talk, index): MenuEntry => {
       const label = talk.date

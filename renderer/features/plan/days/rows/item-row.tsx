@@ -4,24 +4,28 @@
 import { Lock, Pin } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { memo, useEffect } from 'react';
-import { editItem } from '../../../../../shared/doc/commands/items.ts';
 import { zoneCity } from '../../../../../shared/domain/calendar/zones.ts';
 import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
 import { itemEstimate } from '../../../../../shared/domain/plan/plan-times.ts';
 import { isClosed } from '../../../../../shared/domain/registers/tasks.ts';
+import { deltaWord } from '../../../../../shared/domain/run/run-report.ts';
 import { readsAsReview } from '../../../../../shared/domain/series/review-title.ts';
 import { isReviewItem } from '../../../../../shared/domain/series/standing.ts';
-import { MINUTE } from '../../../../../shared/domain/time.ts';
+import { MINUTE, minutes } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
+import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
+import { extraMinutes, totalMinutes } from '../../../../session/meeting/run/change-duration.ts';
+import { useChangeDuration } from '../../../../session/meeting/run/use-change-duration.ts';
 import { useIsReviewItem, useReview } from '../../../../session/meeting/use-review.ts';
 import { useServices } from '../../../../session/services.tsx';
 import { cx } from '../../../../ui/cx.ts';
 import { Chip } from '../../../../ui/display/chip.tsx';
 import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
+import { useToasts } from '../../../../ui/overlays/toast.tsx';
 import { TicketName } from '../../../../ui/text/tickets.tsx';
 import { EditCell } from '../../edit-cell.tsx';
 import { KIND_NAMES } from '../../logic/kind-names.ts';
@@ -57,6 +61,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const isSlot = round !== null;
   const { doc, newId, readOnly } = usePlan();
   const { me } = useServices();
+  const changeDuration = useChangeDuration();
   const { startTitle, setAnchors } = useDayActs();
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
@@ -112,7 +117,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             findNext={() => document.querySelector(`[data-adds-to="${CSS.escape(round ?? props.block)}"]`)}
             onEnterAfterClick={() => setAnchors([item.id])}
             autosave={item.title !== ''}
-            onCommit={(title) => nameItem(doc, newId, item, title, props.format.times, me)}
+            onCommit={(title) => nameItem(doc, newId, item, title, props.format.times, me, changeDuration)}
             readOnly={readOnly}
             placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
           >
@@ -153,10 +158,18 @@ const RowPeople = memo(function RowPeople({ item }: { readonly item: ItemId }) {
   return <PeerDots people={usePeopleAt(item, 'plan')} />;
 });
 
-/** The length as it was written; a round without one shows the sum of its sub-slots in brackets. */
+/** The length as it was written; a round without one shows the sum of its sub-slots in brackets. Minutes added in the run follow. */
 const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem; readonly name: string }) {
   const { item, name } = props;
-  const { doc, readOnly } = usePlan();
+  const { readOnly } = usePlan();
+  const changeDuration = useChangeDuration();
+  const toasts = useToasts();
+  const extra = useMeeting((meeting) => extraMinutes(meeting).get(item.id));
+  const total = totalMinutes(item, extra);
+  const clear = (): void => {
+    const problem = changeDuration(item.id, '');
+    if (problem !== null) toasts.show({ text: problem });
+  };
   const written = item.duration.trim();
   const estimate = itemEstimate(item);
   const derived = written === '' && estimate ? `(${Math.round(estimate.low / MINUTE)})` : '–';
@@ -166,18 +179,26 @@ const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem
       cell="minutes"
       autosave={false}
       label={t('plan.duration.of', { name })}
-      spoken={speakMinutes(item, seen)}
-      value={written}
-      onCommit={(duration) => editItem(doc, item.id, { duration })}
-      onClear={written === '' ? undefined : () => editItem(doc, item.id, { duration: '' })}
+      spoken={
+        extra
+          ? t('run.duration.spokenTotal', { planned: speakMinutes(item, seen), count: total })
+          : speakMinutes(item, seen)
+      }
+      value={extra ? String(total) : written}
+      onCommit={(duration) => changeDuration(item.id, duration)}
+      onClear={written === '' ? undefined : clear}
       readOnly={readOnly}
       placeholder="30"
     >
-      <span
-        data-narrow={estimate || written === '' ? t('plan.duration.minutes', { minutes: '' }) : undefined}
-      >
-        {seen}
-      </span>
+      {extra ? (
+        <span className={styles.extra}>{`${seen} ${deltaWord(minutes(extra))}`}</span>
+      ) : (
+        <span
+          data-narrow={estimate || written === '' ? t('plan.duration.minutes', { minutes: '' }) : undefined}
+        >
+          {seen}
+        </span>
+      )}
     </EditCell>
   );
 });

@@ -8,6 +8,7 @@ import type { DayFormat } from '../../../../../shared/domain/calendar/time-forma
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { useChangeDuration } from '../../../../session/meeting/run/use-change-duration.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import type { DayWarning, OverlapWarning, PresenterWarning } from '../../logic/warning.ts';
 import { usePlan } from '../../plan-context.tsx';
@@ -22,15 +23,15 @@ interface Props<Warning> {
 const USUAL_LENGTHS = ['15', '30', '60'];
 
 export function WarningFixes({ warning, item, format }: Props<DayWarning>): ReactNode {
-  const { doc } = usePlan();
+  const changeDuration = useChangeDuration();
   switch (warning.kind) {
     case 'overlap':
       return <OverlapFixes warning={warning} item={item} format={format} />;
     case 'round':
-      return <Fix onPress={() => editItem(doc, item.id, { duration: '' })}>{t('plan.fix.fitSlots')}</Fix>;
+      return <Fix onPress={() => changeDuration(item.id, '')}>{t('plan.fix.fitSlots')}</Fix>;
     case 'unread-length':
       return USUAL_LENGTHS.map((duration) => (
-        <Fix key={duration} onPress={() => editItem(doc, item.id, { duration })}>
+        <Fix key={duration} onPress={() => changeDuration(item.id, duration)}>
           {t('plan.duration.minutes', { minutes: duration })}
         </Fix>
       ));
@@ -51,13 +52,14 @@ function Fix(props: { readonly onPress: () => void; readonly children: ReactNode
 
 function OverlapFixes({ warning, item, format }: Props<OverlapWarning>) {
   const { doc } = usePlan();
+  const changeDuration = useChangeDuration();
   const { fits, next, nextStart, by, together } = warning;
   const lengths = together?.lengths;
   const moved = timeOfDay(nextStart + by);
   return (
     <>
       {fits !== null && (
-        <Fix onPress={() => editItem(doc, item.id, { duration: String(fits) })}>
+        <Fix onPress={() => changeDuration(item.id, String(fits))}>
           {t('plan.fix.shorten', { minutes: fits })}
         </Fix>
       )}
@@ -65,7 +67,7 @@ function OverlapFixes({ warning, item, format }: Props<OverlapWarning>) {
         <Fix
           onPress={() =>
             doc.transact(() => {
-              for (const [id, length] of lengths) editItem(doc, id, { duration: String(length) });
+              for (const [id, length] of lengths) changeDuration(id, String(length));
             }, LOCAL)
           }
         >
