@@ -20,8 +20,11 @@ export function interruptedItem(live: RunItem, run: RunState, isAdded: boolean):
   const isOutOfTurn =
     to < from ||
     order.slice(from + 1, to).some(({ item }) => isOpen(run, item.id) && !run.skipped.has(item.id));
-  const cutsIn = live.item.kind === 'break' ? isAdded || isOutOfTurn : isAdded && isOutOfTurn;
-  return cutsIn && !run.done.has(live.item.id) ? before : null;
+  const cutsIn =
+    live.item.kind === 'break'
+      ? isAdded || isOutOfTurn
+      : isAdded && isOutOfTurn && !run.done.has(live.item.id);
+  return cutsIn ? before : null;
 }
 
 /** The day's skipped items, then those above its first timed item, unless their minutes show that they were discussed. */

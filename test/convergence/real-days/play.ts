@@ -2,6 +2,7 @@
 
 import { expect } from 'vitest';
 import * as Y from 'yjs';
+import { changeDuration, extraMinutes } from '../../../renderer/session/meeting/run/change-duration.ts';
 import { appendPress, makeMove, resetPresses } from '../../../renderer/session/meeting/run/press.ts';
 import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
@@ -17,8 +18,10 @@ import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { pressesToReset, turnsOf, typedMoment } from '../../../shared/domain/run/corrections.ts';
 import { gapBefore, type Move } from '../../../shared/domain/run/off-plan.ts';
+import { promisedPlan } from '../../../shared/domain/run/promised-plan.ts';
 import { deriveRun, elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
+import { statedPlan, withoutAddedItems } from '../../../shared/publish/stated-plan.ts';
 import { mulberry } from '../../renderer/session/meeting/room/clock-room.ts';
 import { date, newId, present } from '../../shared/doc/peers.ts';
 import { playAccident } from './accidents.ts';
@@ -38,6 +41,7 @@ const DAYS_APART = 7;
 /** `hasAccidents`: between the same steps, the other person presses something by mistake, and the chair takes it back. */
 export function play(seed: number, story: string[], hasAccidents = false) {
   const mishap = mulberry(-seed);
+  const wish = mulberry(seed + 1_000_000);
   const random = mulberry(seed);
   const between = (low: number, high: number) => low + Math.floor(random() * (high - low + 1));
   const pick = <T>(list: readonly T[]) => present(list[between(0, list.length - 1)]);
@@ -164,7 +168,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
 
   function forget(): void {
     const stretch = present(live());
-    const planned = stretch.from + 10 * MINUTE;
+    const planned = stretch.from + (10 + (extraMinutes(meeting()).get(stretch.item as ItemId) ?? 0)) * MINUTE;
     const isEvident =
       pause() !== undefined ||
       (stretch.pauses.length === 0 && world.time < planned && !removed.has(stretch.item as ItemId));
@@ -283,6 +287,26 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     playAccident({ chair, attendee: other(), items, zone, random: mishap, pass, note });
   }
 
+  /** Somebody lengthens an item in Plan. The clock and the minutes keep the end that they had. */
+  function lengthen(): void {
+    const items = present(days[today]).items.filter((id) => !removed.has(id));
+    const item = present(items[Math.floor(wish() * items.length)]);
+    const plannedEnds = () => {
+      const record = meeting();
+      const [day, run] = [present(record.days[today]), deriveRun(record.run)];
+      return [
+        promisedPlan(day, run, record.run, zone).to,
+        statedPlan(withoutAddedItems(day, run, record), zone).to,
+      ];
+    };
+    const [before, total] = [plannedEnds(), 11 + Math.floor(wish() * 15)];
+    note(`lengthens an item to ${total} minutes`);
+    changeDuration(chair.open, chair.services, item, String(total));
+    expect(plannedEnds(), 'the planned end').toEqual(before);
+    expect(extraMinutes(meeting()).get(item), 'the added minutes').toBe(total - 10);
+    net.sync();
+  }
+
   function checkTimers(): void {
     if (world.isTogether) expect(Math.abs(mara.now() - ben.now()), 'the shared clock').toBeLessThan(1_000);
     for (const who of world.isTogether ? both : [chair]) {
@@ -312,6 +336,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     for (let left = between(5, 22); left > 0; left -= 1) {
       net.sync();
       const until = world.time + between(2, 9) * MINUTE;
+      if (live() && wish() < 0.2) lengthen();
       accident();
       net.passUntil(until);
       checkTimers();

@@ -38,6 +38,8 @@ interface RailFacts {
   readonly projected: ProjectedItem | undefined;
   /** By the plan, its turn would come only after a pinned start that follows it. */
   readonly isCrowdedOut?: boolean;
+  /** It has minutes from before the timer was started further down. */
+  readonly wasDiscussed?: boolean;
   /** For the Close that marks the end of a day: when that day was ended. */
   readonly endedAt?: Instant | null | undefined;
 }
@@ -61,6 +63,7 @@ export function railLine(facts: RailFacts): RailLine {
     return { ...plain, state: 'live', time: format.time(done?.start ?? state.startedAt) };
   if (done && !isOpen(state, item.id)) return { ...plain, state: 'done', time: format.time(done.start) };
   if (facts.endedAt) return { ...plain, state: 'done', time: format.time(facts.endedAt) };
+  if (facts.wasDiscussed) return { ...plain, state: 'done' };
   if (passed.has(item.id)) {
     const note = item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen');
     return { ...plain, state: 'skipped', note };

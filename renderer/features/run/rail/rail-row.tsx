@@ -13,6 +13,7 @@ import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
+import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import { runDay } from '../../../session/meeting/run/run-day.ts';
 import { cx } from '../../../ui/cx.ts';
 import { PeerDots } from '../../../ui/display/peer-dots.tsx';
@@ -28,7 +29,7 @@ export function RailRow(props: {
   readonly projected: ProjectedItem | undefined;
 }) {
   const { item, day, projected } = props;
-  const { id } = useOpenMeeting();
+  const { id, doc } = useOpenMeeting();
   const { days, state, passed, plans, zone, times, shown, confidential } = useRun();
   const plan = plans.get(day.id);
   const slot = plan?.slots.get(item.id);
@@ -48,6 +49,7 @@ export function RailRow(props: {
     zone,
     projected,
     endedAt,
+    wasDiscussed: passed.has(item.id) && !state.skipped.has(item.id) && hasMinutes(doc, item.id),
     isCrowdedOut: plan !== undefined && isCrowdedOut(item.id, day, plan),
   });
   return (

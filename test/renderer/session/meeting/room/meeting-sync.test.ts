@@ -182,6 +182,17 @@ describe('what nobody else has yet', () => {
     expect(status(open).lastConfirmedAt).not.toBeNull();
   });
 
+  test('a link that is found dead after a sleep was last in sync before the sleep', async () => {
+    const { openShared, advance } = await start();
+    const { open, mesh } = await openShared();
+    mesh.set({ unsent: 0, peers: [here('ines')] });
+    const { lastConfirmedAt } = status(open);
+    advance(20 * 3_600_000);
+    mesh.set({ peers: [] });
+    await open.sync.setOffline(true);
+    expect(status(open)).toMatchObject({ state: 'offline', lastConfirmedAt });
+  });
+
   test('counts a stretch of typing as one, and what others write not at all', async () => {
     const { openShared } = await start();
     const { open, mesh } = await openShared();
