@@ -27,6 +27,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { finishLine } from '../../../editor/finish-line.ts';
 import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { asksAboutGuests } from '../../../session/meeting/people/guests.ts';
 import { takeUp } from '../../../session/meeting/run/change-day.ts';
@@ -147,6 +148,11 @@ export function useRunControls(deps: {
       if (gap) ask({ move: wanted, gap, turn: state.startEvent });
       else make(wanted);
     };
+    /** Adds the agenda lines that were typed without Enter, and returns the item to start. */
+    const withTypedLines = (item: ItemId): ItemId =>
+      submitEntries(open, { ...services, times: facts.times }, item, (text) =>
+        tell(text, { step: null, subject: 'length' }),
+      );
     const start = (item: ItemId, isAsked = false) => {
       // Anybody can start a meeting whose host is away.
       if ((state.phase === 'before' ? isReadOnly() : blocked()) || item === state.item) return;
@@ -157,10 +163,12 @@ export function useRunControls(deps: {
       const isOffPlan = day && (isOtherDate(day, state, zone, now) || isReopening(days, day, state));
       if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
       if (asksAboutGuests(open, services, item, () => start(item, true))) return;
-      finishBefore(item);
-      takeUp(open, services, { item, zone, goesOn: false, press: () => append({ type: 'start', item }) });
-      tell(t('run.toast.started', { title: titleOf(item) }), ANNOUNCED);
-      show(item);
+      const first = withTypedLines(item);
+      finishBefore(first);
+      const press = () => append({ type: 'start', item: first });
+      takeUp(open, services, { item: first, zone, goesOn: false, press });
+      tell(t('run.toast.started', { title: titleOf(first) }), ANNOUNCED);
+      show(first);
     };
     const endDay = () => move({ type: 'end' });
     return {
@@ -176,13 +184,14 @@ export function useRunControls(deps: {
         make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
       reset: function reset(item) {
         if (blocked() || (item && asksAboutGuests(open, services, item, () => reset(item)))) return;
+        const started = item && withTypedLines(item);
         const timed = sittingsByDay(days, state, zone).at(-1)?.day;
         doc.transact(() => {
           resetPresses(open, services, pressesToReset(meeting.getState(), zone));
-          if (item) append({ type: 'start', item });
+          if (started) append({ type: 'start', item: started });
         }, LOCAL);
         tellMove(t('run.toast.reset'), { isSilent: false });
-        const first = item ?? runOrder(timed ? [timed] : [])[0]?.item.id;
+        const first = started ?? runOrder(timed ? [timed] : [])[0]?.item.id;
         if (first) show(first);
       },
       next: () => {
