@@ -1,14 +1,17 @@
 // The commands with which the app takes a writer into a text, back to it and out of it.
 
 import { type Command, Extension } from '@tiptap/core';
-import { Plugin } from '@tiptap/pm/state';
+import { Plugin, Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../shared/text/crdt/read/text-index.ts';
 import { arrive, beginFreshLine, needsOwnLine } from './binding/own-line.ts';
 import { restoreSelection, type SavedSelection, saveSelection } from './binding/selection.ts';
-import { isFromDocument, isRemote, sharedTextOf } from './binding/sync-state.ts';
+import { isFromDocument, isRemote, JUST_TYPED, sharedTextOf } from './binding/sync-state.ts';
+import { MINUTES } from './focus-text.ts';
 import { pressEnter, typeText } from './input/type-text.ts';
+import { isBelowText } from './keyboard/keys.ts';
+import { lineAt } from './line-nodes.ts';
 
 declare module '@tiptap/core' {
   interface Commands<ReturnType> {
@@ -25,21 +28,45 @@ declare module '@tiptap/core' {
   }
 }
 
-const carets = new WeakMap<SharedText, { readonly saved: SavedSelection; readonly wasEmpty: boolean }>();
+interface KeptCaret {
+  readonly saved: SavedSelection;
+  readonly wasEmpty: boolean;
+  readonly isJustTyped: boolean;
+}
+
+const carets = new WeakMap<SharedText, KeptCaret>();
 
 export function arrival(): Extension {
   let hasCaret = false;
   let isJustTyped = false;
   let isFinishing = false;
+  let ownsLastLine = false;
   return Extension.create({
     name: 'arrival',
     // Enter comes here after all that reads a line, and before all that makes a new one.
     priority: 240,
-    addProseMirrorPlugins: () => [new Plugin({ props: { handleKeyDown: () => isFinishing } })],
+    addProseMirrorPlugins: () => [
+      new Plugin({
+        props: {
+          handleKeyDown: () => isFinishing,
+          handleDOMEvents: {
+            mousedown: ({ state }) => {
+              const isInLastLine = state.selection.$head.sameParent(Selection.atEnd(state.doc).$head);
+              ownsLastLine = isJustTyped && isInLastLine;
+            },
+          },
+          // The space below the last line looks like the blank page, so a click there joins nobody else's sentence.
+          handleClick: (view, _pos, event) => {
+            if (!ownsLastLine && !event.shiftKey && isBelowText(view, event) && view.dom.closest(MINUTES))
+              arrive(view);
+          },
+        },
+      }),
+    ],
     onTransaction: ({ transaction: tr }) => {
       if (isRemote(tr) || !(tr.docChanged || tr.selectionSet)) return;
       hasCaret = true;
-      isJustTyped = tr.docChanged && !isFromDocument(tr);
+      isJustTyped = tr.getMeta(JUST_TYPED) ?? (tr.docChanged && !isFromDocument(tr));
     },
     onFocus: () => {
       hasCaret = true;
@@ -50,12 +77,17 @@ export function arrival(): Extension {
       const text = sharedTextOf(state);
       if (!hasCaret || !text || text._item?.deleted) return;
       const saved = !needsOwnLine(state) && saveSelection({ layout: layoutOf(text), doc }, selection);
-      if (saved) carets.set(text, { saved, wasEmpty: selection.$head.parent.content.size === 0 });
+      if (saved)
+        carets.set(text, { saved, wasEmpty: selection.$head.parent.content.size === 0, isJustTyped });
       else carets.delete(text);
     },
     addCommands: () => ({
       arrive: onView(arrive),
-      restoreCaret: onView((view) => hasCaret || restore(view)),
+      restoreCaret: onView((view) => {
+        if (!hasCaret) restore(view);
+        // A selection that the user no longer sees must not be typed over.
+        if (!view.state.selection.empty) arrive(view);
+      }),
       ensureLine: onView((view) => {
         if (!hasCaret) arrive(view);
         beginFreshLine(view);
@@ -65,7 +97,10 @@ export function arrival(): Extension {
         const { nodeBefore, nodeAfter } = view.state.selection.$head;
         if (isJustTyped && !nodeAfter && /(?::\/\/|\bwww\.)\S+$/.test(nodeBefore?.text ?? ''))
           typeText(view, ' ');
-        isFinishing = true;
+        // Enter makes plain text of an empty decision or action item, which would otherwise use up a number.
+        const line = lineAt(view.state.selection.$head)?.node;
+        isFinishing =
+          line?.textContent !== '' || line.type.name === 'motion' || line.attrs.assignees?.length > 0;
         if (isJustTyped) pressEnter(view);
         isFinishing = false;
         arrive(view);
@@ -92,5 +127,5 @@ function restore(view: EditorView): void {
     text && kept && restoreSelection(indexOf(text), { layout: layoutOf(text), doc }, kept.saved);
   // A colleague may have begun to write in the empty line.
   if (!selection || (kept?.wasEmpty && selection.$head.parent.content.size > 0)) arrive(view);
-  else view.dispatch(tr.setSelection(selection));
+  else view.dispatch(tr.setSelection(selection).setMeta(JUST_TYPED, kept?.isJustTyped));
 }

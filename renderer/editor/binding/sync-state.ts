@@ -52,6 +52,9 @@ export const MERGED = 'merged';
 /** Meta of a transaction that says that the user is placing the caret, which may be where it is already. */
 export const PLACING = 'placing';
 
+/** Meta of a transaction that returns the caret to the line that the user last typed in the text's previous editor. */
+export const JUST_TYPED = 'justTyped';
+
 export function movesCaret(tr: Transaction): boolean {
   return tr.selectionSet || tr.getMeta(PLACING) === true;
 }

@@ -110,6 +110,11 @@ function usesTab(state: EditorState): boolean {
   return Array.from({ length: $from.depth }, (_, depth) => $from.node(depth).type.name).includes('listItem');
 }
 
+export function isBelowText({ dom }: EditorView, { target, clientY }: MouseEvent): boolean {
+  const last = dom.lastElementChild;
+  return last !== null && target === dom && clientY > last.getBoundingClientRect().bottom;
+}
+
 /** A click or arrow below a last line that is no plain text (a decision, say) makes a line to write on. */
 function lineBelow(): Plugin {
   const open = (view: EditorView): boolean => {
@@ -129,12 +134,7 @@ function lineBelow(): Plugin {
   };
   return new Plugin({
     props: {
-      handleClick: (view, _pos, event) => {
-        const last = view.dom.lastElementChild;
-        if (!last || event.target !== view.dom || event.clientY <= last.getBoundingClientRect().bottom)
-          return false;
-        return open(view);
-      },
+      handleClick: (view, _pos, event) => isBelowText(view, event) && open(view),
       handleKeyDown: (view, event) => {
         const { $head, empty } = view.state.selection;
         const atEnd = empty && view.state.doc.content.size - $head.pos <= $head.depth;

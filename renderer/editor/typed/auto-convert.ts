@@ -5,7 +5,7 @@ import { type Editor, Extension } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import { Plugin } from '@tiptap/pm/state';
 import type { Writing } from '../../../shared/grammar/writing.ts';
-import { isFromDocument } from '../binding/sync-state.ts';
+import { isFromDocument, JUST_TYPED } from '../binding/sync-state.ts';
 import { isForeign } from '../carets/caret-positions.ts';
 import { lineAt } from '../line-nodes.ts';
 import { applyVote } from '../motions/typed-votes.ts';
@@ -126,6 +126,7 @@ function autoConvert(editor: Editor, host: Host): Plugin {
   return new Plugin({
     appendTransaction: (transactions, before, state) => {
       if (state.doc === before.doc && !state.selection.eq(before.selection)) forget();
+      if (transactions.some((tr) => tr.getMeta(JUST_TYPED))) written = state.selection.$from.parent;
       if (isForeign(state) || !transactions.some(({ docChanged }) => docChanged)) return null;
       forget();
       const growth = state.doc.content.size - before.doc.content.size;

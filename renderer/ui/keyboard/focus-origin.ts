@@ -22,25 +22,33 @@ const origin: FocusOrigin = { input: 'keyboard', isNavigating: false, isTabbing:
 export const focusOrigin: Readonly<FocusOrigin> = origin;
 
 export function trackFocusOrigin(): void {
-  let isPressing = false;
-  // The click, and what it does to the focus, follow the release in the same task.
-  const release = (): void => void setTimeout(() => (isPressing = false));
+  let isDown = false;
+  let released: Event | null = null;
+  const release = (event: Event): void => {
+    [isDown, released] = [false, event];
+  };
+  /** Whether a press gives `target` the focus: by itself, through its handlers, or on the target's label. */
+  const isPressed = (target: Element): boolean =>
+    origin.input !== 'keyboard' &&
+    (isDown ||
+      released?.eventPhase !== Event.NONE ||
+      target.closest('label')?.contains(released.target as Node) === true);
   listen(
     window,
     {
       pointerdown: ({ width, height, pointerType }) => {
         // A screen reader presses with a pointer that has no size.
-        isPressing = width > 0 || height > 0;
-        origin.input = isPressing ? pointerType : 'keyboard';
-        origin.isNavigating = !isPressing;
+        isDown = width > 0 || height > 0;
+        origin.input = isDown ? pointerType : 'keyboard';
+        origin.isNavigating = !isDown;
         origin.isTabbing = false;
       },
-      mousedown: () => (isPressing = origin.input !== 'keyboard'),
+      mousedown: () => (isDown = true),
       mouseup: release,
+      click: release,
       pointerup: release,
       pointercancel: release,
       keydown: ({ key, altKey, ctrlKey, metaKey }) => {
-        isPressing = false;
         origin.input = 'keyboard';
         origin.isTabbing = key === 'Tab' && !altKey && !ctrlKey && !metaKey;
         if (key === 'F6') origin.isNavigating = true;
@@ -50,7 +58,7 @@ export function trackFocusOrigin(): void {
         if (!(target instanceof HTMLElement) || target === from) return;
         origin.element = target;
         const isHandedOver = from !== null && (!from.isConnected || from.closest(OVERLAY) !== null);
-        if (isPressing || target.closest(OVERLAY)) return;
+        if (isPressed(target) || target.closest(OVERLAY)) return;
         // A screen reader keeps its navigation keys from the page, which sees only the focus move.
         if (target.isContentEditable) origin.isNavigating = false;
         else if (origin.isTabbing || !(isHandedOver || target.matches(FIELD))) origin.isNavigating = true;

@@ -68,6 +68,12 @@ describe('coming back to a text', () => {
     expect(shown(run(me, 'restoreCaret').type('^'))).toBe('zero one^ two¶three');
   });
 
+  test.each([false, true])('never types over a selection (new editor: %s)', (isClosed) => {
+    const me = open('one two').select('one');
+    if (isClosed) me.close();
+    expect(shown(run(me, 'restoreCaret').type('^'))).toBe('one two¶^');
+  });
+
   test('begins a new line if a colleague took my empty one', () => {
     const start = startWith(['a', '']);
     const [me, her] = [new Peer(start, 1).selectRange(4), new Peer(start, 2).selectRange(4)];
@@ -99,6 +105,17 @@ describe('finishing a line', () => {
   test('assigns an action item, and opens no line', () => {
     const { content } = run(typed('Action: Mia to ring the roofer'), 'finishLine').content;
     expect(content.at(-1)).toMatchObject({ type: 'actionItem', attrs: { assignees: ['mia'] } });
+  });
+
+  test('assigns an action item that was typed before a look at another view', () => {
+    const me = typed('Action: Mia to ring the roofer');
+    me.close();
+    const { content } = run(run(me, 'restoreCaret'), 'finishLine').content;
+    expect(content.at(-1)).toMatchObject({ attrs: { assignees: ['mia'] } });
+  });
+
+  test('leaves no empty decision behind', () => {
+    expect(shown(run(typed('d: '), 'finishLine'))).not.toContain('!');
   });
 
   test('links an address at its end', () => {

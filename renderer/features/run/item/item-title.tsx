@@ -4,6 +4,7 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useChangeDuration } from '../../../session/meeting/run/use-change-duration.ts';
 import { useServices } from '../../../session/services.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -18,6 +19,7 @@ export function ItemTitle(props: {
   const { item, as: Heading = 'h1' } = props;
   const { doc } = useOpenMeeting();
   const services = useServices();
+  const changeDuration = useChangeDuration();
   const toasts = useToasts();
   const readOnly = useLocked();
   const isFinding = useIsFinding();
@@ -34,7 +36,7 @@ export function ItemTitle(props: {
       placeholder={shownTitle({ ...item, title: '' })}
       autosave={item.title !== ''}
       onCommit={(text) => {
-        const problem = nameItem(doc, services.newId, item, text, services, services.me);
+        const problem = nameItem(doc, services.newId, item, text, services, services.me, changeDuration);
         if (problem !== null) toasts.show({ text: t('plan.notSaved', { problem }), tone: 'warn' });
       }}
       onKeyExit={props.onRenamed}

@@ -21,6 +21,7 @@ import { MeetingProvider } from '../../../../../renderer/session/meeting/meeting
 import { openMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../../renderer/session/services.tsx';
 import { openLibrary } from '../../../../../renderer/storage/library.ts';
+import { trackFocusOrigin } from '../../../../../renderer/ui/keyboard/focus-origin.ts';
 import { NoticeArea } from '../../../../../renderer/ui/notices/notice.tsx';
 import { LiveRegion } from '../../../../../renderer/ui/overlays/live-region.tsx';
 import { ToastProvider } from '../../../../../renderer/ui/overlays/toast.tsx';
@@ -32,6 +33,7 @@ import { springReview } from './spring-review.ts';
 
 const asked = new URLSearchParams(location.search);
 const library = await openLibrary({ newId, now });
+trackFocusOrigin();
 const host = createHost();
 const services = {
   library,
