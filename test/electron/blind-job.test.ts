@@ -13,7 +13,7 @@ import { button, join as joinAs, toggleOffline } from '../e2e/support/team.ts';
 import { chooseInMenu, startDesktop, temporaryFolder } from './support/desktop.ts';
 
 const DISTRACTIONS: readonly ((page: Page) => Promise<unknown>)[] = [
-  (page) => page.mouse.click(6, 600),
+  (page) => page.mouse.click(1, 600),
   (page) => openView(page, 'Plan').then(() => openView(page, 'Run')),
   (page) => page.keyboard.press('Tab'),
   (page) => button(page, /^People and pace/).click(),
@@ -42,15 +42,13 @@ test('two note-takers type blind through a drop, and every word is in its item o
     await openView(page, 'Run');
   }
   await planner.close();
-  await button(anna.page, /^Start/)
-    .first()
-    .click();
+  await anna.page.keyboard.press('ControlOrMeta+Enter');
   await anna.page
     .getByRole('alertdialog')
     .getByRole('button', { name: /^Start/ })
     .click();
   // Ben has none of the timer's controls, so this is what makes him a note-taker.
-  await ben.page.mouse.click(6, 600);
+  await ben.page.mouse.click(1, 600);
 
   const shown = (page: Page) => page.locator('[data-current-minutes]').getAttribute('data-minutes-of');
   let turn = 0;
