@@ -36,8 +36,7 @@ const MOST_ITEMS = 1000;
 
 export function readPastedAgenda(text: string, options: AgendaOptions): Result<PastedAgenda, PasteProblem> {
   const { newId, date, readLine } = options;
-  const { text: rest, link, dialIn } = splitCall(text);
-  const call = { link, dialIn: dialIn.map(withPlainLinks) };
+  const { text: rest, ...call } = withoutCall(text);
   if (rest.trim() === '' && call.dialIn.length > 0) return ok({ days: [], people: [], findings: [], call });
   const agenda = readPasted(withoutHeading(rest), options, (parts, { report, people }) => {
     const mayBeNew = (name: string): boolean =>
@@ -84,9 +83,11 @@ function isDated(draft: DayDraft | undefined, date: CalendarDate): boolean {
   return written != null && calendarDate(written, Number(date.slice(0, 4))) !== null;
 }
 
-/** Call details are plain text. */
-function withPlainLinks(line: string): string {
-  return line.replace(/\[([^[\]]*)\]\(([^\s[]+)\)/g, (_, words: string, href: string) =>
-    words === href ? href : `${words} ${href}`,
+/** A call is looked for in plain text, with links as Outlook writes them. The other lines keep their Markdown. */
+function withoutCall(text: string): SplitCall {
+  const split = splitCall(
+    text.replace(/\[([^[\]\n]*)\]\(([^\s[]+)\)/g, (_, words: string, href: string) => (words === href ? href : `${words}<${href}>`)),
   );
+  const kept = split.text.split('\n');
+  return { ...split, text: text.split('\n').map((line, at) => (kept[at] ? line : '')).join('\n') };
 }

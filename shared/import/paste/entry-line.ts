@@ -46,7 +46,7 @@ export function isFullName(name: string): boolean {
 export function withoutMarker(line: string): string {
   const text = oneLine(line).replace(BULLET, '');
   const [, day, words = ''] = /^(\d\d?)\. (.*)/.exec(text) ?? [];
-  const isDate = isDayBefore(Number(day), words) && !/^\S+ \p{Ll}/u.test(words);
+  const isDate = isDayBefore(Number(day), words) && !/^\p{L}+ \p{L}/u.test(words);
   return isDate || DOTTED_TIME.test(text) ? text : text.replace(NUMBER, '');
 }
 

@@ -47,7 +47,7 @@ const PROBLEMS: Readonly<Record<PasteProblem, MessageKey>> = {
   'too-long': 'plan.paste.tooLong',
 };
 
-function AgendaForm({ copied, place, day, onDay, onClose }: PasteDialogProps) {
+function AgendaForm({ copied, place, day, onDay, onAdded, onClose }: PasteDialogProps) {
   const { doc, newId, undoable, read: readNow } = usePlan();
   const { now, ownZone } = useServices();
   const { list } = usePlanPeople();
@@ -96,6 +96,7 @@ function AgendaForm({ copied, place, day, onDay, onClose }: PasteDialogProps) {
         if (spot) moveItems(doc, items, spot);
         return items;
       });
+      onAdded?.(added);
       const shown = readNow().days.find(({ blocks }) =>
         blocks.some(({ items }) => items.some(({ id }) => id === added[0])),
       );

@@ -2,7 +2,7 @@
 
 import { type Context, createContext } from 'react';
 import type { Place } from '../../../../shared/doc/commands/item-places.ts';
-import type { DayId } from '../../../../shared/domain/ids.ts';
+import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 
 export interface Copied {
   readonly text: string;
@@ -17,6 +17,7 @@ export interface AgendaPaste {
   readonly copied: Copied;
   /** Where a list without sections goes, instead of the day's end. */
   readonly place?: Place | undefined;
+  readonly onAdded?: (items: readonly ItemId[]) => void;
 }
 
 /** Opens the paste dialog. */

@@ -77,8 +77,10 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
     if (opening) input.current?.focus();
   }, [opening]);
   // Closing on blur would move the rows below between a press and its click.
-  const closeIfLeft = (): void => {
-    const isLeft = document.activeElement !== input.current && !input.current?.closest('[inert]');
+  const closeIfLeft = (event: Event): void => {
+    // The paste dialog gives the focus back, a moment after its last key.
+    const isAway = event.type === 'keyup' && document.activeElement === document.body;
+    const isLeft = document.activeElement !== input.current && !isAway && !input.current?.closest('[inert]');
     if (isLeft && !(isInserted && text !== '')) setAnchors([]);
   };
   useListen(isOpened ? document : null, { click: closeIfLeft, keyup: closeIfLeft }, { capture: true });
@@ -94,6 +96,9 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const shownDay = read().days.find(({ id }) => id === day);
   const placed = entry && !isSlot && shownDay ? placeEntry(read(), times, shownDay, field, entry) : null;
 
+  const onAdded = (items: readonly ItemId[]): void => {
+    if (field.after) setAnchors((anchors) => [...anchors, ...items]);
+  };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Escape' && text + waiting.join('') !== '') {
       event.stopPropagation();
@@ -109,15 +114,14 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
     announce(added.ok ? t('plan.entry.added', { title: entry.title || t('plan.item.label') }) : added.error);
     if (!added.ok) return;
     keep(waiting);
-    const item = added.value;
-    if (item && field.after) setAnchors((anchors) => [...anchors, item]);
+    if (added.value) onAdded([added.value]);
   };
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
     const copied = takeAgenda(event);
     if (!copied) return;
     const index = indexBelow(read(), field);
     if (round === null)
-      return paste({ day, copied, place: index === undefined ? undefined : { block, index } });
+      return paste({ day, copied, onAdded, place: index === undefined ? undefined : { block, index } });
     if (
       isInserted ||
       /^[ \t]+\S|https?:|\*\*/m.test(copied.text) ||
@@ -126,6 +130,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       return paste({
         day,
         copied,
+        onAdded,
         place: { round, index: index ?? findItem(read().days, round)?.item.slots.length ?? 0 },
       });
     const slots = copied.text.split(/\r?\n/).filter((line) => line.trim() !== '');

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { addEntry } from '../../../../../renderer/session/meeting/agenda/add-entry.ts';
+import { withMove } from '../../../../../renderer/session/meeting/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../../../renderer/session/meeting/agenda/pins-after-move.ts';
+import { editItem, moveItem } from '../../../../../shared/doc/commands/items.ts';
+import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
+import { createUndoManager } from '../../../../../shared/doc/undo.ts';
+import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
+import { agendaItems } from '../../../../../shared/domain/plan/find-item.ts';
+import { formatClock, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
+import type { TimeZone } from '../../../../../shared/domain/time.ts';
+import { createScene, newId, present } from '../../../../shared/doc/peers.ts';
+
+const times = timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' }, null);
+
+function typed(lines: string) {
+  const { doc, day, block } = createScene();
+  const undo = createUndoManager(doc);
+  for (const line of lines.split('; '))
+    addEntry(doc, { newId, me: { user: 'u', name: 'Ana' }, times }, { day, block }, line);
+  /** A pinned start has an exclamation mark. */
+  const shown = (): string => {
+    const { days } = readMeeting(doc);
+    const { slots } = planDay(present(days[0]), null);
+    return agendaItems(days)
+      .map(({ id, start, title, duration }) =>
+        `${formatClock(slots.get(id)?.start ?? 0)}${start === null ? '' : '!'} ${title} ${duration}`.trim(),
+      )
+      .join('; ');
+  };
+  return { doc, block, undo, shown };
+}
+
+test.each([
+  ['10:00 Budget; 10:15 Roof; 11:00 End', '10:00! Budget 15; 10:15 Roof 45; 11:00! End'],
+  ['10:00 Budget; 10:15 End of year', '10:00! Budget 15; 10:15 End of year'],
+  ['10:00 Budget; 10:15 Break; 10:30 Roof', '10:00! Budget 15; 10:15! Break 15; 10:30! Roof'],
+  ['10:00 Budget 10m; 10:15 Roof', '10:00! Budget 10m; 10:15! Roof'],
+  ['10:00 Budget 20m; 10:15 Roof', '10:00! Budget 20m; 10:15! Roof'],
+  ['10:00 Budget; Rota; 10:30 Roof', '10:00! Budget; 10:00 Rota; 10:30! Roof'],
+  ['10:00 Budget; 10:30 Roof; 10:15 Rota', '10:00! Budget 30; 10:15! Rota 15; 10:30 Roof'],
+])('typing "%s" plans "%s"', (lines, planned) => {
+  expect(typed(lines).shown()).toBe(planned);
+});
+
+test('an agenda typed with times still ends at 11:00 after two items are swapped', () => {
+  const { doc, block, shown } = typed('10:00-10:15 Budget; 10:15-10:40 Roof; 10:40-11:00 Rota');
+  const { days } = readMeeting(doc);
+  const [{ id }, place] = [present(agendaItems(days)[2]), { block, index: 1 }];
+  moveItem(doc, id, place);
+  for (const { item, start } of pinsAfterMove(days, withMove(days, [id], place), [id]))
+    editItem(doc, item, { start });
+  expect(shown()).toBe('10:00! Budget 15; 10:15 Rota 20; 10:35 Roof 25');
+});
+
+test('undoing a line also takes back the duration that it gave to the item before it', () => {
+  const { undo, shown } = typed('10:00 Budget; 10:15 Roof');
+  undo.undo();
+  expect(shown()).toBe('10:00! Budget');
+});
