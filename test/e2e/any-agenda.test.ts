@@ -39,6 +39,7 @@ test('Plan edits like a list, and a late start submits the last line and moves t
   const { keyboard } = page;
   await keyboard.type('10:00-10:15 Budget\n10:15-10:40 Roof\n');
   await button(page, /^Budget$/).click();
+  await keyboard.press('ArrowRight');
   await keyboard.type('\nSummer party\nOops\n');
   await titles(page).toBe('Budget,Summer party,Oops,Roof');
   await keyboard.press('ControlOrMeta+z');
@@ -48,7 +49,6 @@ test('Plan edits like a list, and a late start submits the last line and moves t
   await page.locator('[data-cell=quick]:focus').waitFor();
   await keyboard.type('Post\n');
   await titles(page).toBe('Budget,Summer party,Keys,Bins,Post,Roof');
-  await page.screenshot({ path: '/tmp/a_1.png' });
   for (let step = 0; step < 3; step++) await keyboard.press('ControlOrMeta+z');
   await titles(page).toBe('Budget,Roof');
 
@@ -84,7 +84,6 @@ test('Run takes a pasted agenda and a list of names, and keeps the running itemâ
   );
   const add = await button(page, 'Add 2 items').boundingBox();
   expect(add && add.y + add.height).toBeLessThan(780);
-  await page.screenshot({ path: '/tmp/a_2.png' });
   await button(page, 'Add 2 items').click();
   await button(page, /^Start/).click();
   // A press right after a move would count as the second half of a double click.
@@ -92,7 +91,6 @@ test('Run takes a pasted agenda and a list of names, and keeps the running itemâ
   await button(page, /^Next/).click();
   await page.getByRole('link', { name: 'Quotes' }).first().waitFor();
   expect((await page.locator('[data-capped]').boundingBox())?.height).toBeLessThanOrEqual(200);
-  await page.screenshot({ path: '/tmp/a_3.png' });
   expect(await axeViolations(page)).toEqual([]);
   expect(requests.filter((url) => url.includes('pixel'))).toEqual([]);
 
@@ -105,7 +103,9 @@ test('Run takes a pasted agenda and a list of names, and keeps the running itemâ
   await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => panel.textContent()).toContain('0 of 1');
   await openView(page, 'Plan');
-  await page.locator('[data-cell=title]').first().waitFor();
-  await page.screenshot({ path: '/tmp/a_4.png' });
   await titles(page).toBe('News,Budget,Roof,Last');
+  // The focus is in the meeting's empty title.
+  await page.locator('h1 :focus').waitFor();
+  await paste(page, 'Keys\nBins');
+  await button(page, 'Add 2 items').waitFor();
 });

@@ -22,15 +22,19 @@ export type AcceptsName = (name: string, isTimed: boolean) => boolean;
 /** A longer line is prose, and a title as it stands. */
 export const LONGEST_LINE = 500;
 const MOST_LENGTH_WORDS = 4;
-const BULLET = /^(?:[-*+•◦▪●·–] )?(?:\[[ xX]?\] )?/;
+const BULLET = /^(?:[-*+•◦▪●·–] |(?:-|\d\d?[.)])(?=\p{Lu}\p{Ll}))?(?:\[[ xX]?\] )?/u;
 const NUMBER =
   /^(?:\(?(?:\d{1,3}|[a-hA-H]|[IVX]{1,4})(?:\.| ?\))|\d\d?(?:\.[1-9]\d?)+(?:\.|(?= \p{Lu}))|\d{1,3}(?= M(?:inutes|INUTES) (?:of|OF|from) )|(?:TOP|Item|Point|Punto) ?\d\d?(?:\.\d)?(?: ?[.:)–-]|(?= \p{Lu}))|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:) /u;
 /** "9.30" is a time, and "2.10" numbers a section. */
 const DOTTED_TIME = /^(?:[7-9]|[012]\d)\.[0-5]\d |^\d\.(?:[2-5]\d|15) |^\S+ [ap]m\b/i;
 /** A dash between two bare numbers belongs to a range. */
-const DIVIDER = /((?<!(?:^|[([]|[,:–-] )[\d:]+) [-–—|]+ |[,;:] |(?<=[a-z])[,;/](?=\d)| \/ | ?[([]|[)\]])/;
+const DIVIDER =
+  /((?<!(?:^|[([]|[,:–-] )[\d:]+) [-–—|]+ |[,;:] |(?<=[a-z])(?:[,;:/–—]| [-–])(?=\d)| \/ | ?[([]|[)\]])/;
 /** In "Rust in 5 minutes", the duration is part of the sentence. */
 const IN_SENTENCE = /^(?:in|to|of|than|after|every|under|within|takes?|the|last|first)$/;
+/** "December 12 minutes" and "12/5 minutes" are those of an earlier meeting. */
+const DATED_MINUTES =
+  /(?:\b(?:January|February|March|April|May|June|July|August|September|October|November|December) |\d\/)\d+ minutes$/i;
 const NAMES_IN_BRACKETS = / ?[([]([^()[\]]{1,120})[)\]]$/;
 const NAMES_BEHIND =
   /(?: (?:[–—]|--?) |,? (presented by|led by|presenter:|speaker:|lead:) )((?:(?! - )[^–—]){2,120})$/i;
@@ -62,7 +66,7 @@ export function readEntryLine(line: string, accepts: AcceptsName, hasStart = fal
 
 /** Removes the punctuation that is left at the ends of a title when something beside it is taken out. */
 export function trimDividers(title: string): string {
-  return oneLine(title).replace(/^(?:[:,|–—]|[.-]+(?= |$)) ?|(?: [-–—|]+| ?[,:;])+$/g, '');
+  return oneLine(title).replace(/^(?:[:,|–—]|[.-]+(?= |$)) ?|(?: [-–—|]+| ?[,:;]| ?\.{4,80}){1,3}$/g, '');
 }
 
 function takeTime(line: string): [WrittenTime | null, string] {
@@ -81,9 +85,11 @@ function takeTime(line: string): [WrittenTime | null, string] {
 /** Takes out the last part between dividers or brackets that `fits`. Returns it, or '', and the rest. */
 function takePart(line: string, fits: (part: string, isBracketed: boolean) => boolean): [string, string] {
   const parts = line.split(DIVIDER);
-  const at = parts.findLastIndex(
-    (part, i) => i % 2 === 0 && fits(part.trim(), /[([][^)\]]*$/.test(parts.slice(0, i).join(''))),
-  );
+  let [at, isBracketed] = [-1, false];
+  for (const [index, part] of parts.entries()) {
+    if (index % 2 === 1) isBracketed = /[([]/.test(part) || (isBracketed && !/[)\]]/.test(part));
+    else if (part.length > 1 && fits(part.trim(), isBracketed)) at = index;
+  }
   if (at < 0) return ['', line];
   const [before = '', after = ''] = [parts[at - 1], parts[at + 1]];
   const [opens, closes] = [/[([]/.test(before), /[)\]]/.test(after)];
@@ -115,7 +121,12 @@ export function takeDuration(line: string): Pick<EntryLine, 'title' | 'duration'
     for (const count of counts) {
       const from = end === null ? 0 : end - count;
       const duration = halfWidth(words.slice(from, from + count).join(' ')).replace(/^\((.*)\)$/, '$1');
-      if (from >= 0 && isLength(duration) && !IN_SENTENCE.test(words[from - 1] ?? ''))
+      if (
+        from >= 0 &&
+        isLength(duration) &&
+        !IN_SENTENCE.test(words[from - 1] ?? '') &&
+        !DATED_MINUTES.test(`${words[from - 1]} ${duration}`)
+      )
         return { duration, title: trimDividers(words.toSpliced(from, count).join(' ')) };
     }
   return { duration: '', title: line };

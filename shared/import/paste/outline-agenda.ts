@@ -39,15 +39,21 @@ export interface OutlineContext extends LineContext {
   readonly readLine: (line: string, accepts?: AcceptsName) => PastedLine | null;
 }
 
-/** A label is a day, hours, a moderator or a rule. A caption is the word "Agenda" over the items. */
-type Role = 'caption' | 'label' | 'section' | 'item' | 'note';
+/**
+ * A label is a day, hours, a moderator or a rule. A caption is the word "Agenda" over the items. A session is a line with the
+ * hours of the sections below it. A preface is a note together with all that is below it.
+ */
+type Role = 'caption' | 'label' | 'session' | 'section' | 'item' | 'note' | 'preface';
 
 const ADDRESS = /^(?:https?:\/\/|www\.)\S+$/;
+/** These words only say that there is a link. */
+const MATERIAL = / (?:[-–—] |[([])(?:slides|link)[)\]]?$/i;
 
 export function readOutlineAgenda(outline: readonly Point[], context: OutlineContext): DayDraft[] {
   const lines: AgendaLine[] = [];
   /** Notes that stand above the first item of their section go to that item. */
   const waiting: HtmlNode[] = [];
+  let hours: AgendaLine | null = null;
   const visit = (points: readonly Point[]): void => {
     const roleOf = rolesAmong(points);
     for (const [index, point] of points.entries()) {
@@ -60,7 +66,12 @@ export function readOutlineAgenda(outline: readonly Point[], context: OutlineCon
         // A cancelled item's only note would become its reason, which has no links.
         const reason = linksIn(prep).length > 0 && { reason: '' };
         const item = itemOf(point, context);
+        if (hours) lines.push(hours);
+        hours = null;
         lines.push({ ...base, item: { ...item, prep, ...(item.cancelled && reason) } });
+      } else if (role === 'session' || role === 'preface') {
+        if (role === 'session') hours = { ...base, text: readTime(text)?.text ?? '' };
+        waiting.push(...notesOf([point]));
       } else if (role === 'note') {
         const above = lines.at(-1)?.item;
         const isOwn = above !== undefined && (point.block !== null || children.every(isDetail));
@@ -91,10 +102,11 @@ function rolesAmong(points: readonly Point[]): (point: Point, index: number) => 
   // Headings of one level are all sections or all items.
   const areTopics = headings.some(
     (point) =>
-      (point.children.every(isProse) && itemKind(point.text) === 'topic') ||
+      (itemKind(point.text) === 'topic' &&
+        point.children.every((child) => isProse(child) && (headings.length > 1 || !hasList(child)))) ||
+      (headings.length > 1 && hasSentences(point)) ||
       (headings.length > 1 && (point.marker !== '' || point.isPlanned) && !takeHours(point.text).hours),
   );
-  const hasList = ({ children }: Point): boolean => children.some(({ marker }) => marker !== '');
   const isIntroduction = (point: Point): boolean =>
     hasList(point) &&
     point.children.some(
@@ -105,30 +117,65 @@ function rolesAmong(points: readonly Point[]): (point: Point, index: number) => 
   );
   const titles = others.filter((point) => point.level > 0 || point.marker !== '' || !isProse(point));
   const caption = points.findIndex(
-    (point) => point.marker === '' && point.children.length > 0 && isCaption(point),
+    (point) =>
+      point.marker === '' &&
+      (point.level > 0 ? point.children.length > 0 : isIntroduction(point)) &&
+      isCaption(point),
   );
+  const areGroups = titles.every(({ children, text }) => children.length > 0 || itemKind(text) !== 'topic');
+  const dated = points.findIndex(({ marker, text }) => marker === '' && readDayLabel(text)?.date);
+  const days = points.filter(isDayHeading);
+  const firstDay =
+    days.length > 1 && readDayLabel(days[0]?.text ?? '')?.number !== 2 ? points.findIndex(isDayHeading) : 0;
+  const hasMarked = points.some(({ marker, level }) => marker !== '' || level > 0);
   return (point, index) => {
     const { text, level, marker, children, isPlanned } = point;
     if (point.block) return 'note';
     if (isCaption(point) && (marker === '' ? index === 0 || index === caption : points.length === 1))
       return 'caption';
     if (isLabel(point)) return 'label';
-    const hasPlan = children.filter((child) => child.isPlanned).length * 2 > children.length;
+    if (index < firstDay && !isPlanned) return 'preface';
+    if (index === 0 && children.some(isDayHeading)) return 'note';
+    const below = children.flatMap((child) => (isProse(child) ? child.children : child));
+    const hasPlan = below.filter((child) => child.isPlanned).length * 2 > below.length;
     if (level > 0) {
       if (readTime(text)) return children.some((child) => readTime(child.text)) ? 'section' : 'item';
       return children.length === 0 || (areTopics && !hasPlan) ? 'item' : 'section';
     }
     if (marker !== '') return 'item';
     const isHeading = text.endsWith(':') && /^[^:]{1,60}:?$/.test(takeHours(text).words);
+    const next = points[index + 1];
+    if (
+      index === 0 &&
+      children.length === 0 &&
+      next?.level &&
+      readTime(text)?.end &&
+      next.children.some((child) => child.isPlanned && !readTime(child.text))
+    )
+      return 'session';
     if (isPlanned && !(isHeading && takeHours(text).hours)) return 'item';
     if (isProse(point) && (isStructured || (ADDRESS.test(text) && titles.length > 0))) return 'note';
+    if (hasMarked && children.length === 0 && linksIn(point.nodes).length > 0) return 'note';
     // A name below "Thanks," signs a mail.
     if (isStructured && children.length === 0 && points[index - 1]?.text.endsWith(',')) return 'note';
+    // A title and a place above the date would make a day of their own.
+    if (index < dated && isStructured && children.length === 0 && dated < 4) return 'note';
     if (index < caption) return index === 0 ? 'section' : 'note';
     const isNumbered = children.some((child) => /\d/.test(child.marker) && child.indent < point.indent + 2);
-    if (hasPlan || (isHeading && children.length === 0)) return 'section';
+    if ((hasPlan && (isHeading || areGroups)) || (isHeading && children.length === 0)) return 'section';
     return isIntroduction(point) && (isHeading || isNumbered || titles.length === 1) ? 'section' : 'item';
   };
+}
+
+const hasList = ({ children }: Point): boolean => children.some(({ marker }) => marker !== '');
+const isDayHeading = ({ level, text }: Point): boolean => level > 0 && readDayLabel(text) !== null;
+
+/** Whether half of what is below a heading is too long for titles. */
+function hasSentences({ children }: Point): boolean {
+  return (
+    children.length > 0 &&
+    children.filter((child) => titleOf(child).length > 90).length * 2 >= children.length
+  );
 }
 
 function isCaption({ text }: Point): boolean {
@@ -144,9 +191,13 @@ function isLabel({ text, marker, children }: Point): boolean {
   return !/[\p{L}\p{N}]/u.test(words) || (label > 0 && (marker === '' || isFullName(text.slice(label))));
 }
 
-function isProse({ text, marker, level, block, isPlanned, nodes }: Point): boolean {
+function isProse({ text, marker, level, block, isPlanned, nodes, children }: Point): boolean {
   if (marker !== '' || level > 0 || isPlanned) return false;
-  return block !== null || /[.,!]$|^.{100}|^(?:\S+ ){4}.*:$/.test(text) || textOf(linksIn(nodes)) === text;
+  return (
+    block !== null ||
+    /[,!]$|^(?:Thanks|Thank you)\.$|^\S+ \S+ .*\.$|^.{100}|^See |^(?:\S+ ){4}.*:$/.test(text) ||
+    (children.length === 0 && textOf(linksIn(nodes)) === text)
+  );
 }
 
 function linksIn(nodes: readonly HtmlNode[]): HtmlElement[] {
@@ -155,15 +206,17 @@ function linksIn(nodes: readonly HtmlNode[]): HtmlElement[] {
   );
 }
 
-/** A link's words stay in the title. A bare address is only in the notes, unless the title would be empty. */
+/** A link's words stay in the title. A bare address is only in the notes, unless the title needs it. */
 function titleOf({ nodes, text }: Point): string {
   const strip = (node: HtmlNode): HtmlNode => {
     if (node.type === 'text') return node;
     const isAddress = node.tag === 'a' && ADDRESS.test(textOf([node]));
     return isAddress ? textNode('\0') : { ...node, children: node.children.map(strip) };
   };
-  const words = textOf(nodes.map(strip));
-  if (words.length > LONGEST_LINE) return text;
+  const [last] = linksIn(nodes.slice(-2)).slice(-1);
+  const stripped = textOf(nodes.map(strip));
+  const words = last && MATERIAL.test(` - ${textOf([last])}`) ? stripped.replace(MATERIAL, '') : stripped;
+  if (words.length > LONGEST_LINE || / (?:at|in|on|of|to|from|for) \0|^\0 \(/.test(words)) return text;
   const title = trimDividers(words.replace(/ ?[([][ \0,]*\0 ?[)\]]|(?: [-–—]|[:,])? ?\0/g, ''));
   return /\p{L}/u.test(readEntryLine(title, () => false).title) ? title : text;
 }
@@ -184,7 +237,7 @@ function itemOf(point: Point, { report, accepts, readLine }: OutlineContext): It
     ...item,
     kind: item.kind === 'topic' ? itemKind(item.title) : item.kind,
     end: time?.end ?? null,
-    halfless: time?.halfless,
+    halfless: item.start !== null && /^[1-6]\.\d\d /.test(text) ? [item.start] : time?.halfless,
     cancelled: cancelled || isStruck(point.nodes),
   };
 }

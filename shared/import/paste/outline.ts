@@ -4,6 +4,7 @@ import createMarkdownIt from 'markdown-it';
 import { LIST_LABEL, numberOfLabel } from '../../text/list-numbers.ts';
 import { keepFigures } from '../formats/markdown-figures.ts';
 import { paragraphNode, textNode } from '../recognise/agenda/agenda-draft.ts';
+import { readTime } from '../recognise/dates/times.ts';
 import { textOf } from '../tree/html-text.ts';
 import { element, type HtmlNode, MAX_NODES, parseHtmlFragment, TooComplex } from '../tree/html-tree.ts';
 import { readEntryLine, withoutMarker } from './entry-line.ts';
@@ -100,7 +101,7 @@ function isUnder(point: Point, above: Point): boolean {
   if (point.level > 0) return false;
   const further = point.indent - above.indent;
   if (Math.abs(further) >= 2) return further > 0;
-  return rankOf(point) > rankOf(above) && !(point.isPlanned && above.isPlanned);
+  return rankOf(point) > rankOf(above) && !(readTime(point.text) && readTime(above.text));
 }
 
 function sourceLines(text: string): readonly SourceLine[] {

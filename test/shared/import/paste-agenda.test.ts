@@ -323,6 +323,7 @@ describe('whatever is pasted', () => {
     ['open quotes', '"x\t'],
     ['quotes of quotes', '"""a\t'],
     ['parentheses', '(('],
+    ['lines of brackets', `${'['.repeat(490)}x\n`],
     ['pipes', '|---|\n|'],
     ['points', '- - '],
     ['times', '9:00-'],

@@ -43,9 +43,10 @@ export function PasteHost(props: {
   );
 }
 
-/** A text field, or a dialog over the page. An item's empty title is neither: a list would become one long title. */
+/** A text field, or a dialog over the page. An empty title is neither: a list would become one long title. */
 function takesText(target: EventTarget | null): boolean {
-  if (target instanceof HTMLInputElement && target.dataset.cell === 'title') return target.value !== '';
+  const isField = target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
+  if (isField && target.closest('h1, [data-cell=title]')) return target.value !== '';
   return (
     target instanceof HTMLElement &&
     (target.isContentEditable || target.closest('input, textarea, [role=dialog]') !== null)

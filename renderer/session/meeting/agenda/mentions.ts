@@ -38,7 +38,7 @@ export function readMentions(written: string, known: readonly Person[]): Mention
   };
   const rest = line.replace(
     MENTION,
-    (_all, before: string, quoted: string | undefined, bare = '', tail = '', at: number) => {
+    (all, before: string, quoted: string | undefined, bare = '', tail = '', at: number) => {
       if (quoted !== undefined) {
         take(quoted);
         return before;
@@ -47,6 +47,9 @@ export function readMentions(written: string, known: readonly Person[]): Mention
       const words = tail.split(' ').slice(1);
       const count = surnames(first, words, known, hasWords(line.slice(0, at)));
       take([first, ...words.slice(0, count)].join(' '));
+      // In "Welcome @ruya as our new chair", the name is also part of the sentence.
+      const goesOn = /^ (?!half |an hour)\p{Ll}+(?: \p{L}|\))/u.test(line.slice(at + all.length));
+      if (goesOn && hasWords(line.slice(0, at))) return all;
       return [before, ...words.slice(count)].join(' ');
     },
   );

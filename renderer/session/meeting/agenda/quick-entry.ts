@@ -32,7 +32,7 @@ const SPAN = new RegExp(
   'i',
 );
 const START = new RegExp(
-  String.raw`^(?:at\s+)?(${TIME})(?=[\s,]|:\s|$)(?! ?[ap]\.m| (?:[-–—→]|to) \d\d?(?:[:.]\d| ?[ap]\.?m))`,
+  String.raw`^(?:at\s+)?(${TIME})(?=[\s,]|:\s|$)(?! ?[ap]\.m| (?:[-–—→]|to) \d\d?(?:[:.]\d| ?[ap]\.?m| (?!m|h\b|ho?u?r)))`,
   'i',
 );
 const TICKET = /(^|\s)#([\p{L}\p{N}][\p{L}\p{N}_-]*)/gu;

@@ -86,6 +86,8 @@ test.each([
   ['9:30 a.m. - 10:00 a.m. Budget', 'Budget', '30'],
   ['12:30-1:30 Budget', 'Budget', '60'],
   ['Budget (10:00-10:20)', 'Budget', '20'],
+  ['1.Budget—10 min', 'Budget', '10 min'],
+  ['10:00 - 11 Budget', 'Budget', '60'],
   ['1.5 h Workshop', 'Workshop', '1.5 h'],
   ['2. May Day', 'May Day', ''],
   ...[
@@ -97,6 +99,8 @@ test.each([
     'Roof (slides)',
     'Update @types/node',
     '.NET update',
+    'Approve December 12 minutes',
+    'Welcome @ola as our new chair',
   ].map((line) => [line, line, '']),
 ])('"%s" is the item "%s" with the duration "%s", typed or pasted', (line, title, duration) => {
   expect(parseQuickEntry(line, people)).toMatchObject({ title, duration });
@@ -110,6 +114,21 @@ test.each([
   ['**Budget**\n- Quotes\n\n**Roof**\n- Tiles', 'Budget{Quotes} Roof{Tiles}'],
   ['- Budget:\n  - Chair: Ola Berg\n- 12 May: party', 'Budget{Chair: Ola Berg} 12 May: party'],
   ['## Budget\n- Quotes\n## Roof', 'Budget{Quotes} Roof'],
+  [
+    '- Budget\n\nTo add a topic, edit [this page](https://example.org)',
+    'Budget{To add a topic, edit this page}',
+  ],
+  ['## Board\nWe start on time.\n- Budget\n- Roof', '#Board Budget{We start on time.} Roof'],
+  ['[Budget](https://example.org)\n- Quotes\nRoof\n- Tiles', 'Budget{Budget\nQuotes} Roof{Tiles}'],
+  ['- 5 min - Budget - Ola Berg - [slides](https://example.org)', 'Budget{slides}'],
+  [
+    '# Retreat\n- Chat\n## Day 1\n9:00-10:00 Hall\n### Old\n- 5m Budget\n## Day 2\n- Roof',
+    '#Old Budget{Retreat\nChat\n9:00-10:00 Hall} Roof',
+  ],
+  ['Welcome\nAgenda\n  Changes\nRoof', 'Welcome Agenda{Changes} Roof'],
+  ['Reports\n  Clerk (5 min)\nRoof', 'Reports{Clerk (5 min)} Roof'],
+  ['10:00 Budget\n- Quotes (5 min)\n10:30 Roof', 'Budget{Quotes (5 min)} Roof'],
+  ['Board\n4 January 2027\n1. Budget', 'Budget{Board}'],
   ['## Old\n- Budget\n## New\n- Roof', '#Old Budget #New Roof'],
   ['Board\nAgenda\n1. Budget\n2. Roof', '#Board Budget Roof'],
   [
@@ -132,7 +151,7 @@ test.each([
     title && `#${title}`,
     ...items.map((item) => `${item.title}{${plainText(item.prep.content)}}`.replace('{}', '')),
   ]);
-  expect(parts.join(' ').trim()).toBe(meant);
+  expect(parts.filter(Boolean).join(' ')).toBe(meant);
 });
 
 test('an invitation copied as HTML keeps its call out of the agenda', () => {
