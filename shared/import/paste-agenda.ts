@@ -53,6 +53,7 @@ export function readPastedAgenda(text: string, options: AgendaOptions): Result<P
       newId,
       report,
       people,
+      isAgenda: parts.kind === 'outline',
       from: date,
       firstDay: date,
       today: date,
@@ -86,8 +87,16 @@ function isDated(draft: DayDraft | undefined, date: CalendarDate): boolean {
 /** A call is looked for in plain text, with links as Outlook writes them. The other lines keep their Markdown. */
 function withoutCall(text: string): SplitCall {
   const split = splitCall(
-    text.replace(/\[([^[\]\n]*)\]\(([^\s[]+)\)/g, (_, words: string, href: string) => (words === href ? href : `${words}<${href}>`)),
+    text.replace(/\[([^[\]\n]*)\]\(([^\s[]+)\)/g, (_, words: string, href: string) =>
+      words === href ? href : `${words}<${href}>`,
+    ),
   );
   const kept = split.text.split('\n');
-  return { ...split, text: text.split('\n').map((line, at) => (kept[at] ? line : '')).join('\n') };
+  return {
+    ...split,
+    text: text
+      .split('\n')
+      .map((line, at) => (kept[at] ? line : ''))
+      .join('\n'),
+  };
 }

@@ -37,7 +37,7 @@ export function readPastedProposals(
   const { newId, readLine } = options;
   const items = knownItems(options.items);
   return readPasted(text, options, (parts, { report, people }) => {
-    const context: TextContext = { newId, report, people, from: null };
+    const context: TextContext = { newId, report, people, from: null, isAgenda: parts.kind === 'outline' };
     const accepts = (name: string) => people.isKnown(name) || isFullName(name);
     const proposals =
       parts.kind === 'table'

@@ -22,6 +22,7 @@ export type AcceptsName = (name: string, isTimed: boolean) => boolean;
 /** A longer line is prose, and a title as it stands. */
 export const LONGEST_LINE = 500;
 const MOST_LENGTH_WORDS = 4;
+const MOST_PARTS = 80;
 const BULLET = /^(?:[-*+•◦▪●·–] |(?:-|\d\d?[.)])(?=\p{Lu}\p{Ll}))?(?:\[[ xX]?\] )?/u;
 const NUMBER =
   /^(?:\(?(?:\d{1,3}|[a-hA-H]|[IVX]{1,4})(?:\.| ?\))|\d\d?(?:\.[1-9]\d?)+(?:\.|(?= \p{Lu}))|\d{1,3}(?= M(?:inutes|INUTES) (?:of|OF|from) )|(?:TOP|Item|Point|Punto) ?\d\d?(?:\.\d)?(?: ?[.:)–-]|(?= \p{Lu}))|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:) /u;
@@ -51,7 +52,9 @@ export function withoutMarker(line: string): string {
   const text = oneLine(line).replace(BULLET, '');
   const [, day, words = ''] = /^(\d\d?)\. (.*)/.exec(text) ?? [];
   const isDate = isDayBefore(Number(day), words) && !/^\p{L}+ \p{L}/u.test(words);
-  return isDate || DOTTED_TIME.test(text) ? text : text.replace(NUMBER, '');
+  // After a bullet, "3.1" is a version and "A." an initial.
+  const isWord = text !== oneLine(line) && /^(?:\d+\.\d|[A-Z]\.)/.test(text);
+  return isDate || isWord || DOTTED_TIME.test(text) ? text : text.replace(NUMBER, '');
 }
 
 /** `line` has no list marker. With `hasStart`, the caller has taken the time already. */
@@ -85,6 +88,7 @@ function takeTime(line: string): [WrittenTime | null, string] {
 /** Takes out the last part between dividers or brackets that `fits`. Returns it, or '', and the rest. */
 function takePart(line: string, fits: (part: string, isBracketed: boolean) => boolean): [string, string] {
   const parts = line.split(DIVIDER);
+  if (parts.length > MOST_PARTS) return ['', line];
   let [at, isBracketed] = [-1, false];
   for (const [index, part] of parts.entries()) {
     if (index % 2 === 1) isBracketed = /[([]/.test(part) || (isBracketed && !/[)\]]/.test(part));

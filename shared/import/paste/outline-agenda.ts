@@ -41,13 +41,13 @@ export interface OutlineContext extends LineContext {
 
 /**
  * A label is a day, hours, a moderator or a rule. A caption is the word "Agenda" over the items. A session is a line with the
- * hours of the sections below it. A preface is a note together with all that is below it.
+ * hours of the items below it. A preface is a note together with all that is below it.
  */
 type Role = 'caption' | 'label' | 'session' | 'section' | 'item' | 'note' | 'preface';
 
 const ADDRESS = /^(?:https?:\/\/|www\.)\S+$/;
-/** These words only say that there is a link. */
-const MATERIAL = / (?:[-–—] |[([])(?:slides|link)[)\]]?$/i;
+/** A link with these words is no part of a title. */
+const MATERIAL = /^(?:slides|link)$/i;
 
 export function readOutlineAgenda(outline: readonly Point[], context: OutlineContext): DayDraft[] {
   const lines: AgendaLine[] = [];
@@ -69,11 +69,14 @@ export function readOutlineAgenda(outline: readonly Point[], context: OutlineCon
         if (hours) lines.push(hours);
         hours = null;
         lines.push({ ...base, item: { ...item, prep, ...(item.cancelled && reason) } });
-      } else if (role === 'session' || role === 'preface') {
-        if (role === 'session') hours = { ...base, text: readTime(text)?.text ?? '' };
+      } else if (role === 'session') {
+        hours = { ...base, text: readTime(text)?.text ?? '' };
+        waiting.push(paragraphNode(nodes, line));
+        visit(children);
+      } else if (role === 'preface') {
         waiting.push(...notesOf([point]));
       } else if (role === 'note') {
-        const above = lines.at(-1)?.item;
+        const above = hours ? undefined : lines.at(-1)?.item;
         const isOwn = above !== undefined && (point.block !== null || children.every(isDetail));
         (above?.prep ?? waiting).push(...notesOf([isOwn ? point : { ...point, children: [] }]));
         if (!isOwn) visit(children);
@@ -126,7 +129,12 @@ function rolesAmong(points: readonly Point[]): (point: Point, index: number) => 
   const dated = points.findIndex(({ marker, text }) => marker === '' && readDayLabel(text)?.date);
   const days = points.filter(isDayHeading);
   const firstDay =
-    days.length > 1 && readDayLabel(days[0]?.text ?? '')?.number !== 2 ? points.findIndex(isDayHeading) : 0;
+    days.length > 0 &&
+    (days.length > 1 ||
+      points.slice(0, points.findIndex(isDayHeading)).every(({ nodes }) => linksIn(nodes).length > 0)) &&
+    readDayLabel(days[0]?.text ?? '')?.number !== 2
+      ? points.findIndex(isDayHeading)
+      : 0;
   const hasMarked = points.some(({ marker, level }) => marker !== '' || level > 0);
   return (point, index) => {
     const { text, level, marker, children, isPlanned } = point;
@@ -142,11 +150,16 @@ function rolesAmong(points: readonly Point[]): (point: Point, index: number) => 
       if (readTime(text)) return children.some((child) => readTime(child.text)) ? 'section' : 'item';
       return children.length === 0 || (areTopics && !hasPlan) ? 'item' : 'section';
     }
+    if (hasPlan && /^\(.*\)$/.test(readTime(text)?.rest ?? '')) return 'session';
     if (marker !== '') return 'item';
     const isHeading = text.endsWith(':') && /^[^:]{1,60}:?$/.test(takeHours(text).words);
-    const next = points[index + 1];
+    const next =
+      index === 0
+        ? points.find(
+            (other) => other !== point && (other.level > 0 || other.marker !== '' || other.isPlanned),
+          )
+        : undefined;
     if (
-      index === 0 &&
       children.length === 0 &&
       next?.level &&
       readTime(text)?.end &&
@@ -155,7 +168,11 @@ function rolesAmong(points: readonly Point[]): (point: Point, index: number) => 
       return 'session';
     if (isPlanned && !(isHeading && takeHours(text).hours)) return 'item';
     if (isProse(point) && (isStructured || (ADDRESS.test(text) && titles.length > 0))) return 'note';
-    if (hasMarked && children.length === 0 && linksIn(point.nodes).length > 0) return 'note';
+    if (
+      (children.length === 0 ? hasMarked : titles.length === 1 && isIntroduction(point)) &&
+      linksIn(point.nodes).length > 0
+    )
+      return 'note';
     // A name below "Thanks," signs a mail.
     if (isStructured && children.length === 0 && points[index - 1]?.text.endsWith(',')) return 'note';
     // A title and a place above the date would make a day of their own.
@@ -208,23 +225,26 @@ function linksIn(nodes: readonly HtmlNode[]): HtmlElement[] {
 
 /** A link's words stay in the title. A bare address is only in the notes, unless the title needs it. */
 function titleOf({ nodes, text }: Point): string {
-  const strip = (node: HtmlNode): HtmlNode => {
+  const strip = (node: HtmlNode, index: number, all: readonly HtmlNode[]): HtmlNode => {
     if (node.type === 'text') return node;
-    const isAddress = node.tag === 'a' && ADDRESS.test(textOf([node]));
-    return isAddress ? textNode('\0') : { ...node, children: node.children.map(strip) };
+    if (node.tag !== 'a') return { ...node, children: node.children.map(strip) };
+    const isApart =
+      index > 0 && /[-–—([)/]$| - \p{Lu}\S+ \p{Lu}\S+$/u.test(textOf(all.slice(index - 1, index)));
+    return ADDRESS.test(textOf([node])) || (isApart && MATERIAL.test(textOf([node]))) ? textNode('\0') : node;
   };
-  const [last] = linksIn(nodes.slice(-2)).slice(-1);
-  const stripped = textOf(nodes.map(strip));
-  const words = last && MATERIAL.test(` - ${textOf([last])}`) ? stripped.replace(MATERIAL, '') : stripped;
+  const words = textOf(nodes.map(strip));
   if (words.length > LONGEST_LINE || / (?:at|in|on|of|to|from|for) \0|^\0 \(/.test(words)) return text;
-  const title = trimDividers(words.replace(/ ?[([][ \0,]*\0 ?[)\]]|(?: [-–—]|[:,])? ?\0/g, ''));
+  const title = trimDividers(
+    words.replace(/ ?[([][ \0,]*\0 ?[)\]]|(?: [-–—/]|[:,]) ?\0(?! \p{L})| ?\0/gu, ''),
+  );
   return /\p{L}/u.test(readEntryLine(title, () => false).title) ? title : text;
 }
 
 function itemOf(point: Point, { report, accepts, readLine }: OutlineContext): ItemDraft {
   const { title: text, cancelled } = readTitle(titleOf(point));
-  const { time, ...entry } = readEntryLine(withoutMarker(text), accepts);
-  const { unclear = [], ...typed } = readLine(text, accepts) ?? {};
+  const line = point.marker ? `- ${text}` : text;
+  const { time, ...entry } = readEntryLine(withoutMarker(line), accepts);
+  const { unclear = [], ...typed } = readLine(line, accepts) ?? {};
   for (const { typed: name, candidates } of unclear)
     report.find(
       'look-alike',

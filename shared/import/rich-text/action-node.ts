@@ -13,6 +13,8 @@ import { inlineText, isStruckInline, sliceInline, tidyInline } from './rich-inli
 
 /** What texts are read with; one for a page. */
 export interface TextContext {
+  /** The text is an agenda's, where "Decision: …" asks for a decision and records none. */
+  readonly isAgenda?: boolean;
   readonly newId: NewId;
   readonly report: ReportDraft;
   readonly people: PeopleBook;

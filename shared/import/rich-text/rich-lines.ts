@@ -81,12 +81,13 @@ export function lineBlocks(
     if (
       !marker ||
       isOwner ||
+      (context.isAgenda && marker.kind !== 'action') ||
       saysNothing(text, marker) ||
       ((context.isQuoted || REVIEWED.test(text)) && isBox(marker))
     ) {
       if (isOwner || (!marker && ACTION_MENTION.test(text)))
         context.report.find('action', at, text, message('import.finding.unreadAction'));
-      for (const piece of isOwn ? [line] : context.motions.read(line, at)) {
+      for (const piece of isOwn || context.isAgenda ? [line] : context.motions.read(line, at)) {
         if ('type' in piece) {
           flush();
           blocks.push(piece);

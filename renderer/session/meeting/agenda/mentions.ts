@@ -16,7 +16,7 @@ export interface Mentions {
 }
 
 const MENTION =
-  /(^|\s)(?:(?:and|by|with|&)\s+)?@(?:"([^"]{1,80})"|(?![\w-]+\/\w)([^\s@,;:"()[\]]{1,80})((?:[ ]\p{Lu}[\p{L}\p{M}'’.-]{0,40}){0,3}))[,;:]?/gu;
+  /(^|\s)(?:(?:and|by|with|&)\s+)?@(?:"([^"]{1,80})"|(?![\w-]+\/[\w@])([^\s@,;:"()[\]]{1,80})((?:[ ]\p{Lu}[\p{L}\p{M}'’.-]{0,40}){0,3}))[,;:]?/gu;
 
 export function readMentions(written: string, known: readonly Person[]): Mentions {
   // In "(@ruya, 5 min)" the name moves behind the brackets.

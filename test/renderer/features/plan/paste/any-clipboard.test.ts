@@ -88,6 +88,7 @@ test.each([
   ['Budget (10:00-10:20)', 'Budget', '20'],
   ['1.Budget—10 min', 'Budget', '10 min'],
   ['10:00 - 11 Budget', 'Budget', '60'],
+  ['- 4.2 Release', '4.2 Release', ''],
   ['1.5 h Workshop', 'Workshop', '1.5 h'],
   ['2. May Day', 'May Day', ''],
   ...[
@@ -99,6 +100,7 @@ test.each([
     'Roof (slides)',
     'Update @types/node',
     '.NET update',
+    '@media/@import rules',
     'Approve December 12 minutes',
     'Welcome @ola as our new chair',
   ].map((line) => [line, line, '']),
@@ -129,6 +131,9 @@ test.each([
   ['Reports\n  Clerk (5 min)\nRoof', 'Reports{Clerk (5 min)} Roof'],
   ['10:00 Budget\n- Quotes (5 min)\n10:30 Roof', 'Budget{Quotes (5 min)} Roof'],
   ['Board\n4 January 2027\n1. Budget', 'Budget{Board}'],
+  ['- Budget\n  - Decision: approve it', 'Budget{Decision: approve it}'],
+  ['- 9:00-10:00 (hall)\n  - [5m] Budget', 'Budget{9:00-10:00 (hall)}'],
+  ['- Review the [slides](https://example.org)', 'Review the slides{slides}'],
   ['## Old\n- Budget\n## New\n- Roof', '#Old Budget #New Roof'],
   ['Board\nAgenda\n1. Budget\n2. Roof', '#Board Budget Roof'],
   [
