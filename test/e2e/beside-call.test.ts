@@ -71,7 +71,10 @@ test.each([455, 360])(
       expect(bottom).toBeLessThanOrEqual(row.bottom);
       expect(right).toBeLessThanOrEqual(width);
     }
-    expect((await edges(minutesOf(host))).top).toBeLessThanOrEqual(200);
+    // Only the running item's preparation notes come between.
+    const notes = await edges(host.locator('[data-capped]'));
+    expect(notes.bottom - notes.top).toBeLessThanOrEqual(NARROW.height / 4);
+    expect((await edges(minutesOf(host))).top - (notes.bottom - notes.top)).toBeLessThanOrEqual(200);
     expect(await host.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   },
 );
@@ -82,7 +85,7 @@ test('the keyboard unfolds the presenter and the preparation', async () => {
   await host.getByRole('radio', { name: 'One item' }).press('Tab');
   await host.keyboard.press('Enter');
   await presenter.waitFor();
-  await host.getByRole('region', { name: 'Preparation' }).waitFor();
+  await host.getByRole('region', { name: 'Preparation', exact: true }).waitFor();
   await host.keyboard.press('Enter');
   await presenter.waitFor({ state: 'detached' });
 });

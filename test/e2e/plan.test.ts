@@ -239,7 +239,7 @@ describe('an agenda', () => {
     const lunch = other.getByRole('button', { name: 'Lunch', exact: true });
     await lunch.focus();
 
-    await cell('title', 3).click();
+    await cell('title', 3).press('Enter');
     await page.keyboard.type('Late lun');
     await other.keyboard.press('Alt+Shift+ArrowDown');
     await page.locator('tr:has([aria-label="Options for Section 2"]) + [data-item]').waitFor();

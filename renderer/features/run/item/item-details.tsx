@@ -15,7 +15,7 @@ import { useWidth } from '../use-columns.ts';
 import { usePeople } from '../use-names.ts';
 import { useIsFinding } from './find-in-run.tsx';
 import styles from './item-page.module.css';
-import { Preparation } from './preparation.tsx';
+import { Preparation, useAtHand } from './preparation.tsx';
 
 type Text = TextEditorProps['text'];
 
@@ -27,9 +27,9 @@ export function ItemDetails(props: {
 }): ReactNode {
   const { item, prep } = props;
   const [isOpen, setOpen] = useState(() => isToPrepare(item.id));
-  const { confidential, state } = useRun();
+  const { confidential } = useRun();
   const people = usePeople();
-  const isRunning = state.item === item.id;
+  const isAtHand = useAtHand(item.id);
   const isFinding = useIsFinding();
   const folds = useWidth() === 'small' && !isFinding;
   return (
@@ -45,13 +45,13 @@ export function ItemDetails(props: {
             onPress={() => setOpen(!isOpen)}
           >
             {t('run.details')}
-            {prep && !isRunning && <PrepMark text={prep} />}
+            {prep && !isAtHand && <PrepMark text={prep} />}
             {confidential.has(item.id) && <Lock size={14} role="img" aria-label={t('run.confidential')} />}
           </Button>
         </div>
       )}
       {folds && !isOpen ? <h1 className="visually-hidden">{shownTitle(item)}</h1> : props.children}
-      {folds && !isOpen && isRunning && prep && (
+      {folds && !isOpen && isAtHand && prep && (
         <Preparation key={item.id} item={item} text={prep} people={people} isCompact />
       )}
     </>

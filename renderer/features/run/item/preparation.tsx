@@ -27,12 +27,12 @@ export function Preparation(props: {
   const services = useTextServices(item.id);
   const { state, readOnly } = useRun();
   const [writing, setWriting] = useState(() => !readOnly && isToPrepare(item.id));
-  const isRunning = state.item === item.id;
-  const [folded, setFolded] = useFolded(item.id, state.done.has(item.id) && !isRunning);
+  const isAtHand = useAtHand(item.id);
+  const [folded, setFolded] = useFolded(item.id, state.done.has(item.id) && !isAtHand);
   const empty = useIsEmpty(text);
   const carets = useCaretSource(item.id, 'prep');
   const id = useId();
-  const isCapped = !useIsFinding() && isRunning && !writing;
+  const isCapped = !useIsFinding() && isAtHand && !writing;
   const write = (): void => {
     setFolded(false);
     setWriting(true);
@@ -104,4 +104,13 @@ function useFolded(item: ItemId, isOver: boolean): readonly [boolean, (folded: b
       render((count) => count + 1);
     },
   ];
+}
+
+/** Whether the item runs, or ran since it came on screen. Folding its notes at somebody's Next would move a line that is being typed. */
+export function useAtHand(item: ItemId): boolean {
+  const { state } = useRun();
+  const [held, setHeld] = useState<ItemId | null>(null);
+  const next = state.item === item || held === item ? item : null;
+  if (next !== held) setHeld(next);
+  return next !== null;
 }
