@@ -17,7 +17,7 @@ const DISTRACTIONS: readonly ((page: Page) => Promise<unknown>)[] = [
   (page) => openView(page, 'Plan').then(() => openView(page, 'Run')),
   (page) => page.keyboard.press('Tab'),
   (page) => button(page, /^People and pace/).click(),
-  (page) => button(page, /^Details/).click(),
+  (page) => button(page, /^Agenda/).click(),
 ];
 
 test('two note-takers type blind through a drop, and every word is in its item once, and in the PDF', {
