@@ -27,6 +27,8 @@ export function followOn(doc: Y.Doc, id: ItemId): void {
     editItem(doc, id, { duration: String(overlap) });
   const pin = items.slice(0, at).findLastIndex(({ start }) => start !== null);
   if (pin < 0 || overlap > 0) return;
+  // After an item of unknown length, nothing else would say when this one starts.
+  if (gap === 0 && items.slice(pin, at).some(isOpenEnded)) return;
   if (gap > 0) {
     const state = deriveRun(run);
     const hasBegun = state.item === before.id || state.done.has(before.id);

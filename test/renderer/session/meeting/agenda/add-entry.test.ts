@@ -35,6 +35,7 @@ test.each([
   ['10:00 Budget; 10:15 Roof; 11:00 End', '10:00! Budget 15; 10:15 Roof 45; 11:00! End'],
   ['10:00 Budget; 10:15 End of year', '10:00! Budget 15; 10:15 End of year'],
   ['10:00 Budget; 10:15 Break; 10:30 Roof', '10:00! Budget 15; 10:15! Break 15; 10:30! Roof'],
+  ['10:00 Opening; 10:00-10:20 Budget; 10:20 Roof', '10:00! Opening; 10:00! Budget 20; 10:20 Roof'],
   ['10:00 Budget 10m; 10:15 Roof', '10:00! Budget 10m; 10:15! Roof'],
   ['10:00 Budget 20m; 10:15 Roof', '10:00! Budget 20m; 10:15! Roof'],
   ['10:00 Budget; Rota; 10:30 Roof', '10:00! Budget; 10:00 Rota; 10:30! Roof'],
