@@ -54,7 +54,7 @@ export interface PublishOptions {
   readonly legacyDates?: boolean;
   /** For versions that were published before a day's Close, its roll call and what it took from other days were told apart. */
   readonly legacyDays?: boolean;
-  /** For versions that were published before 0.8.0, which print wordless lines and take any tick for a roll call. */
+  /** For versions that were published before 0.8.0, which print wordless lines, list shown pictures and take any tick for a roll call. */
   readonly legacyRecord?: boolean;
   /** For versions that were published with the quorum that the list of attendance alone gives. */
   readonly quorumByTicks?: boolean;

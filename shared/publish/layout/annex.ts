@@ -68,8 +68,8 @@ function itemLink(id: ItemId | null, { referTo }: Context): Span {
 }
 
 export function attachmentsTable(context: Context): readonly Block[] {
-  const { record, t, locale } = context;
-  const rows = record.attachments.map(({ name, label, author, date, type, size, item }) => {
+  const { listedFiles, t, locale } = context;
+  const rows = listedFiles.map(({ name, label, author, date, type, size, item }) => {
     const kind = type.includes('/') ? (endingOf(name) || type.replace(/.*[/.]/u, '')).toUpperCase() : type;
     return {
       cells: cells(

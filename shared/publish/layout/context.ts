@@ -38,6 +38,8 @@ export interface Context extends Copy {
   readonly sittings: readonly SatDay[];
   /** Whether the ticks cover everybody, so that they may be counted. */
   readonly hasRoll: boolean;
+  /** The attachments, without the pictures that the texts show. One that has a description is still listed. */
+  readonly listedFiles: readonly Attachment[];
   /** '' where no zone is known. */
   clock(at: Instant | null): string;
   /** The name, with what tells it from a namesake's in this meeting. */
@@ -101,6 +103,10 @@ export function createContext(copy: Copy): Context {
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
   const isAwaited: Context['isAwaited'] = ({ id, kind, guestOf }) =>
     kind === 'guest' && !attendance.presences.has(id) && !guestOf.some((item) => attendance.items.has(item));
+  const sourceOf: Context['sourceOf'] = ({ id }) => {
+    const address = copy.options.images?.get(id);
+    return address?.startsWith('data:image/') ? address : undefined;
+  };
   const areGuestsTicked =
     !predates(3, copy.options) &&
     record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
@@ -114,10 +120,13 @@ export function createContext(copy: Copy): Context {
     clock,
     distinct,
     isAwaited,
-    sourceOf: ({ id }) => {
-      const address = copy.options.images?.get(id);
-      return address?.startsWith('data:image/') ? address : undefined;
-    },
+    sourceOf,
+    listedFiles: record.attachments.filter(
+      (file) =>
+        copy.options.legacyRecord ||
+        file.label ||
+        !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
+    ),
     nameOf: (id) => names.get(id) ?? '',
     namesOf: (ids) => ids.flatMap((id) => names.get(id) || []).join(', '),
     referTo: (id) => {

@@ -202,7 +202,7 @@ function blockLine({ title, moderators }: AgendaBlock, context: Context): readon
 }
 
 function textsOf(item: RecordItem, level: number, context: Context, lines: PlacedLines): readonly Block[] {
-  const { t, record, options } = context;
+  const { t, listedFiles, options } = context;
   const text = createTextLayout(context, lines, item, level);
   const preparation = text.blocks(item.prep);
   const review = [
@@ -210,7 +210,7 @@ function textsOf(item: RecordItem, level: number, context: Context, lines: Place
     ...approvedNotes(item.id, context).flatMap((note) => paragraph(note)),
   ];
   const minutes = text.blocks(item.minutes);
-  const files = record.attachments.filter((file) => file.item === item.id).map(({ name }) => name);
+  const files = listedFiles.filter((file) => file.item === item.id).map(({ name }) => name);
   const boxed: Block = {
     type: 'box',
     style: 'preparation',

@@ -57,6 +57,8 @@ export interface HeadingBlock {
   /** 1 is the title. No level is skipped. */
   readonly level: number;
   readonly spans: readonly Span[];
+  /** It was written inside a text. The PDF sets it apart from the headings of items. */
+  readonly isSubheading?: true;
   /** Times and presenters beside it. */
   readonly aside?: readonly Span[];
   /** Headings with an anchor are listed in the contents. */

@@ -87,7 +87,14 @@ export function createTextLayout(
         if (isNested || paragraph(spans).length === 0)
           return paragraph(spans.map((span) => ({ ...span, bold: true })));
         lastLevel = Math.min(6, level + node.attrs.level, lastLevel + 1);
-        return [{ type: 'heading', level: lastLevel, spans }];
+        return [
+          {
+            type: 'heading',
+            level: lastLevel,
+            spans,
+            ...(!context.options.legacyRecord && { isSubheading: true }),
+          },
+        ];
       }
       case 'bulletList':
         return list(null, node.content.map(nested));

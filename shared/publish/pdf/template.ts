@@ -109,6 +109,7 @@ export const TEMPLATE: string = `
   let above = if day { 28pt } else { (14pt, 20pt, 14pt).at(node.level - 1, default: 11pt) }
   let ruled = if day { (stroke: (top: 1.5pt + ink), inset: (top: 8pt)) } else { (:) }
   show heading: set text(size: 14pt) if day
+  show heading: set text(size: 9.2pt, fill: dim) if "isSubheading" in node
   block(sticky: "sticky" in node, breakable: node.tall, width: 100%, above: above, below: 7pt, ..ruled, {
     if "day" in node [#metadata(node.day)<day-boundary>]
     if node.aside == () { title }

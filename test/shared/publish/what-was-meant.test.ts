@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { storedDefaults } from '../../../shared/domain/fields/field.ts';
+import { ATTACHMENT } from '../../../shared/domain/fields/tables.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { freeze, thaw } from '../../../shared/domain/versions/frozen.ts';
+import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
@@ -76,5 +79,34 @@ test.each([true, false])(
     const text = opened.ok ? await exportedText('readable', opened.value.record, opened.value.options) : '';
     expect(numbersIn(text)).toEqual(isOld ? ['A1', 'A2', 'D1', 'D2', 'M1'] : ['A1', 'D1']);
     expect(/Absent.*Ana, Ola/.test(text)).toBe(isOld);
+  },
+);
+
+test.each([false, true])(
+  'a shown picture is listed, and a subheading unmarked, only in an earlier version: %s',
+  (legacyRecord) => {
+    const file = (id: string) => ({
+      ...storedDefaults(ATTACHMENT),
+      id,
+      name: `${id}.png`,
+      item: 'a',
+      sha256: 'a'.repeat(64),
+    });
+    const minutes = doc(
+      { type: 'heading', attrs: { level: 1 }, content: [{ type: 'text', text: 'Tiles' }] },
+      { type: 'image', attrs: { file: 'shown' as never, alt: 'Roof', width: null } },
+    );
+    const record = emptyRecord({
+      days: [day('d', '2026-03-11', [item('a', { minutes })])],
+      attachments: [file('shown'), file('attached')] as never,
+    });
+    const images = new Map(record.attachments.map(({ id }) => [id, 'data:image/png;base64,']));
+    const printed = JSON.stringify(
+      buildPrintable(record, { ...defaultPublishOptions('minutes', NOW), images, legacyRecord }).blocks,
+    );
+    const count = (words: string) => printed.split(words).length - 1;
+    expect(['attached.png', 'shown.png', 'isSubheading'].map(count)).toEqual(
+      legacyRecord ? [2, 2, 0] : [2, 0, 1],
+    );
   },
 );
