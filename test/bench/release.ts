@@ -12,6 +12,7 @@ const COMMITS = {
   d6bd50ea: 'd6bd50ea93e8027f5dbe47fb470ee688bfed1b7e',
   d4c33b5c: 'd4c33b5ce42934ea1d721312e8250d92455403f3',
   '2e3fbcd7': '2e3fbcd7908c52a54e0175724c6b3b58c4fa8a09',
+  b22b09d0: 'b22b09d06092b0967cdd550d52a4c57489db8bd3',
 };
 export type Release = keyof typeof COMMITS;
 

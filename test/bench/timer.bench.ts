@@ -8,7 +8,7 @@ import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = '881e2861';
+const RELEASE = 'b22b09d0';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Lets indexing and caching end before the measurement. */
 const SETTLE_MS = 10_000;
@@ -35,7 +35,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
   return [
     figure(`CPU of a running timer, of one core, median, ${RELEASE}`, before * 100, '%'),
     figure('CPU of a running timer, of one core, median', now * 100, '%'),
-    figure('CPU of a running timer, ratio', now / before, 'x', 1.1),
+    figure('CPU of a running timer, ratio', now / before, 'x', 1.05),
   ];
 }
 
