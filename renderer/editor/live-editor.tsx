@@ -19,6 +19,7 @@ import { ActionDetails, type OpenDetails } from './action-details.tsx';
 import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
 import { buildExtensions } from './extensions.ts';
+import { crossing } from './keyboard/crossing.ts';
 import { TypeAhead } from './keyboard/type-ahead.ts';
 import { LinkCard } from './links/link-card.tsx';
 import { useShownTickets } from './links/ticket-links.ts';
@@ -71,6 +72,7 @@ export function LiveEditor(props: TextEditorProps) {
   const followUp = use(FollowUpContext);
   const isNote = props.note !== undefined;
   const leaveNote = useEffectEvent((step: 1 | -1) => props.note?.onLeave(step) ?? false);
+  const findNeighbour = useEffectEvent((step: 1 | -1) => props.findNeighbour?.(step));
   const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
@@ -103,6 +105,7 @@ export function LiveEditor(props: TextEditorProps) {
         ? [...noteExtensions(host, leaveNote), TypeAhead]
         : buildExtensions(host).concat(
             TypeAhead,
+            crossing(findNeighbour),
             oldNotes(text, tellOfNotes),
             watchFollowedLines(followUp, () => tellOfNotes('followed')),
           ),

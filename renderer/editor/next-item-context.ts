@@ -1,8 +1,11 @@
 import { createContext } from 'react';
 import type { MinutesLine } from '../../shared/doc/commands/move-minutes.ts';
 
-/** Asks which item starts at a line. Provided by a page whose minutes have another item to move to. */
+/** Asks which item starts at a line. Provided by a page that shows minutes. */
 export const NextItemContext = createContext<((line: MinutesLine) => void) | null>(null);
+
+/** The id of the view's command that adds an unplanned item, which `/` offers too. */
+export const NEW_ITEM = 'new-item';
 
 /** The window event by which an editor asks for an item to be shown at once. Its `detail` is the item's id. */
 export const SHOW_ITEM = 'quorum-show-item';

@@ -4,12 +4,13 @@
 import { type AnyExtension, Extension } from '@tiptap/core';
 import { Placeholder } from '@tiptap/extensions';
 import { Fragment, Slice } from '@tiptap/pm/model';
-import { Plugin, Selection } from '@tiptap/pm/state';
+import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { Carets } from './carets/carets.ts';
 import type { EditorHost } from './extensions.ts';
 import { KeepLine } from './keep-line.ts';
 import { CaretKeys } from './keyboard/caret-keys.ts';
+import { isAtEdge } from './keyboard/crossing.ts';
 import { TicketLinks } from './links/ticket-links.ts';
 import { schemaExtensions } from './schema.ts';
 import { Tidy } from './tidy.ts';
@@ -25,8 +26,8 @@ export function noteExtensions(host: EditorHost, leave: LeaveNote): readonly Any
   ): boolean => {
     if (shiftKey || altKey || ctrlKey || metaKey) return false;
     return key === 'ArrowDown'
-      ? isAtEdge(view, 'down') && leave(1)
-      : key === 'ArrowUp' && isAtEdge(view, 'up') && leave(-1);
+      ? isAtEdge(view, 1) && leave(1)
+      : key === 'ArrowUp' && isAtEdge(view, -1) && leave(-1);
   };
   const note = Extension.create({
     name: 'note',
@@ -40,12 +41,6 @@ export function noteExtensions(host: EditorHost, leave: LeaveNote): readonly Any
     Carets.configure({ source: host.carets }),
     Tidy.configure({ newId: host.newId }),
   ];
-}
-
-function isAtEdge(view: EditorView, way: 'up' | 'down'): boolean {
-  const { doc, selection } = view.state;
-  const edge = way === 'up' ? Selection.atStart(doc) : Selection.atEnd(doc);
-  return selection.empty && selection.$head.sameParent(edge.$head) && view.endOfTextblock(way);
 }
 
 function asParagraphs(slice: Slice, { state: { schema } }: EditorView): Slice {

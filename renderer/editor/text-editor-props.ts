@@ -3,6 +3,7 @@ import type * as Y from 'yjs';
 import type { NewId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import type { CaretSource } from './carets/caret-source.ts';
+import type { FindNeighbour } from './keyboard/crossing.ts';
 import type { ActionHost } from './nodes/action-view.ts';
 import type { LeaveNote } from './note-extensions.ts';
 import type { TypedHost } from './typed/typed-choices.ts';
@@ -35,6 +36,8 @@ export interface TextEditorProps {
   readonly toolbar?: boolean | 'slot' | undefined;
   /** The text is a note in a review. Up and Down call `onLeave` at its first and last line. */
   readonly note?: { readonly onLeave: LeaveNote } | undefined;
+  /** Where Up and Down lead from the text's first and last line. */
+  readonly findNeighbour?: FindNeighbour | undefined;
   readonly readOnly?: boolean | undefined;
   readonly autoFocus?: boolean | undefined;
   /** Called once the text can be typed into. */

@@ -114,10 +114,10 @@ test.each([360, 1440])('at %i px, notices take turns and the line being typed st
   expect(await notices(guest).count()).toBe(1);
   expect(await caretTop(guest)).toBe(before);
   if (width === 360) {
-    await barOf(guest).getByText('Viewing: Welcome and code of conduct').waitFor();
     const current = await barOf(host).locator('[title]').first().textContent();
     expect(current).not.toContain('Welcome');
-    expect(await barOf(guest).locator('[title]').first().textContent()).toBe(current);
+    await barOf(guest).getByText(`Timer: ${current}`).waitFor();
+    expect(await barOf(guest).locator('[title]').first().textContent()).toBe('Welcome and code of conduct');
   }
 
   await button(host, 'Undo').last().click();

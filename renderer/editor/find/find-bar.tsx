@@ -41,6 +41,8 @@ export interface FindBarProps {
   readonly asked: number;
   readonly replacing: boolean;
   readonly onReplacing: (replacing: boolean) => void;
+  /** `null` while the meeting cannot be edited. */
+  readonly replaceEverywhere: ((find: Finder, words: string) => void) | null;
   readonly onEnd: () => void;
 }
 
@@ -51,7 +53,7 @@ const OPTIONS = [
 ] as const;
 
 export function FindBar(props: FindBarProps) {
-  const { scroller, item, count, show, query, asked, replacing, onEnd } = props;
+  const { scroller, item, count, show, query, asked, replacing, replaceEverywhere, onEnd } = props;
   const [start] = useState(() => ({ item, where: scroller.current && noteWhere(scroller.current) }));
   const bar = useRef<HTMLDivElement>(null);
   const setQuery = props.onQuery;
@@ -118,6 +120,19 @@ export function FindBar(props: FindBarProps) {
             {find && t('common.partOf', { part: at + 1, total: hits.length })}
           </output>
         </div>
+        {replacing && (
+          <ReplaceRow
+            hits={hits}
+            current={current}
+            onNext={() => step(1)}
+            onEverywhere={
+              replaceEverywhere &&
+              ((words) => {
+                if (find) replaceEverywhere(find, words);
+              })
+            }
+          />
+        )}
         <IconButton
           size="sm"
           label={t('editor.find.previous')}
@@ -155,7 +170,6 @@ export function FindBar(props: FindBarProps) {
           onPress={close}
         />
       </div>
-      {replacing && <ReplaceRow hits={hits} current={current} onNext={() => step(1)} />}
     </search>
   );
 }
@@ -192,8 +206,9 @@ function ReplaceRow(props: {
   readonly hits: readonly Range[];
   readonly current: Range | undefined;
   readonly onNext: () => void;
+  readonly onEverywhere: ((words: string) => void) | null;
 }) {
-  const { hits, current, onNext } = props;
+  const { hits, current, onNext, onEverywhere } = props;
   const [words, setWords] = useState('');
   const replace = (which: readonly Range[]) => {
     const replaced = replaceHits(which, words);
@@ -227,6 +242,11 @@ function ReplaceRow(props: {
       <Button size="sm" onPress={() => replace(hits)}>
         {count > 1 ? t('editor.find.replaceCount', { count }) : t('editor.find.replaceAll')}
       </Button>
+      {onEverywhere && (
+        <Button size="sm" onPress={() => onEverywhere(words)}>
+          {t('editor.find.replaceEverywhere')}
+        </Button>
+      )}
     </div>
   );
 }

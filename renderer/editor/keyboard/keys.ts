@@ -13,6 +13,7 @@ import { lineAt } from '../line-nodes.ts';
 import { clearFormatting, toggleStyle } from '../nodes/marks.ts';
 import { cellAt } from '../table/place.ts';
 import { isChoosing } from '../typed/choice-list.ts';
+import { isAtEdge } from './crossing.ts';
 import { leaveEmptyBullet, liftBullet } from './lift-bullet.ts';
 
 export const Keys = Extension.create({
@@ -138,7 +139,7 @@ function lineBelow(): Plugin {
       handleKeyDown: (view, event) => {
         const { $head, empty } = view.state.selection;
         const atEnd = empty && view.state.doc.content.size - $head.pos <= $head.depth;
-        return event.key === 'ArrowDown' && atEnd && open(view);
+        return event.key === 'ArrowDown' && (atEnd || (!event.shiftKey && isAtEdge(view, 1))) && open(view);
       },
     },
   });

@@ -11,6 +11,10 @@ import { nextNumber, renumber } from './renumber.ts';
 
 /** Not "+": in "+ 3 guests" it says something. */
 export const Bullets: AnyExtension = BulletList.extend({
+  addKeyboardShortcuts() {
+    // Word's key. Where no list can begin it does nothing, since the desktop app would take it for Home.
+    return { ...this.parent?.(), 'Mod-Shift-l': () => this.editor.commands.toggleBulletList() || true };
+  },
   addInputRules() {
     const find = /^\s*[-*•]\s$/;
     return [

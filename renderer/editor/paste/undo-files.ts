@@ -15,7 +15,7 @@ import { sharedTextOf } from '../binding/sync-state.ts';
 import { undoManagerOf } from '../undo.ts';
 
 /** The key of a step's files, and the origin of their removal, which is no step of the meeting's undo. */
-const FILES = Symbol('pasted files');
+const FILES = Symbol('files');
 
 /** Makes the files that were newly added part of the text's last undo step. */
 export function undoWithLastStep(state: EditorState, files: readonly AttachedFile[]): void {

@@ -16,9 +16,12 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { LINE_KINDS } from '../../../shared/text/line-kinds.ts';
 import { choicesOf } from '../../../shared/text/line-nodes.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
+import { offeredCommands } from '../../ui/keyboard/view-commands.tsx';
+import { MINUTES } from '../focus-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
 import type { VotingHost } from '../motions/motions.ts';
 import { motionCommands } from '../motions/typed-votes.ts';
+import { NEW_ITEM } from '../next-item-context.ts';
 import { cellAt } from '../table/place.ts';
 import { TABLE_ACTS } from '../table/tables.ts';
 import { actionAt } from './action-at.ts';
@@ -49,13 +52,15 @@ export function lineChoices(host: LineHost, editor: Editor, typed: string): read
   const followsWords = $from.parentOffset > typed.length + 1;
   // A slash may be punctuation, or mean "per", as in "40 /head". Then Enter only ends the line.
   const mayBeText = ({ id, label, isWhole }: Choice): boolean =>
-    LINES.some((line) => line.id === id)
+    id === NEW_ITEM || LINES.some((line) => line.id === id)
       ? !(id in LINE_KINDS && foldName(label).split(' ').includes(foldName(typed)))
       : typed.length < 3 && !isWhole;
-  return choicesAt($from, host, typed).map((choice) => ({
-    ...choice,
-    aside: typed === '' || (followsWords && mayBeText(choice)),
-  }));
+  return [...choicesAt($from, host, typed), ...(actionAt($from) ? [] : newItem(editor, typed))].map(
+    (choice) => ({
+      ...choice,
+      aside: typed === '' || (followsWords && mayBeText(choice)),
+    }),
+  );
 }
 
 function choicesAt($from: ResolvedPos, host: LineHost, typed: string): readonly Choice[] {
@@ -183,6 +188,16 @@ const IMAGE: Command = {
   hint: '',
   take: (editor, range) => editor.chain().focus().deleteRange(range).chooseImages().run(),
 };
+
+function newItem({ view }: Editor, typed: string): readonly Choice[] {
+  const command = view.dom.closest(MINUTES) && offeredCommands().find(({ id }) => id === NEW_ITEM);
+  if (!command) return [];
+  const take: Choice['take'] = (editor, range) => {
+    editor.commands.deleteRange(range);
+    command.run();
+  };
+  return matching([{ id: NEW_ITEM, label: 'editor.newItem.open', hint: '', leavesLine: true, take }], typed);
+}
 
 function timeNow(time: string): Command {
   return {

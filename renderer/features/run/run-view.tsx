@@ -26,6 +26,7 @@ import { useRunKeys } from './controls/use-run-keys.ts';
 import { FindInRun } from './item/find-in-run.tsx';
 import { GoneItem } from './item/gone-item.tsx';
 import { MinutesPage } from './notes/minutes-page.tsx';
+import { NewItemDialog } from './notes/new-item-dialog.tsx';
 import { RoomProvider } from './people/room-context.tsx';
 import { NoAgenda } from './rail/no-agenda.tsx';
 import { Rail } from './rail/rail.tsx';
@@ -128,6 +129,7 @@ function RunDialogs() {
   const close = () => ask(null);
   if (question === 'take-over') return <TakeOverQuestion onClose={close} />;
   if (question === 'history') return <HistoryDialog onClose={close} />;
+  if (question === 'new-item') return run.shown && <NewItemDialog shown={run.shown} onClose={close} />;
   if (question === 'length') return <LengthDialog onClose={close} />;
   if (question === 'replan') return live && <ReplanDialog live={live} onClose={close} />;
   if ('move' in question) return <GapQuestion move={question.move} gap={question.gap} onClose={close} />;
@@ -139,9 +141,10 @@ function RunDialogs() {
   );
 }
 
-function applies(question: RunQuestion, { state, live, readOnly, canControl }: Run): boolean {
+function applies(question: RunQuestion, { state, live, shown, readOnly, canControl }: Run): boolean {
   if (question === 'take-over') return !readOnly && !canControl;
   if (question === 'history') return canControl;
+  if (question === 'new-item') return !readOnly && shown !== null;
   if (typeof question === 'string') return live !== null;
   return 'move' in question ? question.turn === state.startEvent : state.item === null;
 }

@@ -48,13 +48,13 @@ export const isFormatShortcut = (event: KeyboardEvent): boolean =>
   (IS_MAC ? event.metaKey : event.ctrlKey) &&
   !event.altKey &&
   (event.shiftKey
-    ? /^[adx]$/.test(shortcutKey(event)) || /^Digit[89]$/.test(event.code)
+    ? /^[adlx]$/.test(shortcutKey(event)) || /^Digit[89]$/.test(event.code)
     : /^[biu]$/.test(shortcutKey(event)));
 
-/** Whether a key types, formats or pastes where a text has the focus. */
+/** Whether a key types, formats or pastes where a text has the focus. Outside one, Ctrl Shift L leads to Home. */
 export const isWritingKey = (event: KeyboardEvent): boolean =>
   isShortcut(event)
-    ? isFormatShortcut(event) || (!event.altKey && shortcutKey(event) === 'v')
+    ? (isFormatShortcut(event) && shortcutKey(event) !== 'l') || (!event.altKey && shortcutKey(event) === 'v')
     : /^(?:.|Dead|Process|Enter|Backspace)$/u.test(event.key);
 
 export const canReplay = (key: string): boolean =>

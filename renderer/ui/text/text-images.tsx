@@ -3,7 +3,6 @@
 
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -18,6 +17,12 @@ export interface TextImage {
   readonly canFetch: boolean;
 }
 
+export interface KeptImage {
+  readonly id: AttachmentId;
+  /** Only `added` made a new file of the meeting. */
+  readonly how: 'added' | 'given' | 'there';
+}
+
 export interface TextImages {
   /** Calls with what is known now, and after each change. */
   watch(id: AttachmentId, onChange: (image: TextImage) => void): Dispose;
@@ -25,7 +30,7 @@ export interface TextImages {
   /** Shows it large. */
   open(id: AttachmentId): void;
   /** Keeps images with the item to which `place` belongs. What could not be kept is said to the user, and left out. */
-  keep(files: readonly File[], place: Element): Promise<readonly AttachedFile[]>;
+  keep(files: readonly File[], place: Element): Promise<readonly KeptImage[]>;
   /** The same for an earlier state of the meeting, whose files may have been removed since. */
   among(files: readonly Attachment[]): TextImages;
   /** Tells the user of images that did not reach the text. */

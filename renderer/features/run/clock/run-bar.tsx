@@ -22,11 +22,12 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
   const { state, days, live, next, shown } = run;
   const leads = run.runners.includesMe;
   const isElsewhere = !columns.rail && live !== null && live.item.id !== shown?.item.id;
-  // The title belongs to the timer beside it, whichever item is on screen.
   const timed = isOver(run) ? shown : state.item === null ? next : findItem(days, state.item);
-  const title = timed && shownTitle(timed.item);
-  const viewing =
-    shown && shown.item.id !== timed?.item.id && t('run.viewing', { title: shownTitle(shown.item) });
+  // The title says where typing goes. The timer's item is named below it if it is another.
+  const named = shown ?? timed;
+  const title = named && shownTitle(named.item);
+  const timing =
+    timed && timed.item.id !== named?.item.id && t('run.timing', { title: shownTitle(timed.item) });
   const isPaused = state.phase === 'paused';
   return (
     <section aria-label={t('run.clock')} className={styles.bar} data-clock-region>
@@ -41,13 +42,13 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
       )}
       <div className={styles.now}>
         <span className={styles.title} title={title ?? undefined}>
-          {timed && timed.item.cancelled !== null ? <s>{title}</s> : title}
+          {named && named.item.cancelled !== null ? <s>{title}</s> : title}
         </span>
         <ClockLine
           lead={
-            viewing && (
-              <span className={styles.viewing} title={viewing}>
-                {viewing}
+            timing && (
+              <span className={styles.timing} title={timing}>
+                {timing}
               </span>
             )
           }

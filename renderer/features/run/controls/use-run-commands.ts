@@ -5,6 +5,7 @@ import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
 import { endUnit, runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { NEW_ITEM } from '../../../editor/next-item-context.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
 import { isOwnEntry, readTimerHistory } from '../../../session/meeting/run/timer-history.ts';
 import { useRunnerValue } from '../../../session/meeting/run/use-runners.ts';
@@ -26,17 +27,18 @@ export function useRunCommands(): readonly ViewCommand[] {
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
     const takeOver = { id: 'run-take-over', label: t('run.takeOver.open'), run: () => ask('take-over') };
-    if (!canControl) return readOnly ? [times] : [times, takeOver];
+    const newItem = { id: NEW_ITEM, label: t('editor.newItem.open'), run: () => ask('new-item') };
+    if (!canControl) return readOnly ? [times] : [newItem, times, takeOver];
     const history = hasHistory
       ? [{ id: 'run-history', label: t('run.history.open'), run: () => ask('history') }]
       : [];
-    if (state.phase === 'before') return [times, ...history];
+    if (state.phase === 'before') return [newItem, times, ...history];
     const reset = {
       id: 'run-reset',
       label: t('run.reset', { unit: resetUnit }),
       run: () => controls.reset(),
     };
-    if (state.phase === 'ended') return [times, ...history, reset];
+    if (state.phase === 'ended') return [newItem, times, ...history, reset];
     return [
       previous && {
         id: 'run-back',
@@ -50,6 +52,7 @@ export function useRunCommands(): readonly ViewCommand[] {
         keys: KEYS.skip,
         run: () => controls.skip(next.item.id),
       },
+      newItem,
       hasLength ? { id: 'run-length', label: t('run.duration.open'), run: () => ask('length') } : null,
       live && { id: 'run-replan', label: t('run.replan.open'), run: () => ask('replan') },
       live && offset !== null

@@ -76,6 +76,7 @@ export type RunQuestion =
   | 'replan'
   | 'take-over'
   | 'history'
+  | 'new-item'
   | { readonly start: ItemId; readonly rehearsed: Day | null }
   | { readonly move: Move; readonly gap: Gap; readonly turn: EventId | null };
 

@@ -9,6 +9,7 @@ import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { useCountWords } from '../clock/use-count-words.ts';
 import { useRun } from '../run-context.tsx';
+import { useReplaceEverywhere } from './use-replace-everywhere.ts';
 
 const BAR = lazyCode(async () => (await import('../../../editor/find/find-bar.tsx')).FindBar);
 
@@ -26,6 +27,7 @@ export function FindInRun(props: {
   const { scroller, item } = props;
   const { show } = useRun();
   const count = useCountWords();
+  const replaceEverywhere = useReplaceEverywhere();
   const [finding, setFinding] = useState<{ readonly asked: number; readonly replacing: boolean } | null>(
     null,
   );
@@ -57,6 +59,7 @@ export function FindInRun(props: {
     scroller,
     item,
     count,
+    replaceEverywhere,
     show: (found: string) => show(found as ItemId),
     ...finding,
     query,

@@ -21,7 +21,6 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
-import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { TicketName, useTicketsIn } from '../../../ui/text/tickets.tsx';
 import { RoomFact } from '../people/room-fact.tsx';
 import { useRun } from '../run-context.tsx';
@@ -34,7 +33,6 @@ import { ItemTitle } from './item-title.tsx';
 import { Preparation } from './preparation.tsx';
 import { RoundOffer } from './round-offer.tsx';
 import { useCaretSource } from './use-caret-source.ts';
-import { useItemCommands } from './use-item-commands.ts';
 import { useShownFromTop } from './use-shown-from-top.ts';
 
 export function ItemPage({ found }: { readonly found: FoundItem }) {
@@ -49,7 +47,6 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const title = shownTitle(item);
   const { listOf } = useFilesView();
   const page = useShownFromTop(item.id);
-  useOffered(useItemCommands(item.id));
   return (
     <article ref={page} className={styles.sheet} data-files-of={item.id}>
       <ItemDetails item={item} prep={prep}>

@@ -2,18 +2,19 @@ import { type ReactNode, type RefObject, useEffect, useEffectEvent, useState } f
 import { flushSync } from 'react-dom';
 import type { MinutesLine } from '../../../../shared/doc/commands/move-minutes.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
-import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NextItemContext, SHOW_ITEM } from '../../../editor/next-item-context.ts';
 import { ToolbarSlot } from '../../../editor/toolbar-slot.ts';
 import { useServices } from '../../../session/services.tsx';
 import { useListen } from '../../../stores/listen.ts';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
+import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { useIsFinding } from '../item/find-in-run.tsx';
 import { GuestCover } from '../item/guest-cover.tsx';
 import { ItemPage } from '../item/item-page.tsx';
+import { useItemCommands } from '../item/use-item-commands.ts';
 import { useRun } from '../run-context.tsx';
 import { AllNotes } from './all-notes.tsx';
 import styles from './notes.module.css';
@@ -29,8 +30,10 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { focusMinutes, isReading, stopReading, days, readOnly, show, withheld } = useRun();
+  const { focusMinutes, isReading, stopReading, readOnly, show, withheld } = useRun();
   const { id } = props.found.item;
+  const itemCommands = useItemCommands(id);
+  useOffered(withheld.includes(id) ? [] : itemCommands);
   useListen(window, { [SHOW_ITEM]: ({ detail }) => flushSync(() => show(detail)) });
   const [splitAt, setSplitAt] = useState<MinutesLine | null>(null);
   if (splitAt && readOnly) setSplitAt(null);
@@ -67,7 +70,7 @@ export function MinutesPage(props: {
           />
         </div>
       )}
-      <NextItemContext value={runOrder(days).length > 1 ? setSplitAt : null}>
+      <NextItemContext value={setSplitAt}>
         {isAll ? (
           <AllNotes scroller={props.scroller} />
         ) : (

@@ -2,12 +2,15 @@
 // a heading in a box of the height they last had.
 
 import { memo, type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
+import { editorIn, MINUTES } from '../../../editor/focus-text.ts';
+import type { FindNeighbour } from '../../../editor/keyboard/crossing.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -62,6 +65,18 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
     box.current?.scrollIntoView({ block: 'start' });
   }, [isSelected]);
 
+  // A covered item has no editor, and is passed over.
+  const findNeighbour: FindNeighbour = (step) => {
+    const sibling = step > 0 ? 'nextElementSibling' : 'previousElementSibling';
+    for (let next = box.current?.[sibling]; next; next = next[sibling]) {
+      const id = next.getAttribute('data-files-of') as ItemId;
+      if (next.querySelector('[data-unmounted]')) flushSync(() => onSelect(id));
+      const editor = editorIn(next.querySelector(MINUTES));
+      if (editor) return editor;
+    }
+    return undefined;
+  };
+
   const isMounted = isNear || isSelected;
   return (
     <div
@@ -72,13 +87,24 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       onFocusCapture={() => !isSelected && onSelect(item.id)}
     >
       <GuestCover item={item.id} isWithheld={props.isWithheld} focusMinutes={focusMinutes}>
-        {isMounted ? <SectionBody {...props} /> : <h2>{shownTitle(item)}</h2>}
+        {isMounted ? (
+          <SectionBody {...props} findNeighbour={findNeighbour} />
+        ) : (
+          <h2 data-unmounted>{shownTitle(item)}</h2>
+        )}
       </GuestCover>
     </div>
   );
 });
 
-function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }: SectionProps): ReactNode {
+function SectionBody({
+  item,
+  isSelected,
+  isLive,
+  isConfidential,
+  focusMinutes,
+  findNeighbour,
+}: SectionProps & { readonly findNeighbour: FindNeighbour }): ReactNode {
   const { doc } = useOpenMeeting();
   const services = useTextServices(item.id);
   const readOnly = useLocked();
@@ -115,6 +141,7 @@ function SectionBody({ item, isSelected, isLive, isConfidential, focusMinutes }:
             people={people}
             {...services}
             toolbar={isSelected && 'slot'}
+            findNeighbour={findNeighbour}
             readOnly={readOnly}
           />
         </div>

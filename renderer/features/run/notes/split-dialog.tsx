@@ -1,6 +1,7 @@
 // "Next item starts here": asks which item that is, and when it began.
 
 import { type ReactNode, useState } from 'react';
+import { flushSync } from 'react-dom';
 import {
   isDisclosure,
   linesFrom,
@@ -20,7 +21,9 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { lineId } from '../../../../shared/text/flatten.ts';
 import { textOf } from '../../../../shared/text/runs.ts';
+import { addAfter } from '../../../session/meeting/agenda/add-after.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { splitItem } from '../../../session/meeting/text/split-item.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -38,7 +41,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   const { doc, undo, sync } = open;
   const services = useServices();
   const tell = useUndoToast(undo);
-  const { days, state, times, canControl, show, focusMinutes } = useRun();
+  const { days, state, times, canControl, confidential, show, focusMinutes } = useRun();
   const from = line.item;
   const [lines] = useState(() => linesFrom(doc, line));
   const [seen] = useState(() => snapshotLines(doc, line));
@@ -53,9 +56,16 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   const [proposed] = useState(() => written ?? (state.item === from ? sync.clock.now() : null));
   const [typed, setTyped] = useState(proposed === null ? '' : times.bare.time(proposed));
   const [chosen, choose] = useState(() => likelyTarget(days, state, from));
+  const [title, setTitle] = useState('');
+  const [refusal, setRefusal] = useState('');
   const [problem, setProblem] = useState<MoveObstacle | 'time' | null>(null);
 
-  const target = splitTargets(days, from).find(({ id }) => id === chosen);
+  const [targets, isNew, isConfidential] = [
+    splitTargets(days, from),
+    title.trim() !== '',
+    confidential.has(from),
+  ];
+  const target = isNew ? undefined : targets.find(({ id }) => id === chosen);
   const stays = staysOf(state, from);
   const asksTime = canControl && stays.length > 0;
   const discloses = target !== undefined && isDisclosure(doc, from, target.id);
@@ -66,22 +76,33 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   const timeLabel = t('editor.split.time');
 
   const submit = (): void => {
-    if (!target) return;
     const hasTime = asksTime && typed.trim() !== '';
     const time = hasTime ? parseTypedClock(typed) : null;
     const clock = { zone: times.zone, now: sync.clock.now(), near: proposed };
     const since = time === null ? null : splitMoment(state, from, time, clock);
+    if (hasTime && since === null) return void setProblem('time');
     const before = undo.last();
-    const found =
-      hasTime && since === null ? 'time' : splitItem(open, services, line, target.id, since, seen);
-    setProblem(found);
-    if (found) return;
-    onClose();
+    const added = isNew
+      ? addAfter(doc, { ...services, times }, { after: from, now: clock.now, isConfidential }, title)
+      : null;
+    if (added && !added.ok) return void setRefusal(added.error);
+    const to = added?.value ?? target?.id;
+    if (!to) return void setProblem('gone');
+    const adding = added && undo.last();
+    let obstacle: MoveObstacle | null = null;
+    undo.goOn(adding, () => {
+      obstacle = splitItem(open, services, line, to, since, seen);
+    });
+    setProblem(obstacle);
+    if (obstacle && adding) undo.discard(adding);
+    if (obstacle) return;
+    // The dialog returns the focus to the old item first.
+    flushSync(onClose);
     if (undo.last() !== before) {
       undo.whenUndone(() => show(from));
-      tell(t('editor.split.done', { title: shownTitle(target) }));
+      tell(t('editor.split.done', { title: itemTitle(open.meeting.getState().days, to) ?? '' }));
     }
-    show(target.id);
+    show(to);
     focusMinutes(true);
   };
 
@@ -91,7 +112,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
       size="sm"
       verb={t(discloses ? 'editor.split.disclose' : 'editor.split.move')}
       className={form.form}
-      onSubmit={target !== undefined && submit}
+      onSubmit={(isNew || target !== undefined) && submit}
       onClose={onClose}
     >
       {opening && (
@@ -100,18 +121,34 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
           <blockquote>{opening}</blockquote>
         </div>
       )}
-      <Select
-        label={t('editor.split.item')}
-        items={days.flatMap((day) =>
-          splitTargets([day], from).map((item) => ({
-            id: item.id,
-            label: shownTitle(item),
-            description: days.length > 1 ? plannedDay(times, day).date('short') : undefined,
-          })),
-        )}
-        value={target?.id ?? null}
-        onChange={choose}
-        autoFocus={!asksTime || !target}
+      {targets.length > 0 && (
+        <Select
+          label={t('editor.split.item')}
+          items={days.flatMap((day) =>
+            splitTargets([day], from).map((item) => ({
+              id: item.id,
+              label: shownTitle(item),
+              description: days.length > 1 ? plannedDay(times, day).date('short') : undefined,
+            })),
+          )}
+          value={target?.id ?? null}
+          onChange={(id) => {
+            choose(id);
+            setTitle('');
+          }}
+          autoFocus={!asksTime && target !== undefined}
+        />
+      )}
+      <TextField
+        label={t(targets.length > 0 ? 'editor.split.newTitle' : 'run.itemTitle')}
+        autoFocus={chosen === null}
+        value={title}
+        onChange={(next) => {
+          setTitle(next);
+          setRefusal('');
+        }}
+        description={isNew && isConfidential ? t('editor.newItem.confidential') : ''}
+        error={refusal}
       />
       {asksTime && (
         <TextField

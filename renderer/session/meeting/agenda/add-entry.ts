@@ -112,7 +112,7 @@ export function addEntry(
   if (typed && !typed.ok) return typed;
   const start = typed?.value.start ?? firstStart(meeting.days, day, meeting.meta.timeZone);
   // In Run, a new name says nothing about who attends.
-  const kind = field.block ? 'attendee' : 'named';
+  const kind = field.block && field.now === undefined ? 'attendee' : 'named';
   return command(doc, () => {
     if (typed) moveDay(doc, day, typed.value.date);
     const into = block ?? lastBlockOf(doc, newId, day);

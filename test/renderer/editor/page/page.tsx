@@ -30,9 +30,10 @@ const IMAGES: TextImages = {
   open: () => {},
   keep: (files) =>
     Promise.all(
-      files.map(
-        async (file) => `file${stored.push([...new Uint8Array(await file.arrayBuffer())])}` as AttachmentId,
-      ),
+      files.map(async (file) => ({
+        id: `file${stored.push([...new Uint8Array(await file.arrayBuffer())])}` as AttachmentId,
+        how: 'there' as const,
+      })),
     ),
   warn: (warning) => warnings.push(warning),
 };

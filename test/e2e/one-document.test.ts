@@ -1,0 +1,86 @@
+// A meeting that is held and tidied in All notes, in half a screen and by keyboard.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type App, startApp } from './support/app.ts';
+import { axeViolations } from './support/axe.ts';
+import { shortcut } from './support/keys.ts';
+import { button } from './support/team.ts';
+
+let app: App;
+let page: Page;
+
+beforeAll(async () => {
+  app = await startApp();
+  page = await app.open();
+  await button(page, /^Start now/).click();
+  await caretIn('Discussion');
+  await page.getByLabel('New agenda item').pressSequentially('Dues\n');
+  await page.getByRole('radio', { name: 'All notes' }).click();
+  await page.setViewportSize({ width: 700, height: 800 });
+});
+afterAll(() => app?.close());
+
+const minutes = (item: string) => page.getByRole('textbox', { name: `Minutes of ${item}` });
+const caretIn = (item: string) => minutes(item).and(page.locator(':focus')).waitFor();
+const sections = () => page.locator('[data-all-notes] > [data-files-of]');
+const expectItems = (titles: string[]) =>
+  expect.poll(() => sections().locator('h2').allTextContents()).toEqual(titles);
+async function press(...keys: string[]) {
+  for (const key of keys) await page.keyboard.press(key);
+}
+async function command(name: string) {
+  await press('ControlOrMeta+k');
+  await page.keyboard.type(name);
+  await page.getByRole('menuitem', { name }).waitFor();
+  await press('Enter');
+}
+
+test('Down opens a line below a decision and then crosses, and the bar names the item that is written in', async () => {
+  await page.keyboard.type('d: Pay Jon');
+  await press('ArrowDown');
+  await caretIn('Discussion');
+  await press('ArrowDown', 'ControlOrMeta+Shift+l');
+  await page.keyboard.type('Jon paid');
+  expect(await minutes('Dues').getByRole('listitem').textContent()).toBe('Jon paid');
+  expect(await page.locator('[data-clock-region]').textContent()).toMatch(/^Dues.*Timer: Discussion/);
+  await press('ArrowUp');
+  await caretIn('Discussion');
+});
+
+test('an unplanned item runs right after the current one, and is one step to undo', async () => {
+  await page.keyboard.type('/new\nGate\n');
+  await expectItems(['Discussion', 'Gate', 'Dues']);
+  await press('ControlOrMeta+z');
+  await expectItems(['Discussion', 'Dues']);
+  await caretIn('Discussion');
+  await page.keyboard.type('/new\nRoof\nJon saw it\nPay rises');
+  expect(await minutes('Roof').textContent()).toBe('Jon saw itPay rises');
+  await sections().nth(1).getByText('Now', { exact: true }).waitFor();
+});
+
+test('an item that is split from a confidential one, or added during one, is confidential', async () => {
+  await command('Mark this item as confidential');
+  await caretIn('Roof');
+  await command('Next item starts here');
+  await page.getByLabel('Or the title of a new item').pressSequentially('Wages');
+  expect(await axeViolations(page)).toEqual([]);
+  await press('Enter');
+  await page.keyboard.type('/new\nBonus\n');
+  await expectItems(['Discussion', 'Roof', 'Wages', 'Bonus', 'Dues']);
+  expect(await minutes('Wages').textContent()).toBe('Pay rises');
+  for (const at of [2, 3]) await sections().nth(at).getByText('Confidential', { exact: true }).waitFor();
+});
+
+test('Tab reaches Replace with, and Replace everywhere offers its count and Undo', async () => {
+  await press(shortcut('replace'));
+  await page.getByRole('textbox', { name: 'Find' }).and(page.locator(':focus')).waitFor();
+  await page.keyboard.type('Jon');
+  await press('Tab');
+  await page.keyboard.type('Johan');
+  await press('Tab', 'Tab', 'Tab', 'Enter', 'Escape');
+  const toast = page.locator('[data-toasts]').filter({ hasText: '3 replaced.' });
+  await toast.hover();
+  await minutes('Dues').getByText('Johan paid').waitFor();
+  await toast.getByRole('button', { name: 'Undo' }).click();
+  await minutes('Dues').getByText('Jon paid').waitFor();
+});
