@@ -31,7 +31,7 @@ async function press(...keys: string[]) {
 async function command(name: string) {
   await press('ControlOrMeta+k');
   await page.keyboard.type(name);
-  await page.getByRole('menuitem', { name }).waitFor();
+  await page.getByRole('menuitem', { name }).first().waitFor();
   await press('Enter');
 }
 
@@ -83,4 +83,16 @@ test('Tab reaches Replace with, and Replace everywhere offers its count and Undo
   await minutes('Dues').getByText('Johan paid').waitFor();
   await toast.getByRole('button', { name: 'Undo' }).click();
   await minutes('Dues').getByText('Jon paid').waitFor();
+});
+
+test('words follow a move to another item that was chosen in the palette', async () => {
+  for (const [name, item] of [
+    ['Wages', 'Wages'],
+    ['Dues', 'Dues'],
+  ] as const) {
+    await page.keyboard.type('Before');
+    await command(name);
+    await page.keyboard.type('Here');
+    expect(await minutes(item).textContent()).toMatch(/Here$/);
+  }
 });

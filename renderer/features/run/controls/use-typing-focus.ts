@@ -104,7 +104,16 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean): Focus
     const hadCaret = element?.matches('[data-findable][contenteditable="true"]') && input !== 'touch';
     const isBack = visit.caretIn !== null && input !== 'touch';
     const hasTyped = visit.typedIn.getState().size > 0;
-    if (hadCaret || (hasTyped && (input === 'mouse' || isBack) && !isNavigating && isStray())) focus();
+    // A dialog that led here would return the focus to the old item's minutes, which All notes still shows.
+    const isSent =
+      input !== 'touch' &&
+      (frame.current !== 0 || (element?.isConnected === false && element.closest(OVERLAY)));
+    if (
+      hadCaret ||
+      (isSent && isStray()) ||
+      (hasTyped && (input === 'mouse' || isBack) && !isNavigating && isStray())
+    )
+      focus();
     return undefined;
   });
   const isAsked = shown !== null && isToWrite(shown);

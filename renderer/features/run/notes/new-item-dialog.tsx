@@ -1,7 +1,6 @@
 // Adds an unplanned item right after the current one, and moves the timer on to it.
 
 import { type ReactNode, useState } from 'react';
-import { flushSync } from 'react-dom';
 import { type FoundItem, findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -42,8 +41,7 @@ export function NewItemDialog({
       line,
     );
     if (!added.ok) return void setProblem(added.error);
-    // The dialog returns the focus to the old item first.
-    flushSync(onClose);
+    onClose();
     const item = added.value;
     if (!item) return;
     if (starts) return void undo.goOn(undo.last(), () => controls.start(item));

@@ -1,7 +1,6 @@
 // "Next item starts here": asks which item that is, and when it began.
 
 import { type ReactNode, useState } from 'react';
-import { flushSync } from 'react-dom';
 import {
   isDisclosure,
   linesFrom,
@@ -96,8 +95,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
     setProblem(obstacle);
     if (obstacle && adding) undo.discard(adding);
     if (obstacle) return;
-    // The dialog returns the focus to the old item first.
-    flushSync(onClose);
+    onClose();
     if (undo.last() !== before) {
       undo.whenUndone(() => show(from));
       tell(t('editor.split.done', { title: itemTitle(open.meeting.getState().days, to) ?? '' }));
