@@ -150,3 +150,27 @@ test('undoing a pasted screenshot removes its file for colleagues, and redo brin
       await part.waitFor({ state: key === 'z' ? 'detached' : 'visible' });
   }
 });
+
+test('words that follow a click on a picture go below it', async () => {
+  const picture = minutes(rob, 'Dues').locator('img');
+  await picture.click();
+  await rob.keyboard.type('Seen');
+  await minutes(mia, 'Dues').getByText('Seen').waitFor();
+  expect(await picture.count()).toBe(1);
+});
+
+test('words that follow a click on Work offline reach the minutes, and leave the switch on', async () => {
+  await rob.locator('[data-connection-chip]').click();
+  await rob.locator('label', { hasText: 'Work offline' }).click();
+  await rob.keyboard.type(' by us all');
+  await minutes(rob, 'Dues').getByText('Seen by us all').waitFor();
+  await rob.locator('[data-connection-chip][aria-label^="Offline"]').waitFor();
+});
+
+test('choosing another item reads the last line', async () => {
+  await rob.keyboard.type('\nAction: Ola to count');
+  await choose(rob, 'Berths');
+  await minutes(rob, 'Dues')
+    .getByRole('group', { name: /^Action item, Ola/ })
+    .waitFor();
+});

@@ -4,6 +4,7 @@
 import { type Editor, Node as TiptapNode } from '@tiptap/core';
 import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model';
 import { NodeSelection, Plugin, TextSelection, type Transaction } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
 import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
@@ -59,9 +60,28 @@ export const ImageNode = TiptapNode.create<{ readonly images: TextImages | null 
   },
   addProseMirrorPlugins() {
     const { images } = this.options;
-    return images ? [takeImages(this.editor, images)] : [];
+    return [typeBelowImage(), ...(images ? [takeImages(this.editor, images)] : [])];
   },
 });
+
+/** A click selects a picture, and somebody who types on without looking must not replace it. */
+function typeBelowImage(): Plugin {
+  const openLine = ({ state: { selection, schema, tr }, dispatch }: EditorView, text = ''): boolean => {
+    if (!(selection instanceof NodeSelection) || selection.node.type.name !== 'image') return false;
+    const below = selection.$to.nodeAfter;
+    if (below?.type.name !== 'paragraph' || below.content.size > 0)
+      tr.insert(selection.to, schema.node('paragraph'));
+    tr.setSelection(TextSelection.create(tr.doc, selection.to + 1));
+    dispatch((text ? tr.insertText(text) : tr).scrollIntoView());
+    return true;
+  };
+  return new Plugin({
+    props: {
+      handleTextInput: (view, _from, _to, text) => openLine(view, text),
+      handleDOMEvents: { compositionstart: (view) => void openLine(view) },
+    },
+  });
+}
 
 async function chooseImages(editor: Editor, images: TextImages): Promise<void> {
   const files = await pickFiles({ accept: IMAGE_TYPES.join(), multiple: true });

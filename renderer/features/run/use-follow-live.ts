@@ -33,9 +33,11 @@ export function useFollowLive(
   useListen(window, Object.fromEntries(TYPING_EVENTS.map((name) => [name, onInput])), { capture: true });
 
   const follow = useEffectEvent((from: ItemId | null, to: ItemId) => {
+    const isWriting =
+      typedIn.current?.item === shown &&
+      (performance.now() - typedAt.current < TYPING_PAUSE || isInSentence(typedIn.current.field));
     const isBusy =
-      performance.now() - typedAt.current < TYPING_PAUSE ||
-      (typedIn.current?.item === shown && isInSentence(typedIn.current.field)) ||
+      isWriting ||
       getSelection()?.isCollapsed === false ||
       document.activeElement?.closest('input, textarea, [role$="dialog"], [role="menu"]');
     const wasAlong =

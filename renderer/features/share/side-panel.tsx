@@ -4,6 +4,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useListen } from '../../stores/listen.ts';
 import { IconButton } from '../../ui/controls/button.tsx';
 import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import styles from './side-panel.module.css';
@@ -21,10 +22,15 @@ export function SidePanel(props: {
   const panel = useRef<HTMLElement>(null);
   const place = useBesideClock();
   useKeptFocus(panel);
+  const closeIfCovering = ({ target }: Event): void => {
+    if (target instanceof HTMLElement && target.isContentEditable && coversCaret(panel.current)) onClose();
+  };
+  useListen(window, { input: closeIfCovering });
   return (
     <section
       ref={panel}
       role="dialog"
+      data-beside
       aria-labelledby={id}
       tabIndex={-1}
       className={styles.panel}
@@ -43,6 +49,13 @@ export function SidePanel(props: {
       <div className={styles.body}>{props.children}</div>
     </section>
   );
+}
+
+function coversCaret(panel: HTMLElement | null): boolean {
+  const selection = getSelection();
+  if (!panel || !selection?.rangeCount) return false;
+  const [box, caret] = [panel.getBoundingClientRect(), selection.getRangeAt(0).getBoundingClientRect()];
+  return caret.left > box.left && caret.left < box.right && caret.bottom > box.top && caret.top < box.bottom;
 }
 
 /** Takes the focus when it opens, and gives it back to where it was, unless it went elsewhere meanwhile. */

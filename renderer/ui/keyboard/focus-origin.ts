@@ -4,7 +4,8 @@
 import { listen } from '../../stores/listen.ts';
 import { FIELD } from './replay-key.ts';
 
-export const OVERLAY = '[role$="dialog"], [role="menu"], [role="listbox"]';
+/** What takes all keys while it is open. A panel that stands beside the work does not. */
+export const OVERLAY = '[role$="dialog"]:not([data-beside]), [role="menu"], [role="listbox"]';
 
 interface FocusOrigin {
   /** The device that was used last: `keyboard`, which includes screen readers, or a pointer's type. */
@@ -58,7 +59,7 @@ export function trackFocusOrigin(): void {
         if (!(target instanceof HTMLElement) || target === from) return;
         origin.element = target;
         const isHandedOver = from !== null && (!from.isConnected || from.closest(OVERLAY) !== null);
-        if (isPressed(target) || target.closest(OVERLAY)) return;
+        if (isPressed(target) || target.closest(OVERLAY) || target.matches('[data-beside]')) return;
         // A screen reader keeps its navigation keys from the page, which sees only the focus move.
         if (target.isContentEditable) origin.isNavigating = false;
         else if (origin.isTabbing || !(isHandedOver || target.matches(FIELD))) origin.isNavigating = true;

@@ -3,6 +3,7 @@
 
 import { useEffect } from 'react';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { finishLine } from '../../../editor/finish-line.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
 import { canSkip } from '../rail/rail-menu.tsx';
@@ -18,7 +19,9 @@ export function useRunKeys(columns: Columns): void {
       const lines = agendaItems(days);
       const at = lines.findIndex(({ id }) => id === shown?.item.id);
       const next = lines[at + by];
-      if (next) show(next.id);
+      if (!next) return;
+      finishLine();
+      show(next.id);
     };
     const skip = () => {
       const isOnScreen = shown !== null && canSkip(run, shown.item.id);

@@ -11,6 +11,7 @@ import { heldTimes } from '../../../../shared/domain/run/held-times.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { finishLine } from '../../../editor/finish-line.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
@@ -80,6 +81,7 @@ const Row = memo(function Row(props: RowProps) {
   return (
     <Link
       href={props.href}
+      onClick={() => finishLine(props.id)}
       className={cx(
         styles.row,
         styles[state],
