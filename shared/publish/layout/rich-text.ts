@@ -59,7 +59,7 @@ export function createTextLayout(
     const { number, slug, style, lead, content, details, register } = described;
     const [anchor, rowAnchor] = [`${slug}-${number.slice(1)}`, `${slug}-row-${number.slice(1)}`];
     const isFirst = item !== null && !lines.has(number);
-    if (isFirst) lines.set(number, { ...described, anchor, rowAnchor, item: context.referTo(item.id) });
+    if (isFirst) lines.set(number, { ...described, anchor, rowAnchor, item: placeOf(item, anchor, context) });
     const isListed =
       isFirst && register !== null && context.options.summary && context.options.what === 'minutes';
     const label = { ...bold(item ? number : ''), ...(isListed && { webTo: rowAnchor }) };
@@ -155,4 +155,10 @@ function withLinkNotes(spans: readonly Span[], links: string[]): readonly Span[]
     if (href === undefined || spans[index + 1]?.href === href || bare(text) === bare(href)) return [span];
     return [span, { text: String(links.indexOf(href) + 1 || links.push(href)), note: true }];
   });
+}
+
+/** A break has no number and no heading, so tables name it by its title and lead to the line itself. */
+function placeOf(item: RecordItem, anchor: string, context: Context): ItemReference | null {
+  if (item.kind !== 'break' || context.options.legacyRecord) return context.referTo(item.id);
+  return { number: item.title.trim() || context.t('break'), title: '', anchor };
 }

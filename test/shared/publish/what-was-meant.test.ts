@@ -110,3 +110,11 @@ test.each([false, true])(
     );
   },
 );
+
+test('the table of decisions names the break in which one was made', async () => {
+  const tea = item('t', { kind: 'break', title: 'Tea', minutes: doc(decision('d', 'Buy cups')) });
+  const record = { ...held({}), days: [day('d', '2026-03-11', [item('a'), tea])] };
+  expect(await exportedText('html', record, { summary: true })).toMatch(
+    /Buy cups(?:(?!<\/tr>).)*Tea.*<\/tr>/s,
+  );
+});
