@@ -23,11 +23,13 @@ type Text = TextEditorProps['text'];
 export function ItemDetails(props: {
   readonly item: AgendaItem;
   readonly prep: Text | null;
+  /** The button that starts the item. It stays in sight while the timer runs. */
+  readonly start: ReactNode;
   readonly children: ReactNode;
 }): ReactNode {
   const { item, prep } = props;
   const [isOpen, setOpen] = useState(() => isToPrepare(item.id));
-  const { confidential } = useRun();
+  const { confidential, state } = useRun();
   const people = usePeople();
   const isAtHand = useAtHand(item.id);
   const isFinding = useIsFinding();
@@ -48,6 +50,7 @@ export function ItemDetails(props: {
             {prep && !isAtHand && <PrepMark text={prep} />}
             {confidential.has(item.id) && <Lock size={14} role="img" aria-label={t('run.confidential')} />}
           </Button>
+          {!isOpen && state.item !== null && props.start}
         </div>
       )}
       {folds && !isOpen ? <h1 className="visually-hidden">{shownTitle(item)}</h1> : props.children}

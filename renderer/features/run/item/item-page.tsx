@@ -49,7 +49,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const page = useShownFromTop(item.id);
   return (
     <article ref={page} className={styles.sheet} data-files-of={item.id}>
-      <ItemDetails item={item} prep={prep}>
+      <ItemDetails item={item} prep={prep} start={<StartThis found={found} />}>
         <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
         <Facts found={found} people={people} />
         {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
@@ -130,26 +130,25 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
       ))}
       <FromProposals item={item.id} people={people} />
       <DiscussedBefore item={item.id} />
-      <StartThis found={found} />
+      <StartThis found={found} isFact />
       <RoundOffer found={found} />
     </ul>
   );
 }
 
 /** Out of turn: for an item that is neither live nor what the large press would make live. */
-function StartThis({ found }: { readonly found: FoundItem }) {
+function StartThis({ found, isFact }: { readonly found: FoundItem; readonly isFact?: boolean }) {
   const { item, day } = found;
   const { state, next, canControl, controls } = useRun();
   const canRun = runOrder([day]).some((each) => each.item.id === item.id && !isDayEnd(each));
   if (!canControl || !canRun || item.id === state.item || item.id === next?.item.id) return null;
   const again = state.done.has(item.id);
-  return (
-    <li>
-      <Button size="sm" icon={<Play size={14} />} onPress={() => controls.start(item.id)}>
-        {again ? t('run.resumeItem') : state.item === null ? t('run.startItem') : t('run.moveToItem')}
-      </Button>
-    </li>
+  const button = (
+    <Button size="sm" icon={<Play size={14} />} onPress={() => controls.start(item.id)}>
+      {again ? t('run.resumeItem') : state.item === null ? t('run.startItem') : t('run.moveToItem')}
+    </Button>
   );
+  return isFact ? <li>{button}</li> : button;
 }
 
 function Fact(props: { readonly icon: ReactNode; readonly children: ReactNode }) {

@@ -23,9 +23,12 @@ export function awayPeople(
     zone,
   );
   const day = days.find(({ date }) => date === wallTime(sitting.from, zone).date) ?? days[0];
-  const away = people.filter(
-    ({ id, kind }) =>
-      (kind === 'attendee' || kind === 'absent') && !isHere(presencesIn(attendance, id, sitting), sitting),
+  const away = people.filter(({ id, kind, guestOf }) =>
+    kind === 'guest'
+      ? day?.attended?.has(id) &&
+        !attendance.presences.has(id) &&
+        guestOf.some((item) => attendance.items.has(item))
+      : (kind === 'attendee' || kind === 'absent') && !isHere(presencesIn(attendance, id, sitting), sitting),
   );
   const absent = away.filter(
     ({ id, kind, apology }) => kind === 'absent' || apology !== null || day?.attended?.has(id),

@@ -12,15 +12,16 @@ import type { Day, Meeting, Person } from '../../../../shared/domain/meeting.ts'
 import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { freePlace } from '../../../../shared/domain/plan/free-time.ts';
-import type { Instant } from '../../../../shared/domain/time.ts';
+import { type Instant, type TimeOfDay, timeOfDay } from '../../../../shared/domain/time.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { addTyped } from '../people/add-typed.ts';
 import { addSlots } from './add-slots.ts';
 import { beforeClose } from './before-close.ts';
+import { dayPlan, plannedDay } from './day-plan.ts';
 import { firstStart } from './first-start.ts';
 import { followOn } from './follow-on.ts';
 import { indexByTime } from './index-by-time.ts';
-import { parseQuickEntry, type QuickEntry } from './quick-entry.ts';
+import { HALF_DAY, parseQuickEntry, type QuickEntry } from './quick-entry.ts';
 import { moveDay, type TypedStart, typedStart } from './typed-start.ts';
 
 /** Plan's fields belong to a section or a round. Run's belongs to the day, and leaves out time that has passed. */
@@ -61,8 +62,10 @@ export function placeEntry(
   times: TimeFormat,
   day: Day,
   field: EntryField,
-  { start, duration, kind }: QuickEntry,
+  entry: QuickEntry,
 ): Placed {
+  const { duration, kind } = entry;
+  const start = entry.start !== null && entry.isHalfless ? nearerHalf(day, times, entry.start) : entry.start;
   const below = indexBelow(meeting, field);
   const free =
     start === null &&
@@ -85,6 +88,21 @@ export function placeEntry(
   };
 }
 
+/** "1:00" after "12:00 Lunch" is in the afternoon: of its two readings, that is the nearer to the day's other times. */
+function nearerHalf(day: Day, times: TimeFormat, morning: TimeOfDay): TimeOfDay {
+  const planned = [...dayPlan(day, times.meetingZone).slots.values()].flatMap(({ from, to }) =>
+    [from, to].filter((time) => time !== null),
+  );
+  if (planned.length === 0) return morning;
+  const [first, last] = [Math.min(...planned), Math.max(...planned)];
+  const distance = (time: TimeOfDay): number => {
+    const [at = Number.POSITIVE_INFINITY] = plannedDay(times, day).typed(time, last);
+    return Math.max(0, first - at, at - last);
+  };
+  const afternoon = timeOfDay(morning + HALF_DAY);
+  return distance(afternoon) < distance(morning) ? afternoon : morning;
+}
+
 /** Returns the new item, `null` if a peer removed its place, or why the line was refused. It is one step to undo. */
 export function addEntry(
   doc: Y.Doc,
@@ -97,6 +115,7 @@ export function addEntry(
   const {
     newPeople,
     unclear: [doubt],
+    isHalfless: _,
     ...fields
   } = entry;
   if (doubt)

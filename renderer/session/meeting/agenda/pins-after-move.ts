@@ -32,6 +32,7 @@ export function pinsAfterMove(
       for (const slot of item.slots)
         if (moved.includes(slot.id) && slot.start !== null) changes.set(slot.id, null);
     }
+    for (const { item, start } of pinsAfterBreaks(before[index], items)) changes.set(item, start);
     const wasFirst = itemsOf(before[index])[0];
     const first = items[0];
     if (!wasFirst || !first || first.id === wasFirst.id || wasFirst.start === null) continue;
@@ -42,6 +43,25 @@ export function pinsAfterMove(
       changes.set(wasFirst.id, null);
   }
   return [...changes].map(([item, start]) => ({ item, start }));
+}
+
+/** A start that is pinned to a break's end passes to the item that has been put in front of its own. */
+function pinsAfterBreaks(before: Day | undefined, items: readonly AgendaItem[]): readonly PinChange[] {
+  const old = itemsOf(before);
+  const slots = before && dayPlan(before, null).slots;
+  return items.flatMap(({ id, kind }, at) => {
+    const was = old.findIndex((each) => each.id === id);
+    const [pinned, next] = [old[was + 1], items[at + 1]];
+    if (kind !== 'break' || was < 0 || !pinned || next?.start !== null) return [];
+    const isDisplaced = items.slice(at + 1).find(({ start }) => start !== null)?.id === pinned.id;
+    const isAtEnd = slots?.get(pinned.id)?.from === slots?.get(id)?.to;
+    return isDisplaced && isAtEnd && pinned.kind !== 'break' && pinned.kind !== 'close'
+      ? [
+          { item: next.id, start: pinned.start },
+          { item: pinned.id, start: null },
+        ]
+      : [];
+  });
 }
 
 /** Items that take part in the order of time; cancelled ones stand outside of it. */

@@ -22,7 +22,10 @@ import { type Mentions, readMentions } from './mentions.ts';
 
 export type QuickEntry = Pick<Mentions, 'newPeople' | 'unclear'> &
   Pick<AgendaItem, 'kind' | 'start' | 'duration' | 'title' | 'presenters' | 'tickets'> &
-  Partial<Pick<AgendaItem, 'presenterNote'>>;
+  Partial<Pick<AgendaItem, 'presenterNote'>> & {
+    /** The start, such as "1:30", does not say which half of the day it is in. */
+    readonly isHalfless?: true;
+  };
 
 const TIME = String.raw`\d{1,2}[:.h]\d{2}(?:\s?[ap]m)?|\d{1,2}\s?[ap]m`;
 const BARE_TIME = String.raw`${TIME}|\d{1,2}`;
@@ -41,9 +44,10 @@ const BREAK =
 const TRANSLATED_BREAK =
   /^(?:(?:kaffee|mittags)pause|mittagessen|pause[- ](?:café|déjeuner)|déjeuner|pausa|descanso|almuerzo)$/i;
 const CLOSE =
-  /^(?:close|closing|adjourn(?:ment)?|end(?: of (?:the )?(?:day|meeting))?|finish|ende|fin|abschluss|clôture|cierre)$/i;
+  /^(?:close|closing|adjourn(?:ment)?|end(?: of (?:the )?(?:day|meeting))?|finish|meeting (?:ends|closes|adjourns)|ende|fin|abschluss|clôture|cierre)$/i;
 const ROUND = /^(?:round|runde|tour de table|ronda)\s*:\s*(?=\S)/i;
-const HALF_DAY = 12 * 60;
+const HALFLESS = /^(?:at |from )?[1-9][:.]\d\d(?!.{0,12}\b[ap]\.?m\b| ?[ap]m|.{0,9}\d[ap]m)/i;
+export const HALF_DAY: number = 12 * 60;
 
 /** A paste has its own `accepts`, which knows the names in its other lines. */
 export function parseQuickEntry(line: string, people: readonly Person[], accepts?: AcceptsName): QuickEntry {
@@ -77,6 +81,7 @@ export function parseQuickEntry(line: string, people: readonly Person[], accepts
   return {
     kind,
     start: start ?? read.time?.start ?? null,
+    ...(start !== null && start < HALF_DAY && HALFLESS.test(plain) && { isHalfless: true }),
     duration: duration || spoken || (read.time ? lengthOf(read.time) : ''),
     title: isRound ? title.replace(ROUND, '') : kind === 'topic' ? title : capitalised(title),
     presenters: [...new Set([...mentioned, ...listed])],

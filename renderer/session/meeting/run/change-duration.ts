@@ -91,6 +91,12 @@ export function withExtraMinutes(day: Day, extra: ReadonlyMap<ItemId, number>): 
   return { ...day, blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(changed) })) };
 }
 
+/** Whether the running day's planned end follows from this item's pinned start. */
+export function holdsPlannedEnd(meeting: Meeting, item: ItemId): boolean {
+  const items = liveDay(meeting, deriveRun(meeting.run))?.blocks.flatMap((block) => block.items);
+  return items?.findLast(({ start, cancelled }) => start !== null && cancelled === null)?.id === item;
+}
+
 function liveDay({ days, meta }: Meeting, run: RunState): Day | undefined {
   if (run.item === null) return undefined;
   const zone = meta.timeZone ?? computerZone();

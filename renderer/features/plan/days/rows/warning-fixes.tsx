@@ -8,6 +8,8 @@ import type { DayFormat } from '../../../../../shared/domain/calendar/time-forma
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
+import { holdsPlannedEnd } from '../../../../session/meeting/run/change-duration.ts';
 import { useChangeDuration } from '../../../../session/meeting/run/use-change-duration.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import type { DayWarning, OverlapWarning, PresenterWarning } from '../../logic/warning.ts';
@@ -56,6 +58,7 @@ function OverlapFixes({ warning, item, format }: Props<OverlapWarning>) {
   const { fits, next, nextStart, by, together } = warning;
   const lengths = together?.lengths;
   const moved = timeOfDay(nextStart + by);
+  const isPromised = useMeeting((meeting) => holdsPlannedEnd(meeting, next.id));
   return (
     <>
       {fits !== null && (
@@ -74,11 +77,13 @@ function OverlapFixes({ warning, item, format }: Props<OverlapWarning>) {
           {t('plan.fix.shortenAll', { count: lengths.size })}
         </Fix>
       )}
-      <Fix onPress={() => editItem(doc, next.id, { start: moved })}>
-        {next.kind === 'break'
-          ? t('plan.fix.moveBreak')
-          : t('plan.fix.moveTo', { time: format.clock(nextStart + by) })}
-      </Fix>
+      {!isPromised && (
+        <Fix onPress={() => editItem(doc, next.id, { start: moved })}>
+          {next.kind === 'break'
+            ? t('plan.fix.moveBreak')
+            : t('plan.fix.moveTo', { time: format.clock(nextStart + by) })}
+        </Fix>
+      )}
     </>
   );
 }

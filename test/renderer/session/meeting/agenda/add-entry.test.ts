@@ -40,19 +40,33 @@ test.each([
   ['10:00 Budget 20m; 10:15 Roof', '10:00! Budget 20m; 10:15! Roof'],
   ['10:00 Budget; Rota; 10:30 Roof', '10:00! Budget; 10:00 Rota; 10:30! Roof'],
   ['10:00 Budget; 10:30 Roof; 10:15 Rota', '10:00! Budget 30; 10:15! Rota 15; 10:30 Roof'],
+  [
+    '11:00 Budget; 12:00 Rota; 1:00 Roof; 2:00 End',
+    '11:00! Budget 60; 12:00 Rota 60; 13:00 Roof 60; 14:00! End',
+  ],
+  ['1:30 – 2:45pm Talks; 2:45 – 3:00 Break', '13:30! Talks 75; 14:45! Break 15'],
+  ['6pm Budget; 7:00 Roof; 8PM: meeting ends', '18:00! Budget 60; 19:00 Roof 60; 20:00! Meeting ends'],
+  ['9:00 Budget; 8:30 Doors', '08:30! Doors; 09:00! Budget'],
+  ['12:00 Budget; 01:00 Night; 2:00 am Dawn', '01:00! Night 60; 02:00 Dawn; 12:00! Budget'],
 ])('typing "%s" plans "%s"', (lines, planned) => {
   expect(typed(lines).shown()).toBe(planned);
 });
 
-test('an agenda typed with times still ends at 11:00 after two items are swapped', () => {
-  const { doc, block, shown } = typed('10:00-10:15 Budget; 10:15-10:40 Roof; 10:40-11:00 Rota');
-  const { days } = readMeeting(doc);
-  const [{ id }, place] = [present(agendaItems(days)[2]), { block, index: 1 }];
-  moveItem(doc, id, place);
-  for (const { item, start } of pinsAfterMove(days, withMove(days, [id], place), [id]))
-    editItem(doc, item, { start });
-  expect(shown()).toBe('10:00! Budget 15; 10:15 Rota 20; 10:35 Roof 25');
-});
+test.each([
+  ['Budget', '10:00! Budget 15; 10:15 Rota 20; 10:35 Roof 25'],
+  ['Break', '10:00! Break 15; 10:15! Rota 20; 10:35 Roof 25'],
+])(
+  'an agenda typed with times still ends at 11:00 after the two items behind "%s" are swapped',
+  (first, planned) => {
+    const { doc, block, shown } = typed(`10:00-10:15 ${first}; 10:15-10:40 Roof; 10:40-11:00 Rota`);
+    const { days } = readMeeting(doc);
+    const [{ id }, place] = [present(agendaItems(days)[2]), { block, index: 1 }];
+    moveItem(doc, id, place);
+    for (const { item, start } of pinsAfterMove(days, withMove(days, [id], place), [id]))
+      editItem(doc, item, { start });
+    expect(shown()).toBe(planned);
+  },
+);
 
 test('undoing a line also takes back the duration that it gave to the item before it', () => {
   const { undo, shown } = typed('10:00 Budget; 10:15 Roof');

@@ -2,7 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { awayPeople } from '../../../../../renderer/features/run/people/away-people.ts';
-import { changeDuration, extraMinutes } from '../../../../../renderer/session/meeting/run/change-duration.ts';
+import {
+  changeDuration,
+  extraMinutes,
+  holdsPlannedEnd,
+} from '../../../../../renderer/session/meeting/run/change-duration.ts';
 import { hasMinutes } from '../../../../../renderer/session/meeting/run/has-minutes.ts';
 import { toPrepare } from '../../../../../renderer/session/meeting/run/to-prepare.ts';
 import {
@@ -223,5 +227,36 @@ describe('the attendee', () => {
     const { absent } = awayPeople(record, readAttendance(record, ana.run().stays), sitting, UTC);
     expect(absent.map(({ name }) => name)).toEqual(names);
     expect(/>Absent</.test(ana.print(record))).toBe(names.length > 0);
+  });
+
+  test.each([
+    [A, ['Cy']],
+    [B, []],
+  ])(
+    'a guest who is not ticked is absent in the panel and the minutes only once %s has run',
+    (item, names) => {
+      const ana = chair();
+      ana.go(A);
+      const whole = readRecord(ana.doc);
+      const record = {
+        ...whole,
+        people: whole.people.map((each) =>
+          each.name === 'Cy' ? { ...each, kind: 'guest' as const, guestOf: [item] } : each,
+        ),
+        attendance: whole.attendance.slice(0, 2),
+      };
+      const sitting = { from: minute(0), to: null, state: 'live' } as const;
+      const { absent } = awayPeople(record, readAttendance(record, ana.run().stays), sitting, UTC);
+      expect(absent.map(({ name }) => name)).toEqual(names);
+      expect(/>Absent</.test(ana.print(record))).toBe(names.length > 0);
+    },
+  );
+
+  test('only the running day’s last pinned start holds its planned end', () => {
+    const ana = chair();
+    const close = ana.add({ kind: 'close', start: 830 as never });
+    expect(holdsPlannedEnd(ana.meeting(), close)).toBe(false);
+    ana.go(A);
+    expect([A, close].map((item) => holdsPlannedEnd(ana.meeting(), item))).toEqual([false, true]);
   });
 });
