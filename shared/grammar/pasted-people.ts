@@ -56,7 +56,11 @@ const attendingBy = (label: string): Attending | undefined =>
 
 /** In a list of several, and behind "Apologies:", "Tom" means the only Tom who is `listed`. */
 export function matchPastedPeople(text: string, listed: readonly Named[]): readonly PastedPerson[] {
-  const pasted = parsePastedPeople(text);
+  // "Sam Lee, Ola Berg" names an organisation, unless somebody is called so.
+  const parts = text.trim().split(BETWEEN_NAMES);
+  const isList =
+    !/[\n:;]/.test(text.trim()) && parts.slice(1).some((part) => personNamed(part.trim(), listed));
+  const pasted = parsePastedPeople(isList ? parts.join('\n') : text);
   return pasted.map((person) => {
     const mayBeShort = (pasted.length > 1 || person.kind === 'absent') && !person.name.includes(' ');
     const name = mayBeShort && personNamed(person.name, listed)?.name;

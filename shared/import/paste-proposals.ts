@@ -59,11 +59,13 @@ export function readPastedProposals(
 
 /** Proposals have no days, sections or moderators, so those go into the notes. */
 function draftsOf(days: readonly DayDraft[], report: ReportDraft): readonly ItemDraft[] {
-  return days.flatMap(({ label, blocks }) =>
+  /** The headings of sections without items wait for the next proposal. */
+  const waiting: string[] = [];
+  const drafts = days.flatMap(({ label, blocks }) =>
     blocks.flatMap(({ title, moderators, items }) => {
-      const above = [label?.read, label?.title, zoneOf(title) !== 'proposals' && title, ...moderators].filter(
-        Boolean,
-      );
+      waiting.push(...[zoneOf(title) === 'proposals' ? '' : title, ...moderators].filter(Boolean));
+      if (items.length === 0) return [];
+      const above = [label?.read, label?.title, ...waiting.splice(0)].filter(Boolean);
       return items.flatMap((item, index) => {
         const { line, start, end, tickets = [], prep } = item;
         if (index === 0 && prep.length === 0 && zoneOf(item.title) === 'proposals') return [];
@@ -79,4 +81,7 @@ function draftsOf(days: readonly DayDraft[], report: ReportDraft): readonly Item
       });
     }),
   );
+  const last = drafts.at(-1);
+  last?.notes.push(...waiting.map((title) => paragraphNode([textNode(title)], last.line)));
+  return drafts;
 }

@@ -62,10 +62,13 @@ export function readOutlineAgenda(outline: readonly Point[], context: OutlineCon
       const base = { line, text, isInner: false, isListed: false, isHeading: false };
       const links = linksIn(nodes).map((link) => paragraphNode([link], line));
       if (role === 'item') {
-        const prep = [...waiting.splice(0), ...links, ...notesOf(children)];
+        const standing = withoutStruck(point);
+        // A title cannot show what was struck, so the notes have the whole line.
+        const own = standing && standing !== point ? [paragraphNode(nodes, line)] : links;
+        const prep = [...waiting.splice(0), ...own, ...notesOf(children)];
         // A cancelled item's only note would become its reason, which has no links.
         const reason = linksIn(prep).length > 0 && { reason: '' };
-        const item = itemOf(point, context);
+        const item = { ...itemOf(standing ?? point, context), ...(!standing && { cancelled: true }) };
         if (hours) lines.push(hours);
         hours = null;
         lines.push({ ...base, item: { ...item, prep, ...(item.cancelled && reason) } });
@@ -212,7 +215,9 @@ function isProse({ text, marker, level, block, isPlanned, nodes, children }: Poi
   if (marker !== '' || level > 0 || isPlanned) return false;
   return (
     block !== null ||
-    /[,!]$|^(?:Thanks|Thank you)\.$|^\S+ \S+ .*\.$|^.{100}|^See |^(?:\S+ ){4}.*:$/.test(text) ||
+    /[,!]$|^(?:Thanks|Thank you)\.$|^\S+ \S+ .*\.$|^.{100}|^See |^(?:By|(?:Presented|Led) by) [A-Z]|^(?:\S+ ){4}.*:$/.test(
+      text,
+    ) ||
     (children.length === 0 && textOf(linksIn(nodes)) === text)
   );
 }
@@ -223,10 +228,25 @@ function linksIn(nodes: readonly HtmlNode[]): HtmlElement[] {
   );
 }
 
+/** Returns `null` if no title stands. */
+function withoutStruck(point: Point): Point | null {
+  const strip = (nodes: readonly HtmlNode[]): HtmlNode[] =>
+    nodes.flatMap((node): HtmlNode[] =>
+      node.type === 'text' ? [node] : node.tag === 's' ? [] : [{ ...node, children: strip(node.children) }],
+    );
+  const nodes = strip(point.nodes);
+  const text = textOf(nodes);
+  if (text === point.text) return point;
+  const { title } = readEntryLine(withoutMarker(text), () => true);
+  return /\p{L}/u.test(title) && !isStruck(point.nodes) ? { ...point, nodes, text } : null;
+}
+
 /** A link's words stay in the title. A bare address is only in the notes, unless the title needs it. */
 function titleOf({ nodes, text }: Point): string {
   const strip = (node: HtmlNode, index: number, all: readonly HtmlNode[]): HtmlNode => {
     if (node.type === 'text') return node;
+    // The backticks keep code from being read as a person or a ticket.
+    if (node.tag === 'code' && /^[@#]/.test(textOf([node]))) return textNode(`\`${textOf([node])}\``);
     if (node.tag !== 'a') return { ...node, children: node.children.map(strip) };
     const isApart =
       index > 0 && /[-–—([)/]$| - \p{Lu}\S+ \p{Lu}\S+$/u.test(textOf(all.slice(index - 1, index)));
@@ -255,9 +275,10 @@ function itemOf(point: Point, { report, accepts, readLine }: OutlineContext): It
   const item = { ...plainItem('', point.line), ...entry, start: time?.start ?? null, ...typed };
   return {
     ...item,
+    title: item.title.replace(/`([@#][^`]*)`/g, '$1'),
     kind: item.kind === 'topic' ? itemKind(item.title) : item.kind,
     end: time?.end ?? null,
     halfless: item.start !== null && /^[1-6]\.\d\d /.test(text) ? [item.start] : time?.halfless,
-    cancelled: cancelled || isStruck(point.nodes),
+    cancelled,
   };
 }

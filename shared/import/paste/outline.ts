@@ -4,6 +4,7 @@ import createMarkdownIt from 'markdown-it';
 import { LIST_LABEL, numberOfLabel } from '../../text/list-numbers.ts';
 import { keepFigures } from '../formats/markdown-figures.ts';
 import { paragraphNode, textNode } from '../recognise/agenda/agenda-draft.ts';
+import { readDayLabel } from '../recognise/dates/day-label.ts';
 import { readTime } from '../recognise/dates/times.ts';
 import { textOf } from '../tree/html-text.ts';
 import { element, type HtmlNode, MAX_NODES, parseHtmlFragment, TooComplex } from '../tree/html-tree.ts';
@@ -105,8 +106,9 @@ function isUnder(point: Point, above: Point): boolean {
 }
 
 function sourceLines(text: string): readonly SourceLine[] {
-  const written = text.split('\n');
-  if (written.length > MOST_LINES) throw new TooComplex('too many lines');
+  const given = text.split('\n');
+  if (given.length > MOST_LINES) throw new TooComplex('too many lines');
+  const written = withNumberDots(given);
   // A mail may quote the whole agenda.
   const isQuoted = written.every((line) => /^(?:>|\s*$)/.test(line));
   const lines: SourceLine[] = [];
@@ -141,6 +143,14 @@ function sourceLines(text: string): readonly SourceLine[] {
   const filled = lines.filter(({ source }) => source !== '');
   const [only] = filled;
   return filled.length === 1 && only?.block === 'code' ? sourceLines(only.source) : filled;
+}
+
+/** In "1 Welcome", "2 Finance", the numbers are a list's because they count from one. */
+function withNumberDots(lines: readonly string[]): readonly string[] {
+  const bare = /^\d\d?(?=\s+\p{Lu})/u;
+  const numbered = lines.filter((line) => bare.test(line));
+  const isList = numbered.every((line, at) => Number.parseInt(line, 10) === at + 1 && !readDayLabel(line));
+  return isList && numbered.length > 1 ? lines.map((line) => line.replace(bare, '$&.')) : lines;
 }
 
 /** Dashes below a run of lines divide them, and make no heading of the last. */

@@ -134,6 +134,14 @@ test.each([
   ['- Budget\n  - Decision: approve it', 'Budget{Decision: approve it}'],
   ['- 9:00-10:00 (hall)\n  - [5m] Budget', 'Budget{9:00-10:00 (hall)}'],
   ['- Review the [slides](https://example.org)', 'Review the slides{slides}'],
+  [
+    '## Roof\n\nBy Sam\n\n- Quotes\n## Dues\n\nPresented by Ola',
+    'Roof{By Sam\nQuotes} Dues{Presented by Ola}',
+  ],
+  ['- `@sharable` is repeated\n- Roof', '@sharable is repeated Roof'],
+  ['- Meet on ~~Monday~~ Tuesday\n- Roof', 'Meet on Tuesday{Meet on Monday Tuesday} Roof'],
+  ['1 Welcome\n2 Finance\n2.1 Budget\n3 AOB', 'Welcome Finance{2.1 Budget} AOB'],
+  ['3 Ways to save\n5 Year plan', '3 Ways to save 5 Year plan'],
   ['## Old\n- Budget\n## New\n- Roof', '#Old Budget #New Roof'],
   ['Board\nAgenda\n1. Budget\n2. Roof', '#Board Budget Roof'],
   [
@@ -195,4 +203,28 @@ test('a sign-in list gives plain names, and a first name means the listed person
     'Mia Holt',
     'Ola Berg',
   ]);
+});
+
+test('a struck title with a duration beside it is a cancelled item', () => {
+  expect(agendaOf('- ~~Talk~~ 10 min\n- Roof').items).toMatchObject([
+    { title: 'Talk', duration: '10 min', cancelled: '' },
+    { title: 'Roof', cancelled: null },
+  ]);
+});
+
+test('proposals keep the headings of sections that have no item', () => {
+  const read = readProposalPaste(
+    '# Part one\n## Old\n- Budget\n## New\n- Roof\n\nAny other business:',
+    context,
+  );
+  const notes = read.ok && read.value.proposals.map(({ notes }) => plainText(notes.content));
+  expect(notes).toEqual(['Part one · Old', 'New\nAny other business']);
+});
+
+test.each([
+  ['Sam Lee, Ola Berg', ['Sam Lee', 'Ola Berg']],
+  ['Nina, Josh & Ola', ['Nina', 'Josh', 'Ola Berg']],
+  ['Sam Lee, Acme', ['Sam Lee']],
+])('the line "%s" names %j where Ola Berg is listed', (line, names) => {
+  expect(matchPastedPeople(line, people).map(({ name }) => name)).toEqual(names);
 });
