@@ -64,6 +64,12 @@ export function createAnswerer(
         response.end(`${JSON.stringify(report)}\n`);
         return;
       }
+      // HAProxy checks health this way by default.
+      if (request.method === 'OPTIONS') {
+        response.writeHead(204, { Allow: 'GET, HEAD, OPTIONS' });
+        response.end();
+        return;
+      }
       // Before anything that can fail, because an error's text may quote the address, and with it an invite's key.
       const repaired = app && repairRequest(request.url ?? '');
       if (repaired) {

@@ -98,6 +98,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
       ready: database.bus?.connected ?? true,
       durable: database.durable,
       connections: sync.connections,
+      full: sync.isFull(),
     }),
     options.token !== undefined,
   );

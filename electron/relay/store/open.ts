@@ -24,7 +24,7 @@ export function defaultDatabaseFile(): string {
   return join(XDG_DATA_HOME || LOCALAPPDATA || join(homedir(), inHome), 'quorum-relay', 'relay.sqlite');
 }
 
-/** Rejects if the database cannot be opened, except that a default file which cannot be created falls back to memory. */
+/** Rejects if the database cannot be opened, except that a file in a folder that nobody named falls back to memory. */
 export async function openStore(location: string | null): Promise<OpenedStore> {
   if (location === IN_MEMORY) return inMemory('');
   if (location !== null && isPostgresUrl(location)) {
@@ -40,7 +40,8 @@ export async function openStore(location: string | null): Promise<OpenedStore> {
     file = resolve(location ?? defaultDatabaseFile());
     return { database: openSqliteStore(file), notice: `Encrypted changes are stored in ${file}.` };
   } catch (error) {
-    if (location !== null || existsSync(file)) throw new Error(`${file}: ${(error as Error).message}`);
+    if (location !== null || process.env.STATE_DIRECTORY || existsSync(file))
+      throw new Error(`${file}: ${(error as Error).message}`);
     return inMemory('There is no writable data folder (see --database). ');
   }
 }

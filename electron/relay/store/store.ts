@@ -45,6 +45,8 @@ export interface Store {
   write(room: RoomId, work: (context: WriteContext) => Promise<Written>): Promise<Refusal | null>;
   /** Restarts the room's retention period. */
   touch(room: RoomId): Promise<unknown>;
+  /** True from a write that is refused for lack of space, until some has been freed. */
+  isFull(): boolean;
   /** Applies retention. */
   expire(): Promise<void>;
 }
@@ -61,6 +63,9 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
   const quotas = { ...(database.durable ? QUOTAS : IN_MEMORY_QUOTAS), ...options.quotas };
   const { roomBytes, totalBytes, retentionDays, historyDays } = quotas;
   let usedBytes = 0;
+  /** The usage at which the quota last refused a write. Smaller writes may still fit. */
+  let refusedAt = Number.POSITIVE_INFINITY;
+  let isDiskFull = false;
   let measuredAt = Number.NEGATIVE_INFINITY;
   let reportedAt = Number.NEGATIVE_INFINITY;
 
@@ -73,6 +78,7 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
   const refuse = (error: unknown): { readonly ok: false; readonly error: Refusal } => {
     // The message only: a driver's error object may carry the query's values.
     report(`Database error: ${error instanceof Error ? error.message : String(error)}`);
+    isDiskFull ||= database.isDiskFull(error);
     return fail(database.isDiskFull(error) ? 'storage-full' : 'unavailable');
   };
 
@@ -87,6 +93,7 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
         }
         await tx.lock(room);
         const result = await work({ tx, now: now(), roomBytes, totalBytes, usedBytes });
+        if (!result.ok && result.error === 'storage-full') refusedAt = usedBytes;
         if (result.ok && result.value.event && database.bus)
           await tx.notify(encode(ROOM_EVENT, result.value.event));
         return result;
@@ -98,6 +105,8 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
       return written.error;
     }
     usedBytes += written.value.growth;
+    if (usedBytes < refusedAt) refusedAt = Number.POSITIVE_INFINITY;
+    if (written.value.growth > 0) isDiskFull = false;
     if (written.value.event) onEvent(written.value.event);
     return null;
   };
@@ -106,6 +115,7 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
     info: { storeId: database.id, durable: database.durable, roomQuotaBytes: roomBytes, retentionDays },
     read,
     write,
+    isFull: () => isDiskFull || usedBytes >= refusedAt,
     touch: (room) =>
       database
         .write((tx) => tx.query('UPDATE quorum_rooms SET used_at = $2 WHERE room = $1', room, now()))

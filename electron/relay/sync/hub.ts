@@ -15,6 +15,7 @@ const MAINTENANCE_MS = 60 * 60 * 1_000;
 
 export interface SyncHub {
   readonly connections: number;
+  isFull(): boolean;
   add(socket: WebSocket, caller: Caller): void;
   refuse(socket: WebSocket, reason: 'token' | 'busy'): void;
   /** Applies retention now. */
@@ -96,6 +97,7 @@ export function createSyncHub(options: StoreOptions, limits: Limits): SyncHub {
       clients.add(client);
       socket.on('close', () => clients.delete(client));
     },
+    isFull: store.isFull,
     refuse: sayGoodbye,
     maintain,
     close() {

@@ -109,6 +109,13 @@ test('without a writable folder it runs from memory, and says so to both sides',
   expect(relay.said()).toContain('no writable data folder');
 });
 
+test('a state directory that cannot be written ends it with 4', async () => {
+  const notAFolder = temporaryDatabase();
+  writeFileSync(notAFolder, '');
+  const starting = spawnRelay([], BUNDLE, { ...DEFAULT_DATABASE, STATE_DIRECTORY: notAFolder });
+  await expect(starting).rejects.toThrow(/ended with 4: .*Cannot open the database/);
+});
+
 test('refuses a file that is no database, and one from a newer version', async () => {
   const [text, newer] = [temporaryDatabase(), temporaryDatabase()];
   writeFileSync(text, 'my notes');

@@ -190,6 +190,7 @@ describe('over plain HTTP the relay', () => {
     );
     expect(await talk('GET //[ HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n')).toMatch(/ 404 /);
     expect((await fetch(at('/'), { method: 'POST', body: 'x'.repeat(100_000) })).status).toBe(405);
+    expect((await fetch(at('/'), { method: 'OPTIONS' })).status).toBe(204);
   });
 
   test('compresses for who can take it, and lets hashed files be kept', async () => {

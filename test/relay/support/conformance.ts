@@ -248,6 +248,8 @@ export function conformanceTests(open: () => Promise<readonly [Database, Databas
     expect((await join(a, newRoom())).events).toEqual(['storage-full']);
     expect((await join(a, room)).texts).toHaveLength(1);
     expect(await host.subscription.setPolicy(room.revise({ data: randomBytes(2_000) }))).toEqual(DONE);
+    const ready = await fetch(`http://127.0.0.1:${a}/ready`);
+    expect([ready.status, await ready.json()]).toMatchObject([200, { ready: true, full: true }]);
   });
 
   test('stores, lists and deletes blobs within their room', async () => {
@@ -292,6 +294,7 @@ export function conformanceTests(open: () => Promise<readonly [Database, Databas
       ready: true,
       durable: true,
       connections: 1,
+      full: false,
     });
   });
 }
