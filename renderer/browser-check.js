@@ -35,6 +35,9 @@
     box.appendChild(document.createElement('small')).textContent = detail;
   }
 
+  const hint = document.getElementById('not-loaded');
+  if (hint) hint.remove();
+
   const missing = Object.keys(REQUIRED).filter(isMissing);
   if (missing.length > 0) {
     document.documentElement.setAttribute('data-unsupported', '');

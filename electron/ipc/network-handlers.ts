@@ -8,7 +8,7 @@ import {
   readProbe,
 } from '../../shared/relay/probe.ts';
 import type { RelayGate } from '../security/requests.ts';
-import type { HttpGet } from '../services/download.ts';
+import type { HttpAnswer, HttpGet } from '../services/download.ts';
 import type { HostingService } from '../services/start-hosting.ts';
 import type { Handlers } from './handle.ts';
 
@@ -27,11 +27,23 @@ export function networkHandlers(
     'relay:probe': async (address) => {
       if (isPeerAddress(address) || !relays.isAllowed(address)) return ok('none');
       const asking = get(healthAddressOf(address), PROBE_HEADERS, AbortSignal.timeout(PROBE_TIMEOUT_MS));
-      return ok(await asking.then(readProbe, (): ProbeAnswer => 'none'));
+      return ok(await asking.then(readAnswer, readFailure));
     },
     'lan:start': () => hosting.set({ hostsLan: true }),
     'lan:stop': () => hosting.set({ hostsLan: false }),
     'lan:state': () => hosting.refresh(),
     'lan:peers': (peerMode) => hosting.setPeerMode(peerMode),
   };
+}
+
+/** These come from the network or its proxy. Any other login is the server's, and a browser's cookies never reach this app. */
+const NETWORK_SIGN_IN: readonly number[] = [407, 511];
+
+function readAnswer(response: HttpAnswer): ProbeAnswer {
+  const answer = readProbe(response);
+  return answer === 'sign-in' && !NETWORK_SIGN_IN.includes(response.status) ? 'login' : answer;
+}
+
+function readFailure(error: unknown): ProbeAnswer {
+  return /\bnet::ERR_CERT/.test(String(error)) ? 'certificate' : 'none';
 }

@@ -61,9 +61,10 @@ export function limitRequests(session: {
   return gate;
 }
 
-/** As the browser writes it; `null` for what is no address of a relay's. Every relay answers on a path `/signal`. */
+/** As the browser writes it, without the token, which may change; `null` for what is no address of a relay's. Every relay answers on a path `/signal`. */
 function relayOf(text: string): string | null {
   if (!isRelayAddress(text)) return null;
   const url = new URL(text);
+  url.searchParams.delete('token');
   return url.pathname.endsWith('/signal') ? url.href : null;
 }

@@ -1,7 +1,7 @@
 // Asks whether a relay is where an address says: connects, and has one message answered. Joins no room and tells nothing.
 
 import { t } from '../../shared/i18n/translate.ts';
-import type { ProxyProblem } from '../../shared/relay/probe.ts';
+import { isProxyProblem, type ProxyProblem } from '../../shared/relay/probe.ts';
 import type { Host } from './host.ts';
 import { maySleep, WAKE_MS } from './relay-places.ts';
 
@@ -48,7 +48,7 @@ export async function diagnoseRelay(
   const check = await checkRelay(url, signal);
   if (check.state !== 'unreachable' || signal.aborted) return check;
   const answer = await probe?.(url);
-  if (answer !== 'relay') return answer === 'sign-in' || answer === 'crowded' ? { state: answer } : check;
+  if (answer !== 'relay') return isProxyProblem(answer) ? { state: answer } : check;
   // The relay may have started only just now.
   const again = await checkRelay(url, signal);
   return again.state === 'unreachable' ? { state: 'no-websocket' } : again;

@@ -5,6 +5,7 @@ import {
   type ProbeAnswer,
   readProbe,
 } from '../../shared/relay/probe.ts';
+import { secured } from './relay-token.ts';
 
 /** Asks over HTTP who answers at a relay's address. Never rejects. */
 export async function probeRelay(relay: string): Promise<ProbeAnswer> {
@@ -23,6 +24,7 @@ export async function probeRelay(relay: string): Promise<ProbeAnswer> {
 }
 
 /** A page's content policy allows HTTP requests to its own server only. */
-export async function probeOwnRelay(relay: string): Promise<ProbeAnswer> {
+export async function probeOwnRelay(address: string): Promise<ProbeAnswer> {
+  const relay = secured(address);
   return healthAddressOf(relay).startsWith(`${location.origin}/`) ? probeRelay(relay) : 'none';
 }

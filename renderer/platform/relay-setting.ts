@@ -6,6 +6,7 @@ import { isRelayAddress } from '../../shared/invite/relay-address.ts';
 import { isProxyProblem } from '../../shared/relay/probe.ts';
 import { awaitRelay, proxyWords, type Wait } from './check-relay.ts';
 import type { Host } from './host.ts';
+import { splitToken, withToken } from './relay-token.ts';
 
 export const EXAMPLE_ADDRESS = 'quorum.example.org';
 
@@ -21,22 +22,19 @@ export function readRelaySetting(text: string, token = ''): RelaySetting {
   const plain = text.trim();
   if (plain === '') return { ok: true, relay: '' };
   const withScheme = /^[a-z][a-z0-9+.-]*:\/\//i.test(plain) ? plain : `wss://${plain}`;
+  // A socket's own path stays. That of a page is a folder, with or without its last slash.
+  const folder = /^wss?:/i.test(plain)
+    ? /^(wss?:\/\/[^/?]+(?:\/[^?]*(?=\/))?)\/?(?=\?|$)/i
+    : /^(wss?:\/\/[^/?]+[^?]*?)(?:\/(?:signal|index\.html))?\/?(?=\?|$)/i;
   const socket = withScheme
     .replace(/^http(s?):/i, 'ws$1:')
     .replace(/#.*$/s, '')
-    .replace(/^(wss?:\/\/[^/?]+)(?:(\/[^?]*)?\/)?(?=\?|$)/i, '$1$2/signal');
+    .replace(folder, '$1/signal');
   if (!isRelayAddress(socket))
     return { ok: false, problem: t('settings.server.invalid', { example: EXAMPLE_ADDRESS }) };
   if (token.trim() === '') return { ok: true, relay: socket };
-  const { address } = splitToken(socket);
-  const relay = `${address}${address.includes('?') ? '&' : '?'}${new URLSearchParams({ token: token.trim() })}`;
+  const relay = withToken(socket, token.trim());
   return isRelayAddress(relay) ? { ok: true, relay } : { ok: false, problem: t('settings.server.longToken') };
-}
-
-export function splitToken(relay: string): { readonly address: string; readonly token: string } {
-  const [, address = relay, query = ''] = /^(.*)[?&](token=[^&]*)$/.exec(relay) ?? [];
-  // A token has no spaces: they were typed as the `+` of base64.
-  return { address, token: (new URLSearchParams(query).get('token') ?? '').replaceAll(' ', '+') };
 }
 
 export interface ServerProblem {
@@ -51,20 +49,23 @@ const PROBLEMS = {
   blocked: 'share.move.insecure',
 } as const;
 
-/** The relay's address, once it has answered and accepted the token. Rejects with a HostError. */
+/** The relay's address, once it has answered and accepted the token. `current` supplies one where none is given. Rejects with a HostError. */
 export async function verifyServer(
   host: Pick<Host, 'allowRelays' | 'probeRelay'>,
   text: string,
   token: string,
   wait: Wait,
+  current: (relay: string) => string = (relay) => relay,
 ): Promise<Result<string, ServerProblem>> {
   const read = readRelaySetting(text, token);
   if (!read.ok) return fail({ problem: read.problem });
-  await host.allowRelays([read.relay]);
-  const { state } = await awaitRelay(read.relay, wait, host.probeRelay);
-  if (state === 'answers') return ok(read.relay);
+  const isGiven = splitToken(read.relay).token !== '';
+  const relay = isGiven ? read.relay : current(read.relay);
+  await host.allowRelays([relay]);
+  const { state } = await awaitRelay(relay, wait, host.probeRelay);
+  if (state === 'answers') return ok(relay);
   if (isProxyProblem(state)) return fail({ problem: proxyWords(state) });
   const needsToken = state === 'no-word';
-  const isWrong = needsToken && splitToken(read.relay).token !== '';
+  const isWrong = needsToken && isGiven;
   return fail({ problem: t(isWrong ? 'settings.server.wrongToken' : PROBLEMS[state]), needsToken });
 }

@@ -1,6 +1,15 @@
 // Opens the WebSockets of both transports, through the peer-to-peer tunnel where an address needs it.
 
+import type { Dispose } from '../../shared/base/disposer.ts';
 import { isPeerAddress, throughGateway } from '../../shared/invite/peer-address.ts';
+import type { Attempt } from '../../shared/relay/connection.ts';
+
+/** Puts the current token into an address. */
+export interface Dialler {
+  dial(address: string): Attempt;
+  /** Sockets that were refused should try again then. */
+  onNewToken(listener: () => void): Dispose;
+}
 
 let peerGateway: string | null = null;
 

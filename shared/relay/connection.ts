@@ -20,7 +20,17 @@ export interface SocketLike {
 /** The other side has begun to close it. Browsers log an error for whatever is sent then. */
 export const isClosing = ({ readyState = 1 }: Pick<SocketLike, 'readyState'>): boolean => readyState > 1;
 
+/** One attempt to connect, with the token that was chosen for it. */
+export interface Attempt {
+  readonly url: string;
+  onAccepted(): void;
+  /** The relay has refused the token. Returns whether another one is yet to be tried. */
+  onRefused(): boolean;
+}
+
 export interface RelayEnvironment {
+  /** Without it, an address is dialled as it is. */
+  dial?(address: string): Attempt;
   openSocket(url: string): SocketLike;
   /** Returns a function that cancels the timer. */
   setTimer(callback: () => void, ms: number): () => void;
@@ -64,6 +74,7 @@ export function connect(
   events: ConnectionEvents,
 ): Connection {
   let socket: SocketLike | null = null;
+  let attempt: Attempt | undefined;
   let greeted = false;
   let alert = false;
   let silentMs = 0;
@@ -119,7 +130,8 @@ export function connect(
   };
 
   const receive = (message: ServerMessage | null): void => {
-    if (message?.type === 'goodbye') drop(message.reason);
+    if (message?.type === 'goodbye' && message.reason === 'token' && attempt?.onRefused()) open();
+    else if (message?.type === 'goodbye') drop(message.reason);
     else if (message === null || greeted === (message.type === 'hello')) drop('malformed');
     // Backoff ends only when a connection has lasted: a relay whose database is down greets and then hangs up.
     else if (message.type === 'heartbeat') failures = 0;
@@ -131,14 +143,17 @@ export function connect(
     else {
       greeted = true;
       heartbeatMs = Math.min(Math.max(message.heartbeatMs, TICK_MS), 60_000);
+      attempt?.onAccepted();
       if (alert) send({ type: 'setAlert', alert });
       events.onOpen(message);
     }
   };
 
   const open = (): void => {
+    release();
+    attempt = environment.dial?.(address);
     try {
-      socket = environment.openSocket(syncAddressOf(address));
+      socket = environment.openSocket(syncAddressOf(attempt?.url ?? address));
     } catch {
       // Browsers throw for a `ws:` address on an HTTPS page.
       schedule(() => drop('unreachable'), 0);
@@ -172,7 +187,6 @@ export function connect(
     failures = 0;
     const hasJustBegun = socket !== null && silentMs === 0;
     if (closed || greeted || hasJustBegun) return;
-    release();
     open();
   };
 

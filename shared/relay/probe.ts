@@ -1,8 +1,13 @@
 // A browser does not say why a WebSocket failed. What answers the relay's `/health` over HTTP tells the causes apart.
 
-/** `sign-in`: a proxy answers in the relay's place. `crowded`: the relay turns connections away. `none`: no answer, or one that explains nothing. */
-export type ProbeAnswer = 'relay' | 'sign-in' | 'crowded' | 'none';
-export type ProxyProblem = 'sign-in' | 'no-websocket' | 'crowded';
+/**
+ * `sign-in`: a proxy answers in the relay's place. `login`: the same, where signing in with a browser would not help this app.
+ * `certificate`: it is not trusted. `crowded`: the relay turns connections away. `none`: no answer, or one that explains nothing.
+ */
+export type ProbeAnswer = 'relay' | 'none' | Exclude<ProxyProblem, 'no-websocket'>;
+export type ProxyProblem = (typeof PROXY_PROBLEMS)[number];
+
+const PROXY_PROBLEMS = ['sign-in', 'login', 'certificate', 'no-websocket', 'crowded'] as const;
 
 export const PROBE_TIMEOUT_MS = 5_000;
 export const PROBE_HEADERS: Readonly<Record<string, string>> = { accept: 'application/json' };
@@ -11,7 +16,7 @@ export const PROBE_HEADERS: Readonly<Record<string, string>> = { accept: 'applic
 const SIGN_IN_STATUSES: readonly number[] = [0, 302, 303, 307, 401, 407, 511];
 
 export function isProxyProblem(reason: unknown): reason is ProxyProblem {
-  return reason === 'sign-in' || reason === 'no-websocket' || reason === 'crowded';
+  return PROXY_PROBLEMS.some((problem) => problem === reason);
 }
 
 /** The address has no token, which `/health` does not need. */

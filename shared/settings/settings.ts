@@ -92,6 +92,8 @@ const DEVICE = {
   'personal.name': TEXT,
   'personal.offerClosed': FLAG,
   'secret:personal': or(PERSONAL_ROOM, null),
+  /** By server, the token that it last accepted, and that of the latest link, which it may not have seen yet. */
+  'secret:relay-tokens': recordOf(fields({ accepted: maybe(v.string()), offered: maybe(v.string()) })),
   'secret:access-changes': listOf(ACCESS_CHANGE),
   /** The user's public keys that a lost device has. */
   'secret:lost-keys': STRINGS,

@@ -115,3 +115,32 @@ test('Share names blocked WebSockets, a re-encoded invite opens with a warning, 
   const link = page.getByRole('link', { name: 'Open sign-in page' }).last();
   expect(await link.getAttribute('href')).toBe(served.url);
 });
+
+test('a proxy that forbids WebAssembly is named, and the PDF is made as soon as it allows it', async () => {
+  const { app, proxy } = await startBehindProxy(true);
+  proxy.set('policy');
+  const page = await app.open();
+  await startNow(page);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await appendToMinutes(page, 'Mend the roof');
+  await openView(page, 'Publish');
+  await button(page, 'Save PDF').click();
+  await page.getByText('A proxy in front of this server forbids WebAssembly').first().waitFor();
+  proxy.set('open');
+  expect(pdfText(await exportAs(page, 'PDF'))).toContain('Mend the roof');
+});
+
+test('a sub-path without its last slash says so, and the app itself does not', async () => {
+  const { app, served } = await startBehindProxy(false);
+  const page = await app.open();
+  await button(page, /^Start now/).waitFor();
+  const hint = page.getByText('has no slash');
+  expect(await hint.count()).toBe(0);
+  await page.route('**/*', async (route) =>
+    route.request().url().endsWith('/team')
+      ? route.fulfill({ response: await route.fetch({ url: served.url }) })
+      : route.abort(),
+  );
+  await page.goto(`${served.url}team`);
+  await hint.waitFor();
+});

@@ -101,10 +101,26 @@ test('a font that it does not have gives a warning, and the rest of the PDF', as
   forgetFailedRequests(app);
 });
 
-test('a proxy that says that nobody is behind it counts as away', async () => {
-  const proxy = createServer((_, response) => response.writeHead(502).end('Bad gateway'));
+async function answerAll(status: number): Promise<void> {
+  const proxy = createServer((_, response) =>
+    response.writeHead(status, { 'Content-Type': 'text/html' }).end('<h1>The proxy</h1>'),
+  );
   await new Promise<void>((resolve) => proxy.listen(port, '127.0.0.1', resolve));
   onTestFinished(() => void proxy.close().closeAllConnections());
+}
+
+test('a proxy’s refusal is shown, and ?offline opens the meetings all the same', async () => {
+  await answerAll(403);
+  const tab = await app.open();
+  await tab.getByText('The proxy').waitFor();
+  await tab.goto(run.replace('#', '?offline#'));
+  await tab.getByText('Łukasz').first().waitFor();
+  await tab.close();
+  app.problems.splice(0, Infinity, ...app.problems.filter((problem) => !problem.includes('403')));
+});
+
+test.each([502, 404])('a proxy that answers %i counts as away', async (status) => {
+  await answerAll(status);
   await openView(page, 'Actions');
   await page.reload();
   await shows(page, 'Action items');

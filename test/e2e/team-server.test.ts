@@ -46,7 +46,7 @@ test('the token is entered once on Home, and reaches guests and the desktop app 
   // Also on a later visit. Home has its answer when the socket that asks has closed.
   await guest.goto('about:blank');
   const asked = new Promise((resolve) =>
-    guest.on('websocket', (socket) => socket.url().endsWith('/signal') && socket.on('close', resolve)),
+    guest.on('websocket', (socket) => socket.url().includes('/signal') && socket.on('close', resolve)),
   );
   await guest.goto(served.url);
   await asked;
@@ -65,8 +65,20 @@ test('the token is entered once on Home, and reaches guests and the desktop app 
   await button(page, 'Move').click();
   await token.fill('another-token');
   await button(page, 'Move').click();
-  await page.getByText(/^Moved to/).waitFor();
+  await page.getByText(/already there/).waitFor();
+  await page.getByRole('dialog').getByText('no longer accepts').waitFor({ state: 'detached' });
   await guest.goto(await link.inputValue());
   await button(guest, 'Open meeting').click();
   await guest.getByRole('button', { name: /^2 online/ }).waitFor();
+
+  // It changes again, and is entered on Home, which also offers the owner a recovery code.
+  options.token = 'a-third-token';
+  await page.goto('about:blank');
+  await page.goto(served.url);
+  await page.getByText('You own a shared meeting').waitFor();
+  await token.fill('a-third-token');
+  await token.press('Enter');
+  await page.getByRole('link', { name: 'Use this server there too' }).waitFor();
+  await page.goto(guest.url());
+  await page.getByRole('button', { name: /^2 online/ }).waitFor();
 });

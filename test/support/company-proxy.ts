@@ -6,7 +6,8 @@ import { type AddressInfo, connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { onTestFinished } from 'vitest';
 
-export type ProxyMode = 'open' | 'sign-in' | 'no-websocket';
+/** `policy` adds a content policy that forbids WebAssembly. */
+export type ProxyMode = 'open' | 'sign-in' | 'no-websocket' | 'policy';
 
 export interface CompanyProxy {
   readonly port: number;
@@ -32,8 +33,9 @@ export async function startProxy(port: number): Promise<CompanyProxy> {
           'Cache-Control': path.includes('assets/') ? 'max-age=3600' : 'no-store',
         })
         .end(SIGN_IN_PAGE);
+    const added = mode === 'policy' && { 'content-security-policy': "script-src 'self'" };
     request({ host: HOST, port, path, headers }, (answer) =>
-      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+      answer.pipe(response.writeHead(answer.statusCode ?? 502, { ...answer.headers, ...added })),
     )
       .on('error', () => response.destroy())
       .end();

@@ -17,7 +17,7 @@ import { Strip } from '../../ui/display/strip.tsx';
 import { DEVICES } from '../routes/paths.ts';
 
 export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[] }): ReactNode {
-  const { library } = useServices();
+  const { library, host } = useServices();
   const { settings } = library;
   const memoryOf = useSharingStates();
   const [changes] = useSetting('secret:access-changes');
@@ -26,10 +26,12 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
   const [isOfferClosed, isOfferKnown] = useSetting('personal.offerClosed');
   const byName = (): Map<string, MeetingId[]> => new Map();
   const affected = { lostSeries: byName(), isSplit: byName(), newRole: byName() };
-  let ownsSeries = false;
+  let offer: 'offer' | 'offerInBrowser' | null = null;
   for (const { id, series, title } of all.filter(({ deletedAt }) => deletedAt === null)) {
     const { room } = memoryOf(id);
-    ownsSeries ||= Boolean(room?.invite.series) && isOwned(room);
+    // A browser's data is often cleared, and has no backup.
+    if (isOwned(room) && host.kind === 'browser') offer ??= 'offerInBrowser';
+    if (isOwned(room) && room.invite.series) offer = 'offer';
     const name = series || title;
     const add = (to: Map<string, MeetingId[]>): unknown => to.set(name, [...(to.get(name) ?? []), id]);
     if (room?.newRole && !personal?.isShutOut) add(affected.newRole);
@@ -92,9 +94,9 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
           {t(personal.isShutOut ? 'share.devices.shutOut' : 'share.devices.recovery.changed')}
         </Notice>
       )}
-      {ownsSeries && isKnown && !personal && isOfferKnown && !isOfferClosed && (
+      {offer && isKnown && !personal && isOfferKnown && !isOfferClosed && (
         <Notice isCalm leadsToDevices onClose={() => settings.put('personal.offerClosed', true)}>
-          {t('share.devices.recovery.offer')}
+          {t(`share.devices.recovery.${offer}`)}
         </Notice>
       )}
     </>

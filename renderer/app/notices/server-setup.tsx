@@ -9,6 +9,7 @@ import { DesktopLink } from '../../features/settings/server-offer.tsx';
 import { ServerForm } from '../../features/share/network/server-form.tsx';
 import { useOwnServer } from '../../features/share/network/use-own-server.ts';
 import { relayName } from '../../platform/relay-places.ts';
+import { isOwned } from '../../session/access/personal/personal-state.ts';
 import { useIsSharingKnown, useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useSetting } from '../../session/library/use-setting.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
@@ -42,7 +43,10 @@ export function ServerSetup(props: {
     );
   }
   if (!own || ownState !== 'no-word' || !isKnown || !isSharingKnown || declined === relay) return null;
-  const isGuest = props.all.some(({ id }) => memoryOf(id).room?.invite.relays.some(isHere));
+  const rooms = props.all
+    .map(({ id }) => memoryOf(id).room)
+    .filter((room) => room?.invite.relays.some(isHere));
+  const isGuest = rooms.length > 0 && !rooms.some(isOwned);
   if (relay === '' ? isGuest : !isHere(relay)) return null;
   const keep = async (verified: string): Promise<void> => {
     props.preferences.setState({ relay: verified });
@@ -50,6 +54,7 @@ export function ServerSetup(props: {
   };
   return (
     <Strip boxed icon={<Server />}>
+      {relay === '' && rooms.length === 0 && <p>{t('settings.server.setup.invited')}</p>}
       <p>{t('settings.server.setup', { server })}</p>
       <ServerForm purpose="connect" suggested={own.relay} wantsToken="only" onServer={keep}>
         <Button

@@ -1,8 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { encodePersonalCode } from '../../../shared/invite/personal-code.ts';
+import { encodePersonalCode, type PersonalCode } from '../../../shared/invite/personal-code.ts';
 import { isOnlyLocal, ownPage, pageOfInvite } from '../../platform/invite-address.ts';
 import { type DeviceRequest, offerPairing, PAIRING_MS } from '../../session/access/personal/pairing.ts';
+import { useRelayTokens } from '../../session/access/use-relay-tokens.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { QrCode } from '../../ui/display/qr-code.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
@@ -16,14 +17,17 @@ export function AddDeviceDialog({ onClose }: { readonly onClose: () => void }): 
   const { stored, problem: notStored } = useStoredPersonal();
   const { busy, problem, submit } = useSubmit(failureWords);
   const { show } = useToasts();
-  const [link, setLink] = useState('');
+  const [offered, setOffered] = useState<PersonalCode | null>(null);
+  const { withCurrent } = useRelayTokens();
+  const code = offered && withCurrent(offered);
+  const page = code && pageOfInvite(code, ownPage())?.page;
+  const link = code && `${page ? `${page}#/devices/` : ''}${encodePersonalCode(code)}`;
   const [request, setRequest] = useState<DeviceRequest | null>(null);
   const [isExpired, setExpired] = useState(false);
   useEffect(() => {
     if (!stored || isExpired) return;
     const { code, close } = offerPairing(stored.hub, stored.personal, setRequest);
-    const page = pageOfInvite(code, ownPage())?.page;
-    setLink(`${page ? `${page}#/devices/` : ''}${encodePersonalCode(code)}`);
+    setOffered(code);
     const timer = setTimeout(() => setExpired(true), PAIRING_MS);
     return () => {
       clearTimeout(timer);

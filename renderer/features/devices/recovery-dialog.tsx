@@ -4,6 +4,7 @@ import { encodePersonalCode } from '../../../shared/invite/personal-code.ts';
 import { isOwnRelay } from '../../platform/peer-problem.ts';
 import { updatePersonal } from '../../session/access/personal/personal-state.ts';
 import { useLan } from '../../session/access/use-lan.ts';
+import { useRelayTokens } from '../../session/access/use-relay-tokens.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
@@ -16,6 +17,7 @@ export function RecoveryDialog({ onClose }: { readonly onClose: () => void }): R
   const { host, library } = useServices();
   const { stored, problem: notStored } = useStoredPersonal();
   const { problem, submit } = useSubmit();
+  const { withCurrent } = useRelayTokens();
   const personal = stored?.personal;
   useEffect(() => {
     if (personal)
@@ -24,7 +26,9 @@ export function RecoveryDialog({ onClose }: { readonly onClose: () => void }): R
   const code =
     personal &&
     !personal.isInMemory &&
-    encodePersonalCode({ kind: 'recovery', access: { secret: personal.secret }, relays: personal.relays });
+    encodePersonalCode(
+      withCurrent({ kind: 'recovery', access: { secret: personal.secret }, relays: personal.relays }),
+    );
   const hosted = useLan().state;
   const save = (): Promise<unknown> => {
     const bytes = new TextEncoder().encode(`${t('share.devices.recovery.file')}\n\n${code}\n`);

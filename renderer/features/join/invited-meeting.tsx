@@ -3,6 +3,7 @@ import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
+import { secured } from '../../platform/relay-token.ts';
 import styles from './join-view.module.css';
 import type { CopyHere } from './use-copy-here.ts';
 
@@ -23,7 +24,7 @@ export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: 
   // What an earlier link once gave says nothing about the access that this device has now.
   const gives = copy !== 'earlier-room';
   const blocked =
-    gives && location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(relay));
+    gives && location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(secured(relay)));
   return (
     <section aria-label={t('share.join.invitedTo')} aria-live="polite" className={styles.meeting}>
       <Calendar />

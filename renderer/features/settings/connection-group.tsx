@@ -5,10 +5,13 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
+import { isProxyProblem } from '../../../shared/relay/probe.ts';
 import { awaitRelay, proxyWords, type RelayCheck } from '../../platform/check-relay.ts';
 import { isLoopback, pageWantsToken, relayName, relayOfPage } from '../../platform/relay-places.ts';
-import { EXAMPLE_ADDRESS, readRelaySetting, splitToken } from '../../platform/relay-setting.ts';
+import { EXAMPLE_ADDRESS, readRelaySetting } from '../../platform/relay-setting.ts';
+import { splitToken } from '../../platform/relay-token.ts';
 import { hostingFault, useLan } from '../../session/access/use-lan.ts';
+import { useRelayTokens } from '../../session/access/use-relay-tokens.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -33,6 +36,7 @@ type Asked = 'no' | 'asking' | 'waking' | RelayCheck['state'] | number;
 
 function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   const { host } = useServices();
+  const tokens = useRelayTokens();
   const kept = useStore(preferences, ({ relay }) => relay);
   const [draft, setDraft] = useState(() => splitToken(kept));
   const isTokenTyped = useRef(false);
@@ -68,6 +72,7 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
         { signal, onWaiting: () => setAsked('waking') },
         host.probeRelay,
       );
+      if (answer.state === 'answers') tokens.accept(read.relay).catch(console.warn);
       if (!signal.aborted) setAsked(answer.state === 'answers' ? answer.ms : answer.state);
     } catch {
       // The shell takes no such address, which the browser's own answer says as well.
@@ -133,14 +138,10 @@ function answerWords(asked: Asked, relay: string): string {
       return t('settings.server.silent', { server: relayName(relay) });
     case 'no-word':
       return t(splitToken(relay).token ? 'settings.server.wrongToken' : 'share.move.needsToken');
-    case 'sign-in':
-    case 'crowded':
-    case 'no-websocket':
-      return proxyWords(asked);
     case 'blocked':
       return t('settings.server.blocked');
     default:
-      return '';
+      return isProxyProblem(asked) ? proxyWords(asked) : '';
   }
 }
 

@@ -6,6 +6,7 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { readServerCode, serverLink } from '../../../shared/invite/server-link.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { verifyServer } from '../../platform/relay-setting.ts';
+import { useRelayTokens } from '../../session/access/use-relay-tokens.ts';
 import { useServices } from '../../session/services.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
@@ -15,9 +16,10 @@ import type { PreferencesStore } from './preferences.ts';
 import styles from './server-offer.module.css';
 
 export function DesktopLink({ relay }: { readonly relay: string }): ReactNode {
+  const { current } = useRelayTokens();
   return rich('settings.server.toDesktop', {
     a: (text) => (
-      <a className={styles.link} href={serverLink(relay)}>
+      <a className={styles.link} href={serverLink(current(relay))}>
         {text}
       </a>
     ),
@@ -33,6 +35,7 @@ export function ServerOffer(props: {
   const { show } = useToasts();
   const kept = useStore(props.preferences, ({ relay }) => relay);
   const [state, setState] = useState<{ isClosed?: true; isBusy?: true; problem?: string }>({});
+  const tokens = useRelayTokens();
   const restart = useAbort();
   if (state.isClosed) return null;
   const close = (): void => {
@@ -60,6 +63,7 @@ export function ServerOffer(props: {
     if (signal.aborted) return;
     if (typeof verified === 'string') return setState({ problem: verified });
     if (!verified.ok) return setState(verified.error);
+    tokens.accept(verified.value).catch(console.warn);
     props.preferences.setState({ relay: verified.value });
     show({ text: t('settings.server.isSet', { server }) });
     close();

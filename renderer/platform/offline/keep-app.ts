@@ -27,6 +27,20 @@ export async function replaceOfflinePage(): Promise<void> {
   }
 }
 
+/** Downloads a file of this build again, for its headers, and puts it in place of the cached copies. */
+export async function renewFile(url: string): Promise<true> {
+  const keeping: Cache[] = [];
+  for (const name of 'caches' in window ? await caches.keys() : []) {
+    const cache = await caches.open(name);
+    if (await cache.match(url)) keeping.push(cache);
+  }
+  // The query keeps the service worker from answering.
+  const file = await download(keeping.length > 0 ? `${url}?renew` : url, { cache: 'reload' });
+  for (const cache of keeping) await cache.put(url, file.clone());
+  await drain(file);
+  return true;
+}
+
 let installing: Promise<boolean> | null = null;
 
 /** False where the browser allows none. Rejects when the download fails; the next call tries again. */

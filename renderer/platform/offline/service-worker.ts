@@ -23,12 +23,18 @@ const PATIENCE_MS = 3_000;
  * (keep-app.ts), so that falling back never goes to an older one.
  */
 async function answerWithPage({ request }: { request: Request }): Promise<Response> {
+  const { pathname, searchParams } = new URL(request.url);
+  const isApp = [PAGE, '.'].some((path) => new URL(path, location.href).pathname === pathname);
+  const asked = isApp && searchParams.has('offline') && (await matchPrecache(PAGE));
+  if (asked) return asked;
   const tooLong = new Promise<null>((resolve) => {
     setTimeout(resolve, PATIENCE_MS, null);
   });
   const answer = await Promise.race([fetch(request).catch(() => null), tooLong]);
-  // A proxy whose server is away says so itself. What it asks for else, a login for instance, is for the user to see.
-  if (answer && (answer.status < 500 || answer.status === NETWORK_SIGN_IN)) return answer;
+  // A proxy whose server is away answers itself, with 404 if it has dropped the route. A login or a redirect is for the user to see.
+  const isAway =
+    !answer || (answer.status === 404 ? isApp : answer.status >= 500 && answer.status !== NETWORK_SIGN_IN);
+  if (!isAway) return answer;
   return (await matchPrecache(PAGE)) ?? answer ?? Response.error();
 }
 

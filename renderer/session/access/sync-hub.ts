@@ -7,16 +7,18 @@ import { isLoopback } from '../../platform/relay-places.ts';
 import { setUnthrottledTimer } from '../../platform/unthrottled-timer.ts';
 import { chooseSigningKey, isSeed } from '../../storage/keys/choose-key.ts';
 import type { Library } from '../../storage/library.ts';
-import { tryWebSocket } from '../../sync/open-socket.ts';
+import { type Dialler, tryWebSocket } from '../../sync/open-socket.ts';
 import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
+import { createDialler } from './dialler.ts';
 import { type GuestWatch, watchGuests } from './guest-watch.ts';
 import { createRoutes, type Routes } from './stand-ins/routes.ts';
 
 export interface SyncHub {
   readonly library: Library;
   readonly pool: RelayPool;
+  readonly dialler: Dialler;
   readonly routes: Routes;
   readonly guests: GuestWatch;
   /** As it was at the start. Linking and a lost device change it, so sign with that of `inRoom`. */
@@ -32,16 +34,25 @@ export async function createSyncHub(
   host: Pick<Host, 'allowRelays' | 'lan'>,
   openSocket: RelayEnvironment['openSocket'] = openWebSocket,
 ): Promise<SyncHub> {
-  const seed = await library.settings.update('identity.key', (kept) => kept ?? bytesToHex(randomBytes(32)));
+  const [dialler, seed] = await Promise.all([
+    createDialler(library.settings),
+    library.settings.update('identity.key', (kept) => kept ?? bytesToHex(randomBytes(32))),
+  ]);
   const signers = new Map<string, DeviceKey>();
   const signerOf = (each: string): DeviceKey => {
     signers.set(each, signers.get(each) ?? createDeviceKey(hexToBytes(each)));
     return signers.get(each) as DeviceKey;
   };
-  const pool = createRelayPool(openSocket, (address) => host.allowRelays([address]), setUnthrottledTimer);
+  const pool = createRelayPool(
+    openSocket,
+    (address) => host.allowRelays([address]),
+    setUnthrottledTimer,
+    dialler,
+  );
   const hub: SyncHub = {
     library,
     pool,
+    dialler,
     routes: createRoutes(pool),
     guests: watchGuests(host.lan),
     device: signerOf(seed),

@@ -5,6 +5,7 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import { type Invite, type RoomAccess, withSeries } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
+import { asKnown } from '../../platform/relay-token.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 
 /** Also true of the edit link and the view link of one room. */
@@ -23,7 +24,8 @@ export function withInvite(
   const held = room?.ended === 'deleted' ? undefined : room?.invite.series;
   const series = held && invite.series ? stronger(held, invite.series) : (invite.series ?? held);
   if (room && isSameRoom(room.invite, invite)) {
-    const relays = [...new Set([...invite.relays, ...room.invite.relays])].slice(0, MAX_RELAYS);
+    const offered = invite.relays.map((relay) => asKnown(relay, room.invite.relays));
+    const relays = [...new Set([...offered, ...room.invite.relays])].slice(0, MAX_RELAYS);
     const merged = { ...stronger(room.invite, invite), title: invite.title, relays };
     const isPromoted = room.invite.writeKey && !merged.writeKey;
     const promotion = { newRole: 'edit', hasUnsendable: undefined } as const;

@@ -3,6 +3,7 @@
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { RoomKeys } from '../../../shared/invite/room-keys.ts';
 import type { Crowd } from '../crowd.ts';
+import type { Dialler } from '../open-socket.ts';
 import { type Hello, type RelayView, SMALL_MEETING } from '../transport.ts';
 import type { BanList } from '../validation/ban-list.ts';
 import type { CloseReason, Connection } from './connection.ts';
@@ -34,6 +35,7 @@ export interface LinksOptions {
   readonly keys: RoomKeys;
   /** WebSocket addresses, `wss://host/signal`. */
   readonly relays: readonly string[];
+  readonly dialler?: Dialler | undefined;
   /** Missing where no relay's log is used. */
   readonly crowd?: Crowd | undefined;
   /** Incoming signals, and with them new connections, wait for this, and are dropped if it says no. */

@@ -4,8 +4,8 @@
 import { exponentialBackoff } from '../../../shared/base/backoff.ts';
 import { debounce } from '../../../shared/base/debounce.ts';
 import { isPeerAddress, PEER_WAIT_MS } from '../../../shared/invite/peer-address.ts';
-import { isClosing, OFFLINE_RETRY_MS } from '../../../shared/relay/connection.ts';
-import { isOffline, tryWebSocket } from '../open-socket.ts';
+import { type Attempt, isClosing, OFFLINE_RETRY_MS } from '../../../shared/relay/connection.ts';
+import { type Dialler, isOffline, tryWebSocket } from '../open-socket.ts';
 import type { RelayView } from '../transport.ts';
 import { asObject, isText, parseObject } from './json.ts';
 
@@ -38,10 +38,16 @@ const SPARE_MS = 18_000;
 const THROTTLED = { failures: 24, timeoutMs: 15_000 } as const;
 const RETRY_MS = { first: 300, max: 3_000, refused: 15_000 } as const;
 
-export function openSignalSocket(url: string, topic: string, events: SignalSocketEvents): SignalSocket {
+export function openSignalSocket(
+  url: string,
+  topic: string,
+  events: SignalSocketEvents,
+  dialler?: Dialler,
+): SignalSocket {
   const openLater = debounce(open);
   const tickLater = debounce(tick, TICK_MS);
   let socket: WebSocket | null = null;
+  let attempt: Attempt | undefined;
   let isOpen = false;
   let view: RelayView = { url, state: 'trying', members: null };
   let iceServers: readonly RTCIceServer[] = [];
@@ -55,6 +61,7 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
   function setView(state: RelayView['state'], members: number | null = null): void {
     const before = view;
     view = { url, state, members };
+    if (state === 'up' && before.state !== 'up') attempt?.onAccepted();
     if (state !== before.state || members !== before.members)
       events.onChange(state === 'up' && before.state !== 'up');
   }
@@ -98,6 +105,7 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
     const { type, data, count, servers } = message;
     // Backoff ends only when a connection has lasted.
     if (type === 'pong') failures = 0;
+    else if (type === 'refused' && message.reason === 'token' && attempt?.onRefused()) open();
     else if (type === 'refused') drop(message.reason === 'token' ? 'wrong-token' : 'refused');
     else if (type === 'ice' && Array.isArray(servers))
       iceServers = servers.slice(0, MAX_ICE_SERVERS).flatMap(readIceServer);
@@ -107,8 +115,10 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
   }
 
   function open(): void {
+    release();
     silentMs = 0;
-    socket = tryWebSocket(url);
+    attempt = dialler?.dial(url);
+    socket = tryWebSocket(attempt?.url ?? url);
     tickLater();
     if (!socket) return;
     socket.onopen = () => {
@@ -121,6 +131,7 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
   }
 
   open();
+  const offTokens = dialler?.onNewToken(() => view.state === 'wrong-token' && open());
   return {
     get view() {
       return view;
@@ -132,10 +143,12 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
     retryNow: () => {
       if (isOpen) return send({ type: 'ping' });
       failures = 0;
-      release();
       open();
     },
-    close: release,
+    close: () => {
+      offTokens?.();
+      release();
+    },
   };
 }
 

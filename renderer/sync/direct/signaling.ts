@@ -5,6 +5,7 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { TokenBucket } from '../../../shared/base/token-bucket.ts';
 import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
 import type { RoomKeys } from '../../../shared/invite/room-keys.ts';
+import type { Dialler } from '../open-socket.ts';
 import { decrypt, encrypt } from '../relay/cipher.ts';
 import type { RelayView } from '../transport.ts';
 import { isText, parseObject } from './json.ts';
@@ -29,6 +30,7 @@ export interface Signaling {
 
 export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange' | 'isSpare'> {
   readonly relays: readonly string[];
+  readonly dialler?: Dialler | undefined;
   readonly keys: Pick<RoomKeys, 'topic' | 'signalKey'>;
   /** Sends the data to that peer alone. False: it has to go to everybody. */
   readonly sendTo: (peerId: string, data: string) => boolean;
@@ -44,6 +46,7 @@ const RATE = { burst: 500, perSecond: 100 } as const;
 
 export function openSignaling({
   relays,
+  dialler,
   keys,
   sendTo,
   isSpare,
@@ -70,7 +73,9 @@ export function openSignaling({
     return (data) => limit.take() && receive(data);
   }
 
-  const sockets = relays.map((url) => openSignalSocket(url, topic, { onData: limited(), onChange, isSpare }));
+  const sockets = relays.map((url) =>
+    openSignalSocket(url, topic, { onData: limited(), onChange, isSpare }, dialler),
+  );
 
   return {
     relays: () => sockets.map(({ view }) => view),

@@ -5,7 +5,7 @@ import { createRelayClient } from '../../../shared/relay/client.ts';
 import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import type { RelayEnvironment } from '../../../shared/relay/connection.ts';
 import type { RelayInfo } from '../../../shared/relay/protocol.ts';
-import { isOffline } from '../open-socket.ts';
+import { type Dialler, isOffline } from '../open-socket.ts';
 
 export interface OnlineRelay {
   readonly address: string;
@@ -16,9 +16,14 @@ export interface OnlineRelay {
 export interface RelayPool {
   /**
    * Runs `start` for each relay while it is online. Several addresses of one relay count once. `urgent` detects a dead
-   * line and reconnects within seconds.
+   * line and reconnects within seconds. `onRefused` is called when all of them have refused this device's tokens.
    */
-  use(addresses: readonly string[], start: (relay: OnlineRelay) => Dispose, urgent?: boolean): Dispose;
+  use(
+    addresses: readonly string[],
+    start: (relay: OnlineRelay) => Dispose,
+    urgent?: boolean,
+    onRefused?: () => void,
+  ): Dispose;
   /** Those that are in use and online. */
   online(addresses: readonly string[]): readonly OnlineRelay[];
   retryNow(): void;
@@ -34,12 +39,20 @@ interface Entry {
 /** A meeting passes between its session and background sync without a new handshake. */
 const LINGER_MS = 3_000;
 
+function isRefused({ client }: Entry): boolean {
+  return client?.status.state === 'offline' && client.status.reason === 'token';
+}
+
 export function createRelayPool(
   openSocket: RelayEnvironment['openSocket'],
   allow: (address: string) => Promise<void>,
   setTimer: RelayEnvironment['setTimer'],
+  dialler: Dialler,
 ): RelayPool {
   const entries = new Map<string, Entry>();
+  dialler.onNewToken(() => {
+    for (const entry of entries.values()) if (isRefused(entry)) entry.client?.retryNow();
+  });
 
   function open(address: string): Entry {
     const entry: Entry = { users: new Set(), client: null };
@@ -51,6 +64,7 @@ export function createRelayPool(
       if (entries.get(address) !== entry) return;
       entry.client = createRelayClient({
         address,
+        dial: dialler.dial,
         openSocket,
         setTimer,
         random: Math.random,
@@ -81,7 +95,7 @@ export function createRelayPool(
 
   return {
     online,
-    use: (addresses, start, urgent = false) => {
+    use: (addresses, start, urgent = false, onRefused = undefined) => {
       const used = new Map(addresses.map((address) => [address, entries.get(address) ?? open(address)]));
       const running = new Map<string, Dispose>();
       const alerts = new Map<RelayClient, Dispose>();
@@ -95,6 +109,7 @@ export function createRelayPool(
           stop();
         }
         for (const relay of wanted) if (!running.has(relay.address)) running.set(relay.address, start(relay));
+        if (onRefused && [...used.values()].every(isRefused)) onRefused();
       };
       for (const entry of used.values()) {
         clearTimeout(entry.closing);

@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
-import { readRelaySetting, splitToken } from '../../../renderer/platform/relay-setting.ts';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { readRelaySetting } from '../../../renderer/platform/relay-setting.ts';
+import { secured, serverOf, splitToken } from '../../../renderer/platform/relay-token.ts';
 
 const relay = (text: string) => {
   const read = readRelaySetting(text);
@@ -30,6 +31,14 @@ describe('the address of a relay, as people write it', () => {
     expect(readRelaySetting(address, 'x'.repeat(200)).ok).toBe(false);
   });
 
+  test.each([
+    'a.example/team',
+    'https://a.example/team#/join/x',
+    'a.example/team/index.html',
+    'a.example/team/signal',
+    'wss://a.example/team/',
+  ])('may be the sub-path %s', (text) => expect(relay(text)).toBe('wss://a.example/team/signal'));
+
   test('may be none', () => {
     expect(relay('  ')).toBe('');
   });
@@ -44,4 +53,18 @@ describe('the address of a relay, as people write it', () => {
     ])
       expect(relay(text)).toBeNull();
   });
+});
+
+test('a server is its scheme, host, port and path', () => {
+  expect(serverOf('wss://A.example:443/signal?token=x')).toBe('wss://a.example/signal');
+  const others = ['ws://a.example/signal', 'wss://a.example:8/signal', 'wss://a.example/b/signal'];
+  expect(others.map(serverOf)).toEqual(others);
+});
+
+test('an HTTPS page dials its own server securely, and changes no other address', () => {
+  vi.stubGlobal('location', new URL('https://a.example/team/?offline'));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(secured('ws://a.example/team/signal?token=x')).toBe('wss://a.example/team/signal?token=x');
+  const others = ['ws://a.example/signal', 'ws://a.example:4718/team/signal', 'ws://b.example/team/signal'];
+  expect(others.map(secured)).toEqual(others);
 });

@@ -9,10 +9,12 @@ import { message } from '../../../../shared/i18n/message.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
 import { type Typesetter, writePdf } from '../../../../shared/publish/pdf/write-pdf.ts';
 import { createDownloader } from './download.ts';
-import { NOT_LOADED, type WorkerAnswer, type WorkerRequest } from './messages.ts';
+import { NOT_LOADED, WASM_BLOCKED, type WorkerAnswer, type WorkerRequest } from './messages.ts';
 
 const answer = (data: WorkerAnswer): void => postMessage(data);
 const FULL_DIAGNOSTICS = 3;
+/** It is valid, so only a content policy can refuse it. */
+const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 let memory: WebAssembly.Memory | null = null;
 
 /**
@@ -54,6 +56,7 @@ function notLoaded(): never {
 
 /** The browser compiles the engine while it arrives. */
 async function startEngine(download: (url: string) => Promise<Response | null>): Promise<void> {
+  await WebAssembly.compile(EMPTY_MODULE).catch(() => Promise.reject(new ExportError(WASM_BLOCKED)));
   answer({ kind: 'stage', stage: 'engine' });
   const response = (await download(engineUrl)) ?? notLoaded();
   ({ memory } = await init({ module_or_path: response }).catch((error: unknown) =>
@@ -90,6 +93,7 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
     (error: unknown) =>
       answer({
         kind: 'failed',
+        script: location.href,
         reason:
           error instanceof ExportError
             ? error.reason

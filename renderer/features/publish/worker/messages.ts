@@ -14,6 +14,8 @@ export type WorkerAnswer =
   | { readonly kind: 'stage'; readonly stage: Stage }
   /** `memory` is what WebAssembly holds, in bytes. It never gives any back. */
   | { readonly kind: 'done'; readonly result: Exported; readonly memory: number }
-  | { readonly kind: 'failed'; readonly reason: Message };
+  /** `script` is the worker's own address. */
+  | { readonly kind: 'failed'; readonly reason: Message; readonly script: string };
 
 export const NOT_LOADED: Message = message('publish.error.notLoaded');
+export const WASM_BLOCKED: Message = message('publish.error.wasmBlocked');

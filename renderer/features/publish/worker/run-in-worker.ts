@@ -4,9 +4,10 @@
 import { debounce } from '../../../../shared/base/debounce.ts';
 import { message } from '../../../../shared/i18n/message.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
+import { renewFile } from '../../../platform/offline/keep-app.ts';
 import { probeRelay } from '../../../platform/probe-relay.ts';
 import { relayOfPage } from '../../../platform/relay-places.ts';
-import { NOT_LOADED, type Stage, type WorkerAnswer, type WorkerRequest } from './messages.ts';
+import { NOT_LOADED, type Stage, WASM_BLOCKED, type WorkerAnswer, type WorkerRequest } from './messages.ts';
 
 export interface Progress {
   readonly signal: AbortSignal;
@@ -31,11 +32,13 @@ export function runInWorker(request: WorkerRequest, progress: Progress): Promise
   return result;
 }
 
-async function run(request: WorkerRequest, { signal, onStage }: Progress): Promise<Exported> {
+async function run(request: WorkerRequest, progress: Progress, isRenewed = false): Promise<Exported> {
+  const { signal, onStage } = progress;
   signal.throwIfAborted();
   stopWhenIdle.cancel();
   worker ??= new Worker(new URL('./export-worker.ts', import.meta.url), { type: 'module' });
   const running = worker;
+  let blockedScript = '';
   try {
     const { result, memory } = await new Promise<Extract<WorkerAnswer, { kind: 'done' }>>(
       (resolve, reject) => {
@@ -44,7 +47,10 @@ async function run(request: WorkerRequest, { signal, onStage }: Progress): Promi
         running.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
           if (data.kind === 'stage') onStage(data.stage);
           else if (data.kind === 'done') resolve(data);
-          else reject(new ExportError(data.reason));
+          else {
+            if (data.reason.key === WASM_BLOCKED.key) blockedScript = data.script;
+            reject(new ExportError(data.reason));
+          }
         };
         running.postMessage(request);
       },
@@ -54,6 +60,9 @@ async function run(request: WorkerRequest, { signal, onStage }: Progress): Promi
     return result;
   } catch (error) {
     stop();
+    // A cached script keeps the policy that it came with, which the proxy may have dropped since.
+    if (blockedScript && !isRenewed && (await renewFile(blockedScript).catch(console.warn)))
+      return run(request, progress, true);
     const relay =
       error instanceof ExportError && error.reason.key === NOT_LOADED.key && relayOfPage(location);
     if (relay && (await probeRelay(relay)) === 'sign-in')

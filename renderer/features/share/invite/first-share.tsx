@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { isProxyProblem } from '../../../../shared/relay/probe.ts';
 import { proxyWords } from '../../../platform/check-relay.ts';
+import { asKnown } from '../../../platform/relay-token.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
@@ -26,8 +27,8 @@ export function FirstShare(props: RelayPreference & { readonly point: MeetingPoi
       setProblem(errorText(error));
     }
   };
-  const own = point.ownState === 'answers' && point.own ? [point.own.relay] : [];
-  const known = [...new Set([...own, ...(relay ? [relay] : [])])];
+  const own = point.verified ? [point.verified] : [];
+  const known = [...new Set([...own, ...(relay ? [asKnown(relay, own)] : [])])];
   const isAsking = point.ownState === 'asking';
   const isKnown = !isAsking && known.length > 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, as soon as it is known where to meet

@@ -7,6 +7,7 @@ import { servedAt, withSender } from '../../../../shared/invite/stand-in.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from '../../../platform/invite-address.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
+import { useRelayTokens } from '../../../session/access/use-relay-tokens.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useReview } from '../../../session/meeting/use-review.ts';
 import type { LinkChoice, Room } from '../../../session/sync-types.ts';
@@ -39,6 +40,7 @@ export function InvitePart(props: {
   const { room, own, series } = props;
   const sync = useSync();
   const hosted = useLan().state;
+  const { withCurrent } = useRelayTokens();
   const { role, scope, choose } = props.choice;
   const { invite, problem } = useInvite(room.invite, role, scope);
   const [failure, setFailure] = useState('');
@@ -51,7 +53,7 @@ export function InvitePart(props: {
       );
   };
   const sender = servedAt(room.invite, hosted?.peer);
-  const link = invite ? addressOfInvite(withSender(invite, sender), own) : '';
+  const link = invite ? addressOfInvite(withCurrent(withSender(invite, sender)), own) : '';
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [copied, setCopied] = useState<string | null>(null);
   const [refused, setRefused] = useState(false);

@@ -12,6 +12,7 @@ import { addressOfInvite, ownPage } from '../../../platform/invite-address.ts';
 import { notAmong, partsOf, type SeriesPart } from '../../../session/access/series-parts.ts';
 import { documentsOf } from '../../../session/access/series-sharing.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
+import { useRelayTokens } from '../../../session/access/use-relay-tokens.ts';
 import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
 import { viewInvite } from '../../../session/access/view-invite.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
@@ -79,11 +80,15 @@ function CopyLink(props: {
   const { room, rights, name } = props;
   const hosted = useLan().state;
   const { show } = useToasts();
+  const { withCurrent } = useRelayTokens();
   const [refused, setRefused] = useState('');
   const label = t(rights === 'edit' ? 'share.gap.copy' : 'share.gap.copyView', { name });
   const copy = async (): Promise<void> => {
     const invite = rights === 'edit' ? room.invite : viewInvite(room.invite);
-    const link = addressOfInvite(withSender(invite, servedAt(room.invite, hosted?.peer)), ownPage());
+    const link = addressOfInvite(
+      withCurrent(withSender(invite, servedAt(room.invite, hosted?.peer))),
+      ownPage(),
+    );
     if (await copyText(link)) show({ text: t('share.link.copiedAnnouncement'), tone: 'ok' });
     else setRefused(link);
   };

@@ -2,12 +2,16 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { relayName } from '../../../platform/relay-places.ts';
 import { EXAMPLE_ADDRESS, verifyServer } from '../../../platform/relay-setting.ts';
+import { useRelayTokens } from '../../../session/access/use-relay-tokens.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { useAbort } from '../../../ui/use-abort.ts';
 import styles from './server-form.module.css';
+
+/** What `onServer` gives for the meeting's own server. */
+export const ALREADY_THERE: unique symbol = Symbol('already there');
 
 /** Asks for a sync server's address and, if it wants one, its token. Hands it on once that server has answered. */
 export function ServerForm(props: {
@@ -22,15 +26,16 @@ export function ServerForm(props: {
 }): ReactNode {
   const { purpose, wantsToken } = props;
   const { host } = useServices();
+  const tokens = useRelayTokens();
   const [text, setText] = useState(props.suggested ?? '');
   // `null` until the server asks for one. It is for that server only.
   const [token, setToken] = useState(wantsToken ? '' : null);
-  const [outcome, setOutcome] = useState<{ busy?: true | 'waking'; problem?: string; movedTo?: string }>({});
+  const [outcome, setOutcome] = useState<{ busy?: true | 'waking'; problem?: string; done?: string }>({});
 
   const restart = useAbort();
   const result = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if (outcome.problem || outcome.movedTo) result.current?.scrollIntoView({ block: 'nearest' });
+    if (outcome.problem || outcome.done) result.current?.scrollIntoView({ block: 'nearest' });
   }, [outcome]);
 
   const changeAddress = (address: string): void => {
@@ -42,18 +47,26 @@ export function ServerForm(props: {
 
   const submit = async (): Promise<void> => {
     const signal = restart();
-    const verified = await verifyServer(host, text, token ?? '', {
-      signal,
-      onWaiting: () => setOutcome({ busy: 'waking' }),
-    });
+    const verified = await verifyServer(
+      host,
+      text,
+      token ?? '',
+      {
+        signal,
+        onWaiting: () => setOutcome({ busy: 'waking' }),
+      },
+      tokens.current,
+    );
     if (signal.aborted) return;
     if (!verified.ok) {
       if (verified.error.needsToken) setToken((typed) => typed ?? '');
       return setOutcome(verified.error);
     }
-    await props.onServer(verified.value);
+    await tokens.accept(verified.value);
+    const isThere = (await props.onServer(verified.value)) === ALREADY_THERE;
+    const done = t(isThere ? 'share.move.same' : 'share.move.done', { server: relayName(verified.value) });
     if (purpose === 'move') changeAddress('');
-    setOutcome(purpose === 'move' ? { movedTo: relayName(verified.value) } : {});
+    setOutcome(purpose === 'move' ? { done } : {});
   };
 
   const start = (): void => {
@@ -87,14 +100,14 @@ export function ServerForm(props: {
           onChange={setToken}
         />
       )}
-      <Button type="submit" isDisabled={text.trim() === '' && !outcome.movedTo}>
+      <Button type="submit" isDisabled={text.trim() === '' && !outcome.done}>
         {outcome.busy ? t('share.move.checking') : t(`share.${purpose}.submit`)}
       </Button>
       {props.children}
       <p ref={result} aria-live="polite" className={outcome.problem && styles.problem}>
         {outcome.problem}
         {outcome.busy === 'waking' && t('share.move.waiting')}
-        {outcome.movedTo && t('share.move.done', { server: outcome.movedTo })}
+        {outcome.done}
       </p>
     </Form>
   );

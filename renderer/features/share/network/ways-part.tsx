@@ -7,6 +7,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../../shared/invite/invite-code.ts';
 import { isLoopback, relayKind, relayName } from '../../../platform/relay-places.ts';
+import { asKnown } from '../../../platform/relay-token.ts';
 import { usePeopleDetails, useSync } from '../../../session/meeting/meeting-context.tsx';
 import type { Room } from '../../../session/sync-types.ts';
 import styles from '../invite/share-dialog.module.css';
@@ -14,7 +15,7 @@ import { useSyncDetails } from '../status/use-sync-facts.ts';
 import { ConnectWays, type RelayPreference } from './connect-ways.tsx';
 import { type HostingProps, HostingWays } from './hosting-ways.tsx';
 import { relayState } from './relay-words.ts';
-import { ServerForm } from './server-form.tsx';
+import { ALREADY_THERE, ServerForm } from './server-form.tsx';
 import { TrialLink } from './trial-link.tsx';
 import { Way } from './way.tsx';
 
@@ -82,7 +83,7 @@ export function NetworkDetails({ room }: { readonly room: Room }): ReactNode {
 
 function useRelayChanges({
   invite,
-}: Room): Pick<HostingProps, 'onAdd'> & { onServer(relay: string): Promise<void> } {
+}: Room): Pick<HostingProps, 'onAdd'> & { onServer(relay: string): Promise<unknown> } {
   const sync = useSync();
   return {
     onAdd: async (added) => {
@@ -90,6 +91,9 @@ function useRelayChanges({
       if (all.length > MAX_RELAYS) throw new Error(t('share.network.tooMany'));
       await sync.setRelays(all);
     },
-    onServer: (relay) => sync.setRelays([relay]),
+    onServer: async (entered) => {
+      const relay = asKnown(entered, invite.relays);
+      return invite.relays.every((each) => each === relay) ? ALREADY_THERE : sync.setRelays([relay]);
+    },
   };
 }

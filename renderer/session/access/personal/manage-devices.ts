@@ -28,7 +28,7 @@ export function newDevice(id: string, name: string): ThisDevice {
 /** Resolves with the first value that `start` reports, or rejects when the relays have had their time. */
 async function within<T>(
   relays: readonly string[],
-  start: (resolve: (value: T) => void) => () => void,
+  start: (resolve: (value: T) => void, reject: (error: Error) => void) => () => void,
 ): Promise<[value: T, stop: () => void]> {
   let stop = (): void => {};
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -38,7 +38,7 @@ async function within<T>(
         () => reject(new RelayError('offline')),
         relays.some(maySleep) ? WAKE_MS : CONNECT_MS,
       );
-      stop = start(resolve);
+      stop = start(resolve, reject);
     });
     return [value, stop];
   } catch (error) {
@@ -54,11 +54,16 @@ export async function withRelay<T>(
   relays: readonly string[],
   use: (client: RelayClient) => Promise<T>,
 ): Promise<T> {
-  const [client, stop] = await within<RelayClient>(relays, (resolve) =>
-    pool.use(relays, (relay) => {
-      resolve(relay.client);
-      return () => {};
-    }),
+  const [client, stop] = await within<RelayClient>(relays, (resolve, reject) =>
+    pool.use(
+      relays,
+      (relay) => {
+        resolve(relay.client);
+        return () => {};
+      },
+      false,
+      () => reject(new UserError(message('share.devices.error.token'))),
+    ),
   );
   return use(client).finally(stop);
 }

@@ -1,6 +1,7 @@
 // Joining by an invite, before the meeting is opened: a place for it on this computer, and its room.
 
 import { type Invite, withSeries } from '../../../../shared/invite/invite.ts';
+import { noteToken } from '../../access/relay-tokens.ts';
 import { withInvite } from '../../access/with-invite.ts';
 import { readMemory } from '../../library/rooms/shared-meetings.ts';
 import type { Services } from '../../services.tsx';
@@ -18,7 +19,7 @@ export function fetchEarlierRooms(): Promise<typeof import('../../access/earlier
 
 /**
  * Moves a meeting that is here already to the room of the invite. In the same room, the invite adds its relays. A link to an
- * earlier room changes nothing.
+ * earlier room changes nothing but the token to try.
  */
 export async function joinByInvite(
   { library, now }: Pick<Services, 'library' | 'now'>,
@@ -26,6 +27,7 @@ export async function joinByInvite(
 ): Promise<void> {
   const id = invite.meeting;
   const earlier = (await readMemory(library, id)).room && (await fetchEarlierRooms());
+  if (earlier) for (const relay of invite.relays) await noteToken(library.settings, relay, 'offered');
   const room: Parameters<typeof library.join>[2] = (kept, had) => {
     if (kept.room && earlier?.isEarlierRoom(kept.room, invite)) return kept;
     const isStale = kept.room && invite.series && earlier?.isEarlierSeries(kept.room, invite.series);

@@ -1,6 +1,6 @@
 // Finds out whether a proxy is why no relay of an open meeting connects. It asks nothing while one does.
 
-import type { ProbeAnswer, ProxyProblem } from '../../../../shared/relay/probe.ts';
+import { isProxyProblem, type ProbeAnswer, type ProxyProblem } from '../../../../shared/relay/probe.ts';
 import type { Host } from '../../../platform/host.ts';
 
 export interface ProxyWatch {
@@ -29,7 +29,7 @@ export function watchProxy(host: Pick<Host, 'probeRelay'>, reconnect: () => void
       const isBlocked = isUp && current.answers?.includes('relay');
       current.problem = isBlocked
         ? 'no-websocket'
-        : (answers.find((answer) => answer === 'sign-in' || answer === 'crowded') ?? null);
+        : (answers.find((answer) => isProxyProblem(answer)) ?? null);
       current.answers = answers;
       if (isUp && !isBlocked) reconnect();
     },

@@ -52,6 +52,7 @@ export function openTransports(
         whenDurable: stored.whenDurable,
         keys: deriveRoomKeys(secret),
         relays: relays.filter((address) => address !== hub?.routes.own),
+        dialler: hub?.dialler,
         beforeSignal: () => (hub && hasLog ? checkKeys(group.state, () => requiresKeyCheck(checked)) : null),
         onRotation,
       })

@@ -77,7 +77,7 @@ export async function startDevice(
   let time = Date.UTC(2030, 0, 1);
   const now = clock ?? ((): Instant => ++time as Instant);
   const library = await openLibrary({ ...place, newId, now });
-  const seen = { sockets: 0, warnsOnQuit: false };
+  const seen = { sockets: 0, warnsOnQuit: false, urls: new Set<string>() };
   const host = {
     ...testHost(),
     lan: desktop?.lan ?? null,
@@ -89,6 +89,7 @@ export async function startDevice(
   const hub = await createSyncHub(library, host, (url) => {
     if (!network.isUp) throw new Error('No network');
     seen.sockets += 1;
+    seen.urls.add(url);
     const socket =
       desktop && !url.includes(REMOTE) ? desktop.dial(url) : new WebSocket(url.replace(REMOTE, '127.0.0.1'));
     network.sockets.push(socket);
