@@ -28,7 +28,8 @@ export async function replaceOfflinePage(): Promise<void> {
 }
 
 /** Downloads a file of this build again, for its headers, and puts it in place of the cached copies. */
-export async function renewFile(url: string): Promise<true> {
+export async function renewFile(address: string): Promise<true> {
+  const [url = ''] = address.split('?');
   const keeping: Cache[] = [];
   for (const name of 'caches' in window ? await caches.keys() : []) {
     const cache = await caches.open(name);
