@@ -18,6 +18,7 @@ const WAYS = {
   timer: /\bFollowedMeeting\b/,
   forged: /\basPublic\b|\bas Public\b/,
   name: /\bpublicName\b/,
+  worded: /\bmapPublic\b/,
 } as const;
 
 type Way = keyof typeof WAYS;
@@ -51,6 +52,15 @@ const EXITS: Readonly<Record<string, Partial<Record<Way, readonly string[]>>>> =
       'features/timer/followed-run.tsx',
       'features/timer/mini-timer.tsx',
       'features/timer/timer-view.tsx',
+    ],
+  },
+  'words or lays out a public value, and takes no other words of the meeting': {
+    worded: [
+      'app/meeting/use-follow-up.ts',
+      'features/actions/table/export-menu.tsx',
+      'features/run/times/times-rows.ts',
+      'features/timer/use-notices.ts',
+      'session/desktop/report-page.ts',
     ],
   },
   'Publish, whose writers take a redacted copy': {
@@ -121,7 +131,9 @@ test('only the listed files let words out of the page', () => {
 });
 
 test('only the gate declares a value public', () => {
-  const forging = filesOf('{shared,electron}/**/*.ts').filter(([, source]) => WAYS.forged.test(source));
+  const forging = filesOf('{shared,electron}/**/*.ts').filter(
+    ([, source]) => WAYS.forged.test(source) || WAYS.worded.test(source),
+  );
   expect(forging.map(([file]) => file.replace(/[^/]+$/, ''))).toEqual(
     forging.map(() => 'shared/publish/gate/'),
   );
@@ -151,6 +163,7 @@ test.each([
   ['new Notification(item.title)', ['notification']],
   ['document.title = item.title', ['title']],
   ['showNotice(notice as Public<SystemNotice>)', ['forged']],
+  ['mapPublic(count, () => item.title)', ['worded']],
   ['const [rows, printed] = usePrinted(all, redactLines)', []],
 ])('%s takes the ways %j', (source, ways) => {
   expect(waysIn(source)).toEqual(ways);

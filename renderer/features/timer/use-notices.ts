@@ -107,8 +107,9 @@ export function useNotices(wishes: NoticeWishes): void {
   }, [open, toasts]);
 }
 
+/** Notices come only while a day runs, and a series marks items late only before that. */
 function publicTitle({ days }: Meeting, id: ItemId): Public<string> {
-  return mapPublic(publicAgenda(days, t('common.confidentialItem')), (open) => itemTitle(open, id) ?? '');
+  return mapPublic(publicAgenda(days, t('common.confidentialItem'), []), (open) => itemTitle(open, id) ?? '');
 }
 
 /** Whether the person of this name presents the item or is its guest. */

@@ -46,6 +46,7 @@ export function writeTasksIcs(
         confidential: task.confidential === true,
       },
     })),
+    [],
   );
   // A duplicated meeting has the ids of its original, and a UID may occur once.
   const uids = new Map<string, number>();

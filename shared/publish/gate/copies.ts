@@ -39,5 +39,6 @@ export function folderSection<T extends { readonly confidential?: boolean }>(
   record: MeetingRecord | null,
 ): Public<{ readonly title: string; readonly lines: readonly T[] }> {
   const said = withoutCodes(withoutInvites({ title, lines }), record ?? {});
-  return asPublic({ ...said, lines: redactLines(said.lines) });
+  // Without the other meetings, the notes that were typed in their reviews are left out.
+  return asPublic({ ...said, lines: redactLines(said.lines, []) });
 }

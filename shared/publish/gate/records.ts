@@ -34,8 +34,8 @@ export function printedNotes(record: MeetingRecord, cues: CuesByFile): Public<Me
 export function printedRecord(
   version: MeetingRecord,
   others: readonly MeetingRecord[],
-  discloses: DisclosureTest | null = null,
-  deleted: readonly string[] = [],
+  discloses: DisclosureTest | null,
+  deleted: readonly string[],
 ): Public<MeetingRecord> {
   const record = withoutFollowUp(withoutLaterNotes(version, true));
   const hidden = new Set<string>(

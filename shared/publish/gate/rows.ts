@@ -18,10 +18,10 @@ interface Line {
 /** The fields of a row that hold typed words. */
 const WORDS = ['text', 'itemTitle', 'deferredTo', 'links', 'progress'];
 
-/** Actions, decisions or remarks without those of confidential items. `meetings` tell which progress notes are public. */
+/** Actions, decisions or remarks without those of confidential items. `meetings` tell which progress notes are public, and have passcodes to remove. */
 export function redactLines<T extends Line>(
   lines: readonly T[],
-  meetings: readonly MeetingRegister[] = [],
+  meetings: readonly MeetingRegister[],
 ): Public<readonly T[]> {
   return asPublic(openLines(lines, meetings, removerFor(lines, meetings)));
 }

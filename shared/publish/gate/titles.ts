@@ -13,7 +13,7 @@ import { asPublic, type Public } from './public.ts';
 export function publicAgenda(
   days: readonly Day[],
   label: string,
-  late: readonly string[] = [],
+  late: readonly string[],
 ): Public<readonly Day[]> {
   const hidden = new Set<string>([...confidentialItems(days), ...late]);
   for (const day of days)

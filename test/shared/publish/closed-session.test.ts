@@ -107,8 +107,8 @@ test('file names carry date and version', () => {
 
 test('a version is printed without what was marked since', () => {
   const version = edited((doc) => editItem(doc, 'closed' as never, { confidential: false }));
-  expect(JSON.stringify(printedRecord(version, []))).toContain('ZZTITLE');
-  expect(JSON.stringify(printedRecord(version, [record]))).not.toContain('ZZ');
+  expect(JSON.stringify(printedRecord(version, [], null, []))).toContain('ZZTITLE');
+  expect(JSON.stringify(printedRecord(version, [record], null, []))).not.toContain('ZZ');
 });
 
 test.each([false, true])(

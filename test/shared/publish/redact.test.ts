@@ -16,7 +16,7 @@ const { record: secret } = sample('secret.quorum');
 
 test('tables for CSV and the clipboard leave confidential rows out', () => {
   const { actions, decisions } = registerLines(secret);
-  expect(redactLines([...actions, ...decisions]).map(({ number, text }) => [number, text])).toEqual([
+  expect(redactLines([...actions, ...decisions], []).map(({ number, text }) => [number, text])).toEqual([
     [1, 'Public task'],
     [2, 'Public decision'],
   ]);
@@ -82,7 +82,7 @@ describe('a passcode that only an invitation elsewhere identifies', () => {
   const without = { text: 'Text … to Ola about AB1234', itemTitle: 'Retire …' };
 
   test('is left out of the rows of its meeting, and of other meetings', () => {
-    expect(redactLines([{ ...row, of }])).toMatchObject([without]);
+    expect(redactLines([{ ...row, of }], [])).toMatchObject([without]);
     expect(redactLines([row], [of])).toMatchObject([without]);
   });
 
@@ -103,7 +103,7 @@ test("a row loses the query of each of its meeting's call links, whatever the se
   const links = ['https://call.example/a?k=one', 'https://call.example/b?k=two'];
   const logistics = links.map((value, id) => ({ id: `${id}`, kind: 'link', label: '', value, details: '' }));
   const of = readRegister('m' as MeetingId, docOf({ ...minuted(), logistics } as unknown as MeetingRecord));
-  expect(redactLines([{ text: links.join(' or '), of }])[0]?.text).toBe(
+  expect(redactLines([{ text: links.join(' or '), of }], [])[0]?.text).toBe(
     'https://call.example/a or https://call.example/b',
   );
 });

@@ -43,7 +43,7 @@ test("an earlier meeting's passcode is left out of the next draft, version and p
     await exportedText('html', member),
     await exportedText('html', versionIn(member)),
     JSON.stringify(printedNotes(member, new Map())),
-    JSON.stringify(printedRecord(guest, [member])),
+    JSON.stringify(printedRecord(guest, [member], null, [])),
   ]) {
     expect(output).toContain('Retire …');
     expect(output).not.toContain(CODE);

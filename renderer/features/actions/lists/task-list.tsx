@@ -129,7 +129,7 @@ export function TaskList(props: TaskListProps): ReactNode {
 
 /** A list of its own for paper, so that printing closes no note that is being written. */
 function PrintedTasks(props: Required<Pick<TaskListProps, 'entries' | 'isMine'>>): ReactNode {
-  const meetings = useRegisters()?.registers;
+  const meetings = useRegisters()?.registers ?? [];
   const [entries, printed] = usePrinted(props.entries, (all) => redactLines(all, meetings));
   return (
     printed['data-printed'] &&

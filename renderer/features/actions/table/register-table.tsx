@@ -27,7 +27,7 @@ export function RegisterTable<Row extends { readonly key: string; readonly confi
   readonly children: (row: Row) => ReactNode;
 }) {
   const { heads } = props;
-  const meetings = useRegisters()?.registers;
+  const meetings = useRegisters()?.registers ?? [];
   const [rows, printed] = usePrinted(props.rows, (all) => redactLines(all, meetings));
   const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
   return (

@@ -16,7 +16,7 @@ export interface SentRow {
 /** Gives the rows of a table that may leave the app, and fixes their numbers. Printing fixes them too. */
 export function useSentRows<Row extends SentRow>(rows: () => readonly Row[]): () => Public<readonly Row[]> {
   const fix = useFixNumbers(useToasts().show);
-  const meetings = useRegisters()?.registers;
+  const meetings = useRegisters()?.registers ?? [];
   const send = (): Public<readonly Row[]> => {
     const sent = redactLines(rows(), meetings);
     fix(sent.flatMap(({ of, origin }) => [of, origin?.of ?? of]));

@@ -75,7 +75,7 @@ test('no version, printout or history has the note unannounced', async () => {
   const { desk, note, mark } = await noted('News', { confidential: true });
   const before = await desk.library.read(FIRST);
   const version = thaw(freezeVersion(before, { by: '', options }));
-  for (const each of [version, printedRecord(before, [])])
+  for (const each of [version, printedRecord(before, [], null, [])])
     expect(JSON.stringify(each).match(/Pay the rent|ZZhush/g)).toEqual(['Pay the rent']);
   await mark(true);
   const { doc } = await desk.open(FIRST);
