@@ -23,7 +23,8 @@ export async function cleanUp(
   const expired = await db.meetings
     .filter(({ deletedAt }) => deletedAt !== null && deletedAt < trusted - DELETED_KEPT)
     .toArray();
-  for (const { id } of expired) await purge(id);
+  for (const { id } of expired)
+    await purge(id).catch((error: unknown) => console.warn('A deleted meeting was not purged', error));
   // An empty library need not download the worker.
   if ((await db.meetings.count()) > 0) await updateIndex(db);
   for (const id of await db.meetings.toCollection().primaryKeys()) await thinVersions(db, id, trusted);

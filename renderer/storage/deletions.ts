@@ -1,4 +1,4 @@
-// Deleted meetings. They stay whole until they are purged (meeting-rows.ts).
+// Deleted meetings. They stay whole until they are purged (holders.ts).
 
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';

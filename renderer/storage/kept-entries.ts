@@ -87,4 +87,5 @@ export function replaceEntries(meeting: MeetingId, entries: Entries, revision: n
 
 export function forgetEntries(meeting: MeetingId): void {
   replaceEntries(meeting, {}, 0);
+  if (listEntries(meeting).length > 0) throw new Error('Unsent entries were not removed');
 }

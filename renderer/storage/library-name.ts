@@ -1,4 +1,4 @@
-// Which database holds the library. Safe mode moves on to a new one and leaves the broken one as it is.
+// Which database holds the library. Safe mode moves on to a new one and leaves the broken one as it is (safety/abandoned.ts).
 import { DATABASE_NAME } from './library-db.ts';
 
 const KEY = 'quorum.library';

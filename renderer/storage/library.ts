@@ -12,6 +12,7 @@ import type { Instant } from '../../shared/domain/time.ts';
 import { cleanUp } from './clean-up.ts';
 import { type Deletions, deletionsIn } from './deletions.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './files/meeting-files.ts';
+import { eraseEverywhere, purgeEverywhere } from './holders.ts';
 import { adoptSigningKeys, readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { derive, derivedTables, putDerived } from './lists/derived.ts';
@@ -22,6 +23,7 @@ import { type AllRegisters, watchRegisters } from './lists/registers.ts';
 import { crc32 } from './log/checksum.ts';
 import { compact } from './log/compaction.ts';
 import { type Compactor, createCompactor } from './log/compactor.ts';
+import { unfinishedErasures } from './log/follow-erasures.ts';
 import { loadMeeting, setAside } from './log/load-meeting.ts';
 import { damagedError, notFoundError, type OpenError, storageError } from './log/open-error.ts';
 import { reuseDocument } from './log/reuse-document.ts';
@@ -29,8 +31,9 @@ import { createSaveFailures, type SaveFailures } from './log/save-failures.ts';
 import { openStoredMeeting, type StoredMeeting } from './log/stored-meeting.ts';
 import { replayJournals } from './log/unload-journal.ts';
 import { withWhole } from './log/whole-meeting.ts';
-import { type Joining, joinMeeting, joinTables, purgeMeeting } from './meeting-rows.ts';
+import { type Joining, joinMeeting, joinTables } from './meeting-rows.ts';
 import { type FreeBytes, guardConnection, requireSpace } from './reconnect.ts';
+import { type AbandonedLibraries, findAbandoned } from './safety/abandoned.ts';
 import type { ScheduleCopies } from './safety/copy-schedule.ts';
 import { keepMemoryCopy, type MemoryCopy } from './safety/memory-copy.ts';
 import type { BackupReader } from './safety/merge-copies.ts';
@@ -59,8 +62,9 @@ export interface Library extends Deletions {
   read(id: MeetingId): Promise<MeetingRecord>;
   /** The same meeting as a draft that has not run. Throws, with a reason for the user, where a copy would hold less. */
   duplicate(id: MeetingId): Promise<MeetingId>;
-  /** Deletes a meeting or series for good, with the settings that it owns. */
+  /** Deletes a meeting or series for good, in every holder. If one fails, it rejects, and the meeting is among the deleted. */
   purge(id: MeetingId): Promise<void>;
+  readonly abandoned: Pick<AbandonedLibraries, 'databases' | 'deleteAll'>;
   /** `kept` is its document from an earlier opening, which is used again where that is safe. */
   open(id: MeetingId, how?: OpenMode, kept?: Y.Doc): Promise<Result<StoredMeeting, OpenError>>;
   /** Grows with every stored change of the meeting. Loads no document. */
@@ -156,10 +160,10 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   const compactor: Compactor = async (id, how) => {
     // The worker's own connection has no guard.
     if (!db.isOpen() && db.beforeOpen) await reconnect();
-    const outcome = await runCompaction(id, how);
-    if (how.erase && !(await copies.refresh())) throw new Error('The safety copy was not replaced');
-    return outcome;
+    return runCompaction(id, how);
   };
+  const abandoned = findAbandoned(db.name, place, storage);
+  const deletions = deletionsIn(db, now);
   const settings = createSettings(db);
   const search = createSearch(db);
 
@@ -229,6 +233,8 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       const options = {
         now,
         compactor,
+        erase: (erased: Y.Doc, isNew: boolean) =>
+          eraseEverywhere({ db, id, copies, abandoned, doc: erased, isNew, compactor, now: now() }),
         part,
         onClosed,
         onUnsaved: keepUnsaved,
@@ -243,11 +249,21 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     }
   }
 
-  const purge = (id: MeetingId) => copies.forget(id, () => purgeMeeting(db, id));
+  async function purge(id: MeetingId): Promise<void> {
+    await purgeEverywhere({ db, id, copies, abandoned }).catch(async (error: unknown) => {
+      if (!(await deletions.isDeleted(id))) await deletions.remove(id);
+      throw error;
+    });
+  }
 
   async function tidy(): Promise<void> {
     // The index worker would compete with the meeting's first render.
     if (preloaded) await preloaded.then(() => new Promise((resolve) => setTimeout(resolve, 1_000)));
+    // Opening a meeting takes up its erasure again, and closing waits for that.
+    for (const id of await unfinishedErasures(db)) {
+      const opened = await open(id);
+      if (opened.ok) await opened.value.close();
+    }
     await cleanUp(db, now(), purge);
   }
 
@@ -277,8 +293,9 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     read: (id) => withWhole(db, id, readRecord),
     duplicate: (id) =>
       withWhole(db, id, (from) => create((doc) => copyMeeting(from, doc, now()), { from: id })),
-    ...deletionsIn(db, now),
+    ...deletions,
     purge,
+    abandoned,
     open,
     logEnd: async (id) => (await readLogEnd(db, id)).through,
     versions: (id) => listVersions(db, id),

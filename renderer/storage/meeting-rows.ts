@@ -1,16 +1,14 @@
-// Which meetings are kept here, apart from what they say: joining one that comes from others, and letting one go with
-// everything that belongs to it.
+// Which meetings are kept here, apart from what they say: joining one that comes from others, and letting one go.
 
 import type { Table } from 'dexie';
 import * as Y from 'yjs';
+import { metaOf } from '../../shared/doc/schema.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { readSetting } from '../../shared/settings/settings.ts';
 import type { RoomMemory } from '../../shared/settings/sharing.ts';
-import { forgetEntries } from './kept-entries.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
-import { deleteDerived, derive, derivedTables, putDerived } from './lists/derived.ts';
-import { purgeSettings } from './settings.ts';
+import { derive, derivedTables, putDerived } from './lists/derived.ts';
 
 /** How the settings about rooms begin. */
 export const ROOMS = 'room:';
@@ -56,22 +54,28 @@ export function joinMeeting(db: LibraryDb, id: MeetingId, { title, room, now }: 
   });
 }
 
-export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> {
-  const { meetings, updates, snapshots, snapshotBytes, kept, keptBytes, damaged, settings, brought } = db;
-  const documents = [updates, snapshots, snapshotBytes, kept, keptBytes, damaged];
-  const tables = [meetings, settings, brought, ...documents, ...derivedTables(db)];
-  await db.transaction('rw', tables, async () => {
-    const copies = snapshotsFrom(db, id, -1);
-    await snapshotBytes.bulkDelete(await copies.primaryKeys());
-    await copies.delete();
-    await rowsAfter(db, id, 0).delete();
-    const versions = kept.where('meeting').equals(id);
-    await keptBytes.bulkDelete(await versions.primaryKeys());
-    await versions.delete();
-    await damaged.where('meeting').equals(id).delete();
-    await brought.where('[meeting+sha256]').between([id, ''], [id, '\uffff']).delete();
-    await purgeSettings(db, id);
-    await Promise.all([deleteDerived(db, id), meetings.delete(id)]);
+/** Deletes a meeting's row, log, snapshots, versions and damaged rows. Call it in a transaction. */
+export async function purgeDocument(db: LibraryDb, id: MeetingId): Promise<void> {
+  const copies = snapshotsFrom(db, id, -1);
+  await db.snapshotBytes.bulkDelete(await copies.primaryKeys());
+  await copies.delete();
+  await rowsAfter(db, id, 0).delete();
+  const versions = db.kept.where('meeting').equals(id);
+  await db.keptBytes.bulkDelete(await versions.primaryKeys());
+  await versions.delete();
+  await db.damaged.where('meeting').equals(id).delete();
+  await db.meetings.delete(id);
+}
+
+/** An invite holds the title that the meeting had when it was made, and new links are made from it. */
+export function forgetOldTitle(db: LibraryDb, id: MeetingId, doc: Y.Doc): Promise<void> {
+  const [key, current] = [roomKey(id), metaOf(doc).get('title')];
+  const title = typeof current === 'string' ? current : '';
+  return db.transaction('rw', db.meetings, db.settings, async () => {
+    if ((await db.meetings.get(id))?.invitedAs) await db.meetings.update(id, { invitedAs: title });
+    const memory = Object(db.vault.open(key, (await db.settings.get(key))?.value));
+    if (!memory.room?.invite || memory.room.invite.title === title) return;
+    const room = { ...memory.room, invite: { ...memory.room.invite, title } };
+    await db.settings.put({ key, value: db.vault.encrypt(key, { ...memory, room }) });
   });
-  forgetEntries(id);
 }

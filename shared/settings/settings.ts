@@ -33,6 +33,8 @@ const MEETING = {
   ),
   /** A time, and the state vector then: the deletions that it covers are the next to be purged. */
   'purge.*': or(v.tuple([v.number(), v.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array)]), null),
+  /** The number of the erasure that some holder has yet to confirm. */
+  'safety.erasing.*': or(v.number(), 0),
   /** Changes that a relay refused, and when. This device lacks them, unless they are its own. */
   'refused:*': REFUSED_CHANGES,
   /** The large deletions whose notice the user has dismissed. */

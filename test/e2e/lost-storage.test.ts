@@ -206,6 +206,17 @@ test('a browser that keeps a database which it cannot read offers the safety cop
   await first.getByText('Gutters leak').waitFor();
   await first.close();
 
+  await page.getByRole('button', { name: 'Meeting options' }).click();
+  await page.getByRole('menuitem', { name: /^Erase/ }).click();
+  await page.getByRole('button', { name: 'Delete old database' }).click();
+  await page.getByRole('button', { name: 'Delete', exact: true }).click();
+  await page.getByRole('alertdialog').getByText('The old database was deleted').waitFor();
+  expect(await page.evaluate(() => indexedDB.databases())).not.toContainEqual(
+    expect.objectContaining({ name: 'quorum' }),
+  );
+  await page.getByRole('button', { name: 'Erase now' }).click();
+  await page.locator('[data-toasts]').getByText('erased on this device.').waitFor();
+
   // Clearing the site's data also clears the new database's name.
   const chrome = await app.context.newCDPSession(page);
   await chrome.send('Storage.clearDataForOrigin', { origin: new URL(app.url).origin, storageTypes: 'all' });

@@ -19,14 +19,14 @@ import { useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
 import { ConfirmDialog, type ConfirmDialogProps } from '../../ui/overlays/confirm-dialog.tsx';
-import { useToasts } from '../../ui/overlays/toast.tsx';
 import { eraseMeeting, eraseStored } from './erase-meeting.ts';
+import { OldDatabase, useErasedToast } from './old-database.tsx';
 import styles from './published-passages.module.css';
 
 export function EraseDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const services = useServices();
   const { id, doc, versions, sync, access } = useOpenMeeting();
-  const { show } = useToasts();
+  const sayErased = useErasedToast();
   const isShared = useStore(sync.room, ({ room }) => room !== null);
   const mayEdit = useStore(access, ({ kind }) => kind === 'edit');
   const all = useKeptMeetings()?.all ?? [];
@@ -71,7 +71,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
     }
     if (!isWhole) throw new Error(t('history.erase.partly'));
     if (left.length > 0) throw new Error(t('history.erase.left', { titles: formatList(left) }));
-    show({ text: t('history.erase.done'), tone: 'ok' });
+    await sayErased();
     onClose();
   };
 
@@ -95,6 +95,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
         {isShared && <li>{t('history.erase.server')}</li>}
         <li>{t('history.erase.copies')}</li>
       </ul>
+      <OldDatabase />
       <p>{t('history.erase.advice')}</p>
       <PublishedPassages passages={passages} ticked={ticked} onChange={setTicked} />
       {keepers.length > 0 && (
@@ -122,7 +123,7 @@ export function EraseListDialog({
   readonly onClose: () => void;
 }): ReactNode {
   const services = useServices();
-  const { show } = useToasts();
+  const sayErased = useErasedToast();
   const registers = useRegisters()?.registers.filter(({ seriesId }) => seriesId === series);
   const lists = registers?.filter(({ kind }) => kind === 'tasks') ?? [];
   const noted = new Map(lists.flatMap((list) => [...notesOnDeleted(list, registers ?? [])]));
@@ -140,7 +141,7 @@ export function EraseListDialog({
       )
         left.push(titleOf(of));
     if (left.length > 0) throw new Error(t('history.erase.left', { titles: formatList(left) }));
-    show({ text: t('history.erase.done'), tone: 'ok' });
+    await sayErased();
     onClose();
   };
   return (
@@ -158,6 +159,7 @@ export function EraseListDialog({
         <li>{t('history.erase.copies')}</li>
         <li>{t('history.erase.seriesPublished')}</li>
       </ul>
+      <OldDatabase />
       {keepers.length > 0 && (
         <>
           <p>{t('history.erase.notesElsewhere', { titles: formatList(keepers.map(titleOf)) })}</p>

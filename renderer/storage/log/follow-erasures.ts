@@ -1,73 +1,70 @@
 import type * as Y from 'yjs';
-import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
-import { erasuresOf, metaOf } from '../../../shared/doc/schema.ts';
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import { erasuresOf } from '../../../shared/doc/schema.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
-import { roomKey } from '../meeting-rows.ts';
 import { createSettings } from '../settings.ts';
-import { entriesKey, storeEntries } from '../stored-entries.ts';
-import { eraseFromDrafts } from './erase-drafts.ts';
+import { entriesKey } from '../stored-entries.ts';
 
 export interface Erasing {
-  /** Whether the disk is rid of all that was erased so far. */
+  /** Whether every holder is rid of all that was erased so far. */
   done(): Promise<boolean>;
   readonly stop: Dispose;
 }
 
-/** Calls `erase` for each erasure that arrives, and for one that the stored meeting has yet to follow. */
+/** A meeting has this setting from the start of an erasure until every holder has confirmed it. */
+const UNFINISHED = 'safety.erasing.';
+
+export async function unfinishedErasures(db: LibraryDb): Promise<readonly MeetingId[]> {
+  return [...(await createSettings(db).getAll(UNFINISHED)).keys()] as MeetingId[];
+}
+
+/** Calls `erase` for each erasure that arrives, and for one that this device has yet to finish. */
 export function followErasures(
   db: LibraryDb,
   id: MeetingId,
   doc: Y.Doc,
-  mayWrite: boolean,
-  erase: () => Promise<boolean>,
+  erase: (isNew: boolean) => Promise<void>,
 ): Erasing {
-  const erasures = erasuresOf(doc);
+  const [erasures, settings, key] = [erasuresOf(doc), createSettings(db), `${UNFINISHED}${id}` as const];
   let last = Promise.resolve(true);
   let isQueued = false;
-  const queue = (work: () => Promise<boolean>): void => {
-    last = last.then(work).catch((error: unknown) => {
-      console.warn('Erased text is still on the disk', error);
-      return false;
+  const queue = (work: () => Promise<unknown>): void => {
+    last = last.then(work).then(
+      () => true,
+      (error: unknown) => {
+        console.warn('Erased text is still on the disk', error);
+        return false;
+      },
+    );
+  };
+  const eraseAll = async (isNew: boolean): Promise<void> => {
+    const count = erasures.length;
+    await settings.put(key, count);
+    await erase(isNew);
+    await db.transaction('rw', db.settings, async () => {
+      // Another window may have begun a later one.
+      if ((await settings.get(key)) <= count) await db.settings.delete(key);
     });
-  };
-  const eraseDrafts = async (): Promise<void> => {
-    if (!mayWrite) return;
-    eraseFromDrafts(id, doc);
-    await storeEntries(db, id, erasures.length);
-  };
-  const eraseAll = async (): Promise<boolean> => {
-    await forgetOldTitle(db, id, doc);
-    return mayWrite && erase();
   };
   const onErasure = (): void => {
     if (isQueued) return;
     isQueued = true;
     queue(() => {
       isQueued = false;
-      return eraseDrafts().then(eraseAll);
+      return eraseAll(true);
     });
   };
-  const off = createDisposer();
   erasures.observe(onErasure);
-  off.add(() => erasures.unobserve(onErasure));
   if (erasures.length > 0)
     queue(async () => {
-      if ((await createSettings(db).get(entriesKey(id))).erasures < erasures.length) await eraseDrafts();
-      return (await db.meetings.get(id))?.erasures === erasures.length || eraseAll();
+      const [begun, entries, row] = await Promise.all([
+        settings.get(key),
+        settings.get(entriesKey(id)),
+        db.meetings.get(id),
+      ]);
+      if (begun > 0 || entries.erasures < erasures.length || row?.erasures !== erasures.length)
+        await eraseAll(false);
     });
-  return { done: () => last, stop: off.dispose };
-}
-
-/** An invite holds the title that the meeting had when it was made, and new links are made from it. */
-function forgetOldTitle(db: LibraryDb, id: MeetingId, doc: Y.Doc): Promise<void> {
-  const [key, current] = [roomKey(id), metaOf(doc).get('title')];
-  const title = typeof current === 'string' ? current : '';
-  return db.transaction('rw', db.meetings, db.settings, async () => {
-    if ((await db.meetings.get(id))?.invitedAs) await db.meetings.update(id, { invitedAs: title });
-    const memory = Object(db.vault.open(key, (await db.settings.get(key))?.value));
-    if (!memory.room?.invite || memory.room.invite.title === title) return;
-    const room = { ...memory.room, invite: { ...memory.room.invite, title } };
-    await db.settings.put({ key, value: db.vault.encrypt(key, { ...memory, room }) });
-  });
+  return { done: () => last, stop: () => erasures.unobserve(onErasure) };
 }

@@ -63,6 +63,8 @@ export interface StoredMeeting extends Omit<UpdateLog, 'append' | 'pending'> {
 export interface StoredMeetingOptions {
   readonly now: () => Instant;
   readonly compactor: Compactor;
+  /** Takes erased text out of all that this device has stored. `isNew` is false when an attempt is repeated. */
+  readonly erase: (doc: Y.Doc, isNew: boolean) => Promise<void>;
   /**
    * `follow`: nothing is written; what other windows of this computer write comes in. `still`: that neither, for looking at
    * a copy.
@@ -88,7 +90,16 @@ export function openStoredMeeting(
   db: LibraryDb,
   id: MeetingId,
   loaded: LoadedMeeting,
-  { now, compactor, part = 'write', retryEvery, onUnsaved, onClosed, onConfidential }: StoredMeetingOptions,
+  {
+    now,
+    compactor,
+    erase,
+    part = 'write',
+    retryEvery,
+    onUnsaved,
+    onClosed,
+    onConfidential,
+  }: StoredMeetingOptions,
 ): StoredMeeting {
   const { doc } = loaded;
   const log = createUpdateLog({ write, now, ...(retryEvery === undefined ? {} : { retryEvery }) });
@@ -103,10 +114,13 @@ export function openStoredMeeting(
   let closed = false;
   const compactInPause = debounce(startCompaction, PAUSE_MS);
 
-  const erasing = followErasures(db, id, doc, part === 'write', async () => {
-    if ((await log.settled()).state === 'failed') return false;
-    return (await compactor(id, { minRows: COMPACT_AT, erase: true })) === 'compacted';
-  });
+  const erasing =
+    part === 'write'
+      ? followErasures(db, id, doc, async (isNew) => {
+          if ((await log.settled()).state === 'failed') throw new Error('The erasure was not saved');
+          await erase(doc, isNew);
+        })
+      : null;
 
   async function write(bytes: Uint8Array): Promise<void> {
     if (!db.isOpen()) await db.open();
@@ -225,7 +239,7 @@ export function openStoredMeeting(
       log.append(Y.encodeStateAsUpdate(new Y.Doc()));
       log.retry();
     },
-    erased: erasing.done,
+    erased: async () => (await erasing?.done()) ?? false,
     keepVersions: async (reason) => {
       await log.settled();
       return keepVersions(db, id, doc, { reason, now: now() });
@@ -262,13 +276,13 @@ export function openStoredMeeting(
         return status;
       }
       doc.off('update', onUpdate);
-      erasing.stop();
+      erasing?.stop();
       closed = true;
       onClosed?.(meeting);
       compactInPause.cancel();
       stopFollowing?.();
       channel.close();
-      await Promise.allSettled([compacting, catching, erasing.done()]);
+      await Promise.allSettled([compacting, catching, erasing?.done()]);
       return status;
     },
   };

@@ -7,13 +7,15 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { crc32 } from './checksum.ts';
+import { loadMeeting } from './load-meeting.ts';
 import type { UpdateLog } from './update-log.ts';
 
-const prefixOf = (db: LibraryDb): string => `quorum.unsaved:${db.name}:`;
+const prefixOf = (database: string, meeting?: MeetingId): string =>
+  `quorum.unsaved:${database}:${meeting ? `${meeting}:` : ''}`;
 
 /** The log's `hurry`, with a journal entry that lasts until the log has caught up. */
 export function withJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, client: number): () => void {
-  const key = `${prefixOf(db)}${meeting}:${client}`;
+  const key = prefixOf(db.name, meeting) + client;
   let entries = 0;
   return () => {
     log.hurry();
@@ -33,28 +35,54 @@ export function withJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, c
   };
 }
 
-/** An entry that the database refuses stays for the next start. */
-export async function replayJournals(db: LibraryDb, at: Instant): Promise<void> {
-  if (!globalThis.window?.localStorage) return;
-  for (const key of Object.keys(localStorage).filter((name) => name.startsWith(prefixOf(db)))) {
+/** Moves the entries of one meeting, or of all, to the log. An entry that the database refuses stays for the next start. */
+export async function replayJournals(db: LibraryDb, at: Instant, only?: MeetingId): Promise<void> {
+  for (const key of journalKeys(db.name, only)) {
     const text = localStorage.getItem(key);
-    const row = readEntry(text ?? '');
-    if (row)
+    const entry = readEntry(text ?? '');
+    if (entry) {
+      const { meeting } = entry;
+      const bytes = (await db.meetings.get(meeting))?.erasures ? await unknownPart(db, entry) : entry.bytes;
       await db.transaction('rw', db.meetings, db.updates, async () => {
-        if (await db.meetings.get(row.meeting)) await db.updates.add({ ...row, at });
+        if (await db.meetings.get(meeting)) await db.updates.add({ meeting, at, bytes, crc: crc32(bytes) });
       });
+    }
     // Its window may still be open, and have written more meanwhile.
     if (localStorage.getItem(key) === text) localStorage.removeItem(key);
   }
 }
 
-function readEntry(text: string): { meeting: MeetingId; bytes: Uint8Array; crc: number } | null {
+export function dropJournals(database: string, only?: MeetingId): void {
+  for (const key of journalKeys(database, only)) localStorage.removeItem(key);
+}
+
+/** Storage that the browser blocks has none. */
+function journalKeys(database: string, meeting?: MeetingId): readonly string[] {
+  try {
+    return Object.keys(window.localStorage).filter((key) => key.startsWith(prefixOf(database, meeting)));
+  } catch {
+    return [];
+  }
+}
+
+interface Entry {
+  readonly meeting: MeetingId;
+  readonly bytes: Uint8Array;
+}
+
+/** A crash can bring back an entry that was removed, with words that the log has had and erased since. */
+async function unknownPart(db: LibraryDb, { meeting, bytes }: Entry): Promise<Uint8Array> {
+  const loaded = await loadMeeting(db, meeting);
+  return loaded ? Y.diffUpdate(bytes, Y.encodeStateVector(loaded.doc)) : bytes;
+}
+
+function readEntry(text: string): Entry | null {
   try {
     const [meeting, crc, base64] = JSON.parse(text);
     const bytes = fromBase64(base64);
     Y.decodeUpdate(bytes);
     return typeof meeting === 'string' && crc === crc32(bytes)
-      ? { meeting: meeting as MeetingId, bytes, crc }
+      ? { meeting: meeting as MeetingId, bytes }
       : null;
   } catch {
     return null;

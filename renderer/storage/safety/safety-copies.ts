@@ -5,18 +5,23 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { readUnfrozen } from '../freezing.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
+import { createSettings } from '../settings.ts';
 import { ENTRIES } from '../stored-entries.ts';
 import { watchRows } from '../watch-rows.ts';
 import { askWorker, WorkerStartError } from '../worker-job.ts';
 import { bringBack } from './bring-back.ts';
 import { aloneWithCopies, type CopyFolder, openCopyFolder } from './copy-folder.ts';
+import { isWholeCopy } from './copy-format.ts';
 import { copyMeetings, copyUnderLock } from './copy-meetings.ts';
 import { type ScheduleCopies, scheduleCopies } from './copy-schedule.ts';
 import type { BackupReader } from './merge-copies.ts';
 
 export interface SafetyCopies {
-  /** Lets go of the copy first, then of the meeting by `purge`: one that only its copy knows would come back. */
-  forget(meeting: MeetingId, purge: () => Promise<void>): Promise<void>;
+  /** Runs `work` while no copy is made. Rejects instead if there may be copies that cannot be reached. */
+  whileAlone(work: () => Promise<void>): Promise<void>;
+  /** Call it in `whileAlone`, before the meeting is purged: one that only its copy knows would come back. */
+  remove(meeting: MeetingId): Promise<void>;
+  has(meeting: MeetingId): Promise<boolean>;
   /** Copies a new meeting soon, and lists it at once, so that it comes back from its backup even before that. */
   note(meeting: MeetingId): void;
   /** Copies what has changed, without waiting for a pause. False if that failed, which leaves the earlier copies. */
@@ -39,7 +44,7 @@ async function copyInWorker(db: LibraryDb, folder: CopyFolder, now: number): Pro
   }
 }
 
-/** Brings back what only the copies have, then keeps them. A page that may have none goes on without. */
+/** Brings back what only the copies have, then keeps them. A folder that does not open is tried again when it is next needed. */
 export async function openSafetyCopies(
   db: LibraryDb,
   storage: StorageManager | undefined,
@@ -47,47 +52,59 @@ export async function openSafetyCopies(
   backups?: BackupReader,
   startSchedule: ScheduleCopies = scheduleCopies,
 ): Promise<SafetyCopies> {
-  let folder: CopyFolder | null = null;
+  /** `null` where the browser has no such storage, and `undefined` until it has been opened. */
+  let folder: CopyFolder | null | undefined;
+  let opening: Promise<void> | null = null;
   let noting: Promise<unknown> = Promise.resolve();
   /** Counts the writes to meetings' rows, rooms and entries, which are in no log. */
   let changes = 0;
   let copied = '';
 
-  async function recover(target: LibraryDb): Promise<void> {
-    try {
-      folder = await openCopyFolder(db.name, storage);
-      if (folder) await bringBack(target, folder, backups);
-    } catch (error) {
-      // Copies that were not read must not be overwritten.
-      folder = null;
-      console.warn('There are no safety copies', error);
-    }
+  /** Copies that were not read must not be overwritten, so the folder is set only afterwards. */
+  async function open(target: LibraryDb): Promise<void> {
+    folder = undefined;
+    const opened = await openCopyFolder(db.name, storage).catch(async (error: unknown) => {
+      // Some private windows never offer the storage. Their error is that of a passing fault, but no copy was ever made there.
+      if (Object.keys(await createSettings(target).get('safety.copied')).length > 0) throw error;
+      return undefined;
+    });
+    if (opened) await bringBack(target, opened, backups);
+    folder = opened;
   }
 
-  async function copy(): Promise<void> {
-    if (!folder || !db.isOpen()) return;
+  const recover = (target: LibraryDb): Promise<void> =>
+    open(target).catch((error: unknown) => console.warn('There are no safety copies', error));
+
+  async function reopen(): Promise<void> {
+    if (folder !== undefined) return;
+    opening ??= open(db).finally(() => (opening = null));
+    await opening;
+  }
+
+  async function copy(): Promise<boolean> {
+    if (folder === null) return true;
+    if (!db.isOpen()) return false;
+    await reopen();
     const [last] = await readUnfrozen(db, [db.updates], () => db.updates.reverse().limit(1).primaryKeys());
     const state = `${last} ${changes}`;
-    if (last === undefined || state === copied) return;
+    if (!folder || last === undefined || state === copied) return true;
     await copyInWorker(db, folder, now());
     copied = state;
+    return true;
   }
 
   await recover(db);
   // One worker at a time, because a mark can reach all meetings of a series at once.
   let copying = Promise.resolve(true);
   const refresh = (): Promise<boolean> => {
-    copying = copying.then(copy).then(
-      () => true,
-      (error: unknown) => {
-        console.warn(error);
-        return false;
-      },
-    );
+    copying = copying.then(copy).catch((error: unknown) => {
+      console.warn(error);
+      return false;
+    });
     return copying;
   };
   const off = createDisposer();
-  const schedule = folder ? startSchedule(refresh) : null;
+  const schedule = folder === null ? null : startSchedule(refresh);
   if (schedule) {
     off.add(schedule.stop);
     // Each watcher also reports when it starts, so the end of the previous visit is copied too.
@@ -98,16 +115,12 @@ export async function openSafetyCopies(
       off.add(watchRows(db, { ...rows, read }, () => changes++, console.warn));
   }
   return {
-    forget: (meeting, purge) =>
-      folder
-        ? aloneWithCopies(db.name, async () => {
-            await noting;
-            await folder?.remove(meeting);
-            await purge();
-            // Plain HTTP has no locks, so a copy may have been stored meanwhile.
-            await folder?.remove(meeting);
-          })
-        : purge(),
+    whileAlone: async (work) => {
+      await Promise.all([reopen(), noting]);
+      await (folder ? aloneWithCopies(db.name, work) : work());
+    },
+    remove: async (meeting) => folder?.remove(meeting),
+    has: async (meeting) => isWholeCopy((await folder?.read(meeting)) ?? null),
     note: (meeting) => {
       schedule?.added();
       if (backups) noting = noting.then(() => folder?.touch?.(meeting)).catch(console.warn);

@@ -20,7 +20,7 @@ async function open(name: string): Promise<StoredMeeting> {
   const fresh = { doc: new Y.Doc(), base: null, rows: [], through: 0, damage: null };
   const loaded = (await loadMeeting(db, id)) ?? fresh;
   if (!(await db.meetings.get(id))) await db.meetings.add({ id, createdAt: now(), deletedAt: null });
-  return openStoredMeeting(db, id, loaded, { now, compactor, onUnsaved: () => {} });
+  return openStoredMeeting(db, id, loaded, { now, compactor, erase: async () => {}, onUnsaved: () => {} });
 }
 
 /** Lets the browser do something else, as it can between the keys of a person. */

@@ -33,7 +33,12 @@ export async function writeWeeklyMeeting(db: LibraryDb, compactor: Compactor, we
   await db.meetings.add({ id, createdAt: clock.at as Instant, deletedAt: null });
   const loaded = { doc: new Y.Doc(), base: null, rows: [], through: 0, damage: null };
   const now = () => Math.round(clock.at) as Instant;
-  const meeting = openStoredMeeting(db, id, loaded, { now, compactor, onUnsaved: () => {} });
+  const meeting = openStoredMeeting(db, id, loaded, {
+    now,
+    compactor,
+    erase: async () => {},
+    onUnsaved: () => {},
+  });
   const items = plan(meeting.doc, week);
   await write(meeting, clock, items, {
     letters: 500,

@@ -71,7 +71,12 @@ export function openLoaded(
 ): StoredMeeting {
   const compactor = (meeting: MeetingId, limits: { readonly minRows: number }) =>
     compact(db, meeting, limits);
-  const meeting = openStoredMeeting(db, id, loaded, { now, compactor, onUnsaved: () => {} });
+  const meeting = openStoredMeeting(db, id, loaded, {
+    now,
+    compactor,
+    erase: async () => {},
+    onUnsaved: () => {},
+  });
   onTestFinished(async () => {
     meeting.retry();
     await meeting.close();
