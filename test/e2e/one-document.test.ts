@@ -96,3 +96,24 @@ test('words follow a move to another item that was chosen in the palette', async
     expect(await minutes(item).textContent()).toMatch(/Here$/);
   }
 });
+
+test('an item that is split from a finished one without a time does not come next, and is not offered', async () => {
+  await press('ControlOrMeta+Enter');
+  await button(page, /^End/).waitFor();
+  await minutes('Discussion').getByText('Pay Jon').click();
+  await command('Next item starts here');
+  await page.getByLabel('Or the title of a new item').fill('Fees');
+  await page.getByLabel('Started at').fill('');
+  await press('Enter');
+  await caretIn('Fees');
+  await button(page, /^End/).waitFor();
+  expect(await button(page, /^Take up/).count()).toBe(0);
+});
+
+test('the palette switches the layout and opens Replace', async () => {
+  await command('One item');
+  await sections().first().waitFor({ state: 'detached' });
+  await command('Replace everywhere');
+  await page.getByRole('textbox', { name: 'Find' }).and(page.locator(':focus')).waitFor();
+  await page.getByRole('textbox', { name: 'Replace with' }).waitFor();
+});

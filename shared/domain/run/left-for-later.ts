@@ -1,7 +1,7 @@
 // The items that the chair left for later and whose time has come. Next never goes to them. Knows no clock.
 
 import type { ItemId } from '../ids.ts';
-import type { Day } from '../meeting.ts';
+import type { AgendaItem, Day } from '../meeting.ts';
 import { isTopic } from './left-over.ts';
 import { passedOver } from './next-item.ts';
 import { placeOf, type RunItem, runOrder } from './run-order.ts';
@@ -27,16 +27,21 @@ export function interruptedItem(live: RunItem, run: RunState, isAdded: boolean):
   return cutsIn ? before : null;
 }
 
-/** The day's skipped items, then those above its first timed item, unless their minutes show that they were discussed. */
-export function skippedItems(
-  day: Day,
-  run: RunState,
-  hasMinutes: (item: ItemId) => boolean,
-): readonly RunItem[] {
+export interface ItemFacts {
+  hasMinutes(item: ItemId): boolean;
+  /** Whether it was added while its day ran. */
+  isAdded(item: AgendaItem): boolean;
+}
+
+/** Whether an item that the timer passed over was discussed all the same: before a late Start, or as a part of another one. */
+export function wasDiscussed(item: AgendaItem, run: RunState, { hasMinutes, isAdded }: ItemFacts): boolean {
+  return (!run.skipped.has(item.id) || isAdded(item)) && hasMinutes(item.id);
+}
+
+/** The day's skipped items, then those above its first timed item, unless they were discussed. */
+export function skippedItems(day: Day, run: RunState, facts: ItemFacts): readonly RunItem[] {
   const passed = passedOver([day], run);
-  const open = runOrder([day]).filter(({ item }) => isTopic(item) && passed.has(item.id));
-  return [
-    ...open.filter(({ item }) => run.skipped.has(item.id)),
-    ...open.filter(({ item }) => !run.skipped.has(item.id) && !hasMinutes(item.id)),
-  ];
+  return runOrder([day])
+    .filter(({ item }) => isTopic(item) && passed.has(item.id) && !wasDiscussed(item, run, facts))
+    .sort((a, b) => Number(run.skipped.has(b.item.id)) - Number(run.skipped.has(a.item.id)));
 }

@@ -63,7 +63,12 @@ function useOffers(): readonly Offer[] {
     const interrupted =
       live && interruptedItem(live, state, wasAddedDuring(live.day, state.stays, meeting)(live.item));
     const day = next ? undefined : runningDay(days, state, zone);
-    const skipped = day ? skippedItems(day, state, (id) => hasMinutes(open.doc, id)) : [];
+    const skipped = day
+      ? skippedItems(day, state, {
+          hasMinutes: (id) => hasMinutes(open.doc, id),
+          isAdded: wasAddedDuring(day, state.stays, meeting),
+        })
+      : [];
     return [
       ...(isLeftRunning
         ? [{ id: 'end', label: t('run.end', { unit: endUnit(days, state, zone) }), act: controls.endDay }]

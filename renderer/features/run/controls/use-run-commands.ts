@@ -32,7 +32,8 @@ export function useRunCommands(): readonly ViewCommand[] {
     const history = hasHistory
       ? [{ id: 'run-history', label: t('run.history.open'), run: () => ask('history') }]
       : [];
-    if (state.phase === 'before') return [newItem, times, ...history];
+    const start = next ? [{ id: 'run-start', label: t('run.startMeeting'), run: controls.next }] : [];
+    if (state.phase === 'before') return [...start, newItem, times, ...history];
     const reset = {
       id: 'run-reset',
       label: t('run.reset', { unit: resetUnit }),

@@ -2,10 +2,12 @@
 
 import { createContext, type ReactNode, type RefObject, useContext, useEffect, useState } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { FindQuery } from '../../../editor/find/find-words.ts';
 import { whenIdle } from '../../../session/when-idle.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
+import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { useCountWords } from '../clock/use-count-words.ts';
 import { useRun } from '../run-context.tsx';
@@ -54,6 +56,12 @@ export function FindInRun(props: {
     const keys = { [toBinding(KEYS.find)]: open(false), [toBinding(KEYS.replace)]: open(true) };
     return bindKeys(keys);
   }, []);
+
+  const replace = (): void => setFinding((now) => ({ replacing: true, asked: (now?.asked ?? 0) + 1 }));
+  const label = t('editor.find.replaceEverywhere');
+  useOffered(
+    replaceEverywhere ? [{ id: 'run-replace', label, keys: KEYS.replace, isRare: true, run: replace }] : [],
+  );
 
   const bar = finding && {
     scroller,

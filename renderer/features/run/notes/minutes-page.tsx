@@ -53,6 +53,8 @@ export function MinutesPage(props: {
     focusMinutes(false);
     settings.put('run.layout', next).catch(console.error);
   };
+  const other = layout === 'all' ? 'item' : 'all';
+  useOffered([{ id: 'run-layout', label: t(`run.layout.${other}`), isRare: true, run: () => choose(other) }]);
   // Find steps through the meeting item by item.
   const isFinding = useIsFinding();
   const isAll = layout === 'all' && !isFinding;

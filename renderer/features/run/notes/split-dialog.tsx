@@ -24,6 +24,7 @@ import { addAfter } from '../../../session/meeting/agenda/add-after.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { appendPress } from '../../../session/meeting/run/press.ts';
 import { splitItem } from '../../../session/meeting/text/split-item.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
@@ -91,6 +92,9 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
     let obstacle: MoveObstacle | null = null;
     undo.goOn(adding, () => {
       obstacle = splitItem(open, services, line, to, since, seen);
+      // It was discussed without a time of its own, so Next must not go back to it.
+      if (!obstacle && isNew && since === null && canControl && state.item !== null && state.done.has(from))
+        appendPress(open, services, { type: 'skip', item: to });
     });
     setProblem(obstacle);
     if (obstacle && adding) undo.discard(adding);

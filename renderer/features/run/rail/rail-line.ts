@@ -38,7 +38,7 @@ interface RailFacts {
   readonly projected: ProjectedItem | undefined;
   /** By the plan, its turn would come only after a pinned start that follows it. */
   readonly isCrowdedOut?: boolean;
-  /** It has minutes from before the timer was started further down. */
+  /** The timer passed it over, but its minutes show that it was discussed. */
   readonly wasDiscussed?: boolean;
   /** For the Close that marks the end of a day: when that day was ended. */
   readonly endedAt?: Instant | null | undefined;

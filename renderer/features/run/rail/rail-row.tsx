@@ -7,7 +7,9 @@ import { Link } from 'wouter';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength, isCrowdedOut } from '../../../../shared/domain/plan/plan-times.ts';
+import { wasAddedDuring } from '../../../../shared/domain/plan/unplanned.ts';
 import { heldTimes } from '../../../../shared/domain/run/held-times.ts';
+import { wasDiscussed } from '../../../../shared/domain/run/left-for-later.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -30,7 +32,7 @@ export function RailRow(props: {
   readonly projected: ProjectedItem | undefined;
 }) {
   const { item, day, projected } = props;
-  const { id, doc } = useOpenMeeting();
+  const { id, doc, meeting } = useOpenMeeting();
   const { days, state, passed, plans, zone, times, shown, confidential } = useRun();
   const plan = plans.get(day.id);
   const slot = plan?.slots.get(item.id);
@@ -50,7 +52,12 @@ export function RailRow(props: {
     zone,
     projected,
     endedAt,
-    wasDiscussed: passed.has(item.id) && !state.skipped.has(item.id) && hasMinutes(doc, item.id),
+    wasDiscussed:
+      passed.has(item.id) &&
+      wasDiscussed(item, state, {
+        hasMinutes: (id) => hasMinutes(doc, id),
+        isAdded: wasAddedDuring(day, state.stays, meeting.getState()),
+      }),
     isCrowdedOut: plan !== undefined && isCrowdedOut(item.id, day, plan),
   });
   return (

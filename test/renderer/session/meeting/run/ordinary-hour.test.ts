@@ -50,7 +50,11 @@ function chair() {
     printed: () => ana.print().match(/planned \d[\d:–]+/g),
     interrupted: (isAdded: boolean) =>
       interruptedItem(present(placeOf(runOrder([day()]), ana.run().item)), ana.run(), isAdded)?.item.id,
-    skipped: () => skippedItems(day(), ana.run(), (id) => hasMinutes(ana.doc, id)).map(({ item }) => item.id),
+    skipped: () =>
+      skippedItems(day(), ana.run(), {
+        hasMinutes: (id) => hasMinutes(ana.doc, id),
+        isAdded: () => false,
+      }).map(({ item }) => item.id),
     /** The expected and the planned end, in minutes after 13:00. */
     pace: () => {
       const [run, now] = [ana.run(), ana.clock.now()];
