@@ -1,5 +1,5 @@
 // Checks the data folder before the single-instance lock, which fails in a read-only one as if the app were already running.
-import { accessSync, constants, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { app, dialog } from 'electron';
@@ -21,7 +21,10 @@ export function dataFolderProblem(): string | null {
   try {
     const folder = dataFolder();
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    accessSync(folder, constants.W_OK);
+    // `accessSync` ignores Windows' permissions.
+    const probe = join(folder, `write-test-${process.pid}`);
+    writeFileSync(probe, '');
+    rmSync(probe, { force: true });
     return null;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);

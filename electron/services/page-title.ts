@@ -3,6 +3,7 @@
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
+import { decodeAs } from '../../shared/import/formats/decode-text.ts';
 import { MAX_NODES, parseHtmlDocument } from '../../shared/import/tree/html-tree.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
@@ -68,7 +69,7 @@ function titleOf(bytes: Uint8Array, type: string): string {
 
 function decode(bytes: Uint8Array, charset: string): string {
   try {
-    return new TextDecoder(charset).decode(bytes);
+    return decodeAs(bytes, charset);
   } catch {
     // No such character set.
     return new TextDecoder().decode(bytes);

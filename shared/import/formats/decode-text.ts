@@ -8,7 +8,7 @@ import { type ImportProblem, refuse } from '../import-problem.ts';
 declare const TextDecoder: new (
   label: string,
   options?: { fatal: boolean },
-) => { decode(bytes: Uint8Array): string };
+) => { readonly encoding: string; decode(bytes: Uint8Array): string };
 
 export interface DecodedText {
   readonly text: string;
@@ -29,7 +29,18 @@ export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem
   const lenient = new TextDecoder('utf-8').decode(bytes);
   const head = lenient.slice(0, 100_000);
   const isMostlyUtf8 = head.split(/[\u0080-\ufffc]/).length > head.split('\ufffd').length;
-  return textOnly(isMostlyUtf8 ? lenient : new TextDecoder('windows-1252').decode(bytes), false);
+  return textOnly(isMostlyUtf8 ? lenient : decodeAs(bytes, 'windows-1252'), false);
+}
+
+/** The characters of bytes 0x80 to 0x9f. Some versions of Node 22 decode them as control characters. */
+const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
+
+/** Throws for an unknown encoding, and with `fatal` for bytes that are not in it. */
+export function decodeAs(bytes: Uint8Array, encoding: string, fatal = false): string {
+  const decoder = new TextDecoder(encoding, { fatal });
+  const text = decoder.decode(bytes);
+  if (decoder.encoding !== 'windows-1252') return text;
+  return text.replace(/[\x80-\x9f]/g, (control) => WINDOWS_1252.charAt(control.charCodeAt(0) - 0x80));
 }
 
 /** By the byte order mark. Without one, most characters of Latin text have a zero byte, always on the same side. */
@@ -61,7 +72,7 @@ export function withoutArtefacts(text: string): string {
 /** `null` for an unknown encoding, and for bytes that are not in it. */
 function strictly(bytes: Uint8Array, encoding: string): string | null {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return decodeAs(bytes, encoding, true);
   } catch {
     return null;
   }
