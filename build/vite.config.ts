@@ -57,8 +57,8 @@ export default defineConfig({
     // The bundle comes from disk or loopback; a preload polyfill would be an inline concern of the CSP.
     modulePreload: { polyfill: false },
     manifest: true,
-    // Kilobytes. The largest are workers, which no screen waits for; what the first one does is in `npm run bench -- open`.
-    chunkSizeWarningLimit: 1_500,
+    // Kilobytes. The largest is the entry script, whose cost `npm run bench -- open` measures.
+    chunkSizeWarningLimit: 2_000,
     // A stylesheet that comes later has the browser find the styles of the whole page anew.
     cssCodeSplit: false,
     rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },

@@ -60,6 +60,8 @@ export default defineConfig({
   root: ROOT,
   plugins: [yWebrtcTransport()],
   test: {
+    // From Node 25 on, its own `localStorage` warns whenever it is looked at.
+    execArgv: ['--no-experimental-webstorage'],
     server: { deps: { inline: ['y-webrtc'] } },
     // The default leaves one core idle, which is half of a small CI machine.
     maxWorkers: '100%',
