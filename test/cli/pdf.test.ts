@@ -31,6 +31,13 @@ async function print(name: string, record: MeetingRecord, options: PublishOption
 
 const minutes = defaultPublishOptions('minutes', NOW);
 
+test('a long series name leaves the status and its date in one line', async () => {
+  const series = 'The Standing Committee on Harbour Maintenance, Berths, Dues and Everything Else';
+  const record = emptyRecord({ meta: { ...emptyRecord().meta, series } });
+  const [page] = pagesOf(await print('series', record, minutes));
+  expect(page).toMatch(/Draft minutes, 11 March 2026/);
+});
+
 describe('long minutes', () => {
   let pdf: string;
   beforeAll(async () => {

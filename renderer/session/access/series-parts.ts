@@ -48,6 +48,20 @@ export function partsOf(documents: readonly MeetingSummary[], memoryOf: MemoryOf
   return parts;
 }
 
+/** What a link gives of a series. After a merge it is `remaining`, with the later meetings but not the other's, or `merged`, without either. */
+export function reachOfLink(
+  documents: readonly MeetingSummary[],
+  memoryOf: MemoryOf,
+  link: RoomAccess | undefined,
+): 'whole' | 'remaining' | 'merged' {
+  const [remaining, ...merged] = partsOf(documents, memoryOf).map(({ series }) =>
+    linkOf(memoryOf(series), memoryOf),
+  );
+  if (!link || merged.length === 0) return 'whole';
+  if (!isSameLink(remaining, link)) return 'merged';
+  return merged.some(Boolean) ? 'remaining' : 'whole';
+}
+
 /** The `members` who are not among `others` with any device, each once. `me` is the user of this device. */
 export function notAmong(
   members: readonly Member[],

@@ -18,6 +18,7 @@ import type { TopicLine } from '../../domain/registers/topic-line.ts';
 import { datesOfItems } from '../../domain/run/held-dates.ts';
 import { isMeetingOver } from '../../domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
+import { isBareWelcome } from '../../domain/series/day-openings.ts';
 import { parseRecurrence } from '../../domain/series/recurrence.ts';
 import { readsAsReview } from '../../domain/series/review-title.ts';
 import type { SeriesFacts } from '../../domain/series/series-plan.ts';
@@ -211,7 +212,12 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
         ...{ kind: 'item', title: item.title, estimate: item.duration, ...(took && { took }) },
         ...(isUntimed && { isUntimed }),
         ...(day && { day }),
-        isOpen: item.kind === 'topic' && item.cancelled === null && !isReviewItem(item) && !isReached,
+        isOpen:
+          item.kind === 'topic' &&
+          item.cancelled === null &&
+          !isReviewItem(item) &&
+          !isBareWelcome(item) &&
+          !isReached,
       };
     }),
   ];

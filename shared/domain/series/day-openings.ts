@@ -16,6 +16,11 @@ const TITLES: Readonly<Record<Language, string>> = {
 };
 const MINUTES = 5;
 
+/** A welcome that was not reached is no topic for another meeting, unless somebody is to present it. */
+export function isBareWelcome({ title, presenters }: Pick<RecordItem, 'title' | 'presenters'>): boolean {
+  return presenters.length === 0 && Object.values(TITLES).includes(title);
+}
+
 /** Pins each break and Close that would come earlier once only the items that `keeps` accepts are left. */
 export function withPinnedBreaks(source: MeetingRecord, keeps: (item: RecordItem) => boolean): MeetingRecord {
   const days = source.days.map((day) => {

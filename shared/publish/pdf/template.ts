@@ -228,7 +228,7 @@ export const TEMPLATE: string = `
     if index == 0 {
       if doc.embedded != none { pdf.attach(doc.embedded.name, mime-type: doc.embedded.type, description: doc.title, relationship: "source") }
       draw(doc.logo)
-      text(9pt, dim, par(doc.masthead.map(inline).join(h(1fr))))
+      text(9pt, dim, par(inline(doc.masthead.first()) + h(1fr) + box(inline(doc.masthead.last()))))
     }
     draw(run.blocks)
   })

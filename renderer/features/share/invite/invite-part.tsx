@@ -124,7 +124,7 @@ export function InvitePart(props: {
         />
       </div>
       <p className={styles.wayText}>
-        {t('share.link.confidential')} {scope === 'series' && `${t('share.link.pastMeetings')} `}
+        {t('share.link.confidential')} {scope === 'series' && `${t(`share.link.gives.${series.reach}`)} `}
         {scope === 'series' && series.addsMeeting && `${t('share.link.addsMeeting')} `}
         {roleOf(room.invite) === 'edit' && (
           <button type="button" className={styles.inlineLink} onClick={props.onErase}>

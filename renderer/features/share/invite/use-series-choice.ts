@@ -1,5 +1,6 @@
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
+import { reachOfLink } from '../../../session/access/series-parts.ts';
 import { documentsOf, findLink, outsideLink, sharedWith } from '../../../session/access/series-sharing.ts';
 import { isOwner } from '../../../session/library/rooms/room-memory.ts';
 import { useIsSharingKnown, useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
@@ -18,6 +19,7 @@ export interface SeriesChoice {
   readonly seriesId: MeetingId | undefined;
   /** The room that carries the series link, if there is one. */
   readonly link: Room | null;
+  readonly reach: ReturnType<typeof reachOfLink>;
   /** The members of the series get this meeting once its series link is handed out. */
   readonly addsMeeting: boolean;
   /** What stays private even then. */
@@ -46,6 +48,7 @@ export function useSeriesChoice(room: Room | null): SeriesChoice {
     canChoose: mayGive && !meta.kind,
     seriesId,
     link,
+    reach: reachOfLink(documents, memoryOf, link?.invite.series),
     addsMeeting: link !== null && own !== undefined && joining.has(own),
     archive: outside.filter((each) => !joining.has(each)),
   };

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
+import { reachOfLink } from '../../../../renderer/session/access/series-parts.ts';
 import {
   addToLink,
   documentsOf,
@@ -182,3 +183,19 @@ test.each(['before', 'after'])(
     expect(await ben.room(id)).toBeNull();
   },
 );
+
+test('after two shared series are merged, neither link is said to give all their meetings', async () => {
+  const { server, ana, seriesId, link } = await startSharedWeekly();
+  const reach = async (of: typeof link) => {
+    const memories = await readMemories(ana.library);
+    const documents = documentsOf(await listMeetings(ana.library), seriesId);
+    return reachOfLink(documents, (each) => memories.get(each) ?? NO_ROOM, of.series);
+  };
+  expect(await reach(link)).toBe('whole');
+  const apart = await ana.open(await addWeek(ana, '2030-01-01', { title: 'Other' }));
+  const other = await repeat(ana, apart);
+  await apart.sync.share([server.address]);
+  const otherLink = await apart.sync.inviteFor(SERIES);
+  await mergeSeries(ana.services, seriesId, other);
+  await eventually(() => Promise.all([link, otherLink].map(reach))).toEqual(['remaining', 'merged']);
+});

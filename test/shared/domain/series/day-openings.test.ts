@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { formatClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
@@ -98,4 +101,16 @@ test.each([
   ['Q3 kick-off', true],
 ])('the announced title %j names the next meeting: %s', (title, isName) => {
   expect(namesAnnounced(title)).toBe(isName);
+});
+
+test('a welcome that the structure added is not left over for the topic inbox, but another item is', () => {
+  const record = structureOf(
+    emptyRecord({ days: [fullDay('one', '2026-03-10'), fullDay('two', '2026-03-11')] }),
+  );
+  const days = [...record.days, day('three', '2026-06-03', [item('Roof')])];
+  const doc = new Y.Doc();
+  writeRecord(doc, { ...record, days });
+  const { topics: items } = readRegister('m' as MeetingId, doc, readRecord(doc));
+  expect(items.map(({ title }) => title)).toContain('Begrüßung');
+  expect(items.flatMap(({ title, isOpen }) => (isOpen ? title : []))).toEqual(['Roof']);
 });
