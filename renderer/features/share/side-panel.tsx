@@ -13,8 +13,8 @@ import { useBesideClock } from './use-beside-clock.ts';
 export function SidePanel(props: {
   readonly title: string;
   readonly onClose: () => void;
-  /** Beside the title. */
-
+  /** The characters that are the panel’s shortcuts. Any other that is typed in it goes to the minutes. */
+  readonly keys?: string;
   readonly children: ReactNode;
 }) {
   const { title, onClose } = props;
@@ -30,7 +30,7 @@ export function SidePanel(props: {
     <section
       ref={panel}
       role="dialog"
-      data-beside
+      data-beside={props.keys ?? ''}
       aria-labelledby={id}
       tabIndex={-1}
       className={styles.panel}

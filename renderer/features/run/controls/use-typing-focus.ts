@@ -64,7 +64,7 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean): Focus
       keydown: (event) => {
         if (!document.activeElement?.closest(OVERLAY) && (isInField() || /^(?:Tab|F6|Arrow)/.test(event.key)))
           cancel();
-        if (!isStray() || !isWritingKey(event)) return;
+        if (!isStray() || !isWritingKey(event) || isPanelKey(event)) return;
         const isWriting = frame.current !== 0 || (shown !== null && visit.typedIn.getState().has(shown));
         // A clicked button or box would be pressed again.
         const isReading = !isWriting && (isOnPage() || document.activeElement?.matches('a'));
@@ -151,6 +151,13 @@ function itemOf(target: EventTarget | null): ItemId | undefined {
 function isInField(): boolean {
   const focused = document.activeElement;
   return Boolean(focused?.matches(`${FIELD}, select`) || focused?.closest(OVERLAY));
+}
+
+/** Whether the key is a shortcut of the side panel that has the focus. */
+function isPanelKey({ key }: KeyboardEvent): boolean {
+  return (
+    document.activeElement?.closest<HTMLElement>('[data-beside]')?.dataset.beside?.includes(key) ?? false
+  );
 }
 
 /** Whether no control has the focus. */

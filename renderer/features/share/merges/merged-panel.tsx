@@ -27,7 +27,7 @@ export interface MergedPanelProps {
 export function MergedPanel({ merge: id, itemHref, onClose }: MergedPanelProps) {
   const merge = useStore(useSync().merges, ({ merges }) => merges.find((entry) => entry.id === id));
   return (
-    <SidePanel title={t('share.merge.title')} onClose={onClose}>
+    <SidePanel title={t('share.merge.title')} keys="[]" onClose={onClose}>
       {merge ? (
         <MergedChanges key={id} merge={merge} itemHref={itemHref} />
       ) : (

@@ -147,7 +147,7 @@ function Page({ onName }: { readonly onName: (name: string) => void }) {
   if (path === '/waiting') return <WaitingScreen homeHref="#/" />;
   if (!place) return <h1>Elsewhere</h1>;
   return (
-    <div className={appStyles.meeting}>
+    <div className={appStyles.meeting} style={{ height: '100dvh' }}>
       <TopBar place={place} acts={acts} beside={beside} />
       <MeetingNotices onRestore={() => {}} place={place} beside={beside} />
       <div className={appStyles.view}>
