@@ -204,6 +204,8 @@ test('a browser that keeps a database which it cannot read offers the safety cop
   await page.getByRole('button', { name: 'Recover', exact: true }).click();
   await appendToMinutes(page, ' leak');
   await first.getByText('Gutters leak').waitFor();
+  await first.evaluate(() => (location.hash = '#/deleted'));
+  await first.getByText('Deleted meetings may also be in the old database').waitFor();
   await first.close();
 
   await page.getByRole('button', { name: 'Meeting options' }).click();
@@ -211,6 +213,7 @@ test('a browser that keeps a database which it cannot read offers the safety cop
   await page.getByRole('button', { name: 'Delete old database' }).click();
   await page.getByRole('button', { name: 'Delete', exact: true }).click();
   await page.getByRole('alertdialog').getByText('The old database was deleted').waitFor();
+  await page.locator('p:focus', { hasText: 'The old database was deleted' }).waitFor();
   expect(await page.evaluate(() => indexedDB.databases())).not.toContainEqual(
     expect.objectContaining({ name: 'quorum' }),
   );

@@ -79,6 +79,14 @@ test('the token is entered once on Home, and reaches guests and the desktop app 
   await token.fill('a-third-token');
   await token.press('Enter');
   await page.getByRole('link', { name: 'Use this server there too' }).waitFor();
-  await page.goto(guest.url());
+  const meeting = guest.url();
+  await page.goto(meeting);
   await page.getByRole('button', { name: /^2 online/ }).waitFor();
+
+  // A guest has no server in Settings, and can still enter the token there.
+  await guest.goto('about:blank');
+  await guest.goto(`${served.url}#/settings`);
+  await guest.getByLabel('Access token').fill('a-third-token');
+  await button(guest, 'Check').click();
+  await guest.getByText(/responded in/).waitFor();
 });

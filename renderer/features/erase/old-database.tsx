@@ -9,7 +9,8 @@ import { Strip } from '../../ui/display/strip.tsx';
 import { ConfirmDialog } from '../../ui/overlays/confirm-dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 
-export function OldDatabase(): ReactNode {
+/** `holds`: what the user wants to be rid of. */
+export function OldDatabase({ holds = 'text' }: { readonly holds?: 'text' | 'meetings' }): ReactNode {
   const { abandoned } = useServices().library;
   const [names, setNames] = useState<readonly string[]>([]);
   const [state, setState] = useState<'shown' | 'asking' | 'deleted'>('shown');
@@ -19,10 +20,10 @@ export function OldDatabase(): ReactNode {
   return (
     <>
       <Strip boxed tone={isDeleted ? 'ok' : 'warn'} role="status">
-        <p>
+        <p ref={isDeleted ? takeFocus : undefined} tabIndex={-1}>
           {isDeleted
             ? t('history.erase.old.deleted')
-            : t('history.erase.old.stays', { names: formatList(names) })}
+            : t(`history.erase.old.${holds === 'text' ? 'stays' : 'meetings'}`, { names: formatList(names) })}
         </p>
         {!isDeleted && (
           <Button size="sm" onPress={() => setState('asking')}>
@@ -35,6 +36,7 @@ export function OldDatabase(): ReactNode {
           title={t('history.erase.old.title')}
           act={t('common.delete')}
           run={() => abandoned.deleteAll().then(() => setState('deleted'))}
+          describeFailure={() => t('history.erase.old.failed')}
           isDestructive
           onClose={() => setState((now) => (now === 'asking' ? 'shown' : now))}
         >
@@ -43,6 +45,11 @@ export function OldDatabase(): ReactNode {
       )}
     </>
   );
+}
+
+/** The button that had the focus is gone. */
+function takeFocus(words: HTMLElement | null): void {
+  words?.focus();
 }
 
 /** Returns the function that says that an erasure is done, and where it is not. */

@@ -40,6 +40,7 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   const kept = useStore(preferences, ({ relay }) => relay);
   const [draft, setDraft] = useState(() => splitToken(kept));
   const isTokenTyped = useRef(false);
+  const isEdited = useRef(false);
   const [asked, setAsked] = useState<Asked>('no');
   // Another window may choose another one.
   useEffect(() => setDraft((old) => (readsAs(old, kept) ? old : splitToken(kept))), [kept]);
@@ -47,6 +48,7 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   const restart = useAbort();
   const change = (next: Draft) => {
     restart();
+    isEdited.current = true;
     setDraft(next);
     setAsked('no');
     const wanted = readRelaySetting(next.address, next.token);
@@ -55,11 +57,13 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   // One server's stored token must not go to another, nor replace one that is pasted with its address.
   const changeAddress = (address: string) =>
     change({ address, token: isTokenTyped.current && !splitToken(address).token ? draft.token : '' });
+  const own = relayOfPage(location);
+  // An empty address stands for this page's server.
+  const tokenFor = draft.address.trim() === '' ? (pageWantsToken() && own) || '' : draft.address;
   const changeToken = (token: string) => {
     isTokenTyped.current = true;
-    change({ address: splitToken(draft.address).address, token });
+    change({ address: splitToken(tokenFor).address, token });
   };
-  const own = relayOfPage(location);
   const offered = own && (kept || (!isLoopback(own) && !pageWantsToken() && own));
   const check = async () => {
     if (!read.ok) return;
@@ -67,12 +71,16 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
     const signal = restart();
     try {
       await host.allowRelays([read.relay]);
-      const answer = await awaitRelay(
-        read.relay,
-        { signal, onWaiting: () => setAsked('waking') },
-        host.probeRelay,
-      );
+      const ask = (relay: string): Promise<RelayCheck> =>
+        awaitRelay(relay, { signal, onWaiting: () => setAsked('waking') }, host.probeRelay);
+      let answer = await ask(read.relay);
       if (answer.state === 'answers') tokens.accept(read.relay).catch(console.warn);
+      // A link may have brought a newer token than the one that was entered here.
+      const newer = tokens.current(read.relay);
+      if (answer.state === 'no-word' && !isEdited.current && newer !== read.relay) {
+        answer = await ask(newer);
+        if (answer.state === 'answers' && !signal.aborted) preferences.setState({ relay: newer });
+      }
       if (!signal.aborted) setAsked(answer.state === 'answers' ? answer.ms : answer.state);
     } catch {
       // The shell takes no such address, which the browser's own answer says as well.
@@ -98,7 +106,7 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
           {t('settings.server.check')}
         </Button>
       </div>
-      {draft.address.trim() !== '' && (
+      {tokenFor !== '' && (
         <TextField
           label={t('settings.server.token')}
           className={styles.token}

@@ -150,8 +150,7 @@ function judge(
   if (hint === 'peer-dropped' || mesh.problem) return { state: 'degraded', hint };
   if (!relayUp(mesh)) {
     // i18n-ignore: a code
-    if (mesh.relays.some(({ state }) => state === 'wrong-token'))
-      return { state: 'degraded', hint: 'wrong-token' };
+    if (isTokenRefused(mesh)) return { state: 'degraded', hint: 'wrong-token' };
     const refused = mesh.relays.length > 0 && mesh.relays.every(({ state }) => state === 'refused');
     // i18n-ignore: a code
     if (refused) return { state: 'degraded', hint: 'relay-refused' };
@@ -171,11 +170,13 @@ function judge(
 /** What is wrong although somebody may be reached. */
 function troubles(
   { schema, docBytes, lacksChanges, isRefusedElsewhere, proxy }: StatusFacts,
-  { dropped, problem, forwarded, isSparse }: TransportState,
+  mesh: TransportState,
   { reached, around, isUnreached }: Pick<Around, 'reached' | 'around'> & { readonly isUnreached: boolean },
 ): SyncHint | null {
+  const { dropped, problem, forwarded, isSparse } = mesh;
   if (problem) return problem;
   if (dropped.length > 0) return 'peer-dropped';
+  if (isTokenRefused(mesh)) return 'wrong-token';
   if (lacksChanges) return 'changes-missing';
   if (isRefusedElsewhere) return 'series-refused';
   if (!forwarded && proxy === 'crowded') return 'relay-refused';
@@ -205,6 +206,10 @@ function relayUp(mesh: TransportState | null): boolean {
   return mesh?.relays.some(({ state }) => state === 'up') ?? false;
 }
 
+function isTokenRefused(mesh: TransportState): boolean {
+  return !relayUp(mesh) && mesh.relays.some(({ state }) => state === 'wrong-token');
+}
+
 function whyNobody(room: Room, { mesh, hosted = null, online, paused }: StatusFacts): PeerProblem | null {
   if (!mesh || paused || room.offline || room.ended) return null;
   const up = mesh.relays.filter(({ state }) => state === 'up').map(({ url }) => url);
@@ -216,6 +221,7 @@ function whoIsUnreachable(
   { mesh, online, paused, proxy }: StatusFacts,
 ): SyncStatus['unreachable'] {
   if (!mesh || relayUp(mesh) || !online || paused || room.offline || room.ended) return null;
+  if (isTokenRefused(mesh)) return null;
   return proxy ?? (room.guest ? relayKind(room.invite.relays) : 'server');
 }
 

@@ -52,6 +52,16 @@ function story() {
 }
 
 describe('the status', () => {
+  test('names a changed token, not the network, while a direct link keeps the meeting live', () => {
+    const relays = [{ ...DOWN, state: 'wrong-token' }] as const;
+    const mesh = { relays, peers: [peer('ines', { lastHeard: 0 })] };
+    expect(story()(0, { mesh, proxy: 'no-websocket' })).toMatchObject({
+      state: 'live',
+      hint: 'wrong-token',
+      unreachable: null,
+    });
+  });
+
   test('is alone without a room', () => {
     expect(story()(0, { room: null })).toMatchObject({ state: 'alone', since: null });
   });
