@@ -69,6 +69,7 @@ test('an item that is split from a confidential one, or added during one, is con
   await expectItems(['Discussion', 'Roof', 'Wages', 'Bonus', 'Dues']);
   expect(await minutes('Wages').textContent()).toBe('Pay rises');
   for (const at of [2, 3]) await sections().nth(at).getByText('Confidential', { exact: true }).waitFor();
+  await sections().nth(3).getByText('Now', { exact: true }).waitFor();
 });
 
 test('Tab reaches Replace with, and Replace everywhere offers its count and Undo', async () => {
@@ -95,6 +96,8 @@ test('words follow a move to another item that was chosen in the palette', async
     await page.keyboard.type('Here');
     expect(await minutes(item).textContent()).toMatch(/Here$/);
   }
+  // Neither "Back to Wages" nor "Skip Dues" was chosen.
+  expect(await page.locator('[data-clock-region]').textContent()).toMatch(/Timer: Bonus.*Next/);
 });
 
 test('an item that is split from a finished one without a time does not come next, and is not offered', async () => {

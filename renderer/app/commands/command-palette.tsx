@@ -48,6 +48,10 @@ interface Line {
  */
 const takeFocus = (field: HTMLInputElement | null): void => field?.focus();
 
+function beginsAny(lines: readonly Line[], text: string): boolean {
+  return lines.some(({ label }) => label.toLowerCase().startsWith(text.trim().toLowerCase()));
+}
+
 export function CommandPalette(props: CommandPaletteProps) {
   const { commands, onGo, onClose } = props;
   const kept = useKeptMeetings();
@@ -75,9 +79,12 @@ export function CommandPalette(props: CommandPaletteProps) {
       }));
     const offered: readonly Line[] = findCommands(here, text).map((act) => ({ ...act, icon: <Zap /> }));
     const written: readonly Line[] = texts.map((line) => ({ ...line, run: () => onGo(line.path) }));
+    const view = { name: t('app.palette.thisView'), lines: offered };
+    const agenda = { name: t('app.palette.items'), lines: text ? goals(items, <ListOrdered />) : [] };
+    // An item's title is also in "Skip Budget" and "Back to Budget", which change the meeting for everybody.
+    const isTitle = agenda.lines.length > 0 && !beginsAny(offered, text);
     return [
-      { name: t('app.palette.thisView'), lines: offered },
-      { name: t('app.palette.items'), lines: text ? goals(items, <ListOrdered />) : [] },
+      ...(isTitle ? [agenda, view] : [view, agenda]),
       { name: t('library.meetings'), lines: goals(meetings, <Calendar />) },
       { name: t('app.nav.series'), lines: text ? goals(series, <Repeat />) : [] },
       { name: t('app.palette.goTo'), lines: asked('navigation') },

@@ -1,6 +1,6 @@
 // After a recovery, the damaged database is still on the device, and no erasure reaches into it.
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { whenSettled } from '../../../shared/base/disposer.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
@@ -15,12 +15,17 @@ export function OldDatabase({ holds = 'text' }: { readonly holds?: 'text' | 'mee
   const [names, setNames] = useState<readonly string[]>([]);
   const [state, setState] = useState<'shown' | 'asking' | 'deleted'>('shown');
   useEffect(() => whenSettled(abandoned.databases(), setNames, console.warn), [abandoned]);
-  if (names.length === 0) return null;
   const isDeleted = state === 'deleted';
+  const words = useRef<HTMLParagraphElement>(null);
+  // The button that had the focus is gone. The page is inert until the question has closed.
+  useEffect(() => {
+    if (isDeleted) queueMicrotask(() => words.current?.focus());
+  }, [isDeleted]);
+  if (names.length === 0) return null;
   return (
     <>
       <Strip boxed tone={isDeleted ? 'ok' : 'warn'} role="status">
-        <p ref={isDeleted ? takeFocus : undefined} tabIndex={-1}>
+        <p ref={words} tabIndex={-1}>
           {isDeleted
             ? t('history.erase.old.deleted')
             : t(`history.erase.old.${holds === 'text' ? 'stays' : 'meetings'}`, { names: formatList(names) })}
@@ -45,11 +50,6 @@ export function OldDatabase({ holds = 'text' }: { readonly holds?: 'text' | 'mee
       )}
     </>
   );
-}
-
-/** The button that had the focus is gone. */
-function takeFocus(words: HTMLElement | null): void {
-  words?.focus();
 }
 
 /** Returns the function that says that an erasure is done, and where it is not. */
