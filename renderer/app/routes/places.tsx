@@ -4,6 +4,7 @@ import { type ReactNode, useMemo } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
+import { OldDatabase } from '../../features/erase/old-database.tsx';
 import { LibraryView } from '../../features/library/library-view.tsx';
 import type { LibraryActs } from '../../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../../features/settings/preferences.ts';
@@ -217,12 +218,14 @@ function LibraryPlaces(props: PlacesProps) {
           deletedHref={`#${DELETED}`}
           offer={arriving || restore.offer || setup}
           notices={
-            place.kind === 'home' && (
+            place.kind === 'home' ? (
               <>
                 {setup}
                 <AccessNotices all={kept.all} />
                 <HomeNotices all={kept.all} />
               </>
+            ) : (
+              place.kind === 'deleted' && <OldDatabase holds="meetings" />
             )
           }
           calendar={

@@ -11,7 +11,6 @@ import { useBroughtBack } from '../../session/library/use-brought-back.ts';
 import { comingMeetings } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
-import { OldDatabase } from '../erase/old-database.tsx';
 import {
   type ArrangedMeetings,
   arrangeMeetings,
@@ -101,7 +100,6 @@ export function LibraryView(props: LibraryViewProps) {
         </div>
         <div className={styles.notices}>
           {place.kind === 'home' && broughtBack && <RecoveredStrip {...broughtBack} boxed />}
-          {place.kind === 'deleted' && <OldDatabase holds="meetings" />}
           {props.notices}
         </div>
         {place.kind === 'templates' ? (

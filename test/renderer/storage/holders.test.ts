@@ -27,7 +27,7 @@ beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
 async function plant() {
   const origin = testOrigin();
   const clock = testClock();
-  let copy = (): unknown => {};
+  let copy = (): unknown => undefined;
   let library: Library | undefined;
   const scheduleCopies = (run: () => void) => {
     copy = run;

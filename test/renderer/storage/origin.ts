@@ -61,7 +61,10 @@ export function testOrigin() {
 
   for (const method of ['add', 'put', 'delete'] as const) {
     const write = IDBObjectStore.prototype[method];
-    vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(function (this: IDBObjectStore, ...args) {
+    vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(function (
+      this: IDBObjectStore,
+      ...args: unknown[]
+    ) {
       check(this.name);
       return Reflect.apply(write, this, args);
     });

@@ -11,7 +11,7 @@ import { useAbort } from '../../../ui/use-abort.ts';
 import styles from './server-form.module.css';
 
 /** What `onServer` gives for the meeting's own server. */
-export const ALREADY_THERE: unique symbol = Symbol('already there');
+export const ALREADY_THERE: unique symbol = Symbol();
 
 /** Asks for a sync server's address and, if it wants one, its token. Hands it on once that server has answered. */
 export function ServerForm(props: {

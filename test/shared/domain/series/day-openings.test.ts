@@ -110,7 +110,7 @@ test('a welcome that the structure added is not left over for the topic inbox, b
   const days = [...record.days, day('three', '2026-06-03', [item('Roof')])];
   const doc = new Y.Doc();
   writeRecord(doc, { ...record, days });
-  const { topics: items } = readRegister('m' as MeetingId, doc, readRecord(doc));
+  const { topics: items = [] } = readRegister('m' as MeetingId, doc, readRecord(doc));
   expect(items.map(({ title }) => title)).toContain('Begrüßung');
   expect(items.flatMap(({ title, isOpen }) => (isOpen ? title : []))).toEqual(['Roof']);
 });
