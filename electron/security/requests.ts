@@ -61,7 +61,10 @@ export function limitRequests(session: {
   return gate;
 }
 
-/** As the browser writes it, without the token, which may change; `null` for what is no address of a relay's. Every relay answers on a path `/signal`. */
+/**
+ * A relay's address as the browser writes it, without the token, which may change; `null` for any other text.
+ * Every relay answers on a path `/signal`.
+ */
 function relayOf(text: string): string | null {
   if (!isRelayAddress(text)) return null;
   const url = new URL(text);

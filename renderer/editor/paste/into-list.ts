@@ -65,7 +65,7 @@ function withoutEmptyParents(lines: readonly Node[]): readonly Node[] {
   return withoutEmptyParents([...item.children.slice(1), ...others, ...rest]);
 }
 
-/** With what it has to hold and the clipboard left out, as it may at its edges: the line of an empty task. */
+/** Adds the required children that a clipboard slice may omit at its edges, such as the line of an empty task. */
 export function complete(node: Node): Node {
   if (node.isLeaf) return node;
   const inside = Fragment.from(node.children.map(complete));

@@ -11,7 +11,7 @@ export interface MeetingPoint {
   readonly own: OwnPage | null;
   /** Whether that server is a relay: it has to answer as one. `no-word`: it is, for those who know its word. */
   readonly ownState: 'none' | 'asking' | 'answers' | 'no-word' | 'no-relay' | ProxyProblem;
-  /** Its address with the token that it has accepted; `null` unless it answers. */
+  /** The address of this page's relay, with the token that it accepted; `null` unless it answers. */
   readonly verified: string | null;
   readonly askAgain: () => void;
 }

@@ -16,7 +16,7 @@ import type { Duration, Instant, TimeZone } from '../../../../shared/domain/time
 export interface RunFacts {
   readonly state: RunState;
   readonly days: Meeting['days'];
-  /** As they were announced: without what re-planning and added items did to them. */
+  /** Each day's plan as it was announced, before re-planning and added items changed it. */
   readonly plans: ReadonlyMap<string, PromisedPlan>;
   /** In the day that is running, whichever it was planned for. `null` also when it was cancelled or removed. */
   readonly live: RunItem | null;
