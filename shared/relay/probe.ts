@@ -2,18 +2,29 @@
 
 /**
  * `sign-in`: a proxy answers in the relay's place. `login`: the same, where signing in with a browser would not help this app.
+ * `redirect`: to a login or a new address; a browser does not say which. `moved`: to a new address.
  * `certificate`: it is not trusted. `crowded`: the relay turns connections away. `none`: no answer, or one that explains nothing.
  */
 export type ProbeAnswer = 'relay' | 'none' | Exclude<ProxyProblem, 'no-websocket'>;
 export type ProxyProblem = (typeof PROXY_PROBLEMS)[number];
 
-const PROXY_PROBLEMS = ['sign-in', 'login', 'certificate', 'no-websocket', 'crowded'] as const;
+const PROXY_PROBLEMS = [
+  'sign-in',
+  'login',
+  'redirect',
+  'moved',
+  'certificate',
+  'no-websocket',
+  'crowded',
+] as const;
 
 export const PROBE_TIMEOUT_MS = 5_000;
 export const PROBE_HEADERS: Readonly<Record<string, string>> = { accept: 'application/json' };
 
-/** A browser reports a redirect that it did not follow as status 0. */
-const SIGN_IN_STATUSES: readonly number[] = [0, 302, 303, 307, 401, 407, 511];
+/** What a browser reports for a redirect that it did not follow. */
+const HIDDEN_REDIRECT = 0;
+const PERMANENT_REDIRECTS: readonly number[] = [301, 308];
+const SIGN_IN_STATUSES: readonly number[] = [302, 303, 307, 401, 407, 511];
 
 export function isProxyProblem(reason: unknown): reason is ProxyProblem {
   return PROXY_PROBLEMS.some((problem) => problem === reason);
@@ -30,6 +41,10 @@ export function readProbe(response: {
 }): ProbeAnswer {
   const { status, headers } = response;
   const type = headers.get('content-type') ?? '';
+  if (status === HIDDEN_REDIRECT) return 'redirect';
+  // A login names the address that was asked for only in its query.
+  const keepsPath = /^[^?#]*\/health$/.test(headers.get('location') ?? '');
+  if (PERMANENT_REDIRECTS.includes(status) || keepsPath) return 'moved';
   if (SIGN_IN_STATUSES.includes(status)) return 'sign-in';
   if ((status === 200 || status === 403) && /html/i.test(type)) return 'sign-in';
   if (status !== 200 || !/json/i.test(type)) return 'none';

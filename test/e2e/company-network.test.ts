@@ -114,6 +114,12 @@ test('Share names blocked WebSockets, a re-encoded invite opens with a warning, 
   await page.getByRole('button', { name: /Sign-in needed/ }).click();
   const link = page.getByRole('link', { name: 'Open sign-in page' }).last();
   expect(await link.getAttribute('href')).toBe(served.url);
+
+  // A browser hides where a redirect leads, so a move to HTTPS must not be called a login.
+  proxy.set('redirect', /health/);
+  await page.getByRole('button', { name: /Server redirects/ }).waitFor();
+  await page.getByRole('link', { name: 'Open the address' }).last().waitFor();
+  expect(await link.count()).toBe(0);
 });
 
 test('a proxy that forbids WebAssembly is named, and the PDF is made as soon as it allows it', async () => {

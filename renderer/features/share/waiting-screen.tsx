@@ -36,7 +36,7 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
           {what}
         </p>
         <p className={styles.advice}>
-          {advice} {status.unreachable === 'sign-in' && <SignInLink />}
+          {advice} <SignInLink problem={status.unreachable} />
         </p>
         {hint && (
           <Strip boxed tone="warn">

@@ -27,6 +27,8 @@ test('a relay at its connection limit is not taken for a proxy that blocks WebSo
 });
 
 test.each([
+  [0, 'redirect'],
+  [301, 'moved'],
   [302, 'sign-in'],
   [401, 'sign-in'],
   [403, 'sign-in'],
@@ -35,6 +37,14 @@ test.each([
   [502, 'none'],
 ])('a web page with status %i in answer to a probe reads as %s', (status, answer) => {
   expect(readProbe({ status, headers: new Headers({ 'content-type': 'text/html' }) })).toBe(answer);
+});
+
+test.each([
+  ['https://relay.test/health', 'moved'],
+  ['https://new.test/quorum/health', 'moved'],
+  ['https://login.test/?next=https://relay.test/health', 'sign-in'],
+])('a temporary redirect to %s reads as %s', (location, answer) => {
+  expect(readProbe({ status: 302, headers: new Headers({ location }) })).toBe(answer);
 });
 
 test('a probe keeps the relay’s folder and leaves out its token', () => {

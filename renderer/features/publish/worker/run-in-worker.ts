@@ -65,8 +65,9 @@ async function run(request: WorkerRequest, progress: Progress, isRenewed = false
       return run(request, progress, true);
     const relay =
       error instanceof ExportError && error.reason.key === NOT_LOADED.key && relayOfPage(location);
-    if (relay && (await probeRelay(relay)) === 'sign-in')
-      throw new ExportError(message('publish.error.signIn'));
+    const answer = relay && (await probeRelay(relay));
+    if (answer === 'sign-in') throw new ExportError(message('publish.error.signIn'));
+    if (answer === 'redirect') throw new ExportError(message('publish.error.redirect'));
     throw error;
   }
 }

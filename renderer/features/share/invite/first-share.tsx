@@ -72,7 +72,7 @@ export function FirstShare(props: RelayPreference & { readonly point: MeetingPoi
           </Button>
         }
       >
-        {proxyWords(point.ownState)} {point.ownState === 'sign-in' && <SignInLink />}
+        {proxyWords(point.ownState)} <SignInLink problem={point.ownState} />
       </Strip>
     );
   }

@@ -30,7 +30,7 @@ export function LinkWarning({ relays }: { readonly relays: readonly string[] }):
     <Strip boxed tone="warn" role="status">
       <strong>{t(`share.unreachable.${problem}`)}</strong> {nextStep(problem)}{' '}
       {(problem === 'blocked' || problem === 'no-route') && <TrialLink />}
-      {problem === 'sign-in' && <SignInLink />}
+      <SignInLink problem={problem} />
     </Strip>
   );
 }

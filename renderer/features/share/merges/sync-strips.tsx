@@ -48,7 +48,7 @@ function OneStrip(props: SyncStripsProps & { readonly strip: SyncStrip; readonly
   return (
     <Strip tone={hasConflicts ? 'warn' : TONES[strip.kind]} icon={<Icon />} actions={<Acts {...props} />}>
       {lead && <strong>{lead}</strong>} {text}{' '}
-      {strip.kind === 'offline' && strip.unreachable === 'sign-in' && <SignInLink />}
+      {strip.kind === 'offline' && <SignInLink problem={strip.unreachable} />}
     </Strip>
   );
 }

@@ -5,14 +5,15 @@ import { ownPage, pageOfInvite } from '../../../platform/invite-address.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import styles from '../invite/share-dialog.module.css';
 
-/** Opens the server's page in a new browser tab, where the proxy shows its sign-in form. */
-export function SignInLink(): ReactNode {
+/** For the problems that a browser can cure: opens the server's page in a new tab, where a proxy shows its sign-in form. */
+export function SignInLink({ problem }: { readonly problem: string | null | undefined }): ReactNode {
   const invite = useStore(useSync().room, ({ room }) => room?.invite);
   const page = (ownPage() ?? (invite && pageOfInvite(invite, null)))?.page;
   return (
+    (problem === 'sign-in' || problem === 'redirect') &&
     page && (
       <a className={styles.inlineLink} href={page} target="_blank" rel="noopener">
-        {t('share.signIn')}
+        {t(problem === 'sign-in' ? 'share.signIn' : 'share.openAddress')}
       </a>
     )
   );

@@ -38,8 +38,7 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
   return (
     <SidePanel title={t('share.panel.title')} onClose={props.onClose}>
       <p className={styles.sentence}>
-        {stateSentence(status, facts, isReadOnly(facts.room))}{' '}
-        {status.unreachable === 'sign-in' && <SignInLink />}
+        {stateSentence(status, facts, isReadOnly(facts.room))} <SignInLink problem={status.unreachable} />
       </p>
       {hint && (
         <Strip boxed tone={needsAct ? 'warn' : 'neutral'} className={styles.hint}>
