@@ -1,4 +1,4 @@
-// Two people on a sync server, beside 0.6.0: while one page is slowed down, at full speed, and idle.
+// Two people on a sync server, beside 0.7.0: while one page is slowed down, at full speed, and idle.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
@@ -6,6 +6,7 @@ import { type Bench, type BenchResult, figure } from '../../build/scripts/bench-
 import { ROOT } from '../../build/scripts/project.ts';
 import { type Call, startCall } from '../e2e/crowd/call.ts';
 import { untilLinked } from '../e2e/support/team.ts';
+import { quantile } from '../net/app/key-times.ts';
 import {
   compare,
   type Delays,
@@ -29,7 +30,7 @@ const type = ({ pages }: Call, slowdown: number): Promise<Delays> =>
 async function throughServer(): Promise<BenchResult[]> {
   const calls: Call[] = [];
   try {
-    for (const checkout of [releaseCheckout('2e3fbcd7'), ROOT]) {
+    for (const checkout of [releaseCheckout('b22b09d0'), ROOT]) {
       const call = await startServerCall(checkout);
       calls.push(call);
       await call.join();
@@ -43,9 +44,17 @@ async function throughServer(): Promise<BenchResult[]> {
     const of = (builds: Delays[][], ...kinds: (keyof Delays)[]) => builds.map((each) => p95(each, ...kinds));
     const [, today = []] = slowed;
     const againstOwn = p95(today, 'hersToHim') / p95(today, 'hersToHerself');
+    const work = quick.map((rounds) =>
+      quantile(
+        rounds.flatMap((round) => round.work),
+        0.5,
+      ),
+    );
     const idleCpu = idle.map(({ cpuMs, seconds }) => cpuMs / seconds / 10);
     return [
-      ...SLOWED_ROWS.flatMap(([kind, name]) => compare(`slowed: ${name}, p95`, of(slowed, kind), 'ms')),
+      ...SLOWED_ROWS.flatMap(([kind, name]) =>
+        compare(`slowed: ${name}, p95`, of(slowed, kind), 'ms', kind === 'hersToHerself' ? 0.6 : undefined),
+      ),
       figure('slowed: her key until he sees it, against her own screen', againstOwn, 'x', 3),
       ...compare(
         'full speed: a key until the other sees it, p95',
@@ -53,6 +62,7 @@ async function throughServer(): Promise<BenchResult[]> {
         'ms',
         1.1,
       ),
+      ...compare('full speed: the main thread for a pair of keys', work, 'ms', 0.9),
       ...compare('each page while nobody types', idleCpu, '% of a core', 1.1),
     ];
   } finally {

@@ -102,6 +102,21 @@ describe('moving lines', () => {
     await expect.poll(outline).toEqual(['[- one', '- two', '- three', ']']);
   });
 
+  test('the handle hides at a typed key, and returns beside the caret after a pause', async () => {
+    const handle = page.locator('main').getByRole('button', { name: 'Line options' });
+    await page.mouse.move(0, 0);
+    const wasShown = await handle.evaluateHandle((button) => {
+      const seen: boolean[] = [];
+      addEventListener('input', () => seen.push(button.checkVisibility({ visibilityProperty: true })));
+      return seen;
+    });
+    await type('a\nb');
+    expect(await wasShown.jsonValue()).toEqual([false, false]);
+    await handle.waitFor();
+    const [grip, line] = [await handle.boundingBox(), await mara().locator('p').last().boundingBox()];
+    expect(Math.abs(Number(grip?.y) - Number(line?.y))).toBeLessThan(8);
+  });
+
   test('the handle drags a line, and has a menu for it', async () => {
     await type('first');
     await press('Enter');

@@ -1,9 +1,13 @@
 // Keeps the handle beside the line that the pointer is on, or else the caret. Measured once a frame at most.
+// During typing it is hidden, and nothing is measured.
 
 import type { Editor } from '@tiptap/core';
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { linesAt } from './chosen-lines.ts';
 import { firstRow, lineAtHeight } from './line-at-height.ts';
+
+const TYPING_PAUSE_MS = 700;
 
 /** `frame` holds the text and the handle; the handle is placed from its top. */
 export function followLines(editor: Editor, frame: HTMLElement, handle: HTMLElement): Dispose {
@@ -28,13 +32,24 @@ export function followLines(editor: Editor, frame: HTMLElement, handle: HTMLElem
     handle.style.transform = `translateY(${Math.round(middle)}px)`;
   };
   const soon = () => {
-    request ||= requestAnimationFrame(place);
+    if (!afterTyping.isPending()) request ||= requestAnimationFrame(place);
+  };
+  const afterTyping = debounce(place, TYPING_PAUSE_MS);
+  const hide = () => {
+    cancelAnimationFrame(request);
+    request = 0;
+    handle.removeAttribute('data-shown');
+    afterTyping();
+  };
+  const show = () => {
+    afterTyping.cancel();
+    soon();
   };
   const point = (event: PointerEvent) => {
     // On the handle itself the line stays what it is.
     if (event.target instanceof Node && handle.contains(event.target)) return;
     pointer = event.pointerType === 'touch' ? null : event.clientY;
-    soon();
+    show();
   };
   const leavePointer = () => {
     pointer = null;
@@ -46,13 +61,14 @@ export function followLines(editor: Editor, frame: HTMLElement, handle: HTMLElem
   frame.addEventListener('pointermove', point, { signal, passive: true });
   frame.addEventListener('pointerleave', leavePointer, { signal });
   frame.addEventListener('keydown', leavePointer, { signal, capture: true, passive: true });
-  frame.addEventListener('focusin', soon, { signal });
-  frame.addEventListener('focusout', soon, { signal });
+  view.dom.addEventListener('beforeinput', hide, { signal, passive: true });
+  for (const type of ['pointerdown', 'focusin', 'focusout']) frame.addEventListener(type, show, { signal });
   editor.on('transaction', soon);
   soon();
   return () => {
     events.abort();
     editor.off('transaction', soon);
+    afterTyping.cancel();
     cancelAnimationFrame(request);
   };
 }

@@ -47,8 +47,8 @@ interface Flight {
 
 const BATCH_MS = 300;
 /** A change that has waited this long no longer waits for the acknowledgement of earlier records. */
-const OVERDUE_MS = 100;
-/** Enough for 25 seconds of fast typing. */
+export const OVERDUE_MS = 400;
+/** Enough for over 40 seconds of typing. */
 export const MAX_IN_FLIGHT = 100;
 /** Repeating a large paste would congest a slow line and use up the room's quota. */
 const MAX_REPEATED_BYTES = 16 * 1024;

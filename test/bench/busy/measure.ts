@@ -1,7 +1,7 @@
 // Two people who type eight keys a second without waiting for their pages, one of which can be slowed down.
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Page } from 'playwright-core';
+import type { CDPSession, Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../../build/scripts/bench-figure.ts';
 import { type Call, startCall } from '../../e2e/crowd/call.ts';
 import { blockTransport } from '../../e2e/support/block-transport.ts';
@@ -17,8 +17,14 @@ const KEYS = Number(process.env.QUORUM_KEYS ?? 80);
 const KEY_MS = 125;
 const WORD_LENGTH = 5;
 
-/** Milliseconds from each key to a frame that shows it, or until it is on her disk. She has the page that can be slowed. */
-export type Delays = Record<'hersToHim' | 'hisToHer' | 'hersToHerself' | 'hersToDisk', readonly number[]>;
+/**
+ * Milliseconds from each key to a frame that shows it, or until it is on her disk. She has the page that can be slowed.
+ * `work` is the processor time of each page's main thread for a key of hers and one of his.
+ */
+export type Delays = Record<
+  'hersToHim' | 'hisToHer' | 'hersToHerself' | 'hersToDisk' | 'work',
+  readonly number[]
+>;
 
 export const p95 = (rounds: readonly Delays[], ...kinds: readonly (keyof Delays)[]): number =>
   quantile(
@@ -26,7 +32,7 @@ export const p95 = (rounds: readonly Delays[], ...kinds: readonly (keyof Delays)
     0.95,
   );
 
-/** Three figures: for 0.6.0, for this build, and their ratio. */
+/** Three figures: for 0.7.0, for this build, and their ratio. */
 export function compare(
   name: string,
   [before = 0, now = 0]: number[],
@@ -34,7 +40,7 @@ export function compare(
   goal?: number,
 ): BenchResult[] {
   return [
-    figure(`${name}, 0.6.0`, before, unit),
+    figure(`${name}, 0.7.0`, before, unit),
     figure(name, now, unit),
     figure(`${name}, ratio`, now / before, 'x', goal),
   ];
@@ -97,6 +103,11 @@ function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly str
   };
 }
 
+async function threadMs(session: CDPSession): Promise<number> {
+  const { metrics } = await session.send('Performance.getMetrics');
+  return Number(metrics.find(({ name }) => name === 'ThreadTime')?.value) * 1_000;
+}
+
 /** Both have the caret in a line of their own. */
 export async function typeTogether(her: Page, him: Page, slowdown: number): Promise<Delays> {
   const marks = MARKS.slice(0, 2);
@@ -107,6 +118,8 @@ export async function typeTogether(her: Page, him: Page, slowdown: number): Prom
       const watcher = await minutesOf(page).evaluateHandle(watchKeys, { marks, count });
       const session = await page.context().newCDPSession(page);
       if (page === her) await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
+      await session.send('Performance.enable');
+      const before = await threadMs(session);
       const start = performance.now() + 500 + (at * KEY_MS) / 2;
       const presses: Promise<unknown>[] = [];
       for (let index = 0; index < KEYS; index += 1) {
@@ -117,9 +130,10 @@ export async function typeTogether(her: Page, him: Page, slowdown: number): Prom
       }
       await Promise.all(presses);
       const times = await watcher.evaluate(({ finish }) => finish());
+      const work = ((await threadMs(session)) - before) / KEYS;
       await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
       await session.detach();
-      return times;
+      return { ...times, work };
     }),
   );
   const since = (pressed: readonly number[] = [], later: readonly number[] = []): number[] =>
@@ -129,6 +143,7 @@ export async function typeTogether(her: Page, him: Page, slowdown: number): Prom
     hisToHer: since(his?.pressed, hers?.shown[1]),
     hersToHerself: since(hers?.pressed, hers?.shown[0]),
     hersToDisk: since(hers?.pressed, hers?.saved),
+    work: [Number(hers?.work), Number(his?.work)],
   };
 }
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { MAX_IN_FLIGHT } from '../../../../renderer/sync/relay/log-writer.ts';
+import { MAX_IN_FLIGHT, OVERDUE_MS } from '../../../../renderer/sync/relay/log-writer.ts';
 import { readRecord } from '../../../../renderer/sync/relay/records.ts';
 import { playOnBadLines, SEEDS } from './bad-lines.ts';
 import { TODAY } from './builds.ts';
 import { keys, startTypists, type Typist } from './typists.ts';
 
-/** Ana's page is busy: `press` runs no timer and reads no reply. */
-async function start(options?: Parameters<typeof startTypists>[1]) {
+/** Ana's page is busy: `press` runs no timer and reads no reply. By default, each key makes the one before it overdue. */
+async function start(options?: Parameters<typeof startTypists>[1], keyMs = OVERDUE_MS) {
   const world = await startTypists([TODAY, TODAY], options);
   const [ana, ben] = world.people as [Typist, Typist];
   return {
@@ -15,7 +15,7 @@ async function start(options?: Parameters<typeof startTypists>[1]) {
     ben,
     press: async (...words: readonly string[]): Promise<void> => {
       for (const word of words) {
-        world.passBusy(125);
+        world.passBusy(keyMs);
         await ana.type(word);
       }
     },
@@ -48,10 +48,17 @@ test('on a busy page a key sends what is overdue, and it is synced only once ack
   expect(ana.writer).toMatchObject({ sent: true, complete: true, sentSeq: ana.reader.cursor?.seq });
 });
 
-test('where everybody has a direct link, a busy page still sends batches of 300 ms', async () => {
-  const { ana, press, stored } = await start({ isUrgent: false });
+test('at eight keys a second, a busy page sends a record for every five keys', async () => {
+  const { ana, press, stored } = await start({}, 125);
+  await press(...'abcdefghijkl');
+  expect(await stored()).toBe('a b c d e f g h i j k');
+  expect(await sentBy(ana)).toEqual(['update 0', 'update 1', 'update 2']);
+});
+
+test('where everybody has a direct link, a busy page still sends batches, the first after 300 ms', async () => {
+  const { ana, press, stored } = await start({ isUrgent: false }, 125);
   await press(...'abcdefghij');
-  expect(await stored()).toBe('a b c d e f g h');
+  expect(await stored()).toBe('a b c d e f g h i');
   expect(await sentBy(ana)).toEqual(['update 0', 'update 1']);
 });
 
