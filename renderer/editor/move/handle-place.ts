@@ -61,7 +61,7 @@ export function followLines(editor: Editor, frame: HTMLElement, handle: HTMLElem
   frame.addEventListener('pointermove', point, { signal, passive: true });
   frame.addEventListener('pointerleave', leavePointer, { signal });
   frame.addEventListener('keydown', leavePointer, { signal, capture: true, passive: true });
-  view.dom.addEventListener('beforeinput', hide, { signal, passive: true });
+  frame.addEventListener('beforeinput', hide, { signal, passive: true });
   for (const type of ['pointerdown', 'focusin', 'focusout']) frame.addEventListener(type, show, { signal });
   editor.on('transaction', soon);
   soon();
