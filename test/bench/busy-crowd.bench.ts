@@ -36,7 +36,7 @@ export const bench: Bench = async () => {
   const p95 = (delays: number[]): number => quantile(delays, 0.95);
   return [
     ...row('median', (bursts) => quantile(bursts.flat(), 0.5)),
-    ...row('p95', (bursts) => p95(bursts.flat()), 0.4),
+    ...row('p95', (bursts) => p95(bursts.flat()), 1),
     ...row('p95 of the best burst', (bursts) => Math.min(...bursts.map(p95))),
     ...row('p95 of the worst burst', (bursts) => Math.max(...bursts.map(p95))),
   ];

@@ -55,6 +55,9 @@ async function throughServer(): Promise<BenchResult[]> {
       ...SLOWED_ROWS.flatMap(([kind, name]) =>
         compare(`slowed: ${name}, p95`, of(slowed, kind), 'ms', kind === 'hersToHerself' ? 0.6 : undefined),
       ),
+      ...SLOWED_ROWS.map(([kind, name]) =>
+        figure(`full speed: ${name}, p95`, p95(quick[1] ?? [], kind), 'ms'),
+      ),
       figure('slowed: her key until he sees it, against her own screen', againstOwn, 'x', 3),
       ...compare(
         'full speed: a key until the other sees it, p95',

@@ -10,7 +10,7 @@ import { ENGLISH } from '../../shared/i18n/message.ts';
 import { type StagedApp, stageApp } from '../doubles/stage-app.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = '2e3fbcd7';
+const RELEASE = 'b22b09d0';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Long enough for the work that the app defers at start. */
 const SETTLE_MS = 6_000;

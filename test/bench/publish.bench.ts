@@ -12,7 +12,7 @@ import { pagesOf } from '../cli/pdf-reading.ts';
 import { REPORT_MEMORY } from './peak-memory.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = '2e3fbcd7';
+const RELEASE = 'b22b09d0';
 const GOAL = 1.1;
 export const BENCH_MEETING =
   process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json');
@@ -28,6 +28,8 @@ export const bench: Bench = async () => {
     writeFileSync(tenfold, JSON.stringify(repeated(JSON.parse(readFileSync(sample, 'utf8')), 10)));
     const text = markdownOf(page, join(folder, 'readable.md'));
     const runs = process.env.QUORUM_BENCH_QUICK ? 1 : 5;
+    const notes = join(folder, 'notes.md');
+    copyFileSync(join(ROOT, 'docs/example/notes.md'), notes);
     const once = [
       ...comparePdf('sample', page, runs, release),
       ...compareImport('sample', text, join(folder, 'once'), runs, release),
@@ -35,6 +37,7 @@ export const bench: Bench = async () => {
     if (process.env.QUORUM_BENCH_QUICK) return once;
     return [
       ...once,
+      ...comparePdf('one page of notes', notes, runs, release),
       ...comparePdf('ten times the sample', tenfold, 3, release),
       ...compareImport('ten times the sample', `${text}\n`.repeat(10), join(folder, 'ten'), 3, release),
     ];
@@ -66,7 +69,7 @@ function comparePdf(name: string, input: string, runs: number, release: string):
   ];
 }
 
-/** Today's code gets the page as `.txt`, so its time includes telling that it is Markdown. The release needs `.md` for that. */
+/** The page is a `.txt` file, so the time includes telling that it is Markdown. */
 function compareImport(
   name: string,
   text: string,
@@ -74,9 +77,9 @@ function compareImport(
   runs: number,
   release: string,
 ): readonly BenchResult[] {
-  for (const ending of ['md', 'txt']) writeFileSync(`${path}.${ending}`, text);
+  writeFileSync(`${path}.txt`, text);
   const pairs = Array.from({ length: runs }, () => ({
-    before: convert(release, `${path}.md`, `${path}.old.json`),
+    before: convert(release, `${path}.txt`, `${path}.old.json`),
     now: convert(ROOT, `${path}.txt`, `${path}.new.json`),
   }));
   return compare(`import, ${name}`, pairs);

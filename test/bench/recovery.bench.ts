@@ -1,5 +1,6 @@
 // How long after a cut two members hear each other again, for each way of sharing and each role. QUORUM_CUTS lists the
 // cuts in seconds. Laboratories run side by side: for each way and role, one has the longest cut and one all the others.
+// It runs without windows; the app takes up to 3 s more to restart a dead tunnel.
 
 import { type Bench, type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { passTime } from '../net/app/until.ts';

@@ -1,4 +1,5 @@
 // The series page with 520 meetings, compared with 52, weekly and daily, in the built app in a real Chromium.
+// QUORUM_BENCH_WEEKS sets the smaller size.
 import type { Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import type { CalendarDate } from '../../shared/domain/time.ts';

@@ -1,5 +1,6 @@
 // What a user waits for in the built app, beside the last release and the command line: Start now, a reload and Publish.
 // It drives Chromium, and also Electron where that is installed. QUORUM_BENCH_MEETING names another meeting than the sample.
+// Three rounds can be off by a third, so set QUORUM_ROUNDS=11 for a figure.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +26,7 @@ import { BENCH_MEETING, convert } from './publish.bench.ts';
 import { inSchemaOf, putMeeting } from './put-meeting.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = '2e3fbcd7';
+const RELEASE = 'b22b09d0';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 const MEETING = 'bench-waits-00000000000';
 /** How long the user looks at a screen before the next click, and before Publish in a meeting that has ended. */
