@@ -34,12 +34,17 @@ export function isOnLocalNetwork(url: string): boolean {
   return PRIVATE_IP.test(host) || LOCAL_NAME.test(host);
 }
 
+/** The desktop app hosts without TLS, a folder or a token. */
+export function mayBeDesktopApp(url: string): boolean {
+  return /^ws:\/\/[^/]+\/signal$/i.test(url);
+}
+
 /**
  * What runs the relay of an invite. The desktop app hosts without TLS, at whatever addresses its computer has, and at a peer
- * address. A team's server without TLS looks the same: on a local network that is unlikely, elsewhere it may be `either`.
+ * address. A team's server can look the same: on a local network that is unlikely, elsewhere it may be `either`.
  */
 export function relayKind(urls: readonly string[]): 'host' | 'server' | 'either' {
-  if (!urls.every((url) => isPeerAddress(url) || (/^ws:/i.test(url) && !isLoopback(url)))) return 'server';
+  if (!urls.every((url) => isPeerAddress(url) || (mayBeDesktopApp(url) && !isLoopback(url)))) return 'server';
   return urls.some((url) => isPeerAddress(url) || isOnLocalNetwork(url)) ? 'host' : 'either';
 }
 

@@ -26,7 +26,16 @@ interface Answers extends BackupAnswers, CalendarAnswers, FolderAnswers, ShellAn
   'link:read-title': string;
   /** Starts the relay on this computer's network, so that others on it can join without any server. */
   'lan:start': LanState;
-  'relay:probe': 'relay' | 'sign-in' | 'login' | 'redirect' | 'moved' | 'certificate' | 'crowded' | 'none';
+  'relay:probe':
+    | 'relay'
+    | 'sign-in'
+    | 'login'
+    | 'password'
+    | 'redirect'
+    | 'moved'
+    | 'certificate'
+    | 'crowded'
+    | 'none';
   'lan:stop': LanState;
   'lan:state': LanState;
   /** Joins or leaves the peer-to-peer network. The page has shown `desktop.peerNotice`. */

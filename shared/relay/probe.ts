@@ -2,6 +2,7 @@
 
 /**
  * `sign-in`: a proxy answers in the relay's place. `login`: the same, where signing in with a browser would not help this app.
+ * `password`: the proxy wants one, which this browser may or may not have.
  * `redirect`: to a login or a new address; a browser does not say which. `moved`: to a new address.
  * `certificate`: it is not trusted. `crowded`: the relay turns connections away. `none`: no answer, or one that explains nothing.
  */
@@ -11,6 +12,7 @@ export type ProxyProblem = (typeof PROXY_PROBLEMS)[number];
 const PROXY_PROBLEMS = [
   'sign-in',
   'login',
+  'password',
   'redirect',
   'moved',
   'certificate',
@@ -25,6 +27,11 @@ export const PROBE_HEADERS: Readonly<Record<string, string>> = { accept: 'applic
 const HIDDEN_REDIRECT = 0;
 const PERMANENT_REDIRECTS: readonly number[] = [301, 308];
 const SIGN_IN_STATUSES: readonly number[] = [302, 303, 307, 401, 407, 511];
+
+/** Opening the server's page in a browser may cure it. */
+export function mayNeedSignIn(reason: unknown): reason is 'sign-in' | 'password' | 'redirect' {
+  return reason === 'sign-in' || reason === 'password' || reason === 'redirect';
+}
 
 export function isProxyProblem(reason: unknown): reason is ProxyProblem {
   return PROXY_PROBLEMS.some((problem) => problem === reason);

@@ -120,6 +120,34 @@ test('Share names blocked WebSockets, a re-encoded invite opens with a warning, 
   await page.getByRole('button', { name: /Server redirects/ }).waitFor();
   await page.getByRole('link', { name: 'Open the address' }).last().waitFor();
   expect(await link.count()).toBe(0);
+
+  // The browser's own prompt for a password would take the keys from whoever is typing.
+  const session = await page.context().newCDPSession(page);
+  const prompts: string[] = [];
+  session.on(
+    'Fetch.requestPaused',
+    ({ requestId }) => void session.send('Fetch.continueRequest', { requestId }).catch(() => {}),
+  );
+  const prompted = new Promise<void>((resolve) =>
+    session.on('Fetch.authRequired', ({ request }) => resolve(void prompts.push(request.url))),
+  );
+  await session.send('Fetch.enable', { handleAuthRequests: true, patterns: [{ urlPattern: '*/health' }] });
+  proxy.set('password', /health/);
+  await Promise.race([prompted, page.getByText('It is behind a password').first().waitFor()]);
+  expect(prompts).toEqual([]);
+});
+
+test('a permanent redirect that has been lifted does not keep the PDF away', async () => {
+  const { app, proxy } = await startBehindProxy(false);
+  proxy.set('redirect', /\.wasm/);
+  const page = await app.open();
+  await startNow(page);
+  await appendToMinutes(page, 'Mend the roof');
+  await openView(page, 'Publish');
+  await button(page, 'Save PDF').click();
+  await page.getByText('The export tools could not be loaded').first().waitFor();
+  proxy.set('open');
+  expect(pdfText(await exportAs(page, 'PDF'))).toContain('Mend the roof');
 });
 
 test('a proxy that forbids WebAssembly is named, and the PDF is made as soon as it allows it', async () => {

@@ -7,11 +7,11 @@ import type { Duplex } from 'node:stream';
 import { onTestFinished } from 'vitest';
 
 /** `policy` adds a content policy that forbids WebAssembly. */
-export type ProxyMode = 'open' | 'sign-in' | 'redirect' | 'no-websocket' | 'policy';
+export type ProxyMode = 'open' | 'sign-in' | 'password' | 'redirect' | 'no-websocket' | 'policy';
 
 export interface CompanyProxy {
   readonly port: number;
-  /** Any mode but `open` cuts the WebSockets. With `only`, the sign-in page or the redirect answers just those paths. */
+  /** Any mode but `open` cuts the WebSockets. With `only`, a login or redirect answers just those paths. */
   set(mode: ProxyMode, only?: RegExp): void;
 }
 
@@ -33,6 +33,8 @@ export async function startProxy(port: number): Promise<CompanyProxy> {
           'Cache-Control': path.includes('assets/') ? 'max-age=3600' : 'no-store',
         })
         .end(SIGN_IN_PAGE);
+    if (mode === 'password' && paths.test(path))
+      return void response.writeHead(401, { 'www-authenticate': 'Basic realm="Company"' }).end();
     if (mode === 'redirect' && paths.test(path))
       return void response.writeHead(301, { location: `https://${headers.host}${path}` }).end();
     const added = mode === 'policy' && { 'content-security-policy': "script-src 'self'" };

@@ -19,6 +19,7 @@ async function diagnose(mode: ProxyMode, options: Partial<RelayOptions> = {}): P
 test('a check of a relay names the proxy that is in the way', async () => {
   expect(await diagnose('open')).toBe('answers');
   expect(await diagnose('sign-in')).toBe('sign-in');
+  expect(await diagnose('password')).toBe('password');
   expect(await diagnose('no-websocket')).toBe('no-websocket');
 });
 

@@ -8,6 +8,8 @@ test.each([
   [[PUBLIC, PRIVATE], 'host'],
   [[PUBLIC], 'either'],
   [['wss://sync.example.org/signal'], 'server'],
+  [[`${PRIVATE}?token=secret`], 'server'],
+  [['ws://intranet:8080/quorum/signal'], 'server'],
   [['ws://127.0.0.1:4718/signal'], 'server'],
 ])('an invite with %j leads to: %s', (urls, kind) => {
   expect(relayKind(urls)).toBe(kind);

@@ -4,6 +4,7 @@
 import { debounce } from '../../../../shared/base/debounce.ts';
 import { message } from '../../../../shared/i18n/message.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
+import { mayNeedSignIn } from '../../../../shared/relay/probe.ts';
 import { renewFile } from '../../../platform/offline/keep-app.ts';
 import { probeRelay } from '../../../platform/probe-relay.ts';
 import { relayOfPage } from '../../../platform/relay-places.ts';
@@ -67,7 +68,7 @@ async function run(request: WorkerRequest, progress: Progress, isRenewed = false
       error instanceof ExportError && error.reason.key === NOT_LOADED.key && relayOfPage(location);
     const answer = relay && (await probeRelay(relay));
     if (answer === 'sign-in') throw new ExportError(message('publish.error.signIn'));
-    if (answer === 'redirect') throw new ExportError(message('publish.error.redirect'));
+    if (mayNeedSignIn(answer)) throw new ExportError(message('publish.error.proxy'));
     throw error;
   }
 }

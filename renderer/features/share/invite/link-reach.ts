@@ -7,14 +7,14 @@ import { fixedRelays, servedAt } from '../../../../shared/invite/stand-in.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
 import { isOnlyLocal, type OwnPage, pageOfInvite } from '../../../platform/invite-address.ts';
 import { isOwnRelay, ownPeerProblem } from '../../../platform/peer-problem.ts';
-import { isLoopback, isOnLocalNetwork, relayName } from '../../../platform/relay-places.ts';
+import { isLoopback, isOnLocalNetwork, mayBeDesktopApp, relayName } from '../../../platform/relay-places.ts';
 
 type Reach = 'networkHere' | 'network' | 'internetHere' | 'internet' | 'server';
 
 function reachOf(relay: string, hosted: LanState | null): Reach {
   if (isPeerAddress(relay)) return isOwnRelay(relay, hosted) ? 'internetHere' : 'internet';
   if (hosted?.addresses.some((address) => address.relay === relay)) return 'networkHere';
-  return isOnLocalNetwork(relay) ? 'network' : 'server';
+  return isOnLocalNetwork(relay) && mayBeDesktopApp(relay) ? 'network' : 'server';
 }
 
 /** One line for each kind of way to the meeting. A browser can take only the one whose page the link opens. */

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { mayNeedSignIn } from '../../../../shared/relay/probe.ts';
 import { ownPage, pageOfInvite } from '../../../platform/invite-address.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import styles from '../invite/share-dialog.module.css';
@@ -10,7 +11,7 @@ export function SignInLink({ problem }: { readonly problem: string | null | unde
   const invite = useStore(useSync().room, ({ room }) => room?.invite);
   const page = (ownPage() ?? (invite && pageOfInvite(invite, null)))?.page;
   return (
-    (problem === 'sign-in' || problem === 'redirect') &&
+    mayNeedSignIn(problem) &&
     page && (
       <a className={styles.inlineLink} href={page} target="_blank" rel="noopener">
         {t(problem === 'sign-in' ? 'share.signIn' : 'share.openAddress')}

@@ -133,7 +133,8 @@ export function stateSentence(
       return t('share.state.connecting');
     case 'live': {
       const online = t('share.state.live', { count: status.peers });
-      if (status.relayUp) return online;
+      // A refused token has its own hint, and that server is within reach.
+      if (status.relayUp || status.hint === 'wrong-token') return online;
       if (isProxyProblem(status.unreachable))
         return `${online} ${t(WITHOUT.server)} ${proxyWords(status.unreachable)}`;
       return `${online} ${t(WITHOUT[hasKnownCause(status.unreachable) ? 'host' : (status.unreachable ?? 'server')])}`;

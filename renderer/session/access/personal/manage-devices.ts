@@ -5,7 +5,7 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { message, UserError } from '../../../../shared/i18n/message.ts';
 import { SECRET_LENGTH } from '../../../../shared/invite/invite.ts';
 import type { RelayClient } from '../../../../shared/relay/client-types.ts';
-import { maySleep, WAKE_MS } from '../../../platform/relay-places.ts';
+import { maySleep, relayName, relayPage, WAKE_MS } from '../../../platform/relay-places.ts';
 import { createDeviceKey, relayKeysOf } from '../../../sync/relay/keys.ts';
 import { readPersonalLog, rewriteAfterLoss } from '../../../sync/relay/personal-log.ts';
 import { writeMemberRecord } from '../../../sync/relay/records.ts';
@@ -62,7 +62,14 @@ export async function withRelay<T>(
         return () => {};
       },
       false,
-      () => reject(new UserError(message('share.devices.error.token'))),
+      () =>
+        reject(
+          new UserError(
+            message('share.devices.tokenChanged', {
+              server: relays.map((relay) => relayPage(relay) ?? relayName(relay)).join(', '),
+            }),
+          ),
+        ),
     ),
   );
   return use(client).finally(stop);

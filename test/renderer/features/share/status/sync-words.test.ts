@@ -89,6 +89,11 @@ describe('the sentence', () => {
     expect(live(false)).toMatch(/^2 other people are online\. The sync server can’t be reached.*reload/);
   });
 
+  test('does not call a server unreachable that refuses the token', () => {
+    const status = { ...ALONE, state: 'live', peers: 2, relayUp: false, hint: 'wrong-token' } as const;
+    expect(stateSentence(status, { shared: true, byChoice: false })).toBe('2 other people are online.');
+  });
+
   test('says that the host or the server is away, not that the reader is offline', () => {
     const say = (status: Partial<SyncStatus>) =>
       stateSentence({ ...ALONE, ...status }, { shared: true, byChoice: false });
