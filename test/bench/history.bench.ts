@@ -1,5 +1,6 @@
 // What a year of weekly meetings takes on the disk with all its versions: 52 of them, two hours each, three writers, 20,000
-// characters, in a real Chromium and by the app's own storage.
+// characters, in a real Chromium and by the app's own storage. Until the next start, Chromium's obsolete tables can more than
+// double the size.
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
