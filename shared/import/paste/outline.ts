@@ -82,8 +82,9 @@ export function readOutline(pasted: string): readonly Point[] {
   const [roots, open]: [Point[], Point[]] = [[], []];
   for (const each of sourceLines(body)) {
     const { source, line, block } = each;
+    // A link is known by its closing bracket. Opening ones alone would be searched through at great cost.
     const hasMarkup =
-      block !== 'code' && source.length <= LONGEST_MARKDOWN && /[*_`~[<&\\]|:\/\//.test(source);
+      block !== 'code' && source.length <= LONGEST_MARKDOWN && /[*_`~\]<&\\]|:\/\//.test(source);
     const nodes = hasMarkup
       ? parseHtmlFragment(markdown.renderInline(source, env), line, budget)
       : [textNode(source)];
