@@ -33,7 +33,7 @@ const FIRST_MINUTES = [
 ];
 const NEXT_MINUTES = ['Prepared offline', 'Prepared after the update'];
 
-const RELEASES = { '0.5.0': 'd4c33b5c', '0.6.0': '2e3fbcd7' } as const;
+const RELEASES = { '0.5.0': 'd4c33b5c', '0.6.0': '2e3fbcd7', '0.7.0': 'b22b09d0' } as const;
 
 test.for([
   ['0.5.0', 'returns', 'old'],
@@ -42,6 +42,9 @@ test.for([
   ['0.5.0', 'is updated', 'new'],
   ['0.6.0', 'returns', 'new'],
   ['0.6.0', 'is updated', 'old'],
+  ['0.7.0', 'returns', 'old'],
+  ['0.7.0', 'returns', 'new'],
+  ['0.7.0', 'is updated', 'new'],
 ] as const)(
   '%s edits offline and first %s, on the %s relay',
   { timeout: 600_000 },
@@ -72,7 +75,7 @@ test.for([
     }
     await setOffline(false);
     if (order === 'returns') {
-      // 0.6.0 has today's document schema, and goes on editing.
+      // Later releases have today's document schema, and go on editing.
       if (version === '0.5.0') await guest.getByText('Update to edit it.').waitFor();
       await openMeeting(host, first);
       await minutesOf(host).getByText('Keep the chimney').waitFor();

@@ -11,7 +11,7 @@ import { serveApp } from '../../build/scripts/serve.ts';
 import { parseWithKnownTimes } from '../support/known-times.ts';
 import { type AppOptions, startApp } from './support/app.ts';
 import { expectHarbourMinutes, expectHarbourTranscriptAndDispute } from './support/harbour.ts';
-import { exportAs, minutesOf, openView } from './support/meeting.ts';
+import { exportAs, minutesOf, openView, saveExport } from './support/meeting.ts';
 import { expectOrchardDispute, expectOrchardMinutes } from './support/orchard.ts';
 import { chooseFormat, pdfText } from './support/publish.ts';
 import { pickVersion } from './support/versions.ts';
@@ -144,6 +144,35 @@ test.each([
       notes.filter(isPublished),
     );
     expect(minutes).not.toContain(never[0]);
+  }
+});
+
+test('the database of b22b09d0 opens whole, with its days’ ends and its unsent entries', async () => {
+  const folder = join(ROOT, 'test', 'fixtures', 'released-b22b09d0');
+  const expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'));
+  const page = await openProfile(await unpackDatabase(folder, 5193), '2027-01-04T09:00:00Z');
+  const fields = () =>
+    page.getByRole('textbox').evaluateAll((all) => all.map((field) => Reflect.get(field, 'value')));
+  await page.evaluate((hash) => location.assign(hash), `#/m/${expected.id}/run`);
+  await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: 'Outlook' }).click();
+  await expect.poll(fields).toContain(expected.unsentComment);
+  await openView(page, 'Plan');
+  await page
+    .getByText(/^Day 3 ·/)
+    .first()
+    .click();
+  await expect.poll(fields).toContain(expected.halfTypedItem);
+  await openView(page, 'Publish');
+  await chooseFormat(page, 'Markdown');
+  for (const copy of ['Draft', 'Version 1']) {
+    await pickVersion(page, copy);
+    const minutes = String(await saveExport(page, 'readable'))
+      .replace(/[*_#]/g, '')
+      .replace(/\s+/g, ' ');
+    for (const pattern of Object.values<string>(expected.prints))
+      expect(minutes).toMatch(new RegExp(pattern));
+    for (const pattern of Object.values<string>(expected.never))
+      expect(minutes).not.toMatch(new RegExp(pattern));
   }
 });
 
