@@ -86,6 +86,21 @@ test('Tab reaches Replace with, and Replace everywhere offers its count and Undo
   await minutes('Dues').getByText('Jon paid').waitFor();
 });
 
+test('what is typed after a click on an option or on the arrow goes to the search’s fields', async () => {
+  await press(shortcut('find'));
+  await page.getByRole('textbox', { name: 'Find' }).and(page.locator(':focus')).waitFor();
+  await button(page, 'Match case').click();
+  await page.keyboard.type('Jon');
+  await page.getByRole('search').getByRole('button', { name: 'Replace', expanded: false }).click();
+  await page.keyboard.type('Johan');
+  await button(page, 'Replace everywhere').click();
+  await page.locator('[data-toasts]').getByText('3 replaced.').waitFor();
+  await press('Escape');
+  await minutes('Dues').getByText('Johan paid').waitFor();
+  await press('ControlOrMeta+z');
+  await minutes('Dues').getByText('Jon paid').waitFor();
+});
+
 test('words follow a move to another item that was chosen in the palette', async () => {
   for (const [name, item] of [
     ['Wages', 'Wages'],

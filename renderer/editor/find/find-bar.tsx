@@ -76,6 +76,11 @@ export function FindBar(props: FindBarProps) {
     field?.select();
   }, [asked]);
 
+  const focusField = (at: 0 | 1): void => bar.current?.querySelectorAll('input')[at]?.focus();
+  const toggleReplacing = (): void => {
+    flushSync(() => props.onReplacing(!replacing));
+    focusField(find && !replacing ? 1 : 0);
+  };
   const close = () => {
     // Without the bar the texts stand where they stood.
     flushSync(onEnd);
@@ -101,7 +106,7 @@ export function FindBar(props: FindBarProps) {
           shortcut={KEYS.replace}
           icon={replacing ? <ChevronDown size={16} /> : <ChevronRight size={16} />}
           aria-expanded={replacing}
-          onPress={() => props.onReplacing(!replacing)}
+          onPress={toggleReplacing}
         />
         <div className={styles.field}>
           <TextField
@@ -155,7 +160,11 @@ export function FindBar(props: FindBarProps) {
             aria-pressed={query[id]}
             title={t(label)}
             className={styles.option}
-            onClick={() => setQuery({ ...query, [id]: !query[id] })}
+            onClick={({ detail }) => {
+              setQuery({ ...query, [id]: !query[id] });
+              // Words that follow a click are for the search, and would otherwise go to the minutes.
+              if (detail > 0) focusField(0);
+            }}
           >
             {sign}
           </button>
