@@ -66,7 +66,7 @@ export function findDeadline(line: string, context: DateContext): Deadline | nul
     const isDeadline = BY.some((word) => word.test(phrase)) && !NO_DEADLINE.test(phrase);
     const date = isDeadline ? readDateWords(phrase, context) : null;
     if (!date) continue;
-    const words = fold(phrase);
+    const words = foldName(phrase);
     const isMonth =
       indexIn('month', /^\D* (\p{L}+)(?: \d{4})?$/u.exec(words)?.[1] ?? '', LANGUAGES, true) > 0 &&
       date.endsWith('-01');
@@ -82,7 +82,7 @@ export function readDateWords(typed: string, context: DateContext): CalendarDate
     .replace(/\s+/g, ' ')
     .replace(/^d['’]ici (?=\S+ (?:jours?|semaines?|mois)$)/i, '$&dans ');
   const by = BY.findIndex((word) => word.test(phrase));
-  const words = fold(phrase.replace(BY[by] ?? '', '')).replace(TIME, '');
+  const words = foldName(phrase.replace(BY[by] ?? '', '')).replace(TIME, '');
   const text = SPELLINGS.reduce(
     (all, [form, plain]) => all.replace(form, plain).trim(),
     by < 0 ? words.replace(LENGTH, 'in $&') : words,
@@ -103,8 +103,6 @@ export function readDateWords(typed: string, context: DateContext): CalendarDate
   return date && (date.toString() as CalendarDate);
 }
 
-const fold = (text: string): string => foldName(text).replaceAll('’', "'");
-
 const NAMES = new Map<string, readonly string[]>();
 
 /** The number of the month or weekday that `word` begins, from 1; 0 for none. */
@@ -122,7 +120,7 @@ function indexIn(
       const { format } = new Intl.DateTimeFormat(language, { [list]: 'long', timeZone: 'UTC' });
       // 2024 began on a Monday.
       const day = (i: number): number => (list === 'month' ? Date.UTC(2024, i) : Date.UTC(2024, 0, i + 1));
-      names = Array.from({ length: list === 'month' ? 12 : 7 }, (_, i) => fold(format(day(i))));
+      names = Array.from({ length: list === 'month' ? 12 : 7 }, (_, i) => foldName(format(day(i))));
       NAMES.set(list + language, names);
     }
     const index = isWhole
@@ -165,7 +163,7 @@ function named(text: string, languages: readonly string[], today: PlainDate): Pl
     const words = new Intl.RelativeTimeFormat(language, { numeric: figure ? 'always' : 'auto' });
     for (const unit of ['days', 'weeks', 'months'] as const)
       for (const count of figure ? [Number(figure)] : unit === 'days' ? [-1, 0, 1, 2] : [1])
-        if (fold(words.format(count, unit)) === text) return today.add({ [unit]: count });
+        if (foldName(words.format(count, unit)) === text) return today.add({ [unit]: count });
   }
   return null;
 }

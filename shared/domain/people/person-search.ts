@@ -3,7 +3,7 @@
 import type { PersonId } from '../ids.ts';
 import type { Person } from '../meeting.ts';
 
-/** A name as it is compared: people write their own in small letters, without accents, with a space too many. */
+/** A name as it is compared: people write their own in small letters, without accents, with another apostrophe or a space too many. */
 export function foldName(text: string): string {
   // Most words are plain, and a letter in a filter folds thousands: taking letters apart costs several times more.
   const folded = /[^ -~]/.test(text) ? withoutAccents(text) : text.toLowerCase();
@@ -19,6 +19,8 @@ function withoutAccents(text: string): string {
     .replaceAll('ß', 'ss')
     .replaceAll('ø', 'o')
     .replaceAll('ł', 'l')
+    .replace(/[’‘ʼ´′]/g, "'")
+    .replace(/[\u2010\u2011]/g, '-')
     .replace(/\s/g, ' ');
 }
 

@@ -26,6 +26,15 @@ describe('searching people', () => {
     expect(findByName(people, 'ruya aydin')?.name).toBe('Rüya Aydın');
     expect(findByName(people, 'ruya')).toBeNull();
   });
+
+  test.each(['Una O’Neill-Roy', 'Una O‘Neill-Roy', 'Una O´Neill-Roy', 'Una OʼNeill\u2011Roy'])(
+    '%s is the same name as with a keyboard’s apostrophe and hyphen',
+    (typeset) => {
+      const plain = "Una O'Neill-Roy";
+      expect(findByName([person(plain)], typeset)?.name).toBe(plain);
+      expect(searchPeople([person(typeset)], "o'neill").map(({ name }) => name)).toEqual([typeset]);
+    },
+  );
 });
 
 test.each([
