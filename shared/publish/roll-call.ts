@@ -4,9 +4,11 @@ import type { Attendance } from '../domain/attendance/attendance.ts';
 import type { SatDay } from '../domain/attendance/attendance-days.ts';
 import type { Attended } from '../domain/attendance/attended.ts';
 import { wallTime } from '../domain/calendar/zones.ts';
-import type { Day, Meeting, Person } from '../domain/meeting.ts';
-import type { TimeZone } from '../domain/time.ts';
+import type { Day, Meeting, MeetingRecord, Person } from '../domain/meeting.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import type { CalendarDate, TimeZone } from '../domain/time.ts';
 import { isMember } from '../domain/voting/quorum.ts';
+import { isEmptyText } from './cut-record.ts';
 
 /**
  * `timed` are the days on which the timer ran. Without any, the ticks still say who came, but not when.
@@ -19,16 +21,8 @@ export function rollCall(
   zone: TimeZone,
   countsLatecomers = false,
 ): readonly SatDay[] {
-  const untimed = ({ date }: Day): SatDay => {
-    const all = people.map((person): Attended => {
-      const tick = presences
-        .get(person.id)
-        ?.findLast(({ from }) => days.length === 1 || wallTime(from, zone).date === date);
-      const part = !tick ? 'none' : tick.left ? 'part' : 'whole';
-      return { person, part, times: [], note: tick?.note ?? '' };
-    });
-    return { date, within: [], attended: new Map(all.map((one) => [one.person.id, one])) };
-  };
+  const untimed = ({ date }: Day): SatDay =>
+    ticksOn(date, people, presences, days.length === 1 ? null : zone);
   // A copy may lack a day's first item, so `times` alone cannot tell who was there when the sitting began.
   const isLatecomer = ({ person, times: [first] }: Attended): boolean => {
     if (countsLatecomers || !first) return false;
@@ -39,6 +33,42 @@ export function rollCall(
   };
   const all = sittings.length > 0 || presences.size === 0 ? timed : days.map(untimed);
   return all.map((day) => withoutUnasked(day, isLatecomer));
+}
+
+/** Adds the days that have minutes although the timer never ran on them, so that another day's roll call does not speak for them. */
+export function withUntimedDays(
+  { people, days }: MeetingRecord,
+  { presences, items }: Attendance,
+  sat: readonly SatDay[],
+  zone: TimeZone,
+): readonly SatDay[] {
+  if (sat.every(({ attended }) => attended === null)) return sat;
+  const untimed = days.filter((day) => {
+    const own = agendaItems([day]);
+    const isTimed = own.some(({ id }) => items.has(id)) || sat.some(({ date }) => date === day.date);
+    return !isTimed && own.some(({ minutes }) => !isEmptyText(minutes));
+  });
+  const added = untimed.map(({ date }) =>
+    withoutUnasked(ticksOn(date, people, presences, zone), () => false),
+  );
+  return [...sat, ...added].sort((a, b) => a.date.localeCompare(b.date));
+}
+
+/** Who was ticked on a day without the timer. Without a `zone`, a tick of any date counts. */
+function ticksOn(
+  date: CalendarDate,
+  people: readonly Person[],
+  presences: Attendance['presences'],
+  zone: TimeZone | null,
+): SatDay {
+  const all = people.map((person): Attended => {
+    const tick = presences
+      .get(person.id)
+      ?.findLast(({ from }) => !zone || wallTime(from, zone).date === date);
+    const part = !tick ? 'none' : tick.left ? 'part' : 'whole';
+    return { person, part, times: [], note: tick?.note ?? '' };
+  });
+  return { date, within: [], attended: new Map(all.map((one) => [one.person.id, one])) };
 }
 
 /** Ticking only guests, only latecomers, or one person in a group is no roll call: it does not make the others absent. */

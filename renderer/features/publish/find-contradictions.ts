@@ -23,7 +23,7 @@ import { isFailedVote } from '../../../shared/grammar/adoption.ts';
 import { disagreeingWords } from '../../../shared/grammar/disagreeing-votes.ts';
 import { motionPassages } from '../../../shared/grammar/written-votes.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { isFullRoll, rollCall } from '../../../shared/publish/roll-call.ts';
+import { isFullRoll, rollCall, withUntimedDays } from '../../../shared/publish/roll-call.ts';
 import { LINE_KINDS } from '../../../shared/text/line-kinds.ts';
 import type { RichDoc } from '../../../shared/text/rich-text.ts';
 import { isMinuted, plannable } from './record-items.ts';
@@ -127,12 +127,8 @@ function absences(
   const { people } = record;
   const zone = listedZone(record);
   const attendance = readAttendance(record, stays);
-  const days = rollCall(
-    record,
-    attendance,
-    attendedByDay(attendance, people, attendance.sittings, zone),
-    zone,
-  );
+  const timed = attendedByDay(attendance, people, attendance.sittings, zone);
+  const days = withUntimedDays(record, attendance, rollCall(record, attendance, timed, zone), zone);
   const listed = people.filter(({ kind }) => kind !== 'named');
   const never = listed.filter((person) =>
     days.length > 0 ? !daysOf(person, days, null).came : person.kind === 'absent',

@@ -21,7 +21,7 @@ import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
 import { predates } from '../publish-options.ts';
 import type { Copy } from '../redact.ts';
-import { isFullRoll, rollCall } from '../roll-call.ts';
+import { isFullRoll, rollCall, withUntimedDays } from '../roll-call.ts';
 
 export interface ItemReference {
   readonly number: string;
@@ -93,7 +93,9 @@ export function createContext(copy: Copy): Context {
   const dayZone = zone ?? ('UTC' as TimeZone);
   const isOld = predates(3, copy.options);
   const timed = attendedByDay(attendance, record.people, held, dayZone, isOld);
-  const sittings = isOld ? timed : rollCall(record, attendance, timed, dayZone, copy.options.legacyRecord);
+  const { legacyRecord } = copy.options;
+  const called = isOld ? timed : rollCall(record, attendance, timed, dayZone, legacyRecord);
+  const sittings = isOld || legacyRecord ? called : withUntimedDays(record, attendance, called, dayZone);
   const isTaken = (days: typeof timed): boolean =>
     isOld || days.some((day) => isFullRoll(day, record.people));
   const hasRoll = isTaken(rollCall(record, attendance, timed, dayZone, true));
@@ -123,9 +125,7 @@ export function createContext(copy: Copy): Context {
     sourceOf,
     listedFiles: record.attachments.filter(
       (file) =>
-        copy.options.legacyRecord ||
-        file.label ||
-        !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
+        legacyRecord || file.label || !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
     ),
     nameOf: (id) => names.get(id) ?? '',
     namesOf: (ids) => ids.flatMap((id) => names.get(id) || []).join(', '),

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { findContradictions } from '../../../renderer/features/publish/find-contradictions.ts';
 import { storedDefaults } from '../../../shared/domain/fields/field.ts';
 import { ATTACHMENT } from '../../../shared/domain/fields/tables.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -8,6 +9,7 @@ import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
+import type { RichDoc } from '../../../shared/text/rich-text.ts';
 import { present } from '../doc/peers.ts';
 import { A, B, next, plain, start } from '../domain/presses.ts';
 import { exportedText } from './export-samples.ts';
@@ -63,6 +65,37 @@ test.each([false, true])(
 
 test('one tick from the start makes the latecomers’ ticks a roll call', async () => {
   expect(await exportedText('readable', held({ ...LATE, Ana: '09:00' }))).toMatch(/Absent.*Ola/);
+});
+
+describe('one day’s roll call does not speak for a day that has minutes and no timer', () => {
+  const first = held({ Ana: '09:00', Mia: '09:00', Noor: '09:00' });
+  const withSecondDay = (minutes: RichDoc): MeetingRecord => ({
+    ...first,
+    days: [...first.days, day('e', '2026-03-12', [item('c', { minutes, presenters: ['Ola' as never] })])],
+  });
+  const minuted = withSecondDay(doc(decision('later', 'Paint the hall')));
+
+  test('the minutes name the day of each absence, and the day without a roll call', async () => {
+    const text = await exportedText('readable', minuted);
+    expect(text).toMatch(/Absent.*Ola \(Wed\)/);
+    expect(text).toMatch(/No roll call.*Thu/);
+    expect(findContradictions(minuted)).toEqual([]);
+  });
+
+  test('ticks on that day count for it', async () => {
+    const from = instant('2026-03-12T10:00Z');
+    const ticks = ['Ana', 'Mia', 'Ola'].map((id) => ({ id: `${id}2`, person: id, from, to: null, note: '' }));
+    const text = await exportedText('readable', {
+      ...minuted,
+      attendance: [...first.attendance, ...ticks] as never,
+    });
+    expect(text).toMatch(/Present.*Ana, Mia, Noor \(not Thu\), Ola \(not Wed\)/);
+  });
+
+  test('a day that is yet to come, and a version of 0.7.0, have no such line', async () => {
+    expect(await exportedText('readable', withSecondDay(doc()))).not.toContain('No roll call');
+    expect(await exportedText('readable', minuted, { legacyRecord: true })).not.toContain('No roll call');
+  });
 });
 
 test.each([true, false])(
