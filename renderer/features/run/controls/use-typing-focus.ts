@@ -91,8 +91,12 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean): Focus
 
   const onShown = useEffectEvent((item: ItemId | null, isAsked: boolean) => {
     if (visit.caretIn !== item) visit.caretIn = null;
-    const focus = (): void => void (enter(visit) || focusSoon(true));
-    if (isAsked && mayTakeFocus()) return whenComposed(focus);
+    if (isAsked && mayTakeFocus())
+      return whenComposed(() => {
+        enter(visit);
+        // The editor may be yet to come, or be mounted again, as React's strict mode does.
+        focusSoon(true);
+      });
     if (item && isToPrepare(item)) return;
     const { element, input, isNavigating } = focusOrigin;
     // In All notes, it was the focus that chose this item.
@@ -113,7 +117,7 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean): Focus
       (isSent && isStray()) ||
       (hasTyped && (input === 'mouse' || isBack) && !isNavigating && isStray())
     )
-      focus();
+      enter(visit) || focusSoon(true);
     return undefined;
   });
   const isAsked = shown !== null && isToWrite(shown);
