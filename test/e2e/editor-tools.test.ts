@@ -117,6 +117,19 @@ describe('moving lines', () => {
     expect(Math.abs(Number(grip?.y) - Number(line?.y))).toBeLessThan(8);
   });
 
+  test('a line that is dropped in the gap between two others goes there', async () => {
+    await type('first\nsecond\nthird');
+    const handle = page.locator('main').getByRole('button', { name: 'Line options' });
+    await handle.hover();
+    const [above, below] = await Promise.all([0, 1].map((at) => mara().locator('p').nth(at).boundingBox()));
+    if (!above || !below) throw new Error('The lines are not on screen');
+    expect(below.y).toBeGreaterThan(above.y + above.height + 1);
+    await page.mouse.down();
+    await page.mouse.move(above.x, (above.y + above.height + below.y) / 2, { steps: 4 });
+    await page.mouse.up();
+    await expect.poll(outline).toEqual(['first', 'third', 'second']);
+  });
+
   test('the handle drags a line, and has a menu for it', async () => {
     await type('first');
     await press('Enter');

@@ -15,6 +15,8 @@ const STEADY = 4;
 /** So near to the edge of what is seen it scrolls, pixels, and so far in each frame. */
 const EDGE = 36;
 const SCROLL = 10;
+/** A drop between two lines, or just outside the text, goes by a line this near, pixels. */
+const GAP = 12;
 
 export interface DragHost {
   readonly editor: Editor;
@@ -113,7 +115,7 @@ function scrollNear(scroller: HTMLElement, y: number): boolean {
 
 function findDrop(editor: Editor, branch: Branch, y: number): Drop | null {
   const { view } = editor;
-  const lines = lineAtHeight(view, y);
+  const lines = lineAtHeight(view, y) ?? lineAtHeight(view, y + GAP) ?? lineAtHeight(view, y - GAP);
   const [first] = branch;
   const [target] = lines && first ? branchOf(rootOf(first), lines) : [];
   if (!target || !first) return null;
