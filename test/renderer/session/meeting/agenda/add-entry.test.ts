@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import { addAfter } from '../../../../../renderer/session/meeting/agenda/add-after.ts';
 import { addEntry } from '../../../../../renderer/session/meeting/agenda/add-entry.ts';
 import { withMove } from '../../../../../renderer/session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../../../renderer/session/meeting/agenda/pins-after-move.ts';
 import { editItem, moveItem } from '../../../../../shared/doc/commands/items.ts';
+import { appendRunEvent } from '../../../../../shared/doc/commands/run.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
 import { createUndoManager } from '../../../../../shared/doc/undo.ts';
 import { timeFormat } from '../../../../../shared/domain/calendar/time-format.ts';
@@ -10,6 +12,7 @@ import { agendaItems } from '../../../../../shared/domain/plan/find-item.ts';
 import { formatClock, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
 import { createScene, newId, present } from '../../../../shared/doc/peers.ts';
+import { at, next, start } from '../../../../shared/domain/presses.ts';
 
 const times = timeFormat({ ownZone: 'UTC' as TimeZone, zoneChoice: 'own' }, null);
 
@@ -72,4 +75,19 @@ test('undoing a line also takes back the duration that it gave to the item befor
   const { undo, shown } = typed('10:00 Budget; 10:15 Roof');
   undo.undo();
   expect(shown()).toBe('10:00! Budget');
+});
+
+test('an unplanned item follows a break that has already interrupted the running one', () => {
+  const { doc } = typed('Budget 20m; Break 5m; Roof 10m');
+  const items = () => agendaItems(readMeeting(doc).days);
+  const [budget, pause] = [present(items()[0]).id, present(items()[1]).id];
+  for (const press of [
+    start('1', at(0), budget),
+    next('2', at(5), budget, pause),
+    next('3', at(10), pause, budget),
+  ])
+    appendRunEvent(doc, press);
+  const writer = { newId, me: { user: 'u', name: 'Ana' }, times };
+  addAfter(doc, writer, { after: budget, now: at(12), isConfidential: false }, 'Outage');
+  expect(items().map(({ title }) => title)).toEqual(['Budget', 'Break', 'Outage', 'Roof']);
 });
