@@ -57,6 +57,11 @@ test('who was in the room, from the roll to the published page', async () => {
       .getByRole('textbox', { name: /^Minutes of Welcome/ })
       .and(page.locator(':focus'))
       .waitFor();
+    // Having come, Wanda can be chosen as chair.
+    await button(page, /Chair/).click();
+    await page.getByRole('option', { name: /^Wanda/ }).waitFor();
+    await press('Escape');
+    await page.getByRole('listbox').waitFor({ state: 'detached' });
 
     await press('ControlOrMeta+Enter');
     await page.getByRole('heading', { level: 1, name: 'News from the branches' }).waitFor();

@@ -11,6 +11,7 @@ import { useServices } from '../../../session/services.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { handOverWords } from '../controls/use-run-controls.ts';
+import { useRoom } from '../people/room-context.tsx';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './clock.module.css';
@@ -34,6 +35,7 @@ export function Roles() {
 function Role(props: { readonly part: RunRole; readonly name: string; readonly person: PersonId | null }) {
   const { part, name, person } = props;
   const { canControl, controls } = useRun();
+  const { presences } = useRoom().attendance;
   const people = usePeople();
   const nameOf = (id: PersonId | null) => people.find((other) => other.id === id)?.name ?? '';
   useTold(part, nameOf(person));
@@ -46,7 +48,9 @@ function Role(props: { readonly part: RunRole; readonly name: string; readonly p
         </>
       )
     );
-  const able = people.filter(({ id, kind, apology }) => id === person || (kind !== 'absent' && !apology));
+  const able = people.filter(
+    ({ id, kind, apology }) => id === person || presences.has(id) || (kind !== 'absent' && !apology),
+  );
   return (
     <>
       <span aria-hidden>{name}</span>
