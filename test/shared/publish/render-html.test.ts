@@ -232,10 +232,10 @@ describe('minutes of a meeting whose attendance was taken', () => {
   test.each([
     [
       'who was there, and when',
-      'PresentYael Adler (Nagoya), Rüya Aydın (Moderator), Tomo Kimura (by phone), Jonas Lindqvist (off and on, from 11:20), Wanda Ferro (not Wed afternoon, until 11:25) Guests',
+      'AttendeesYael Adler (Nagoya), Rüya Aydın (Moderator), Tomo Kimura (Wed by phone), Jonas Lindqvist (off and on, Wed from 11:20), Wanda Ferro (not Wed afternoon, Wed until 11:25) Guests',
     ],
     ['the apologies of who left early', 'ApologiesWanda Ferro: Wednesday from 13:00, another meeting'],
-    ['who did not come', 'AbsentMara Okafor, Sten Krol'],
+    ['who did not come', 'AbsentMara Okafor (Wed), Sten Krol No roll callTue'],
     [
       'who was in the room for a decision',
       '5 in the room; Jonas Lindqvist from 11:20, Wanda Ferro until 11:25',

@@ -101,11 +101,7 @@ describe.each([
       timesTable: true,
     };
     const { meta, ...rest } = { ...make(), run: [], attendance: [] };
-    // Mara was not ticked, so she stays absent.
-    const people = rest.people.map((one) =>
-      make === attendedRecord && one.name === 'Mara Okafor' ? { ...one, kind: 'absent' as const } : one,
-    );
-    const kept: MeetingRecord = { ...rest, people, meta: { ...meta, createdAt: NOW } };
+    const kept: MeetingRecord = { ...rest, meta: { ...meta, createdAt: NOW } };
     expect(numbered(readBack('m.md', renderMarkdown(make(), options)))).toEqual(numbered(kept));
   });
 });
