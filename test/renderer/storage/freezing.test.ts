@@ -4,6 +4,7 @@ import { readUnfrozen } from '../../../renderer/storage/freezing.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';
 import { withLock } from '../../../renderer/storage/window-lock.ts';
 import { askWorker } from '../../../renderer/storage/worker-job.ts';
+import { testWithLocks } from '../../support/web-locks.ts';
 import { MEETING, newPlace, openTestDb, openTestMeeting, testClock, writeRows } from './test-db.ts';
 
 const page = vi.hoisted(() => {
@@ -83,7 +84,7 @@ test('a worker is ended when its page freezes, and its job is repeated until it 
   expect(start).toHaveBeenCalledTimes(2);
 });
 
-test('a frozen window answers no ping, so that its lock can be stolen', async () => {
+testWithLocks('a frozen window answers no ping, so that its lock can be stolen', async () => {
   const held = withLock('lock', (stolen) => once(stolen, 'abort'));
   await withLock('lock', async () => {}, { ifBusy: () => {} });
   const posted = vi.spyOn(BroadcastChannel.prototype, 'postMessage');

@@ -1,11 +1,12 @@
 import { once } from 'node:events';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { MISSED_PINGS, withLock } from '../../../renderer/storage/window-lock.ts';
+import { testWithLocks } from '../../support/web-locks.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
 afterEach(() => void vi.useRealTimers());
 
-test.each([undefined, () => 'busy'])(
+testWithLocks.each([undefined, () => 'busy'])(
   'a lock is taken from a window that does not answer (%#)',
   async (ifBusy) => {
     const channel = new BroadcastChannel('frozen');
@@ -18,7 +19,7 @@ test.each([undefined, () => 'busy'])(
   },
 );
 
-test('a window that answers keeps its lock however long it works', async () => {
+testWithLocks('a window that answers keeps its lock however long it works', async () => {
   const work = new EventTarget();
   const first = withLock('busy', (stolen) => once(work, 'done').then(() => stolen.aborted));
   const next = vi.fn(async () => 'ran');
@@ -32,7 +33,7 @@ test('a window that answers keeps its lock however long it works', async () => {
   expect([await first, await second]).toEqual([false, 'ran']);
 });
 
-test('a window that wakes finds that its lock was stolen', async () => {
+testWithLocks('a window that wakes finds that its lock was stolen', async () => {
   const held = withLock('stolen', (stolen) => once(stolen, 'abort').then(() => 'told'));
   await withLock('stolen', async () => {}, { ifBusy: () => {} });
   await navigator.locks.request('stolen', { steal: true }, () => {});

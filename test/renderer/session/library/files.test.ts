@@ -6,6 +6,7 @@ import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meet
 import { writeFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';
 import { addAttachment, removeAttachment } from '../../../../shared/doc/commands/attachments.ts';
 import { MAX_MEETING_FILES, PIECE_SIZE } from '../../../../shared/domain/files/file-pieces.ts';
+import { testWithLocks } from '../../../support/web-locks.ts';
 import { anyBytes, type Computer, createComputer, FileEnd } from '../../sync/blobs/file-world.ts';
 import { fakeMesh, RELAY } from '../meeting/room/mesh-facts.ts';
 import { newId, startTestSession, testPage } from '../test-session.ts';
@@ -102,7 +103,7 @@ describe('the bytes of attachments', () => {
     expect((await open.files.read(large))?.size).toBe(LARGE.length);
   });
 
-  test('come once for all windows of this computer', async () => {
+  testWithLocks('come once for all windows of this computer', async () => {
     const session = await startTestSession();
     const { ana, large } = await otherComputer();
     const first = await session.open();

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import * as Y from 'yjs';
 import { openCopyFolder } from '../../../../renderer/storage/safety/copy-folder.ts';
 import { decodeCopy } from '../../../../renderer/storage/safety/copy-format.ts';
 import { copyMeetings, copyUnderLock } from '../../../../renderer/storage/safety/copy-meetings.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { present } from '../../../shared/doc/peers.ts';
+import { testWithLocks } from '../../../support/web-locks.ts';
 import { MEETING, openTestDb, openTestMeeting, writeRows } from '../test-db.ts';
 
 /** Freezes a window at one step of writing, while another takes its lock and copies more. Returns each copy's number of letters. */
@@ -44,13 +45,13 @@ async function copiesAfterFreezeAt(frozenStep: string): Promise<number[]> {
   );
 }
 
-test.each(['open', 'write'])(
+testWithLocks.each(['open', 'write'])(
   'a window that wakes at %s does not overwrite a newer safety copy',
   async (step) => {
     expect(new Set(await copiesAfterFreezeAt(step))).toEqual(new Set([6]));
   },
 );
 
-test('an old safety copy that was already being stored is replaced at once', async () => {
+testWithLocks('an old safety copy that was already being stored is replaced at once', async () => {
   expect(await copiesAfterFreezeAt('close')).toEqual([6, 3, 6]);
 });
