@@ -1,6 +1,5 @@
 // People who type and erase through the real client, log and relay, on lines and a clock that the test controls.
 
-import { KeyObject, verify } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, onTestFinished, vi } from 'vitest';
 import { IN_MEMORY } from '../../../../electron/relay/store/sqlite.ts';
@@ -8,6 +7,7 @@ import { createDeviceKey, relayKeysOf } from '../../../../renderer/sync/relay/ke
 import type { LogEntry } from '../../../../renderer/sync/relay/records.ts';
 import { readUpdate } from '../../../../renderer/sync/validation/read-update.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { verifyAtOnce } from '../../../doubles/verify-at-once.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { seeded } from '../direct/mesh-world.ts';
 import { type Build, TODAY } from './builds.ts';
@@ -28,10 +28,7 @@ export async function startTypists(
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
   vi.spyOn(performance, 'now').mockImplementation(() => now);
   vi.spyOn(Math, 'random').mockImplementation(seeded(seed));
-  // On other threads, verifying would take real time.
-  vi.spyOn(crypto.subtle, 'verify').mockImplementation(async (_, key, signature, data) =>
-    verify(null, data as Uint8Array, KeyObject.from(key), signature as Uint8Array),
-  );
+  verifyAtOnce();
   const database = server.openSqliteStore(IN_MEMORY);
   const hub = server.createSyncHub({ database, quotas: {}, now: Date.now }, server.LIMITS);
   onTestFinished(async () => {

@@ -1,6 +1,5 @@
 // A large meeting of real sessions, with the real relay and direct links in memory, on a fake clock.
 
-import { KeyObject, verify } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
@@ -13,6 +12,7 @@ import { LOCAL } from '../../../../../shared/doc/origins.ts';
 import { itemText } from '../../../../../shared/doc/texts.ts';
 import { installNetwork } from '../../../../doubles/fake-network.ts';
 import { installRelay } from '../../../../doubles/relay-in-memory.ts';
+import { verifyAtOnce } from '../../../../doubles/verify-at-once.ts';
 import { date, present, type } from '../../../../shared/doc/peers.ts';
 import { splice, wordsOf } from '../../../../shared/text/edit.ts';
 import { type Attendee, newId, startAttendee } from '../../../../support/attendee.ts';
@@ -47,10 +47,7 @@ export async function startCrowd(size: number, options: Parameters<typeof instal
   vi.useFakeTimers({
     toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'],
   });
-  // On other threads, verifying would take real time.
-  vi.spyOn(crypto.subtle, 'verify').mockImplementation(async (_, key, signature, data) =>
-    verify(null, data as Uint8Array, KeyObject.from(key), signature as Uint8Array),
-  );
+  verifyAtOnce();
   onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
   const net = installNetwork();
   const relay = installRelay(options);
