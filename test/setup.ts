@@ -16,3 +16,6 @@ const platform = process.env.QUORUM_PLATFORM;
 if (platform) Object.defineProperty(navigator, 'platform', { value: platform, configurable: true });
 // All other runs are in UTC, so that their result does not depend on where the computer is.
 else process.env.TZ = 'UTC';
+// The app chooses by the user agent, which names the system in a page, but not in Node.
+if (platform && 'document' in globalThis)
+  Object.defineProperty(navigator, 'userAgent', { value: `Mozilla/5.0 (${platform})`, configurable: true });
