@@ -60,8 +60,8 @@ export default defineConfig({
   root: ROOT,
   plugins: [yWebrtcTransport()],
   test: {
-    // From Node 25 on, its own `localStorage` warns whenever it is looked at.
-    execArgv: ['--no-experimental-webstorage'],
+    // From Node 25 on, its own `localStorage` warns whenever it is looked at. Node 22 warns about SQLite.
+    execArgv: ['--no-experimental-webstorage', '--disable-warning=ExperimentalWarning'],
     server: { deps: { inline: ['y-webrtc'] } },
     // The default leaves one core idle, which is half of a small CI machine.
     maxWorkers: '100%',
