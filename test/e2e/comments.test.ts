@@ -83,13 +83,14 @@ test('in long minutes a comment stands beside its words, or in a sheet below the
   const line = (n: number) => minutes.getByText(`Point ${n}:`);
   const card = (n: number) => page.getByRole('article', { name: `Comment by Ana: Point ${n}:` });
   const focused = (element: Locator) => element.and(page.locator(':focus')).waitFor();
+  const centre = (n: number) => line(n).evaluate((element) => element.scrollIntoView({ block: 'center' }));
   const expectLevel = (a: Locator, b: Locator) =>
     expect.poll(async () => Math.abs((await boxOf(a)).top - (await boxOf(b)).top)).toBeLessThan(6);
 
   // The first comment narrows the text, and its words stay where they are.
   await page.goto(quiet.url);
   await selectWords(minutes, 'Point 150');
-  await line(150).evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  await centre(150);
   await page.getByRole('button', { name: 'Comment', exact: true }).waitFor();
   const before = await boxOf(line(150));
   await keyboard.press(SHORTCUT);
@@ -108,12 +109,19 @@ test('in long minutes a comment stands beside its words, or in a sheet below the
   expect((await highlighted(page)).length).toBeLessThan(8);
 
   await page.getByRole('radiogroup').getByText('All notes').click();
+  await focused(minutes);
+  await centre(2);
+  // The item above gets its minutes once it is near the view, which moves the line until the next frame.
+  await page.getByRole('textbox', { name: 'Minutes of Item 1' }).waitFor();
+  await centre(2);
   await line(2).click({ position: { x: 10, y: 10 } });
   await expectLevel(card(2), line(2));
   for (const n of [2, 3, 30, 40]) {
     await keyboard.press(SHORTCUT);
     await focused(card(n));
   }
+  // To axe, the button of a card that is scrolled half under the toolbar is too small a target.
+  await centre(40);
   expect(await axeViolations(page)).toEqual([]);
   for (const n of [50, 60, 70]) {
     // Past Delete, Resolve and Reply.
