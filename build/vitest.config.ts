@@ -62,6 +62,8 @@ export default defineConfig({
   test: {
     // From Node 25 on, its own `localStorage` warns whenever it is looked at. Node 22 warns about SQLite.
     execArgv: ['--no-experimental-webstorage', '--disable-warning=ExperimentalWarning'],
+    // The list of failures has only each message, where a longer value would read "[ Array(1) ]".
+    chaiConfig: { truncateThreshold: 400 },
     server: { deps: { inline: ['y-webrtc'] } },
     // The default leaves one core idle, which is half of a small CI machine.
     maxWorkers: '100%',
