@@ -2,7 +2,7 @@
 // texts comes a moment later, and stands last: nothing moves under the cursor.
 
 import { Calendar, CornerDownLeft, ListOrdered, Repeat, Search, Zap } from 'lucide-react';
-import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from 'react';
 import { Autocomplete } from 'react-aria-components/Autocomplete';
 import { Header } from 'react-aria-components/Header';
 import { Input } from 'react-aria-components/Input';
@@ -60,6 +60,7 @@ export function CommandPalette(props: CommandPaletteProps) {
   const items = useItemDestinations();
   const here = offeredCommands();
   const [text, setText] = useState('');
+  const scroller = useRef<HTMLDivElement>(null);
   const texts = usePaletteHits(text);
   const groups = useMemo(() => {
     const goals = (list: readonly PaletteGoal[], icon: ReactNode): readonly Line[] =>
@@ -93,30 +94,34 @@ export function CommandPalette(props: CommandPaletteProps) {
     ].filter((group) => group.lines.length > 0);
   }, [text, commands, meetings, series, items, texts, here, onGo]);
 
-  /** Until the list has pointed at its first line, which takes it a moment after each letter, Enter is for that one. */
-  const takeFirst = (event: KeyboardEvent) => {
-    const pointed = event.target instanceof Element && event.target.getAttribute('aria-activedescendant');
-    const first = groups[0]?.lines[0];
-    if (event.key !== 'Enter' || !text || !first) return;
-    if (pointed && document.getElementById(pointed)) return;
+  const take = (line: Line): void => {
+    onClose();
+    line.run();
+  };
+  /** Enter takes the highlighted line, or else the first match. React Aria's own choice can be an earlier line, or none. */
+  const takeOnEnter = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter') return;
     event.preventDefault();
     event.stopPropagation();
-    onClose();
-    first.run();
+    const lines = groups.flatMap((group) => group.lines);
+    const highlighted = scroller.current?.querySelector<HTMLElement>('[role="menuitem"][data-focused]')
+      ?.dataset.key;
+    const line = lines.find(({ id }) => id === highlighted) ?? (text ? lines[0] : undefined);
+    if (line) take(line);
   };
 
   return (
     <Dialog title={t('app.palette.title')} onClose={onClose} bare size="md">
       {/* What is found is decided above, by words; the filter of Autocomplete would only see labels. */}
       <Autocomplete inputValue={text} onInputChange={setText}>
-        <div className={styles.head} onKeyDownCapture={takeFirst}>
+        <div className={styles.head} onKeyDownCapture={takeOnEnter}>
           <Search />
           <TextField aria-label={t('app.palette.field')} autoFocus className={styles.field ?? ''}>
             <Input ref={takeFocus} className={styles.input ?? ''} placeholder={t('app.palette.field')} />
           </TextField>
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and what is in it has the focus of the field */}
-        <div className={styles.scroller} tabIndex={0}>
+        <div ref={scroller} className={styles.scroller} tabIndex={0}>
           <Menu
             aria-label={t('app.palette.results')}
             className={styles.list ?? ''}
@@ -131,10 +136,7 @@ export function CommandPalette(props: CommandPaletteProps) {
                     id={line.id}
                     textValue={line.label}
                     className={styles.entry ?? ''}
-                    onAction={() => {
-                      onClose();
-                      line.run();
-                    }}
+                    onAction={() => take(line)}
                   >
                     {line.icon}
                     <span className={styles.label}>
