@@ -7,6 +7,7 @@ import {
   type RefObject,
   useDeferredValue,
   useEffect,
+  useEffectEvent,
   useMemo,
   useRef,
   useState,
@@ -25,7 +26,8 @@ import { createFinder, type Finder, type FindQuery } from './find-words.ts';
 import { editorOf, replaceHits } from './replace-hits.ts';
 import { useHits } from './use-hits.ts';
 import { type FoundItem, useSteps } from './use-steps.ts';
-import { goBack, noteWhere, writeAt } from './where-one-was.ts';
+import { useWayBack } from './use-way-back.ts';
+import { goBack, selectHit, type Whereabouts } from './where-one-was.ts';
 
 export interface FindBarProps {
   /** Holds the bar and, marked `data-findable`, the texts. */
@@ -54,8 +56,8 @@ const OPTIONS = [
 
 export function FindBar(props: FindBarProps) {
   const { scroller, item, count, show, query, asked, replacing, replaceEverywhere, onEnd } = props;
-  const [start] = useState(() => ({ item, where: scroller.current && noteWhere(scroller.current) }));
   const bar = useRef<HTMLDivElement>(null);
+  const wayBack = useWayBack(scroller, bar, item);
   const setQuery = props.onQuery;
   const find = useMemo(() => createFinder(query), [query]);
   const hits = useHits(scroller, find);
@@ -81,19 +83,35 @@ export function FindBar(props: FindBarProps) {
     flushSync(() => props.onReplacing(!replacing));
     focusField(find && !replacing ? 1 : 0);
   };
-  const close = () => {
+  const leaveFor = (where: Whereabouts | null): void => {
     // Without the bar the texts stand where they stood.
     flushSync(onEnd);
-    if (start.item !== item) show(start.item);
-    if (start.where && scroller.current) goBack(start.where, scroller.current);
+    if (!where) return;
+    if (where.item !== item) show(where.item);
+    if (scroller.current) goBack(where, scroller.current);
+  };
+  const close = (): void => leaveFor(wayBack());
+  const writeAt = (hit: Range): void => leaveFor(scroller.current && selectHit(item, scroller.current, hit));
+  /** The search whose first match is to be written at, once its item is on screen. */
+  const awaited = useRef<Finder | null>(null);
+  const onMatch = useEffectEvent((hit: Range): void => {
+    // React cannot flush inside an effect.
+    if (awaited.current === find) queueMicrotask(() => writeAt(hit));
+    awaited.current = null;
+  });
+  useEffect(() => current && onMatch(current), [current]);
+  const goToMatch = (): void => {
+    if (current) writeAt(current);
+    else if (countNow().some((found) => found.count > 0)) {
+      awaited.current = find;
+      step(1);
+    }
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape') close();
     else if (event.key === 'F3') step(event.shiftKey ? -1 : 1);
-    else if (event.key === 'Enter' && event.altKey && current) {
-      writeAt(current);
-      onEnd();
-    } else return;
+    else if (event.key === 'Enter' && event.altKey) goToMatch();
+    else return;
     event.preventDefault();
     event.stopPropagation();
   };

@@ -4,22 +4,28 @@ import type { TiptapEditorHTMLElement } from '@tiptap/core';
 import { TextSelection } from '@tiptap/pm/state';
 import { findPlace, readEnds } from '../carets/caret-positions.ts';
 import type { CaretEnds } from '../carets/caret-source.ts';
+import { editorOf } from './replace-hits.ts';
 
 export interface Whereabouts {
+  readonly item: string;
   readonly focus: Element | null;
-  /** In the text of a field with this name. */
+  /** In the item's text with this name. */
   readonly label: string | null;
   readonly ends: CaretEnds | null;
+  /** The top of that text on the screen. What stands above it can have another height on the way back. */
+  readonly top: number;
+  /** For a focus outside the texts. */
   readonly scrolled: number;
 }
 
-export function noteWhere(scroller: HTMLElement): Whereabouts {
-  const focus = document.activeElement;
+export function noteWhere(item: string, scroller: HTMLElement, focus: Element | null): Whereabouts {
   const field = fieldAt(focus);
   return {
+    item,
     focus,
     label: field?.getAttribute('aria-label') ?? null,
     ends: field?.editor ? readEnds(field.editor.state) : null,
+    top: field?.getBoundingClientRect().top ?? 0,
     scrolled: scroller.scrollTop,
   };
 }
@@ -40,25 +46,31 @@ export function goBack(where: Whereabouts, scroller: HTMLElement): void {
     window.addEventListener(act, stop, { signal: events.signal, capture: true });
 }
 
-/** Puts the caret to what was found, the words selected. */
-export function writeAt(hit: Range): void {
-  const field = fieldAt(hit.startContainer.parentElement);
-  if (!field) return;
-  field.focus({ preventScroll: true });
-  const selection = getSelection();
-  selection?.removeAllRanges();
-  selection?.addRange(hit.cloneRange());
+/** Selects what was found in its editor, and returns that place. A text that cannot be edited has none. */
+export function selectHit(item: string, scroller: HTMLElement, hit: Range): Whereabouts | null {
+  const editor = editorOf(hit);
+  if (!editor) return null;
+  const { view, commands } = editor;
+  commands.setTextSelection({
+    from: view.posAtDOM(hit.startContainer, hit.startOffset),
+    to: view.posAtDOM(hit.endContainer, hit.endOffset),
+  });
+  return noteWhere(item, scroller, view.dom);
 }
 
 function tryBack(where: Whereabouts, scroller: HTMLElement): boolean {
-  const { focus, label, ends, scrolled } = where;
+  const { item, focus, label, ends, top, scrolled } = where;
   if (ends === null) {
     if (focus instanceof HTMLElement && focus.isConnected) focus.focus({ preventScroll: true });
     scroller.scrollTop = scrolled;
     return true;
   }
   const fields = [...scroller.querySelectorAll<TiptapEditorHTMLElement>('.ProseMirror')];
-  const editor = fields.find((field) => field.getAttribute('aria-label') === label)?.editor;
+  const editor = fields.find(
+    (field) =>
+      field.getAttribute('aria-label') === label &&
+      field.closest<HTMLElement>('[data-files-of]')?.dataset.filesOf === item,
+  )?.editor;
   if (!editor) return false;
   const { state, view } = editor;
   const anchor = findPlace(state, ends.anchor);
@@ -68,7 +80,7 @@ function tryBack(where: Whereabouts, scroller: HTMLElement): boolean {
       state.tr.setSelection(TextSelection.between(state.doc.resolve(anchor), state.doc.resolve(head))),
     );
   view.dom.focus({ preventScroll: true });
-  scroller.scrollTop = scrolled;
+  scroller.scrollTop += view.dom.getBoundingClientRect().top - top;
   return true;
 }
 
