@@ -49,9 +49,7 @@ export function withPart(written: string, people: readonly Named[]): readonly Na
   return people.filter(
     ({ name, shortName }) =>
       (shortName && [shortName, shortName.toLowerCase()].includes(written)) ||
-      foldName(name)
-        .split(/[\s-]+/)
-        .includes(part),
+      [' ', /[\s-]+/].some((between) => foldName(name).split(between).includes(part)),
   );
 }
 

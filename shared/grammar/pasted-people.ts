@@ -12,7 +12,8 @@ export type PastedPerson = Pick<Person, 'name' | 'shortName' | 'email' | 'organi
 type Attending = Pick<Person, 'kind' | 'apology'>;
 
 const EMAIL = /<?([^\s<>,;()]+@[^\s<>,;()]+\.[^\s<>,;()]+)>?/;
-const BRACKETS = /\(([^)]*)\)/g;
+/** In "Unknown User (jdoe)" they belong to the name, as they do in an imported page. */
+const BRACKETS = /(?<!^(?:unknown|former|deleted|deactivated) user )\(([^)]*)\)/gi;
 const HANDLE = /(?<=\S[ (]+)@([\w-]+)/;
 const HEADER = /^(?:full |first )?names?$|^attendees?$|^participants?$|^people$/i;
 
@@ -71,9 +72,10 @@ export function matchPastedPeople(text: string, listed: readonly Named[]): reado
 export function parsePastedPeople(text: string): readonly PastedPerson[] {
   const plain = text
     .replace(/\r\n?/g, '\n')
-    .replace(/\[([^[\]\n]+)\]\((?:mailto:([^\s[)]+)|http[^\s[)]+)\)/g, (_, name, mail) =>
+    .replace(/\[([^[\]\n]+)\]\((?:mailto:([^\s[)]+)|(?:http|[#/])[^\s[)]*)\)/g, (_, name, mail) =>
       mail && mail !== name ? `${name} <${mail}>` : name,
     )
+    .replace(/\\([()])/g, '$1')
     .replace(/^#+ (.*?):?$/gm, '$1:')
     .replaceAll('**', '');
   const parts = ['', ...plain.split(LABEL)];
