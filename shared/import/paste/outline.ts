@@ -7,7 +7,14 @@ import { paragraphNode, textNode } from '../recognise/agenda/agenda-draft.ts';
 import { readDayLabel } from '../recognise/dates/day-label.ts';
 import { readTime } from '../recognise/dates/times.ts';
 import { textOf } from '../tree/html-text.ts';
-import { element, type HtmlNode, MAX_NODES, parseHtmlFragment, TooComplex } from '../tree/html-tree.ts';
+import {
+  element,
+  type HtmlNode,
+  MAX_NODES,
+  parseHtmlFragment,
+  TooComplex,
+  type TreeBudget,
+} from '../tree/html-tree.ts';
 import { readEntryLine, withoutMarker } from './entry-line.ts';
 import { keepLiterals } from './markdown-html.ts';
 
@@ -82,12 +89,7 @@ export function readOutline(pasted: string): readonly Point[] {
   const [roots, open]: [Point[], Point[]] = [[], []];
   for (const each of sourceLines(body)) {
     const { source, line, block } = each;
-    // A link is known by its closing bracket. Opening ones alone would be searched through at great cost.
-    const hasMarkup =
-      block !== 'code' && source.length <= LONGEST_MARKDOWN && /[*_`~\]<&\\]|:\/\//.test(source);
-    const nodes = hasMarkup
-      ? parseHtmlFragment(markdown.renderInline(source, env), line, budget)
-      : [textNode(source)];
+    const nodes = block === 'code' ? [textNode(source)] : inlineNodes(source, line, budget, env);
     const words = textOf(nodes);
     const { time, duration } = readEntryLine(withoutMarker(words), () => false);
     const point = { ...each, nodes, text: words, isPlanned: time !== null || duration !== '', children: [] };
@@ -96,6 +98,13 @@ export function readOutline(pasted: string): readonly Point[] {
     if (open.push(point) > DEEPEST) throw new TooComplex('too deep');
   }
   return roots;
+}
+
+/** Reads one line of Markdown. `env` holds the definitions of links. */
+export function inlineNodes(source: string, line: number, budget: TreeBudget, env = {}): readonly HtmlNode[] {
+  // A link is known by its closing bracket. Opening ones alone would be searched through at great cost.
+  const hasMarkup = source.length <= LONGEST_MARKDOWN && /[*_`~\]<&\\]|:\/\//.test(source);
+  return hasMarkup ? parseHtmlFragment(markdown.renderInline(source, env), line, budget) : [textNode(source)];
 }
 
 function isUnder(point: Point, above: Point): boolean {

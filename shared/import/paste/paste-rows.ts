@@ -27,10 +27,14 @@ export interface Row {
   readonly cells: readonly string[];
 }
 
-/** Throws `TooComplex` for a table that is wider than any. */
-export function pastedParts(pasted: string): PastedParts {
+export type ReadCell = (cell: string, line: number) => readonly HtmlNode[];
+
+/** Throws `TooComplex` for a table that is wider than any. `readPiped` reads the cells between pipes. */
+export function pastedParts(pasted: string, readPiped: ReadCell = cellNodes): PastedParts {
   const text = pasted.replace(/\r\n?/g, '\n').replace(/[\0\ufeff]/g, '');
-  const rows = pipeRows(text) ?? tabRows(text) ?? valueRows(text);
+  const piped = pipeRows(text);
+  if (piped) return { kind: 'table', table: tableOf(piped, readPiped) };
+  const rows = tabRows(text) ?? valueRows(text);
   return rows ? { kind: 'table', table: tableOf(rows) } : { kind: 'lines', lines: linesOf(text) };
 }
 
@@ -77,7 +81,7 @@ export function readCells(text: string, separator: string): readonly Row[] {
 
 export const MOST_COLUMNS = 200;
 
-export function tableOf(rows: readonly Row[]): PageTable {
+export function tableOf(rows: readonly Row[], readCell: ReadCell = cellNodes): PageTable {
   if (rows.some(({ cells }) => cells.length > MOST_COLUMNS))
     throw new TooComplex('more columns than any table has');
   return {
@@ -85,7 +89,7 @@ export function tableOf(rows: readonly Row[]): PageTable {
     line: rows[0]?.line ?? 1,
     rows: rows.map(({ line, cells }) => ({
       line,
-      cells: cells.map((cell) => pageCell(cellNodes(cell, line), line)),
+      cells: cells.map((cell) => pageCell(readCell(cell, line), line)),
     })),
   };
 }

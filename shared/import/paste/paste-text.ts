@@ -7,6 +7,7 @@ import { foldName } from '../../domain/people/person-search.ts';
 import { createPeopleBook, type PeopleBook } from '../recognise/people/people-book.ts';
 import { draftReport, type Finding, type FindingKind, type ReportDraft } from '../report/fidelity-report.ts';
 import { TooComplex } from '../tree/html-tree.ts';
+import { markdownCells } from './markdown-cell.ts';
 import { type Point, readOutline, withoutListTabs } from './outline.ts';
 import type { OutlineContext } from './outline-agenda.ts';
 import { type PastedParts, pastedParts } from './paste-rows.ts';
@@ -42,7 +43,7 @@ type Parts =
   | { readonly kind: 'outline'; readonly points: readonly Point[] };
 
 function partsOf(text: string): Parts {
-  const parts = pastedParts(text);
+  const parts = pastedParts(text, markdownCells());
   const isTable = parts.kind === 'table' && pastedParts(withoutListTabs(text)).kind === 'table';
   return isTable ? parts : { kind: 'outline', points: readOutline(text) };
 }

@@ -1,5 +1,6 @@
 // Turns a clipboard's HTML into indented Markdown, because its plain text has neither levels nor links.
 
+import { MOST_COLUMNS } from '../../../../shared/import/paste/paste-rows.ts';
 import { LIST_LABEL, listLabels } from '../../../../shared/text/list-numbers.ts';
 import { attributesOf, styleOf } from '../../../editor/paste/elements.ts';
 import { inertPage } from '../../../editor/paste/inert-page.ts';
@@ -29,7 +30,7 @@ interface Run {
   readonly href: string;
 }
 
-/** Returns `null` if the HTML is too large to read. Tables, and HTML that adds nothing, give the plain text. */
+/** Returns `null` if the HTML is too large to read. HTML that adds nothing gives the plain text. */
 export function clipboardText({ text, html }: Copied): string | null {
   if (!/<(?:li|h[1-6]|a)[\s>]|mso-list|margin-left/i.test(html)) return text;
   if (html.length > LONGEST_HTML || html.split('<', MOST_TAGS).length === MOST_TAGS) return null;
@@ -41,7 +42,9 @@ export function clipboardText({ text, html }: Copied): string | null {
   }
   wordLists(page);
   keepLinesApart(page);
-  return (!isTable(page) && markdownOf(page.body)) || text;
+  if (!isTable(page)) return markdownOf(page.body) || text;
+  // i18n-ignore: a selector
+  return page.querySelector('table li, table a[href]') ? markdownOf(page.body, pipeRows) : text;
 }
 
 /** Whether more is written in rows of several cells than in the lists beside them. */
@@ -51,12 +54,29 @@ function isTable(page: Document): boolean {
       .filter((each) => !each.parentElement?.closest(outside))
       .reduce((sum, each) => sum + each.textContent.trim().length, 0);
   // i18n-ignore: a selector
-  const hasColumns = size('td + td, th + td', 'li') > 0;
+  const hasColumns = size('td + td, th + td, th + th', 'li') > 0;
   // i18n-ignore: selectors
   return hasColumns && size('table', 'li, table') >= size('li', 'li, table');
 }
 
-function markdownOf(body: Element): string {
+/** A Markdown table. Merged cells are followed by empty ones, so that the columns stay in line. */
+function pipeRows(table: HTMLTableElement): string[] {
+  const grid = [...table.rows].map((): string[] => []);
+  for (const [top, row] of [...table.rows].entries()) {
+    let left = 0;
+    for (const cell of row.cells) {
+      while (grid[top]?.[left] !== undefined) left += 1;
+      // One column more than the limit is enough for a refusal.
+      const end = Math.min(left + cell.colSpan, MOST_COLUMNS + 1);
+      for (const cells of grid.slice(top, top + (cell.rowSpan || 1)))
+        for (let column = left; column < end; column += 1) cells[column] = '';
+      grid[top]?.splice(left, 1, markdownOf(cell).replace(/\n+/g, '<br>').replaceAll('|', '\\|'));
+    }
+  }
+  return grid.map((cells) => `| ${cells.join(' | ')} |`).toSpliced(1, 0, '| --- |');
+}
+
+function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
   const lines: string[] = [];
   let runs: Run[] = [];
   /** The bullet or heading mark of the next line, with its indentation. */
@@ -90,6 +110,11 @@ function markdownOf(body: Element): string {
     const tag = node.localName;
     if (tag === 'br' && runs.length === 0 && depth === 0) lines.push('');
     if (tag === 'br' || BLOCK.test(tag)) flush(depth);
+    // A table of one column is a frame around the text.
+    if (rowsOf && node instanceof HTMLTableElement && [...node.rows].some(({ cells }) => cells.length > 1)) {
+      lines.push(rowsOf(node).join('\n'));
+      return;
+    }
     if (tag === 'pre') {
       const code = ['```', ...node.textContent.trimEnd().split('\n'), '```'];
       lines.push(code.map((line) => INDENT.repeat(depth) + line).join('\n'));

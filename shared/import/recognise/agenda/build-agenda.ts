@@ -16,6 +16,7 @@ import { readGuests } from '../people/read-guests.ts';
 import { withAfternoons } from './afternoon.ts';
 import type { BlockDraft, DayDraft, ItemDraft } from './agenda-draft.ts';
 import { type ItemTimes, timeItems } from './agenda-times.ts';
+import { cellLinks } from './item-title.ts';
 import { hasOutcome, splitMinutes, splitNotes } from './split-notes.ts';
 
 const NO_DATE = message('import.finding.noDate');
@@ -109,7 +110,11 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
     duration: times.duration,
     cancelled,
     tickets: [...new Set([...(draft.tickets ?? []), ...notes.tickets, ...minutes.tickets])],
-    prep: richDoc(prep, draft.line, { ...context, title, later: linesOf(said) }),
+    prep: richDoc([...cellLinks(draft, context), ...prep], draft.line, {
+      ...context,
+      title,
+      later: linesOf(said),
+    }),
     minutes: richDoc(said, draft.line, { ...context, title }),
   };
 }

@@ -12,6 +12,7 @@ import { richDoc } from '../../rich-text/rich-blocks.ts';
 import { textOf } from '../../tree/html-text.ts';
 import { titleKey } from '../title-key.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
+import { cellLinks } from './item-title.ts';
 
 const STATES: readonly (readonly [ProposalState, RegExp])[] = [
   [
@@ -92,7 +93,7 @@ export function finishProposal(
     state,
     reason,
     item: state === 'scheduled' || state === 'merged' ? (named?.id ?? null) : null,
-    notes: richDoc(nodes, line, context),
+    notes: richDoc([...cellLinks(draft, context), ...nodes], line, context),
   };
 }
 

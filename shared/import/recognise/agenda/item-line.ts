@@ -15,7 +15,7 @@ export interface ItemLine extends Omit<ItemDraft, 'line' | 'kind' | 'notes' | 'p
 }
 
 const NUMBER =
-  /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,3}(?:\.| ?\)|(?= M(?:inutes|INUTES) (?:of |OF |from |[–-] \d)))|(?:[A-Z]|[IVX]{2,4})\.|(?:TOP|Top|Item|Point|Punto) ?\d{1,2}(?:\.\d)?(?: ?[.:)–-])?|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:)\s+/;
+  /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,3}(?:\.| ?\)|(?= M(?:inutes|INUTES) (?:of |OF |from |[–-] \d)))|(?:[A-Z]|[IVX]{2,4})\.|(?:TOP|Top(?! \d+ [^\p{Lu}.:)–-])|Item|Point|Punto) ?\d{1,2}(?:\.\d)?(?: ?[.:)–-])?|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:)\s+/u;
 /** "27/09" stays in the title: other papers cite the minute by it, and Quorum's own numbers cannot replace it. */
 const MINUTE_NUMBER = /^[A-Z]{0,4}\d{2,4}\/\d{2,4}[.:]? (?=\p{Lu})/u;
 const CANCELLED_LABEL =

@@ -1,4 +1,5 @@
 import type { ReportDraft } from '../../report/fidelity-report.ts';
+import type { TextContext } from '../../rich-text/action-node.ts';
 import { isStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
@@ -35,6 +36,11 @@ export function itemFromTitle(
     notes: isLong ? [paragraphNode(nodes, line)] : [],
     minutes: [],
   };
+}
+
+/** The links in a table's title cell, as notes. In Quorum's own exports they are tickets, which the item has already. */
+export function cellLinks({ cell = [], line }: ItemDraft, { printed }: TextContext): HtmlNode[] {
+  return printed ? [] : cell.flatMap(linksOf).map((link) => paragraphNode([link], line));
 }
 
 export function linksOf(node: HtmlNode): HtmlNode[] {

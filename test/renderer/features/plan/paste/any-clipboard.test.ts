@@ -178,8 +178,50 @@ test('an invitation copied as HTML keeps its call out of the agenda', () => {
   });
 });
 
-test('a table is read from its plain text, and an unsafe link is reported', () => {
-  const html = '<table><tr><td>9:00</td><td><a href="https://example.org">Budget</a></td></tr></table>';
+const rowsOf = (text: string) =>
+  agendaOf(text).items.map(({ title, duration, prep }) => [title, duration, linesOf(prep.content)]);
+const TABLE_ITEMS = [
+  [
+    'Budget',
+    '10 min',
+    [
+      [1, 'Budget', 'https://example.org/b'],
+      [1, 'Rent | rates', null],
+      [2, 'Lease', 'https://example.org/l'],
+    ],
+  ],
+  ['Roof', '10 min', [[1, 'Tiles', null]]],
+];
+
+test('a table from a web page keeps its links, sub-points and columns', () => {
+  const html = `<table><tr><th>Duration<th>Topic<th>Notes
+    <tr><td rowspan="2">10 min<td><a href="https://example.org/b">Budget</a>
+      <td><ul><li>Rent | rates<ul><li><a href="https://example.org/l">Lease</a></ul></ul>
+    <tr><td>Roof<ul><li>Tiles</ul><td></table>`;
+  const [budget, roof] = TABLE_ITEMS;
+  expect(rowsOf(clipboardText({ text: 'Budget', html }) ?? '')).toEqual([budget, roof?.with(1, '')]);
+});
+
+test('a Markdown table keeps its links and sub-points, and shows no markup', () => {
+  const text = `| Duration | Topic | Notes |
+|---|---|---|
+| 10 min | [Budget](https://example.org/b) | - Rent \\| rates<br>  - [Lease](https://example.org/l) |
+| 10 min | **Roof**<br>Tiles | |`;
+  expect(rowsOf(text)).toEqual(TABLE_ITEMS);
+  const read = readProposalPaste(text, context);
+  expect(read.ok && linesOf(read.value.proposals[0]?.notes.content ?? [])).toEqual(TABLE_ITEMS[0]?.[2]);
+});
+
+test('a wiki’s list of names means the listed people', () => {
+  const names = ['Ola Berg', 'Unknown User (hgarrow)', 'Unknown User (tfenwick)', 'Kai-Wen Sorrel'];
+  const list =
+    '- [Ola Berg](#)\n- [Unknown User \\(hgarrow\\)](/display/h)\nUnknown User (tfenwick)\nKai-Wen';
+  const listed = names.map((name) => person(name));
+  expect(matchPastedPeople(list, listed).map(({ name }) => name)).toEqual(names);
+});
+
+test('a table without links or lists is read from its plain text, and an unsafe link is reported', () => {
+  const html = '<h1>Agenda</h1><table><tr><td>9:00</td><td><b>Budget</b></td></tr></table>';
   expect(clipboardText({ text: '9:00\tBudget', html })).toBe('9:00\tBudget');
   const { items, findings } = agendaOf('- [Budget](javascript:void(0))');
   expect(JSON.stringify(items)).not.toContain('javascript');

@@ -75,6 +75,16 @@ const rich = (points: readonly Outline[], html: string): Copied => ({
 
 export const CLIPBOARDS: Readonly<Record<string, (points: readonly Outline[]) => Copied>> = {
   'a web page': (points) => rich(points, web(points)),
+  'a table on a web page': (points) => {
+    const rows = points.map(
+      (point) =>
+        `<tr><td>${inline({ ...point, minutes: null })}</td><td>${point.minutes ? `${point.minutes} min` : ''}</td><td>${web(point.points, 'ul')}</td></tr>`,
+    );
+    return {
+      html: `<table><tr><th>Topic</th><th>Duration</th><th>Notes</th></tr>${rows.join('')}</table>`,
+      text: `Topic\tDuration\tNotes\n${lines(points, (point) => `${point.words}\t${point.minutes ? `${point.minutes} min` : ''}\t`)}`,
+    };
+  },
   'Google Docs': (points) => rich(points, `<b style="font-weight:normal">${docs(points)}</b>`),
   Word: (points) =>
     rich(
