@@ -14,6 +14,7 @@ import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { importPage } from './support/import-page.ts';
 import { inviteLink, openView } from './support/meeting.ts';
+import { onScreen } from './support/on-screen.ts';
 
 const NOT_PRINTED = 'go to Publish';
 const [TASK, DECISION, QUESTION] = ['Public task', 'Public decision', 'Public question'];
@@ -46,8 +47,15 @@ afterAll(async () => {
 });
 
 const button = (name: string | RegExp) => page.getByRole('button', { name }).first();
-const shown = (words: string | RegExp) => page.getByText(words).filter({ visible: true }).first().waitFor();
-const go = (path: string) => page.evaluate((hash) => location.assign(hash), `#${path}`);
+const shown = (words: string | RegExp) => onScreen(page, words).first().waitFor();
+/** Returns once the page before has gone, because it may have the words that are awaited next. */
+const go = (path: string) =>
+  page.evaluate(async (hash) => {
+    if (location.hash === hash) return;
+    const changed = new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
+    location.assign(hash);
+    await changed;
+  }, `#${path}`);
 const here = (): string => /#(\/m\/[^/]+)/.exec(page.url())?.[1] ?? '';
 
 function check(exit: string, text: string, open: readonly string[]): void {
@@ -68,9 +76,9 @@ async function print(exit: string, ...open: string[]): Promise<void> {
   check(`print of ${exit}`, `${await page.title()} ${poppler('pdftotext', path, '-')}`, open);
 }
 
-async function visit(path: string, onScreen: string | RegExp, ...open: string[]): Promise<void> {
+async function visit(path: string, awaited: string | RegExp, ...open: string[]): Promise<void> {
   await go(path);
-  await shown(onScreen);
+  await shown(awaited);
   await print(path, ...open);
 }
 
@@ -86,9 +94,13 @@ async function exportList(exit: string, ...open: string[]): Promise<void> {
   };
   for (const way of ['Save as CSV', 'Save CSV for scripts'])
     check(`${way} in ${exit}`, await saved(() => choose(way)), open);
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  // The message about the copy before may still be shown.
+  await page.evaluate(() => navigator.clipboard.writeText('earlier'));
   await choose('Copy as a table');
+  await expect.poll(copied).not.toBe('earlier');
   await shown(/^Copied as a table, without \d confidential row/);
-  check(`copy of ${exit}`, await page.evaluate(() => navigator.clipboard.readText()), open);
+  check(`copy of ${exit}`, await copied(), open);
 }
 
 /** The three lists of Actions, in a meeting or for all meetings. */
