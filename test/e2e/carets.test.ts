@@ -343,6 +343,7 @@ describe('the line one writes in', () => {
       .evaluate(({ style }) => style.removeProperty('padding'));
     await fill('one', 'two', 'three');
     await ruya().getByText('three').click();
+    await settled();
     await above(7);
     await expect.poll(room).not.toBe('');
     await mara().getByText('three').click();

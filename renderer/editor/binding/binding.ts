@@ -15,6 +15,7 @@ import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
 import { MERGED, PLACING, type SyncSource, syncKey } from './sync-state.ts';
+import { unreadSelection } from './unread-selection.ts';
 import { stayOutOfWords } from './word-gap.ts';
 import { EditWriter } from './writer.ts';
 
@@ -26,7 +27,7 @@ type Confirmed = Pick<EditorView, 'state' | 'dispatch'>;
 export class Binding {
   readonly #text: SharedText;
   readonly #view: Confirmed;
-  readonly #field: Element;
+  readonly #field: EditorView;
   readonly #writer: EditWriter;
   readonly #deletions: DeletionTracker;
   readonly #undo: Y.UndoManager;
@@ -35,12 +36,14 @@ export class Binding {
   #isWriting = false;
   /** A colleague's edit was shown since the user last placed the caret. */
   #hasMerged = false;
+  /** Where the user had just put the caret when an edit arrived, until the editor has it there. */
+  #unread: SavedSelection | null = null;
 
   /** The view shows the text as it is now. */
   constructor(text: SharedText, view: EditorView, confirmed: Confirmed) {
     this.#text = text;
     this.#view = confirmed;
-    this.#field = view.dom;
+    this.#field = view;
     this.#writer = new EditWriter(text);
     this.#deletions = new DeletionTracker(text);
     this.#undo = undoManagerOf(text);
@@ -75,6 +78,7 @@ export class Binding {
       this.#writer.endTyping();
     if (edits.length === 0 && !sync?.source && !isStill && !(state.selection instanceof NodeSelection))
       this.#deletions.end();
+    if (!sync?.source && (edits.length > 0 || !isStill)) this.#unread = null;
     if (edits.length === 0) return;
 
     const shown = this.#shown;
@@ -114,8 +118,15 @@ export class Binding {
 
   readonly #onChange = (): void => {
     if (this.#isWriting || layoutOf(this.#text) === this.#shown.layout) return;
-    if (document.activeElement === this.#field)
-      followMovedLine(this.#text, this.#shown, this.#view.state.selection.head);
+    // Unconfirmed text shifts the page's positions, and keeps the caret.
+    const unread = this.#view.state === this.#field.state ? unreadSelection(this.#field) : null;
+    if (unread) {
+      this.#unread = saveSelection(this.#shown, unread);
+      // Moving the caret can edit the text, so it waits for the document's other observers.
+      queueMicrotask(this.#selectUnread);
+    }
+    if (document.activeElement === this.#field.dom)
+      followMovedLine(this.#text, this.#shown, (unread ?? this.#view.state.selection).head);
     // A merge may hide the typist's own letters for a moment. The caret returns to them.
     const { last } = this.#writer;
     this.#show(
@@ -123,6 +134,14 @@ export class Binding {
       this.#shown.layout,
       last ? caretAfter(last) : saveSelection(this.#shown, this.#view.state.selection),
     );
+  };
+
+  readonly #selectUnread = (): void => {
+    const view = this.#field;
+    const saved = view.isDestroyed ? null : this.#unread;
+    this.#unread = null;
+    const selection = saved && restoreSelection(indexOf(this.#text), this.#shown, saved);
+    if (selection) view.dispatch(view.state.tr.setSelection(selection));
   };
 
   /** Returns whether anything looks different. */

@@ -4,7 +4,16 @@ import type { EditorState, Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 
 interface ViewInternals {
-  readonly domObserver: { flush(): void; forceFlush(): void; stop(): void; start(): void };
+  readonly domObserver: {
+    /** The page's selection as the editor last read or set it. */
+    readonly currentSelection: { eq(selection: Selection): boolean };
+    /** Whether the selection is in a part that a node's view keeps for itself. */
+    ignoreSelectionChange(selection: Selection): boolean | undefined;
+    flush(): void;
+    forceFlush(): void;
+    stop(): void;
+    start(): void;
+  };
   readonly docView: { markDirty(from: number, to: number): void };
 }
 
