@@ -75,7 +75,7 @@ export function createTableReader(
     else if (!second && headsBlock(first, row.cells.indexOf(first), columns))
       builder.startBlock(line, first.text);
     else if (TOTAL.test(rowWords(row, ' '))) report.read(line, rowWords(row, ' '), 'total');
-    else return addItem(row);
+    else return addItem(row, table);
   }
 
   /** In the column of topics, "Chair" is one, unless people stand beside it. */
@@ -85,10 +85,17 @@ export function createTableReader(
     return row.cells[columns.indexOf('topic')] !== first || (rest.length === 0 && names.every(accepts));
   }
 
-  function addItem(row: PageRow): ItemDraft {
+  function addItem(row: PageRow, { rows }: PageTable): ItemDraft {
     const day = dayOfRow(row, columns);
     if (day) builder.startDay(day.label, row.line);
-    const { item, moderators } = readItemRow(row, { columns, heads, report, accepts, taken: day?.cell });
+    const { item, moderators } = readItemRow(row, {
+      columns,
+      heads,
+      rows,
+      report,
+      accepts,
+      taken: day?.cell,
+    });
     if (item.title === '')
       report.find('columns', row.line, rowWords(row, ' '), message('import.finding.noTopic'));
     builder.addItem(item, moderators);

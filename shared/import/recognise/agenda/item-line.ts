@@ -38,7 +38,11 @@ export function readTitle(text: string): ItemLine {
 }
 
 /** `accepts` says whether a name at the end of the line is one of a person. */
-export function readItemLine(text: string, accepts: (name: string) => boolean): ItemLine {
+export function readItemLine(
+  text: string,
+  accepts: (name: string) => boolean,
+  keepsNumber = false,
+): ItemLine {
   const read: string[] = [];
   let rest = oneLine(text);
   const take = (pattern: RegExp): RegExpExecArray | null => {
@@ -51,7 +55,7 @@ export function readItemLine(text: string, accepts: (name: string) => boolean): 
   };
   const [, day, dated = ''] = /^(\d\d?)\. (.*)/.exec(rest) ?? [];
   const isMinute = MINUTE_NUMBER.test(rest);
-  if (!isMinute && readTime(rest) === null && !isDayBefore(Number(day), dated)) take(NUMBER);
+  if (!keepsNumber && !isMinute && readTime(rest) === null && !isDayBefore(Number(day), dated)) take(NUMBER);
   let time = isMinute ? null : readTime(rest);
   if (time) {
     read.push(time.text);

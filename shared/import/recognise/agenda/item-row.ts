@@ -24,6 +24,8 @@ export interface RowContext {
   readonly columns: Columns;
   /** Words of the column headings. */
   readonly heads: readonly string[];
+  /** All rows of the table. */
+  readonly rows: readonly PageRow[];
   readonly report: ReportDraft;
   accepts(name: string): boolean;
   /** A cell that the caller has read: the day, or the state of a proposal. */
@@ -69,7 +71,9 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   const hasColumn = people.length > 0 && !isAlone;
   const struck = splitStruck(first.nodes);
   const written = struck?.struck ?? first.text;
-  const title = hasColumn ? readTitle(written) : readItemLine(written, context.accepts);
+  const title = hasColumn
+    ? readTitle(written)
+    : readItemLine(written, context.accepts, isRanking(written, context.rows));
   for (const words of title.read) report.read(row.line, words, 'item');
   report.read(row.line, names.join(', '), 'presenter');
   const presenters = hasColumn ? names : title.presenters;
@@ -112,6 +116,12 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
     },
     moderators: moderators.names,
   };
+}
+
+/** "Top 10 Risks" is a title. German agendas number their items that way, but then in more than one row. */
+function isRanking(title: string, rows: readonly PageRow[]): boolean {
+  const hasTop = ({ cells }: PageRow): boolean => cells.some(({ text }) => /^top ?\d/i.test(text));
+  return /^Top \d+ \p{L}/u.test(title) && rows.findIndex(hasTop) === rows.findLastIndex(hasTop);
 }
 
 /** A row that is no item of its own. */

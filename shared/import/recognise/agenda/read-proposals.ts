@@ -33,7 +33,7 @@ export function readProposals(
     const reading = { columns: asItemColumns(columns), heads, report: context.report, accepts: isFullName };
     for (const row of dataRows(part, context.report)) {
       const state = row.cells[columns.indexOf('state')];
-      const { item } = readItemRow(row, { ...reading, taken: state, isProposal: true });
+      const { item } = readItemRow(row, { ...reading, rows: part.rows, taken: state, isProposal: true });
       found.push(
         finishProposal({ ...item, notes: [...item.notes, ...item.prep] }, items, context, state?.text),
       );

@@ -270,3 +270,14 @@ test.each([
 ])('the line "%s" names %j where Ola Berg is listed', (line, names) => {
   expect(matchPastedPeople(line, people).map(({ name }) => name)).toEqual(names);
 });
+
+test.each([
+  [['Budget', 'Top 10 Risks'], 'Budget, Top 10 Risks'],
+  [['Top 1 Haushalt', 'Top 2 Dach'], 'Haushalt, Dach'],
+  [['Budget', 'Top 2: Roof'], 'Budget, Roof'],
+])('the rows %j of a table are the items and proposals "%s"', (topics, meant) => {
+  const text = ['Topic\tMinutes', ...topics.map((topic) => `${topic}\t10`)].join('\n');
+  const read = readProposalPaste(text, context);
+  for (const rows of [agendaOf(text).items, read.ok ? read.value.proposals : []])
+    expect(rows.map(({ title }) => title).join(', ')).toBe(meant);
+});
