@@ -8,7 +8,7 @@ import { initialScriptBytes, measureOpen } from './open.bench.ts';
 import { releaseCheckout } from './release.ts';
 import { timeBoth } from './start.bench.ts';
 
-const RELEASE = 'b22b09d0';
+const RELEASE = 'e2220fb7';
 /** A round is one guest and three openings for each build. */
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 

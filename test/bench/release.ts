@@ -13,6 +13,7 @@ const COMMITS = {
   d4c33b5c: 'd4c33b5ce42934ea1d721312e8250d92455403f3',
   '2e3fbcd7': '2e3fbcd7908c52a54e0175724c6b3b58c4fa8a09',
   b22b09d0: 'b22b09d06092b0967cdd550d52a4c57489db8bd3',
+  e2220fb7: 'e2220fb799ead6d68eb152b08ee167e26ebba642',
 };
 export type Release = keyof typeof COMMITS;
 
