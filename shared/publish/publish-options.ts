@@ -27,8 +27,19 @@ export interface MailEdits {
   readonly text?: string;
 }
 
+/** For callers of releases up to 0.8.0. Each overrides a part of `layoutRevision`, and only layout-revisions.ts reads them. */
+export interface LayoutFlags {
+  readonly versionFormat?: number;
+  readonly detailsAsWays?: boolean;
+  readonly legacyDates?: boolean;
+  readonly legacyDays?: boolean;
+  readonly legacyRecord?: boolean;
+  readonly quorumByTicks?: boolean;
+  readonly legacyWords?: boolean;
+}
+
 /** What a published copy contains. A part switched off is left out everywhere: contents, links and bookmarks too. */
-export interface PublishOptions {
+export interface PublishOptions extends LayoutFlags {
   readonly what: PublishWhat;
   /** The days to print; `null` is all of them. */
   readonly days: readonly DayId[] | null;
@@ -46,20 +57,8 @@ export interface PublishOptions {
   readonly roomCounts?: boolean;
   /** Prints the number of a confidential item that is left out: "8 Confidential item". */
   readonly placeholders?: boolean;
-  /** The format of the published version that is exported. A change of the layout asks `predates`, and adds no flag here. */
-  readonly versionFormat?: number;
-  /** For versions that were published with their other details among the ways to join. */
-  readonly detailsAsWays?: boolean;
-  /** For versions that were published with planned dates in place of actual times, and with tasks overdue on that day. */
-  readonly legacyDates?: boolean;
-  /** For versions that were published before a day's Close, its roll call and what it took from other days were told apart. */
-  readonly legacyDays?: boolean;
-  /** For versions that were published before 0.8.0, which print wordless lines, list shown pictures and take any tick for a roll call. */
-  readonly legacyRecord?: boolean;
-  /** For versions that were published with the quorum that the list of attendance alone gives. */
-  readonly quorumByTicks?: boolean;
-  /** For versions that were published with "Quorum" or "online" twice in a line, and with separators after empty parts. */
-  readonly legacyWords?: boolean;
+  /** That of the published version that is exported (layout-revisions.ts). The latest unless given. */
+  readonly layoutRevision?: number;
   /** `false`: who was absent is named, but not why. */
   readonly absenceReasons?: boolean;
   readonly attachments: boolean;
@@ -96,11 +95,6 @@ export interface PublishOptions {
   readonly fallbackLanguage?: Language;
   /** For PDF, Word, web page and mail. 24-hour and day first unless given; only English dates can put the month first. */
   readonly region?: Pick<Region, 'clock' | 'dateOrder'> | undefined;
-}
-
-/** Whether the copy is of a version published before `format`, which must read as it did then. */
-export function predates(format: number, { versionFormat = format }: PublishOptions): boolean {
-  return versionFormat < format;
 }
 
 /** The usual copy: minutes without ways to dial in, an agenda with them and without what only minutes have. */

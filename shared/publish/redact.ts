@@ -26,8 +26,9 @@ import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
+import { predates } from './layout-revisions.ts';
 import { type Placeholder, placeholdersOf } from './placeholders.ts';
-import { hasMinutes, type PublishOptions, predates } from './publish-options.ts';
+import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import { statusWords } from './published.ts';
 import { redactSeries } from './redact-series.ts';
 import { statedDays } from './stated-days.ts';
@@ -127,7 +128,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const status = options.status ?? statusWords(meeting, options.what, t);
   const whole = options.dialIn ? labelled : withoutAccess(labelled, seriesCalls);
   const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
-  const plan: typeof statedPlan = predates(3, options)
+  const plan: typeof statedPlan = predates('statedFacts', options)
     ? planDay
     : (day, zone) =>
         statedPlan(
@@ -139,7 +140,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
   const allowed = redactSeries(cut, whole, options, meeting.publications.at(-1));
   const withheld = allowed.review ? (whole.review?.tasks.length ?? 0) - allowed.review.tasks.length : 0;
-  const record = options.legacyRecord ? allowed : withoutBlankLines(allowed);
+  const record = predates('tidyRecord', options) ? allowed : withoutBlankLines(allowed);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, string>([

@@ -22,6 +22,7 @@ import { type Context, createContext } from './layout/context.ts';
 import { quorumLines } from './layout/quorum.ts';
 import { roleLine } from './layout/roles.ts';
 import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
+import { predates } from './layout-revisions.ts';
 import {
   confidentialWord,
   fieldList,
@@ -36,7 +37,7 @@ import { renderReview } from './markdown/markdown-review.ts';
 import { renderRichMarkdown } from './markdown/markdown-rich.ts';
 import { renderStanding } from './markdown/markdown-standing.ts';
 import { fieldText, linkedText } from './markdown/markdown-text.ts';
-import { hasMinutes, type PublishOptions, predates } from './publish-options.ts';
+import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import type { Copy } from './redact.ts';
 import { redactWithAmendments } from './versions/amendments.ts';
 
@@ -60,10 +61,11 @@ export function writeMarkdown(copy: Copy): string {
   const scene: Scene = {
     nameOf: (id) => names.get(id) ?? '',
     planOf: (day) =>
-      (!predates(3, options) && copy.days.get(day.id)?.plan) || planDay(day, record.meta.timeZone),
+      (!predates('statedFacts', options) && copy.days.get(day.id)?.plan) ||
+      planDay(day, record.meta.timeZone),
     tracker: context.tracker,
-    legacyWords: options.legacyWords === true,
-    isOldVersion: predates(3, options),
+    legacyWords: predates('plainWords', options),
+    isOldVersion: predates('statedFacts', options),
     attendanceOf: context.attendanceOf,
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
@@ -75,7 +77,7 @@ export function writeMarkdown(copy: Copy): string {
     numberOf: (item) => numbers.get(item.id) ?? '',
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
   };
-  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other' && !options.detailsAsWays;
+  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other' && !predates('detailsApart', options);
   const title = record.meta.title.trim() || 'Untitled meeting';
   const parts = [
     `${markOf(markdownFormatVersion(record, record.logistics.some(isDetail)))}\n# ${fieldText(title)}`,

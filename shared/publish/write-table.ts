@@ -12,7 +12,7 @@ import { words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { missingWords, namesIn, peopleOf, referenceIn } from './layout/review.ts';
 import { statedMotion } from './layout/stated-motion.ts';
-import { predates } from './publish-options.ts';
+import { predates } from './layout-revisions.ts';
 import type { Copy } from './redact.ts';
 import { withoutConfidential } from './without-confidential.ts';
 
@@ -33,7 +33,7 @@ const ATTENDED = { whole: 'present', part: 'partly present', none: 'absent' } as
 /** One row for each person and date. */
 function attendanceRows({ record, sittings, clock, options, isAwaited }: Context): Rows {
   const awaited = new Set(
-    predates(3, options)
+    predates('statedFacts', options)
       ? []
       : record.people.filter((person) => person.apology === null && isAwaited(person)).map(({ id }) => id),
   );

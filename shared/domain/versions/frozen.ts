@@ -11,11 +11,7 @@ import { type Passage, passagesIn, withGaps } from './passages.ts';
 import { whatIsSaid } from './said.ts';
 import { packShortNames, unpackShortNames } from './short-names.ts';
 
-/**
- * How a stored version is read and laid out. Release 0.3.0 wrote no number, which is format 1: its copies date a day by the plan,
- * and take the list of attendance for the number present. Release 0.4.0 wrote format 2, whose copies infer times, roles and absences.
- * Release 0.5.0 wrote format 3, whose copies give a resumed item one span of time.
- */
+/** How a stored version is read. Release 0.3.0 wrote no number, which is format 1. A new format locks earlier releases out. */
 export const FROZEN_FORMAT = 4;
 
 export interface Frozen {
@@ -24,11 +20,9 @@ export interface Frozen {
   readonly record: MeetingRecord;
   /** Paper, footer and switches (publish/versions/layout-options.ts). */
   readonly layout: unknown;
-  /** Without it, copies list the meeting's other details among the ways to join. */
+  /** With `format`, these markers give the revision of its layout (publish/layout-revisions.ts). */
   readonly hasDetailsApart?: boolean;
-  /** Without it, copies read as those of 0.6.0: see `legacyDays`. A new format would lock that release out. */
   readonly hasDayEnds?: boolean;
-  /** Without it, copies read as those of 0.7.0: see `legacyRecord`. */
   readonly hasTidyRecord?: boolean;
   readonly logo?: Attachment;
   /** The item in which each reviewed task stood, in its own meeting. */

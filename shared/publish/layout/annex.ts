@@ -10,7 +10,7 @@ import { standsFor } from '../../domain/plan/proposal-lineage.ts';
 import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
 import { reportedSittings } from '../../domain/run/sittings.ts';
 import type { Duration } from '../../domain/time.ts';
-import { predates } from '../publish-options.ts';
+import { predates } from '../layout-revisions.ts';
 import { hasLength, withPlannedLengths } from '../stated-plan.ts';
 import {
   bold,
@@ -36,7 +36,7 @@ export function closingLine(context: Context): readonly Block[] {
   const end = reportedSittings(run.stays).at(-1)?.end;
   if (!options.actualTimes || run.phase !== 'ended' || zone === null || !end) return [];
   // The end of an earlier day is not the end of the meeting.
-  const last = days.size > 1 && !options.legacyDays ? [...days.keys()].at(-1) : undefined;
+  const last = days.size > 1 && !predates('dayEnds', options) ? [...days.keys()].at(-1) : undefined;
   if (last && !held.has(last)) return [];
   return paragraph(
     t(
@@ -163,7 +163,7 @@ export function timesTable(context: Context): readonly Block[] {
   const minutes = (length: Duration | null): string => (length === null ? '' : String(minutesOf(length)));
   const isTimed = record.days.some(hasPlannedLength);
   const delta = (over: Duration | null): string => (over === null || !isTimed ? '' : deltaWord(over));
-  const isOld = predates(3, options);
+  const isOld = predates('statedFacts', options);
   const days = record.days.map((day) => {
     const plan = context.days.get(day.id)?.plan;
     return plan && !isOld ? withPlannedLengths(day, plan) : day;
@@ -183,7 +183,7 @@ export function timesTable(context: Context): readonly Block[] {
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
-  const rows = heldDays(reportRun(days, run, zone, context.held, options.legacyDays)).flatMap(
+  const rows = heldDays(reportRun(days, run, zone, context.held, predates('dayEnds', options))).flatMap(
     ({ day, blocks, sums }) => [
       {
         shaded: true,

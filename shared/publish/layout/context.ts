@@ -19,7 +19,7 @@ import { datesOfItems } from '../../domain/run/held-dates.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
-import { predates } from '../publish-options.ts';
+import { predates } from '../layout-revisions.ts';
 import type { Copy } from '../redact.ts';
 import { isFullRoll, rollCall, withUntimedDays } from '../roll-call.ts';
 
@@ -70,13 +70,13 @@ function namesakeHints(people: readonly Person[]): ReadonlyMap<PersonId, string>
   );
 }
 
-function todayOf({ options: { what, now, legacyDates }, zone, days }: Copy): CalendarDate {
-  const today = wallTime(now, zone ?? ('UTC' as TimeZone)).date;
+function todayOf({ options, zone, days }: Copy): CalendarDate {
+  const today = wallTime(options.now, zone ?? ('UTC' as TimeZone)).date;
   const last = [...days.values()]
     .map(({ date }) => date)
     .sort()
     .at(-1);
-  return what === 'minutes' && !legacyDates && last && last < today ? last : today;
+  return options.what === 'minutes' && !predates('heldDates', options) && last && last < today ? last : today;
 }
 
 export function createContext(copy: Copy): Context {
@@ -91,15 +91,15 @@ export function createContext(copy: Copy): Context {
   const attendance = readAttendance(record, run.stays);
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
   const dayZone = zone ?? ('UTC' as TimeZone);
-  const isOld = predates(3, copy.options);
+  const isOld = predates('statedFacts', copy.options);
   const timed = attendedByDay(attendance, record.people, held, dayZone, isOld);
-  const { legacyRecord } = copy.options;
-  const called = isOld ? timed : rollCall(record, attendance, timed, dayZone, legacyRecord);
-  const sittings = isOld || legacyRecord ? called : withUntimedDays(record, attendance, called, dayZone);
+  const isUntidy = predates('tidyRecord', copy.options);
+  const called = isOld ? timed : rollCall(record, attendance, timed, dayZone, isUntidy);
+  const sittings = isOld || isUntidy ? called : withUntimedDays(record, attendance, called, dayZone);
   const isTaken = (days: typeof timed): boolean =>
     isOld || days.some((day) => isFullRoll(day, record.people));
   const hasRoll = isTaken(rollCall(record, attendance, timed, dayZone, true));
-  const dates = datesOfItems(record, copy.options.legacyDays);
+  const dates = datesOfItems(record, predates('dayEnds', copy.options));
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
@@ -110,7 +110,7 @@ export function createContext(copy: Copy): Context {
     return address?.startsWith('data:image/') ? address : undefined;
   };
   const areGuestsTicked =
-    !predates(3, copy.options) &&
+    !predates('statedFacts', copy.options) &&
     record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
   return {
     ...copy,
@@ -124,8 +124,7 @@ export function createContext(copy: Copy): Context {
     isAwaited,
     sourceOf,
     listedFiles: record.attachments.filter(
-      (file) =>
-        legacyRecord || file.label || !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
+      (file) => isUntidy || file.label || !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
     ),
     nameOf: (id) => names.get(id) ?? '',
     namesOf: (ids) => ids.flatMap((id) => names.get(id) || []).join(', '),
@@ -145,7 +144,7 @@ export function createContext(copy: Copy): Context {
         sittings,
         zone && timed.length > 0 ? clock : null,
         phrases,
-        copy.options.legacyDays,
+        predates('dayEnds', copy.options),
       );
       // Apologies may be for a day that is yet to come.
       return { ...own, missed: own.missed || sittings.length < record.days.length };

@@ -4,7 +4,8 @@ import { type DaysOfPerson, dayName } from '../../domain/attendance/attendance-d
 import type { JoinWay, Person } from '../../domain/meeting.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
-import { hasMinutes, predates } from '../publish-options.ts';
+import { predates } from '../layout-revisions.ts';
+import { hasMinutes } from '../publish-options.ts';
 import { isFullRoll } from '../roll-call.ts';
 import { cells, dim, inBrackets, joined, section, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
@@ -23,7 +24,8 @@ export function subtitleOf(context: Context): string {
     .map((way) => way.value || way.label)
     .filter((place) => place.length <= LONGEST_PLACE);
   const online = record.logistics.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
-  const isSaid = !options.legacyWords && places.some((place) => place.toLowerCase().includes(t('online')));
+  const isSaid =
+    !predates('plainWords', options) && places.some((place) => place.toLowerCase().includes(t('online')));
   const theme = days.size === 1 ? (record.days[0]?.title ?? '') : '';
   return words(
     ' · ',
@@ -69,7 +71,7 @@ export function peopleFacts(context: Context): readonly Fact[] {
   );
   const wasTaken =
     record.people.some((person) => context.attendanceOf(person) !== null) &&
-    (predates(3, options) || sittings.every((day) => isFullRoll(day, record.people)));
+    (predates('statedFacts', options) || sittings.every((day) => isFullRoll(day, record.people)));
   const chairs = holdersOf('chair', context);
   const moderators = moderatorsOf(context);
   return [
@@ -91,7 +93,12 @@ export function peopleFacts(context: Context): readonly Fact[] {
 /** The days without a roll call, where other days have one. */
 function unrecordedDays({ record, sittings, options, locale }: Context): string {
   const days = sittings.filter((day) => !isFullRoll(day, record.people));
-  if (options.legacyDays || predates(3, options) || days.length === 0 || days.length === sittings.length)
+  if (
+    predates('dayEnds', options) ||
+    predates('statedFacts', options) ||
+    days.length === 0 ||
+    days.length === sittings.length
+  )
     return '';
   return days.map(({ date }) => dayName(date, sittings, locale)).join(', ');
 }
@@ -102,7 +109,7 @@ function presumed({ kind }: Person): DaysOfPerson {
 }
 
 export function joinFacts({ record: { logistics }, options }: Context): readonly Fact[] {
-  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other' && !options.detailsAsWays;
+  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other' && !predates('detailsApart', options);
   const line = (entry: JoinWay): readonly Span[] => {
     const { kind, label, value, details } = entry;
     const href = safeHref(value);

@@ -12,6 +12,7 @@ import {
 } from '../../domain/voting/quorum.ts';
 import { quorumAtVote } from '../../domain/voting/tally.ts';
 import { LINE_KINDS } from '../../text/line-kinds.ts';
+import { predates } from '../layout-revisions.ts';
 import { hasMinutes } from '../publish-options.ts';
 import type { Context } from './context.ts';
 import { momentWords } from './times.ts';
@@ -31,11 +32,12 @@ function underLabel(say: Say): Say {
 export function quorumLines(context: Context): readonly string[] {
   const { record, run, zone, options, language } = context;
   if (!hasMinutes(options.what)) return [];
-  const say = options.legacyWords ? sayIn(language) : underLabel(sayIn(language));
+  const isByTicks = predates('countedQuorum', options);
+  const say = predates('plainWords', options) ? sayIn(language) : underLabel(sayIn(language));
   const { meta, people } = record;
   const attendance = readAttendance(context.hasRoll ? record : { people, attendance: [] }, run.stays);
   const conditionsAt: ConditionsAt = (there, at) =>
-    (options.quorumByTicks ? tickedAt : floorAt)(meta, there, attendance, at).conditions;
+    (isByTicks ? tickedAt : floorAt)(meta, there, attendance, at).conditions;
   const votes = collectRegisters(record).motions.flatMap(({ motion }) => {
     const { result } = motion.attrs;
     const name = LINE_KINDS.motion.letter + context.lineNumber(motion);
@@ -43,7 +45,7 @@ export function quorumLines(context: Context): readonly string[] {
   });
   const atVotes = votes.map(({ result }) => numberKnown({ conditions: result }));
   const states = quorumChanges(conditionsAt, people, attendance, atVotes).filter(
-    ({ conditions }) => !options.quorumByTicks || conditions.members !== null,
+    ({ conditions }) => !isByTicks || conditions.members !== null,
   );
   const changes = states.map((state, index) => {
     const since =
@@ -58,10 +60,10 @@ export function quorumLines(context: Context): readonly string[] {
   const earlier = new Map<string, readonly string[]>();
   const warnings: string[] = [];
   for (const { name, result, quorum } of votes) {
-    const present = options.quorumByTicks ? result.present : (quorum?.conditions ?? result).present;
+    const present = isByTicks ? result.present : (quorum?.conditions ?? result).present;
     const words = quorum ? quorumWords(quorum, say) : '';
     const isOther = present !== null && !known.has(present);
-    if (quorum?.withoutRecused !== undefined && !options.quorumByTicks) warnings.push(`${words} (${name})`);
+    if (quorum?.withoutRecused !== undefined && !isByTicks) warnings.push(`${words} (${name})`);
     else if (
       quorum?.verdict === 'unchecked'
         ? !states.some(({ verdict }) => verdict === 'unchecked')
@@ -70,7 +72,7 @@ export function quorumLines(context: Context): readonly string[] {
       earlier.set(words, [...(earlier.get(words) ?? []), name]);
     else if (
       isOther &&
-      (known.size > 0 ? result.present !== null : !options.quorumByTicks && quorum?.verdict === 'missed')
+      (known.size > 0 ? result.present !== null : !isByTicks && quorum?.verdict === 'missed')
     )
       warnings.push(say('otherAttendance', name, present));
   }

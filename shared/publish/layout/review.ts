@@ -7,7 +7,8 @@ import { isClosed } from '../../domain/registers/tasks.ts';
 import type { ExportedTask, NamedPerson } from '../../domain/series/from-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import type { ActionItemNode } from '../../text/rich-text.ts';
-import { isExtract, predates } from '../publish-options.ts';
+import { predates } from '../layout-revisions.ts';
+import { isExtract } from '../publish-options.ts';
 import { bold, joined, paragraph, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
 import { describeLine } from './lines.ts';
@@ -43,11 +44,11 @@ export function peopleOf({ assignees, helpers }: ExportedTask, { record }: Conte
 
 /** Versions that 0.3.0 published say "tasks". */
 const inItsTerms = (words: string, { options }: Context): string =>
-  options.legacyWords ? words.replace('action items', 'tasks') : words;
+  predates('plainWords', options) ? words.replace('action items', 'tasks') : words;
 
 export function missingWords(context: Context): string {
   const { record, options, t } = context;
-  const label = predates(3, options) ? 'missingTasks' : 'unlistedTasks';
+  const label = predates('statedFacts', options) ? 'missingTasks' : 'unlistedTasks';
   return record.review?.missing ? inItsTerms(t(label, record.review.missing), context) : '';
 }
 

@@ -8,7 +8,7 @@ import { personNamed } from '../../grammar/known-name.ts';
 import { type MotionText, moversIn, readMotionText, sentenceStarts } from '../../grammar/motion-text.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { MotionNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
-import { predates } from '../publish-options.ts';
+import { predates } from '../layout-revisions.ts';
 import type { Context } from './context.ts';
 
 /** `beside` are sentences that are printed with the motion. */
@@ -19,7 +19,7 @@ export function statedMotion(
   beside: readonly string[] = [],
 ): MotionWords {
   const { language, nameOf, options, record } = context;
-  if (predates(3, options)) return motionWords(attrs, language, nameOf, wording);
+  if (predates('statedFacts', options)) return motionWords(attrs, language, nameOf, wording);
   const said = [...sentencesIn(wording).filter((sentence) => !isAboutOther(sentence)), ...beside].map(
     moversIn,
   );

@@ -4,12 +4,13 @@ import { withoutLaterNotes } from '../../domain/follow-up/old-notes.ts';
 import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
 import { isNewRule, parseRecurrence } from '../../domain/series/recurrence.ts';
 import { nextDate } from '../../domain/series/series-schedule.ts';
-import { BY_RULE, FROZEN_FORMAT, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
+import { BY_RULE, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
 import { withoutOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { nextVersion } from '../../domain/versions/versions.ts';
 import { message } from '../../i18n/message.ts';
 import { ExportError } from '../exported.ts';
 import { meetingLanguage } from '../labels/meeting-language.ts';
+import { REVISION_MARKERS } from '../layout-revisions.ts';
 import type { PublishOptions } from '../publish-options.ts';
 import { publicationOf } from '../published.ts';
 import { withoutKnownCodes } from '../without-access.ts';
@@ -42,13 +43,10 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
   const { repeat, ...unruled } = known;
   const meta = isNewRule(parseRecurrence(repeat)) ? unruled : known;
   const frozen = freeze({
-    format: FROZEN_FORMAT,
+    ...REVISION_MARKERS,
     ...rest,
     ...(logo && { logo }),
     layout: layoutOptions(options),
-    hasDetailsApart: true,
-    hasDayEnds: true,
-    hasTidyRecord: true,
     record: {
       ...own,
       meta: { ...meta, language: meetingLanguage(record, options.fallbackLanguage) },

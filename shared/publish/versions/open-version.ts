@@ -9,6 +9,7 @@ import { withOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { approvedVersions, type NamedVersion, versionsOf } from '../../domain/versions/versions.ts';
 import { type Message, message } from '../../i18n/message.ts';
 import { meetingSchema } from '../../import/formats/quorum/meeting-schema.ts';
+import { revisionOf } from '../layout-revisions.ts';
 import { defaultPublishOptions, type PublishOptions } from '../publish-options.ts';
 import { latestPublished } from '../published.ts';
 import { countConfidential } from '../without-confidential.ts';
@@ -84,12 +85,9 @@ export function openVersion(
     options: {
       ...defaultPublishOptions('minutes', publication.at),
       ...layoutOptions(frozen.layout),
-      ...(!frozen.hasDetailsApart && { detailsAsWays: true }),
-      ...(!frozen.hasDayEnds && { legacyDays: true }),
-      ...(!frozen.hasTidyRecord && { legacyRecord: true }),
-      versionFormat: format,
+      layoutRevision: revisionOf(frozen),
+      // Those releases had no switch for either.
       ...(format < 3 && { roomCounts: true, placeholders: false }),
-      ...(format === 1 && { legacyDates: true, quorumByTicks: true, legacyWords: true }),
       ...(logoFile && { logoFile }),
     },
   });

@@ -1,0 +1,97 @@
+// A published version prints as it did when it was published. So the layout has revisions, in order: a version opens with
+// the one that published it, and a draft has the latest. Code that a revision changed asks `predates`.
+
+import type { Frozen } from '../domain/versions/frozen.ts';
+import type { LayoutFlags, PublishOptions } from './publish-options.ts';
+
+type Flag = Exclude<keyof LayoutFlags, 'versionFormat'>;
+
+interface Revision {
+  /** What a stored version has from this revision on. Earlier releases read these, so all are still written. */
+  readonly stored: Partial<Omit<Frozen, 'record' | 'layout'>>;
+  /** What it changed, each with the flag by which a caller may ask for the layout before. */
+  readonly changes: Readonly<Record<string, Flag | null>>;
+}
+
+/** The first is revision 1. To change what is printed, add a revision for the coming release. */
+const REVISIONS = [
+  // 0.3.0
+  {
+    stored: { hasDetailsApart: true },
+    changes: {
+      /** The meeting's other details are not among the ways to join. */
+      detailsApart: 'detailsAsWays',
+    },
+  },
+  // 0.4.0
+  {
+    stored: { format: 2 },
+    changes: {
+      /** A day has the date on which it was held, and an action item is overdue only if it was so then. */
+      heldDates: 'legacyDates',
+      /** The quorum counts entered numbers, not only the list of attendance. */
+      countedQuorum: 'quorumByTicks',
+      /** No line says "Quorum" or "online" twice, no separator follows an empty part, and "tasks" are "action items". */
+      plainWords: 'legacyWords',
+    },
+  },
+  // 0.5.0
+  {
+    stored: { format: 3 },
+    changes: {
+      /** Times, roles, absences and votes are stated only where somebody entered them or the timer measured them. */
+      statedFacts: null,
+    },
+  },
+  // 0.6.0
+  {
+    stored: { format: 4 },
+    changes: {
+      /** A resumed item has a span of time for each time that it was taken up. */
+      resumedSpans: null,
+      /** A motion's result is not repeated where the paragraphs below it give it. */
+      writtenResults: null,
+    },
+  },
+  // 0.7.0
+  {
+    stored: { hasDayEnds: true },
+    changes: {
+      /** A day's Close, its roll call and what it took from other days are told apart. */
+      dayEnds: 'legacyDays',
+    },
+  },
+  // 0.8.0
+  {
+    stored: { hasTidyRecord: true },
+    changes: {
+      /** Wordless lines are not printed, shown pictures are not listed, and a single tick is no roll call. */
+      tidyRecord: 'legacyRecord',
+    },
+  },
+] as const satisfies readonly Revision[];
+
+type NamesOf<T> = T extends Revision ? keyof T['changes'] : never;
+export type LayoutChange = NamesOf<(typeof REVISIONS)[number]>;
+
+const ALL: readonly Revision[] = REVISIONS;
+
+/** What a version that is published now stores. */
+export const REVISION_MARKERS: Revision['stored'] = Object.assign({}, ...ALL.map(({ stored }) => stored));
+
+/** The last revision up to which the version has every marker. */
+export function revisionOf(version: Frozen): number {
+  const has = ([key, least]: [string, unknown]): boolean =>
+    Number(Reflect.get(version, key)) >= Number(least);
+  const lacking = ALL.findIndex(({ stored }) => !Object.entries(stored).every(has));
+  return lacking < 0 ? ALL.length : lacking;
+}
+
+/** Whether the copy is laid out as before `change`. A caller's flag overrides the revision. */
+export function predates(change: LayoutChange, options: PublishOptions): boolean {
+  const { versionFormat, layoutRevision = ALL.length } = options;
+  const index = ALL.findIndex(({ changes }) => change in changes);
+  const [flag, format] = [ALL[index]?.changes[change], ALL[index]?.stored.format];
+  if (flag) return options[flag] ?? layoutRevision <= index;
+  return format && versionFormat !== undefined ? versionFormat < format : layoutRevision <= index;
+}
