@@ -11,6 +11,7 @@ import { shiftDays } from '../plan/shift-dates.ts';
 import { type CalendarDate, type Instant, timeOfDay } from '../time.ts';
 import { withDayOpenings, withPinnedBreaks } from './day-openings.ts';
 import { derivedIds, occurrenceId, unusedMeetingId } from './next-id.ts';
+import { readsAsOpening } from './opening-title.ts';
 import { planAgain } from './plan-again.ts';
 import { readsAsReview } from './review-title.ts';
 import { undatedName } from './undated-name.ts';
@@ -146,14 +147,21 @@ export function withStanding(
   const people = plan.people.filter(
     ({ id }) => named.has(id) && !rest.people.some((known) => known.id === id),
   );
+  const place = (target?.items.findIndex((each) => each.id === before?.id) ?? -1) + 1;
+  // The review that the series added stays ahead of everything but openings.
+  const ahead = target?.items[place];
+  const followsReview = ahead?.id === REVIEW_ID && !reviewItemOf(all) && !isOpening(item);
+  const placed = followsReview && item.start === ahead.start ? { ...item, start: null } : item;
   return keepingStart({ ...rest, people: [...rest.people, ...people] }, ({ id: block, items }) =>
-    block === target?.id
-      ? items.toSpliced(items.findIndex((each) => each.id === before?.id) + 1, 0, item)
-      : items,
+    block === target?.id ? items.toSpliced(followsReview ? place + 1 : place, 0, placed) : items,
   );
 }
 
-/** With a review at the beginning, or after a welcome that has a time of its own. It begins when `source` did. */
+function isOpening(item: AgendaItem): boolean {
+  return isOptional(item) && readsAsOpening(item.title);
+}
+
+/** With a review after the items that open the meeting. If there are none, it comes first and begins when `source` did. */
 export function withReviewItem(
   record: MeetingRecord,
   source: MeetingRecord,
@@ -163,7 +171,7 @@ export function withReviewItem(
   const blocks = record.days[0]?.blocks ?? [];
   // A public item would make the title and moderators of a closed session public.
   const first = blocks.find((block) => !isClosedSession(block)) ?? blocks[0];
-  const hasWelcome = first?.items[0]?.kind === 'topic' && first.items[0].start !== null;
+  const place = [...(first?.items.map(isOpening) ?? []), false].indexOf(false);
   const start = source.days[0] ? planDay(source.days[0], source.meta.timeZone).start : null;
   // Where items come before the one that is pinned to that time, nobody has said when the meeting begins.
   const isTaken = blocks
@@ -174,10 +182,10 @@ export function withReviewItem(
     ...BLANK_RECORD_ITEM,
     title: REVIEW_TITLES[language],
     confidential: first !== undefined && isClosedSession(first),
-    start: hasWelcome || isTaken || first !== blocks[0] || start === null ? null : timeOfDay(start),
+    start: place > 0 || isTaken || first !== blocks[0] || start === null ? null : timeOfDay(start),
   };
   return keepingStart(record, ({ id, items }) =>
-    id === first?.id ? items.toSpliced(hasWelcome ? 1 : 0, 0, review) : items,
+    id === first?.id ? items.toSpliced(place, 0, review) : items,
   );
 }
 

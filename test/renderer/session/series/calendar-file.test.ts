@@ -13,6 +13,7 @@ import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { weeklyOn } from '../../../../shared/domain/series/recurrence.ts';
+import { REVIEW_ID } from '../../../../shared/domain/series/standing.ts';
 import { withSeries } from '../../../../shared/domain/series/with-series.ts';
 import { exportedText } from '../../../shared/publish/export-samples.ts';
 import { at } from '../../../shared/publish/sample-record.ts';
@@ -54,7 +55,7 @@ const addWay = (doc: Y.Doc, kind: 'place' | 'link', value: string) =>
 
 test.each([
   ['title', (doc: Y.Doc) => editMeta(doc, { title: 'Renamed' }), '09:00 Renamed -'],
-  ['time', (doc: Y.Doc) => editItem(doc, NEWS, { start: at(14) }), '14:00 Weekly -'],
+  ['time', (doc: Y.Doc) => editItem(doc, REVIEW_ID, { start: at(14) }), '14:00 Weekly -'],
   ['place', (doc: Y.Doc) => addWay(doc, 'place', 'Room 4'), '09:00 Weekly Room 4'],
 ])('a new %s for this and the following meetings leaves the earlier ones', async (_, change, then) => {
   const { open, prepare, file } = await setUp();

@@ -23,7 +23,7 @@ import {
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import type { BlockId, DayId, ItemId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
-import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { agendaItems, findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { derivedIds, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import {
   monthdayRules,
@@ -33,6 +33,7 @@ import {
   weeklyOn,
 } from '../../../../shared/domain/series/recurrence.ts';
 import { occurrences } from '../../../../shared/domain/series/schedule.ts';
+import { REVIEW_ID } from '../../../../shared/domain/series/standing.ts';
 import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
 import { at, para } from '../../../shared/publish/sample-record.ts';
 import { testPage } from '../test-session.ts';
@@ -76,7 +77,8 @@ async function setUp(title = 'Weekly') {
 const STEPS: Readonly<Record<string, (doc: Y.Doc) => unknown>> = {
   title: (doc) => editMeta(doc, { title: 'Stand-up' }),
   date: (doc) => editDay(doc, DAY, { date: date('2026-11-05') }),
-  time: (doc) => editItem(doc, NEWS, { start: at(14) }),
+  time: (doc) =>
+    editItem(doc, findItem(readRecord(doc).days, REVIEW_ID) ? REVIEW_ID : NEWS, { start: at(14) }),
   zone: (doc) => editMeta(doc, { timeZone: 'Europe/Berlin' as TimeZone }),
   language: (doc) => editMeta(doc, { language: 'de' }),
   join: (doc) => addPerson(doc, named('ben'), { name: 'Ben' }),
@@ -151,7 +153,7 @@ test('an item that was unticked in Repeat stays out, and a second rule replaces 
   editItem(first.doc, BUDGET, { title: 'Money' });
   const id = await repeat((on) => weeklyOn(on, WORKING_DAYS));
   await first.dispose();
-  expect((await coming(1)).map(summary)).toEqual(['10-28 9h news,review Marco,Dana']);
+  expect((await coming(1)).map(summary)).toEqual(['10-28 9h review,news Marco,Dana']);
   expect((await series(id)).plan.rules).toHaveLength(1);
 });
 
@@ -175,7 +177,7 @@ test('under way, "This and following" changes prepared meetings too, no earlier 
   const { on, offered, shown, library } = await underWay();
   const prepared = await on('2026-11-17');
   addItem(prepared.doc, named('once'), BLOCK, { title: 'once', start: at(9) }, 0);
-  editItem(prepared.doc, NEWS, { start: null });
+  editItem(prepared.doc, REVIEW_ID, { start: null });
   rewrite(prepared.doc, BUDGET, () => [para('Figures')]);
   editPerson(prepared.doc, DANA, { kind: 'absent', apology: 'Away' });
   expect(await offered(prepared)).toEqual([]);
@@ -191,10 +193,10 @@ test('under way, "This and following" changes prepared meetings too, no earlier 
   expect(await offered(open)).toEqual([]);
   await open.dispose();
   expect(await shown(4)).toEqual([
-    '11-03 9h news,review,budget Marco,Dana',
-    '11-10 14h news,review,Plans Dana,Ben',
-    '11-17 14h once,news,review,budget Marco,Dana,Ben',
-    '11-24 14h news,review Marco,Dana,Ben',
+    '11-03 9h review,news,budget Marco,Dana',
+    '11-10 14h review,news,Plans Dana,Ben',
+    '11-17 14h once,review,news,budget Marco,Dana,Ben',
+    '11-24 14h review,news Marco,Dana,Ben',
   ]);
   expect(summary(await library.read(FIRST))).toBe('10-27 9h news,budget Marco,Dana');
   expect((await library.read(prepared.id)).people[1]).toMatchObject({ kind: 'absent', apology: 'Away' });
@@ -207,7 +209,7 @@ test('nothing is offered for a colleague’s change, a mark, a cancellation or a
   const open = await on('2026-11-03');
   const colleague = new Y.Doc();
   Y.applyUpdate(colleague, Y.encodeStateAsUpdate(open.doc));
-  editItem(open.doc, NEWS, { start: at(11) });
+  editItem(open.doc, REVIEW_ID, { start: at(11) });
   addPerson(colleague, named('visitor'), { name: 'Visitor' });
   Y.applyUpdate(open.doc, Y.encodeStateAsUpdate(colleague));
   expect(await offered(open)).toEqual(['time']);
@@ -216,7 +218,7 @@ test('nothing is offered for a colleague’s change, a mark, a cancellation or a
   expect(await offered(open)).toEqual([]);
   moveItem(open.doc, BUDGET, { block: BLOCK, index: 1 });
   await open.repeats.applyToFollowing();
-  expect((await shown(2))[1]).toBe('11-10 9h news,budget,review Marco,Dana');
+  expect((await shown(2))[1]).toBe('11-10 9h review,budget,news Marco,Dana');
   expect([checkDocument(open.doc), readRecord(open.doc).people.length]).toEqual([[], 3]);
 });
 
@@ -263,13 +265,13 @@ test('"This and following" is offered after a reload, until it is answered', asy
     open = await on('2026-11-03');
     return offered(open);
   };
-  editItem(open.doc, NEWS, { start: at(11) });
+  editItem(open.doc, REVIEW_ID, { start: at(11) });
   await open.dispose();
   await edit(open.id, (doc) => Boolean(addPerson(doc, named('visitor'), { name: 'Visitor' })));
   expect([await reload(), await reload()]).toEqual([['time'], ['time']]);
   const [key = ''] = kept.keys();
   await open.repeats.applyToFollowing();
-  expect((await shown(2))[1]).toBe('11-10 11h news,review,budget Marco,Dana');
+  expect((await shown(2))[1]).toBe('11-10 11h review,news,budget Marco,Dana');
   expect(await reload()).toEqual([]);
   removePerson(open.doc, MARCO);
   expect(await reload()).toEqual(['people']);

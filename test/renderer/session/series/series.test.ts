@@ -49,6 +49,7 @@ import { usualDuration } from '../../../../shared/domain/series/inbox.ts';
 import { confidentialStanding } from '../../../../shared/domain/series/late-marks.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { REVIEW_ID } from '../../../../shared/domain/series/standing.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import type { OpenedFile } from '../../../../shared/import/open-file.ts';
 import { latestPublished, publicationOf } from '../../../../shared/publish/published.ts';
@@ -177,7 +178,7 @@ test('only standing items repeat, and a meeting follows them until somebody chan
     await meeting.dispose();
     return titles(meeting.doc);
   };
-  expect(await agendaOn('2026-11-03')).toEqual(['news', REVIEW]);
+  expect(await agendaOn('2026-11-03')).toEqual([REVIEW, 'news']);
   const third = await on('2026-11-10');
   addItem(third.doc, newId, 'd-block' as BlockId, { title: 'Once' });
   await third.dispose();
@@ -185,8 +186,8 @@ test('only standing items repeat, and a meeting follows them until somebody chan
   await setStanding(services, id, first, BUDGET, true);
   await setStanding(services, id, first, NEWS, false);
   await edit(id, (doc) => editItem(doc, BUDGET, { title: 'Money' }));
-  expect(await agendaOn('2026-11-03')).toEqual(['Money', REVIEW]);
-  expect(await agendaOn('2026-11-10')).toEqual(['news', REVIEW, 'Once']);
+  expect(await agendaOn('2026-11-03')).toEqual([REVIEW, 'Money']);
+  expect(await agendaOn('2026-11-10')).toEqual([REVIEW, 'news', 'Once']);
   expect(
     agendaItems(readRecord((await on('2026-11-17')).doc).days)[0]?.start,
     'it begins as early as before',
@@ -375,7 +376,7 @@ test('planning by hand leaves published minutes as they are, and a deleted meeti
   const record = readRecord(first.doc);
   expect([record.meta.series, record.next, latestPublished(record)?.isAmended]).toEqual(['', [], false]);
   const second = await desk.open(id);
-  expect(titles(second.doc)).toEqual(['news', 'Stand der Aufgaben', 'budget']);
+  expect(titles(second.doc)).toEqual(['Stand der Aufgaben', 'news', 'budget']);
   expect((await desk.review(second)).tasks.map((task) => task.id)).toEqual(['plan']);
   await second.dispose();
   await desk.library.remove(id);
@@ -418,11 +419,11 @@ test('a meeting without the timer does not review an action item that was added 
 test('an action item that is added after the planned end is reviewed only if the timer shows a late meeting', async () => {
   const { id, on, clock, services, review, start } = await team(weekly('2026-10-27'));
   const second = await on('2026-11-03');
-  editItem(second.doc, NEWS, { start: (7 * 60) as never, duration: '10' });
+  editItem(second.doc, REVIEW_ID, { start: (7 * 60) as never, duration: '10' });
   clock.today = '2026-11-03';
   await addTask(services, id, { text: 'At nine', assignees: [], due: null });
   expect((await review(second)).tasks).toEqual([]);
-  editItem(second.doc, NEWS, { start: null });
+  editItem(second.doc, REVIEW_ID, { start: null });
   expect((await review(second)).tasks).toEqual([]);
   start(second);
   expect((await review(second)).tasks).toHaveLength(1);
