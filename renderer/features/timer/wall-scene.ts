@@ -2,6 +2,7 @@
 
 import { zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
+import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration, Instant } from '../../../shared/domain/time.ts';
@@ -85,7 +86,7 @@ function nextWord({ next, projection, times }: WallFacts, clock: Clock): string 
   const title = shownTitle(next.item);
   if (clock.phase === 'over') return t('timer.waiting', { title });
   const item = projection?.items.get(next.item.id);
-  if (!item || item.isOpenEnded) return t('timer.next', { title });
+  if (!item || !hasPlannedLength(next.day)) return t('timer.next', { title });
   return t('timer.nextAt', { exact: item.kept, time: times.time(item.start.likely), title });
 }
 

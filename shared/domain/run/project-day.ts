@@ -4,7 +4,8 @@
 import { momentOf } from '../calendar/day-clock.ts';
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
-import { type DayPlan, itemEstimate } from '../plan/plan-times.ts';
+import { isOpenEnded } from '../plan/open-ended.ts';
+import { type DayPlan, hasPlannedLength, itemEstimate } from '../plan/plan-times.ts';
 import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { type FixedTurn, turnsAhead } from './fixed-starts.ts';
 import { heldOn } from './held-times.ts';
@@ -20,6 +21,8 @@ export interface Expected {
   readonly low: Instant;
   readonly likely: Instant;
   readonly high: Instant;
+  /** An item without a duration comes before it, and is counted as taking no more time. */
+  readonly isRough?: true;
 }
 
 export interface ProjectedItem {
@@ -29,7 +32,7 @@ export interface ProjectedItem {
   readonly kept: boolean;
   /** Its fixed start, also when that has passed. */
   readonly pin: Instant | null;
-  /** It waits for a live item without a time limit: `start` is only the earliest. */
+  /** It waits for a live item that may take any time, so that it is too early to call its presenters. */
   readonly isOpenEnded: boolean;
   /** Minutes that are missing before a kept start for all that stands before it. */
   readonly short: number;
@@ -50,7 +53,7 @@ export interface DayProjection {
   /** Positive is behind; `null` where nothing was planned to compare with. So is the next. */
   readonly behind: Duration | null;
   readonly dayOver: Duration | null;
-  /** `null` also while it waits for an item without a time limit. */
+  /** `null` also for a day that has no durations to go by. */
   readonly end: Expected | null;
   readonly notReached: number;
   /** The next one whose start is pinned, also when that has passed. */
@@ -94,7 +97,8 @@ export function projectDay(
   const ends = (length: Duration) => (now + length) as Instant;
   let cursor: Expected = { low: ends(rest.low), likely: ends(rest.low), high: ends(rest.high) };
   const isTimed = breakEnd !== null || itemEstimate(current.item) !== null;
-  let isOpenEnded = !isTimed && current.item.kind !== 'close';
+  if (!isTimed && current.item.kind !== 'close') cursor = { ...cursor, isRough: true };
+  let waits = !isTimed && isOpenEnded(current.item);
   let stop: BreakAhead | null = null;
   const behind = isTimed
     ? late(cursor.likely, plan.added?.get(current.item.id) ?? plan.slots.get(current.item.id)?.to)
@@ -115,14 +119,14 @@ export function projectDay(
         if (before && start >= pin) items.set(id, { ...before, reached: false });
       }
       waiting = [];
-      isOpenEnded = false;
+      waits = false;
       cursor = { low: pin, likely: pin, high: pin };
     } else {
       waiting.push({ id: item.id, start: cursor.likely });
     }
     const start = joined(cursor);
     cursor = after(cursor, item, run, pace);
-    items.set(item.id, { start, end: joined(cursor), kept, pin, isOpenEnded, short, reached: true });
+    items.set(item.id, { start, end: joined(cursor), kept, pin, isOpenEnded: waits, short, reached: true });
   }
   return {
     items,
@@ -136,7 +140,7 @@ export function projectDay(
             ),
           ),
     dayOver: late(cursor.likely, plan.to),
-    end: isOpenEnded ? null : joined(pastClose ?? cursor),
+    end: cursor.isRough && !hasPlannedLength(day) ? null : joined(pastClose ?? cursor),
     notReached: [...items.values()].filter((item) => !item.reached).length,
     stop,
   };
@@ -201,10 +205,11 @@ function after(start: Expected, item: AgendaItem, run: RunState, pace: UsualPace
     low: end(start.low, low, pace.low),
     likely: end(start.likely, low, pace.likely),
     high: end(start.high, high, pace.high),
+    ...((start.isRough || isOpenEnded(item)) && { isRough: true }),
   };
 }
 
 function joined(expected: Expected): Expected {
   const { low, likely, high } = expected;
-  return high - low >= ONE_TIME ? expected : { low: likely, likely, high: likely };
+  return high - low >= ONE_TIME ? expected : { ...expected, low: likely, high: likely };
 }

@@ -23,6 +23,7 @@ import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { NOTHING_COPIED, PasteAgendaContext } from '../../../session/meeting/agenda/copied.ts';
+import { isRoughTime } from '../../../session/meeting/agenda/day-plan.ts';
 import { firstStart } from '../../../session/meeting/agenda/first-start.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -59,7 +60,8 @@ export function DayHead(props: DayHeadProps) {
   const notes = zone === null ? [] : clockNotes(day, before, zone, ownZone);
   const [naming, setNaming] = useState(false);
   const { from, to } = plan;
-  const times = useMemo(() => dayTimes({ from, to }, format), [from, to, format]);
+  const hours = useMemo(() => dayTimes({ from, to }, format), [from, to, format]);
+  const times = hours && from !== to && isRoughTime(day) ? t('plan.day.roughEnd', { times: hours }) : hours;
   return (
     <div className={styles.dayHead}>
       <h2>{isOnlyDay ? t('plan.table.title') : format.date('weekday')}</h2>

@@ -7,6 +7,7 @@ import { formatDuration, parseEstimate } from '../../../../shared/domain/plan/es
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE, minutes } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { roughly } from '../../../session/meeting/agenda/day-plan.ts';
 
 /** In a column headed Min: "1 hour?" is 60?, "30 mins+" is 30+, "45-60 min" is 45–60. The field keeps what was written. */
 export function shortMinutes(written: string): string {
@@ -23,6 +24,8 @@ export interface RowTimes {
   readonly from: number | null;
   readonly to: number | null;
   readonly pinned: boolean;
+  /** The start is an estimate, because an item before it has no duration. */
+  readonly isRough?: boolean;
   readonly format: DayFormat;
 }
 
@@ -37,7 +40,7 @@ export function foreignCity({ differs, times }: DayFormat, from: number | null):
 }
 
 /** "09:30–10:30 Phoenix, 17:30 your time, pinned": the first column, then the second. */
-export function speakSlot({ from, to, pinned, format }: RowTimes): string {
+export function speakSlot({ from, to, pinned, isRough = false, format }: RowTimes): string {
   if (from === null) return t('plan.time.none');
   const spoken = (day: DayFormat, end: number | null): string => {
     const { meetingZone, zoneChoice } = day.times;
@@ -47,7 +50,7 @@ export function speakSlot({ from, to, pinned, format }: RowTimes): string {
   };
   const other = otherZone(format);
   const times = other ? `${spoken(format, to)}, ${spoken(other, null)}` : spoken(format, to);
-  return pinned ? t('plan.time.pinnedAt', { times }) : times;
+  return pinned ? t('plan.time.pinnedAt', { times }) : roughly(times, isRough);
 }
 
 /** "09:00–14:30 MST · 17:00–22:30 your time", with weekdays where the dates differ. */

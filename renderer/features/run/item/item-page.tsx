@@ -11,7 +11,7 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
-import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { isRoughTime, plannedDay, roughly } from '../../../session/meeting/agenda/day-plan.ts';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
@@ -90,7 +90,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
   const { days, state, plans, zone, floating, times, confidential } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const asPlanned = plannedDay(times, day);
-  const planned = slot && asPlanned.slot(slot.from, slot.to);
+  const planned = slot && roughly(asPlanned.slot(slot.from, slot.to), isRoughTime(day, item.id));
   const spans = itemSpans({ ...item, slots: [] }, state).map((span) => {
     const held = runDay({ days, times, state, zone }, day, span.start);
     const isOtherDate =

@@ -20,6 +20,8 @@ export interface RailLine {
   readonly title: string;
   /** When it started, or else when it is expected to; '' where nobody can tell. */
   readonly time: string;
+  /** The time is an estimate, because an item before it has no duration. */
+  readonly isRough: boolean;
   readonly length: string;
   readonly note: string;
 }
@@ -38,6 +40,8 @@ interface RailFacts {
   readonly projected: ProjectedItem | undefined;
   /** By the plan, its turn would come only after a pinned start that follows it. */
   readonly isCrowdedOut?: boolean;
+  /** By the plan, its start is an estimate. */
+  readonly isRough?: boolean;
   /** The timer passed it over, but its minutes show that it was discussed. */
   readonly wasDiscussed?: boolean;
   /** For the Close that marks the end of a day: when that day was ended. */
@@ -51,6 +55,7 @@ export function railLine(facts: RailFacts): RailLine {
     isPinned: item.kind === 'break' && slot?.pinned === true,
     title: shownTitle(item),
     time: '',
+    isRough: false,
     length: item.kind === 'close' ? '' : lengthWord(item, state),
     note: '',
   };
@@ -71,17 +76,19 @@ export function railLine(facts: RailFacts): RailLine {
   if (projected ? !projected.reached : facts.isCrowdedOut)
     return { ...plain, state: 'todo', note: t('run.agenda.wontFit') };
   const note = done ? t('run.agenda.soFar', { count: Math.round(done.spent / MINUTE) }) : '';
-  return { ...plain, state: 'todo', time: timeToCome(facts), note };
+  const time = timeToCome(facts);
+  const isRough = time !== '' && (projected ? projected.start.isRough : facts.isRough) === true;
+  return { ...plain, state: 'todo', time, isRough, note };
 }
 
 function timeToCome({ item, format, isTimed, slot, zone, projected }: RailFacts): string {
   const { from = null, pinned = false } = slot ?? {};
-  if (projected && !projected.isOpenEnded) {
+  if (projected && isTimed) {
     const planned = from === null ? null : momentOf(format.meetingDate, from, zone);
     return format.time(projected.kept ? projected.start.likely : expectedAt(projected.start, planned));
   }
   // A round is run slot by slot, and they have the times.
-  const isKnown = item.slots.length === 0 && (pinned || (isTimed && !projected));
+  const isKnown = item.slots.length === 0 && (pinned || isTimed);
   return isKnown ? format.slot(from) : '';
 }
 

@@ -14,6 +14,7 @@ import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts
 import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { finishLine } from '../../../editor/finish-line.ts';
+import { isRoughTime, roughly } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
@@ -58,6 +59,7 @@ export function RailRow(props: {
         hasMinutes: (id) => hasMinutes(doc, id),
         isAdded: wasAddedDuring(day, state.stays, meeting.getState()),
       }),
+    isRough: isRoughTime(day, item.id),
     isCrowdedOut: plan !== undefined && isCrowdedOut(item.id, day, plan),
   });
   return (
@@ -98,7 +100,9 @@ const Row = memo(function Row(props: RowProps) {
       )}
       {...(props.isShown && { 'aria-current': 'true' as const })}
     >
-      <span className={styles.time}>{props.time}</span>
+      <span className={cx(styles.time, props.isRough && styles.rough)}>
+        {roughly(props.time, props.isRough)}
+      </span>
       <span className={styles.title}>
         {state === 'cancelled' ? <s>{props.title}</s> : props.title}
         {props.isConfidential && (

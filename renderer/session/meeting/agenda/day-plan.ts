@@ -3,6 +3,8 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { type DayPlan, planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { statedPlan } from '../../../../shared/publish/stated-plan.ts';
 
 const plans = new WeakMap<Day, Map<TimeZone | null, DayPlan>>();
 
@@ -13,6 +15,20 @@ export function dayPlan(day: Day, zone: TimeZone | null): DayPlan {
   const plan = known.get(zone) ?? planDay(day, zone);
   known.set(zone, plan);
   return plan;
+}
+
+const stated = new WeakMap<Day, DayPlan>();
+
+/** Whether an item's planned start, or without an item the day's end, is an estimate: an item before it has no duration. */
+export function isRoughTime(day: Day, item?: ItemId): boolean {
+  const plan = stated.get(day) ?? statedPlan(day, null, true);
+  stated.set(day, plan);
+  return (item ? plan.slots.get(item)?.from : plan.to) === null;
+}
+
+/** "about 10:30" for an estimate. */
+export function roughly(time: string, isRough: boolean): string {
+  return isRough && time !== '' ? t('plan.time.about', { time }) : time;
 }
 
 /** The formatter for a day as it is planned. */

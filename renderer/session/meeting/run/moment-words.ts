@@ -15,7 +15,7 @@ import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { statedPlan, withoutAddedItems } from '../../../../shared/publish/stated-plan.ts';
-import { plannedDay } from '../agenda/day-plan.ts';
+import { isRoughTime, plannedDay } from '../agenda/day-plan.ts';
 import { expectedAt } from './pace-words.ts';
 import { runDay } from './run-day.ts';
 import type { RunFacts } from './use-run-facts.ts';
@@ -76,7 +76,8 @@ export function endOfDay(
   const planned = to === null ? null : momentOf(date, to, zone);
   const at = expected ? expectedAt(expected, planned) : planned;
   if (at === null) return null;
-  return { verb: at === planned ? t('timer.ends') : t('timer.endsAbout'), time: runDay(facts, day).time(at) };
+  const isExact = at === planned && !(expected ? expected.isRough : isRoughTime(day));
+  return { verb: isExact ? t('timer.ends') : t('timer.endsAbout'), time: runDay(facts, day).time(at) };
 }
 
 /** "Ends 11:15, planned 11:00". `null` while the end holds, and where the minutes would state no planned end. */

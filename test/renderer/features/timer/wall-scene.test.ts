@@ -148,6 +148,11 @@ describe('the timer on a wall', () => {
     expect(scene('11:00', [], { days: [] })).toMatchObject({ numerals: '', message: 'Nothing planned yet' });
   });
 
+  test('an item without a length leaves the next one an estimated time', () => {
+    const days = [day('d', [item('a', { at: '11:00' }), item('b', { title: 'Roof', duration: '10' })])];
+    expect(scene('11:06', STARTED, { days }).next).toBe('Next about 11:06: Roof');
+  });
+
   test('an item without a length counts up', () => {
     const untimed = { days: [day('d', [item('a', { title: 'Open floor' })])] };
     expect(scene('11:06', STARTED, untimed)).toMatchObject({

@@ -9,6 +9,7 @@ import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem, Block, Day } from '../../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { isRoughTime, roughly } from '../../../../session/meeting/agenda/day-plan.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { blockBudget, blockStart } from '../../logic/block-budget.ts';
 import type { DragPreview } from '../../logic/drag-preview.ts';
@@ -55,7 +56,10 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         moderators={block.moderators}
         index={index}
         isLast={index === day.blocks.length - 1}
-        start={format.bare.slot(from)}
+        start={roughly(
+          format.bare.slot(from),
+          block.items[0] !== undefined && isRoughTime(day, block.items[0].id),
+        )}
         city={foreignCity(format, from)}
         available={budget?.available ?? null}
         used={budget?.used ?? 0}
@@ -77,6 +81,7 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         from={slot?.from ?? null}
         to={slot?.to ?? null}
         pinned={slot?.pinned ?? false}
+        isRough={isRoughTime(day, item.id)}
         format={format}
         hasWarning={warnings.length > 0}
         isNew={props.fresh === item.id}

@@ -4,6 +4,7 @@ import { parseTypedClock } from '../../../../../shared/domain/calendar/display.t
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { roughly } from '../../../../session/meeting/agenda/day-plan.ts';
 import { moveDay, typedStart } from '../../../../session/meeting/agenda/typed-start.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { EditCell } from '../../edit-cell.tsx';
@@ -20,7 +21,7 @@ export function TimeCell(props: {
 }) {
   const { item, name, times } = props;
   const { doc, readOnly, read } = usePlan();
-  const { from, to } = times;
+  const { from, to, isRough = false } = times;
   const format = times.format.bare;
   const own = format.differs && format.times.zoneChoice === 'own';
   const unpin = () => {
@@ -61,7 +62,7 @@ export function TimeCell(props: {
       placeholder="9:10"
     >
       {props.wasFrom === null ? (
-        format.slot(from, to) || (
+        roughly(format.slot(from, isRough ? null : to), isRough) || (
           <span data-narrow={t('plan.time.none')}>
             <span className={styles.wide}>–</span>
           </span>

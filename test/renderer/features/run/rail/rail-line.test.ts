@@ -8,7 +8,8 @@ import { projectDay } from '../../../../../shared/domain/run/project-day.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
 import { usualPace } from '../../../../../shared/domain/run/usual-pace.ts';
 import type { Instant, TimeZone } from '../../../../../shared/domain/time.ts';
-import { A, start } from '../../../../shared/domain/presses.ts';
+import { present } from '../../../../shared/doc/peers.ts';
+import { start } from '../../../../shared/domain/presses.ts';
 import { day, item } from '../../plan/builders.ts';
 
 const zone = 'UTC' as TimeZone;
@@ -17,10 +18,10 @@ const at = (minutes: number) => Date.UTC(2026, 2, 10, 10, minutes, 5) as Instant
 /** Time and note of each row, so many minutes after 10:00; the first item began at `since`. */
 function rows(items: readonly AgendaItem[], since: number, now: number): readonly string[] {
   const today = day('d', items);
-  const [state, plan] = [deriveRun([start('1', at(since), A)]), planDay(today, zone)];
+  const [state, plan] = [deriveRun([start('1', at(since), present(items[0]).id)]), planDay(today, zone)];
   const projection = projectDay(today, plan, state, zone, at(now), usualPace([today], state));
   return items.map((each) => {
-    const { time, note } = railLine({
+    const { time, note, isRough } = railLine({
       ...{
         item: each,
         format: plannedDay(timeFormat({ ownZone: zone, zoneChoice: 'own' }, zone), today),
@@ -31,7 +32,7 @@ function rows(items: readonly AgendaItem[], since: number, now: number): readonl
       },
       ...{ slot: plan.slots.get(each.id), projected: projection.items.get(each.id) },
     });
-    return time + note;
+    return (isRough ? 'about ' : '') + time + note;
   });
 }
 
@@ -49,7 +50,36 @@ test('a fixed start holds until it has passed, and what cannot begin before it s
   expect(rows(fixed, 10, 36)).toEqual(['10:10', '10:40', '11:10']);
 });
 
-test('what waits for an item without a time limit has no time, unless that is fixed', () => {
+test('what waits for an item without a duration has an estimated time, unless its start is fixed', () => {
   const open = [item('a', { at: '10:00' }), item('b', { duration: '10' }), item('c', { at: '11:00' })];
-  expect(rows(open, 0, 20)).toEqual(['10:00', '', '11:00']);
+  expect(rows(open, 0, 20)).toEqual(['10:00', 'about 10:20', '11:00']);
+});
+
+test('times are estimates from a coming item without a duration up to the next fixed start', () => {
+  const later = [item('d', { duration: '5' }), item('e', { at: '12:00', duration: '5' }), item('f')];
+  expect(rows([...timed, item('c'), ...later], 0, 0).slice(2)).toEqual([
+    '11:00',
+    'about 11:00',
+    '12:00',
+    '12:05',
+  ]);
+});
+
+test('the review that a series adds takes no time, and later times are estimates only while it runs', () => {
+  const rest = [item('b', { duration: '10' }), item('c', { duration: '10' })];
+  expect(rows([present(timed[0]), item('review'), ...rest], 0, 0)).toEqual([
+    '10:00',
+    '10:30',
+    '10:30',
+    '10:40',
+  ]);
+  expect(rows([item('review', { at: '10:00' }), ...rest], 0, 4)).toEqual([
+    '10:00',
+    'about 10:04',
+    'about 10:14',
+  ]);
+});
+
+test('a day without any duration has no times to estimate', () => {
+  expect(rows([item('a', { at: '10:00' }), item('b'), item('c')], 0, 20)).toEqual(['10:00', '', '']);
 });

@@ -66,6 +66,19 @@ describe('the end of a day', () => {
     expect(end(running, '11:52')).toEqual({ verb: 'Ends about', time: '11:52' });
   });
 
+  test('is an estimate after an item without a duration, but not after the review that a series adds', () => {
+    const endWith = (id: string) => {
+      const today = day('d', [
+        item('a', { at: '11:00', duration: '30' }),
+        item(id),
+        item('c', { duration: '15' }),
+      ]);
+      return endOfDay(facts([], today), today, null);
+    };
+    expect(endWith('b')).toEqual({ verb: 'Ends about', time: '11:45' });
+    expect(endWith('review')).toEqual({ verb: 'Ends', time: '11:45' });
+  });
+
   test('is one time, the likeliest', () => {
     const likely = (at('11:52') + 40_000) as Instant;
     const expected = { low: at('11:40'), likely, high: at('12:10') };
