@@ -22,6 +22,7 @@ import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
 import { useRedirect } from '../../ui/use-redirect.ts';
 import { useStable } from '../../ui/use-stable.ts';
+import { useSkippableLive } from './controls/use-live-skip.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
 import { useFollowLive } from './use-follow-live.ts';
@@ -36,6 +37,8 @@ export interface Run extends RunFacts {
   readonly confidential: ReadonlySet<ItemId>;
   /** The confidential items that this page does not show by itself, because its user is a guest. */
   readonly withheld: readonly ItemId[];
+  /** The running item, if it can be skipped for now. */
+  readonly skippable: ItemId | null;
   /** What *Back* returns to. */
   readonly previous: RunItem | null;
   /** The item on screen. */
@@ -113,6 +116,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const canControl = !readOnly && runners.includesMe;
   const focusMinutes = useTypingFocus(shownId, canControl);
   const facts = useStartWith(inOrder, shownId, typedIn);
+  const skippable = useSkippableLive(facts, canControl);
   const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
   useEffect(() => {
     if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);
@@ -123,6 +127,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     passed,
     confidential,
     withheld,
+    skippable,
     previous,
     shown,
     gone,

@@ -69,10 +69,15 @@ export function keptOffset(running: Omit<RunningDay, 'pace' | 'now'>): number | 
   return Math.abs(minutes) >= OFF_PLAN ? minutes : null;
 }
 
-/** Minutes from the planned to the real start of the item that the sitting began with. */
+/**
+ * Minutes from the planned to the real start of the item that the sitting began with. A day that began on time with a later item,
+ * as when its first was skipped, is not early.
+ */
 function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'pace' | 'now'>): number {
   const [first] = latestSitting(day, run)?.stays ?? [];
   const from = (first && plan.slots.get(first.item)?.from) ?? null;
   if (!first || from === null) return 0;
-  return Math.round((minuteOf(first.start) - momentOf(heldOn(day, run, zone), from, zone)) / MINUTE);
+  const since = (planned: number): number =>
+    Math.round((minuteOf(first.start) - momentOf(heldOn(day, run, zone), planned, zone)) / MINUTE);
+  return since(from) < 0 && Math.abs(since(plan.from ?? from)) < OFF_PLAN ? 0 : since(from);
 }

@@ -67,7 +67,10 @@ export function findRunners(facts: RunnerFacts, me: User, isHost: boolean): Runn
   };
 }
 
-/** A start that was reset counts until the next one, so that a reset takes the controls from nobody. */
+/**
+ * A start that was reset counts until the next one, so that a reset takes the controls from nobody. Nor does skipping the first
+ * item, which replaces its start.
+ */
 function startsOf(steps: readonly RunStep[]): readonly RunStep[] {
   const log = steps.flatMap(({ presses }) => presses);
   const standing = standingIds(log);
@@ -77,7 +80,10 @@ function startsOf(steps: readonly RunStep[]): readonly RunStep[] {
     .findLast(isReset)
     ?.presses.flatMap((press) => (press.type === 'undo' ? press.event : []));
   const current = starts(standing);
-  return current.length > 0 ? current : starts(new Set(cleared));
+  const replaced = standingSteps(steps).flatMap(({ presses }) =>
+    presses[0]?.type === 'skip' ? presses.flatMap((press) => (press.type === 'undo' ? press.event : [])) : [],
+  );
+  return current.length > 0 ? starts(new Set([...standing, ...replaced])) : starts(new Set(cleared));
 }
 
 function roleHolders(

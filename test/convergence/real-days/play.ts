@@ -3,7 +3,12 @@
 import { expect } from 'vitest';
 import * as Y from 'yjs';
 import { changeDuration, extraMinutes } from '../../../renderer/session/meeting/run/change-duration.ts';
-import { appendPress, makeMove, resetPresses } from '../../../renderer/session/meeting/run/press.ts';
+import {
+  appendPress,
+  makeMove,
+  resetPresses,
+  skipLive,
+} from '../../../renderer/session/meeting/run/press.ts';
 import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
 import {
@@ -65,6 +70,10 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   /** Who steers. While they are apart, only that one knows all. */
   let chair = mara;
   let [today, nights] = [0, 0];
+  /** The day stands only because the chair moved on while the other reset it. Undoing that move would clear it. */
+  let wasSpared = false;
+  /** A wait that begins at a corrected start is dated before that start's press, and a colleague's reset would not spare it. */
+  let [wasCorrected, hasEarlyWait] = [false, false];
   const removed = new Map<ItemId, () => unknown>();
   const other = () => (chair === mara ? ben : mara);
   const live = () => truth.find(({ to }) => to === null);
@@ -116,6 +125,26 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     begin(item, false);
   }
 
+  /** The live item has had no time before. */
+  const canSkip = () => truth.filter(({ item }) => item === live()?.item).length === 1 && !wasSpared;
+
+  /** The next item takes the place of the live one, or the one before it goes on. The wait counts for no item. */
+  function skip(): ItemId {
+    const [stretch, to] = [present(live()), anotherItem()];
+    expect(skipLive(chair.open, chair.services, { to }), 'skipping').toBe(true);
+    expect(deriveRun(meeting().run).skipped.has(stretch.item as ItemId), 'it is skipped').toBe(true);
+    hasEarlyWait ||= wasCorrected;
+    const before = truth.at(-2);
+    if (stretch.follows && before?.item === to) {
+      const open = before.pauses.find((each) => each.to === null);
+      if (open) open.to = world.time;
+      else before.pauses.push({ from: stretch.from, to: world.time });
+      truth.pop();
+      before.to = null;
+    } else Object.assign(stretch, { item: to, pauses: [{ from: stretch.from, to: world.time }] });
+    return to;
+  }
+
   function setClock(who: Computer, off: number): void {
     who.system.off = off;
     who.now();
@@ -161,6 +190,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
       expect(typed, 'the corrected time').toBe(to);
       appendPress(chair.open, chair.services, { type: 'backdate', event: turn.press, to: present(typed) });
       stretch.from = to;
+      wasCorrected = true;
       if (before && stretch.follows) before.to = to;
     } else if (typed !== null)
       expect(Math.abs(typed - to), 'refused, or the same day').toBeLessThanOrEqual(HOUR);
@@ -199,6 +229,17 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     ['forgets the timer', () => isLive() && nights < 3, forget],
     ['corrects a start', hasTimes, correct],
     ['moves on and undoes it', isLive, () => undone(() => move(anyMove()))],
+    ['skips the live item for now', canSkip, skip],
+    ['skips the live item and undoes it', canSkip, () => undone(skip)],
+    [
+      'skips the live item, and so does the other a little later',
+      () => canSkip() && world.isTogether,
+      () => {
+        const to = skip();
+        net.passUntil(world.time + MINUTE);
+        expect(skipLive(other().open, other().services, { to }), 'skipping too').toBe(true);
+      },
+    ],
     ['resets and undoes it', hasTimes, () => undone(reset)],
     ['resets', () => hasTimes() && world.isTogether && random() < 0.3, () => reset()],
     ['hands over', () => world.isTogether, () => (chair = other())],
@@ -237,7 +278,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     ],
     [
       'goes on timing offline while the other resets',
-      () => isLive() && world.isTogether,
+      () => isLive() && world.isTogether && !hasEarlyWait,
       () => {
         net.setTogether(false);
         const before = truth;
@@ -247,6 +288,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
         wait(2);
         move(anyMove());
         rejoin();
+        wasSpared = true;
         // The reset holds for what was over by then.
         const last = truth.findLastIndex(({ follows }) => !follows);
         truth = truth.filter(({ day }, index) => day !== today || index >= last);
@@ -284,7 +326,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
       net.passUntil(world.time + 15_000);
     };
     const items = present(days[today]).items.filter((id) => !removed.has(id));
-    playAccident({ chair, attendee: other(), items, zone, random: mishap, pass, note });
+    playAccident({ chair, attendee: other(), items, zone, wasSpared, random: mishap, pass, note });
   }
 
   /** Somebody lengthens an item in Plan. The clock and the minutes keep the end that they had. */
@@ -322,7 +364,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   }
 
   for (const [index, day] of days.entries()) {
-    [today, nights] = [index, 0];
+    [today, nights, wasSpared, wasCorrected, hasEarlyWait] = [index, 0, false, false, false];
     if (random() < 0.3) {
       net.passUntil(day.start - 24 * HOUR);
       note('tries the timer, and resets it');

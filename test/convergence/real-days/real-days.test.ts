@@ -1,4 +1,4 @@
-// Days of random presses by two chairs, with sleeps, clock steps, nights, corrections, resets and agenda edits: the timer
+// Days of random presses by two chairs, with sleeps, clock steps, nights, corrections, skips, resets and agenda edits: the timer
 // (checked in play.ts), Planned vs. actual and the exports say what really happened. Accidents that were taken back change
 // nothing in the minutes. Meetings of consecutive days are played in several-days.ts.
 

@@ -18,6 +18,9 @@ import { TIMES } from '../times/times-view.tsx';
 export function useRunCommands(): readonly ViewCommand[] {
   const { state, days, plans, zone, live, limit, next, previous, readOnly, canControl, controls, ask, show } =
     useRun();
+  const { skippable, shown } = useRun();
+  // The key skips the item on screen if it can, and else the next one.
+  const isKeyForLive = skippable !== null && skippable === shown?.item.id;
   const hasHistory = useRunnerValue(hasOthersSteps);
   const plan = live && plans.get(live.day.id);
   const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
@@ -47,10 +50,18 @@ export function useRunCommands(): readonly ViewCommand[] {
         keys: 'Ctrl Shift ↵',
         run: controls.back,
       },
+      live && skippable
+        ? {
+            id: 'run-skip-live',
+            label: t('run.skipRunning', { title: shownTitle(live.item) }),
+            ...(isKeyForLive && { keys: KEYS.skip }),
+            run: () => controls.skip(skippable),
+          }
+        : null,
       next && {
         id: 'run-skip',
         label: t('run.skipNamed', { title: shownTitle(next.item) }),
-        keys: KEYS.skip,
+        ...(!isKeyForLive && { keys: KEYS.skip }),
         run: () => controls.skip(next.item.id),
       },
       newItem,
@@ -69,6 +80,8 @@ export function useRunCommands(): readonly ViewCommand[] {
     unit,
     resetUnit,
     live,
+    skippable,
+    isKeyForLive,
     hasLength,
     offset,
     next,

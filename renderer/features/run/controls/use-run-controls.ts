@@ -19,6 +19,7 @@ import {
 import type { LengthChange, RunRole } from '../../../../shared/domain/run/run-event.ts';
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import type { Runners } from '../../../../shared/domain/run/runners.ts';
 import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
@@ -31,12 +32,14 @@ import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { asksAboutGuests } from '../../../session/meeting/people/guests.ts';
 import { takeUp } from '../../../session/meeting/run/change-day.ts';
+import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import {
   appendPress,
   hasJustMoved,
   makeMove,
   type Press,
   resetPresses,
+  skipLive,
 } from '../../../session/meeting/run/press.ts';
 import { editTimes } from '../../../session/meeting/run/timer-memory.ts';
 import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
@@ -53,7 +56,7 @@ export interface RunControls {
   readonly answer: (move: Move, endedAt?: Instant) => void;
   /** Returns to the item that was left last. */
   readonly back: () => void;
-  /** Passes over an item that had no time, or brings back one that was passed over. */
+  /** Passes over an item that had no time or is live without minutes, or brings back one that was passed over. */
   readonly skip: (item: ItemId) => void;
   readonly pauseOrResume: () => void;
   /** More minutes for the live item, or with a negative number less. */
@@ -171,6 +174,23 @@ export function useRunControls(deps: {
       tell(t('run.toast.started', { title: titleOf(first) }), ANNOUNCED);
       show(first);
     };
+    const skipRunning = (item: ItemId): void => {
+      const to = next?.item.id ?? null;
+      const shown = to ?? state.stays.at(-2)?.item;
+      if (!shown || asksAboutGuests(open, services, shown, () => skipRunning(item))) return;
+      const edits = editTimes(open.id).read() ?? [];
+      const gap = gapBefore({ type: 'next', to: shown }, meeting.getState(), zone, sync.clock.now(), edits);
+      // A colleague may have written in it, or moved on, while a menu or a question was open.
+      const isAsSeen = !hasMinutes(doc, item) && deriveRun(meeting.getState().run).item === item;
+      if (!isAsSeen || !skipLive(open, services, { to, isAfterGap: gap !== null })) {
+        tell(t('run.toast.notSkipped', { title: titleOf(item) }), { step: null });
+        return;
+      }
+      finishBefore(shown);
+      focusMinutes(true);
+      tellMove(t('run.toast.skipped', { title: titleOf(item) }), { isSilent: false });
+      show(shown);
+    };
     const endDay = () => move({ type: 'end' });
     return {
       start,
@@ -211,6 +231,7 @@ export function useRunControls(deps: {
       },
       skip: (item) => {
         if (blocked()) return;
+        if (item === state.item) return skipRunning(item);
         const skipped = state.skipped.get(item);
         append(skipped === undefined ? { type: 'skip', item } : { type: 'undo', event: skipped });
         tell(

@@ -47,8 +47,9 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
   );
 }
 
-/** What is still to come can be skipped, and what was skipped brought back. */
+/** What is still to come or runs without minutes can be skipped, and what was skipped brought back. */
 export function canSkip(run: Run, item: ItemId): boolean {
+  if (item === run.skippable) return true;
   return canStart(run, item) && (run.state.skipped.has(item) || !run.passed.has(item));
 }
 

@@ -19,6 +19,7 @@ import { pressTime } from '../../../../shared/domain/run/run-log.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
 import type { RunStep } from '../../../../shared/domain/run/run-steps.ts';
 import { reversalOf, standingIds } from '../../../../shared/domain/run/run-steps.ts';
+import { type LiveSkip, liveSkipPresses } from '../../../../shared/domain/run/skip-live.ts';
 import { isGoneOnFrom } from '../../../../shared/domain/run/went-on.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { Services } from '../../services.tsx';
@@ -77,6 +78,17 @@ export function makeMove(
     append({ type: 'backdate', event: append({ type: 'end', from }), to: endedAt });
     if (move.type !== 'end') append({ type: 'start', item: 'to' in move ? move.to : from });
   }, LOCAL);
+}
+
+/** Skips the live item for now, as one step to undo. False if it cannot be skipped. */
+export function skipLive(
+  { doc, sync }: Pressed,
+  { newId, me }: Presser,
+  how: Pick<LiveSkip, 'to' | 'isAfterGap'>,
+): boolean {
+  const skip = { ...how, now: sync.clock.now(), by: me.name, id: newId() as EventId };
+  const presses = liveSkipPresses(readRun(runOf(doc)), skip);
+  return presses !== null && appendRunEvents(doc, presses, me.user);
 }
 
 /**

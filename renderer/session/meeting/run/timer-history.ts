@@ -41,7 +41,9 @@ export function entryWords({ doc, meeting }: OpenMeeting, entry: TimerEntry): st
   if (!('presses' in entry)) return t('run.takeOver.done', { name: entry.name || t('common.somebody') });
   const { days, people, run } = meeting.getState();
   // An undo is named after the press at the end of its chain. Undoing an undo makes that press again.
-  let press = entry.presses.find(({ type }) => type === 'start' && !isReset(entry)) ?? entry.presses[0];
+  let press =
+    entry.presses.find(({ type }) => type === 'skip' || (type === 'start' && !isReset(entry))) ??
+    entry.presses[0];
   const chain = new Set<RunEvent>();
   while (press?.type === 'undo' && !press.reset && !chain.has(press)) {
     const { event } = press;

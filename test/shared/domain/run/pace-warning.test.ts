@@ -40,6 +40,10 @@ describe('nothing is said', () => {
     expect(warning(withFixed('10:30'), '09:20', begun('09:20'))).toBeNull();
   });
 
+  test('of a start on time with the second item, because the first was skipped', () => {
+    expect(warning(FLOWING, '09:02', start('1', at('09:00'), B))).toBeNull();
+  });
+
   test('without planned times', () => {
     expect(warning(day('d', [item('a', { duration: '5' })]), '11:00', begun('09:00'))).toBeNull();
   });
