@@ -3,7 +3,7 @@
 
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Entry, IndexedMeeting, PassageIndex } from './passage-index.ts';
-import type { EarlierTalk, Topic } from './search-types.ts';
+import type { Asker, EarlierTalk, Topic } from './search-types.ts';
 
 const MOST = 4;
 /** Of 1, which is the same title. */
@@ -25,8 +25,9 @@ export function findEarlierTalk(
   index: PassageIndex,
   meeting: MeetingId,
   topics: readonly Topic[],
+  unlisted?: Asker,
 ): readonly (readonly EarlierTalk[])[] {
-  const own = index.all.get(meeting)?.[0]?.meeting;
+  const own = index.all.get(meeting)?.[0]?.meeting ?? (unlisted && { ...unlisted, id: meeting });
   const others = Array.from(index.all.values()).filter(([first]) => first && isBefore(first.meeting, own));
   const talks = others.flatMap(talksOf);
   const weigh = weighWords(others);
@@ -45,7 +46,7 @@ export function findEarlierTalk(
   });
 }
 
-function isBefore(other: IndexedMeeting, own: IndexedMeeting | undefined): boolean {
+function isBefore(other: IndexedMeeting, own: Pick<IndexedMeeting, 'id' | 'firstDay'> | undefined): boolean {
   if (other.id === own?.id) return false;
   return !own?.firstDay || (other.firstDay !== null && other.firstDay < own.firstDay);
 }

@@ -11,12 +11,16 @@ import { findHits } from './find-hits.ts';
 import { type FollowOptions, followLibrary } from './follow-library.ts';
 import type { PassageIndex } from './passage-index.ts';
 import { createPassageIndex } from './passage-index.ts';
-import type { EarlierTalk, SearchAnswer, SearchQuestion, Topic } from './search-types.ts';
+import type { Asker, EarlierTalk, SearchAnswer, SearchQuestion, Topic } from './search-types.ts';
 
 export interface SearchEngine {
   find(question: SearchQuestion): SearchAnswer;
   /** In the order of `topics`. */
-  earlier(meeting: MeetingId, topics: readonly Topic[]): readonly (readonly EarlierTalk[])[];
+  earlier(
+    meeting: MeetingId,
+    topics: readonly Topic[],
+    unlisted?: Asker,
+  ): readonly (readonly EarlierTalk[])[];
   people(): readonly string[];
 }
 
@@ -29,7 +33,7 @@ export function openSearchEngine(
   const today = () => new Date().toISOString().slice(0, 10) as CalendarDate;
   const engine: SearchEngine = {
     find: (question) => findHits(index, question, today()),
-    earlier: (meeting, topics) => findEarlierTalk(index, meeting, topics),
+    earlier: (meeting, topics, unlisted) => findEarlierTalk(index, meeting, topics, unlisted),
     people: () => listPeople(index),
   };
   return { engine, close };

@@ -72,6 +72,12 @@ export interface Topic {
   readonly tickets: readonly string[];
 }
 
+/** The meeting that asks for earlier talk. The index does not have an occurrence that nobody has changed yet. */
+export interface Asker {
+  readonly series: string;
+  readonly firstDay: CalendarDate | null;
+}
+
 /** Where something was discussed before. */
 export interface EarlierTalk {
   readonly meeting: MeetingId;

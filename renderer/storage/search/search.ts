@@ -6,7 +6,14 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { takeWorkerError } from '../worker-job.ts';
 import { openSearchEngine, type SearchEngine } from './search-engine.ts';
-import type { EarlierTalk, SearchAnswer, SearchProgress, SearchQuestion, Topic } from './search-types.ts';
+import type {
+  Asker,
+  EarlierTalk,
+  SearchAnswer,
+  SearchProgress,
+  SearchQuestion,
+  Topic,
+} from './search-types.ts';
 
 export interface Search {
   /** Rejects with the signal's reason when it is aborted, and is then not looked for any more. */
@@ -16,6 +23,7 @@ export interface Search {
     meeting: MeetingId,
     topics: readonly Topic[],
     signal?: AbortSignal,
+    unlisted?: Asker,
   ): Promise<readonly (readonly EarlierTalk[])[]>;
   /** Everybody whom a meeting names, by name. */
   people(signal?: AbortSignal): Promise<readonly string[]>;
@@ -104,7 +112,7 @@ export function createSearch(db: LibraryDb): Search {
       performance.measure('search', { start });
       return answer;
     },
-    earlier: (meeting, topics, signal) => ask('earlier', [meeting, topics], signal),
+    earlier: (meeting, topics, signal, unlisted) => ask('earlier', [meeting, topics, unlisted], signal),
     people: (signal) => ask('people', [], signal),
     watch: (onProgress) => {
       listeners.add(onProgress);

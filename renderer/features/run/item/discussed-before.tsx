@@ -1,11 +1,12 @@
 import { History } from 'lucide-react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useListedDays } from '../../../session/library/use-listed-days.ts';
-import { earlierPath, useEarlierTalk } from '../../../session/meeting/text/earlier-talk.tsx';
+import { useEarlierTalk } from '../../../session/meeting/text/earlier-talk.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { Popover } from '../../../ui/overlays/popover.tsx';
-import styles from './discussed-before.module.css';
+
+const TALKS = lazyCode(async () => (await import('./earlier-talks.tsx')).EarlierTalks);
 
 /** What earlier meetings said of the same; nothing where none surely did. */
 export function DiscussedBefore({ item }: { readonly item: ItemId }) {
@@ -21,35 +22,14 @@ export function DiscussedBefore({ item }: { readonly item: ItemId }) {
           </Button>
         }
       >
-        {(close) => <Talks talks={talks} close={close} />}
+        {(close) => (
+          <LazyView
+            code={TALKS}
+            props={{ talks, close }}
+            waiting={<p aria-busy>{t('series.notes.loading')}</p>}
+          />
+        )}
       </Popover>
     </li>
-  );
-}
-
-function Talks({
-  talks,
-  close,
-}: {
-  readonly talks: ReturnType<typeof useEarlierTalk>;
-  readonly close: () => void;
-}) {
-  const listed = useListedDays();
-  return (
-    <ul className={styles.talks}>
-      {talks.map((talk) => (
-        <li key={`${talk.meeting} ${talk.item ?? talk.proposal}`}>
-          <a className={styles.talk} href={`#${earlierPath(talk)}`} onClick={close}>
-            <span className={styles.title}>{talk.title || t('common.untitledItem')}</span>
-            {talk.outcome && <span className={styles.outcome}>{talk.outcome}</span>}
-            <span className={styles.where}>
-              {[talk.date && listed(talk.meeting, talk.date).date('long'), talk.meetingTitle]
-                .filter(Boolean)
-                .join(', ')}
-            </span>
-          </a>
-        </li>
-      ))}
-    </ul>
   );
 }

@@ -49,7 +49,9 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
       asked = question;
       asking.abort();
       asking = new AbortController();
-      const found = await search.earlier(id, topics, asking.signal);
+      const { meta, days } = meeting.getState();
+      const own = { series: meta.series, firstDay: days[0]?.date ?? null };
+      const found = await search.earlier(id, topics, asking.signal, own);
       setTalks(new Map(topics.map(({ item }, index) => [item, found[index]?.map(withStatusText) ?? NONE])));
     };
     // Without it an item has one fact less; the search page says what is wrong.
