@@ -73,7 +73,8 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     const hasMoved = isPulled ? moves.length > 0 : Math.abs(moved) >= 1;
     // After a jump, what was in view no longer counts.
     if (hasMoved && Math.abs(byHand) < clientHeight) {
-      const to = Math.max(0, scrolled + byHand + moved + owed);
+      // A short page at its top gets no room added: the line moves into the empty space, and the title stays.
+      const to = Math.min(Math.max(0, scrolled + byHand + moved + owed), scrolled > 0 ? Infinity : end);
       scrollTo(scroller, to);
       owed = (to - scroller.scrollTop) % 1;
     }

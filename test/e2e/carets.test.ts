@@ -312,12 +312,31 @@ describe('the line one writes in', () => {
       }
     }, count);
 
-  test('stays where it is while others write above it, in short texts and long ones', async () => {
-    for (const length of [6, 120]) {
-      await fill(...Array.from({ length }, (_, index) => `line ${index}`));
-      await mara()
-        .getByText(`line ${length - 3}`, { exact: true })
-        .click();
+  const scrolled = () => page.locator('main').evaluate(({ scrollTop }) => scrollTop);
+
+  test('moves down a short page while others write above it, so that the page keeps its top in view', async () => {
+    await fill('one', 'two', 'three');
+    await mara().getByText('three').click();
+    await settled();
+    const before = await top();
+    await above(2);
+    await page.evaluate(() => window.pair.show({ strip: true, above: 90 }));
+    await settled();
+    await type('x');
+    await settled();
+    expect(await scrolled()).toBe(0);
+    expect(await top()).toBeGreaterThan(before + 90);
+    // The page is short no longer, and scrolls to keep the line in view.
+    await above(60);
+    await settled();
+    expect(await scrolled()).toBeGreaterThan(0);
+    expect(await top()).toBeLessThan(680);
+  });
+
+  test('stays where it is while others write above it, near the start and the end of a long text', async () => {
+    for (const line of [3, 117]) {
+      await fill(...Array.from({ length: 120 }, (_, index) => `line ${index}`));
+      await mara().getByText(`line ${line}`, { exact: true }).click();
       await settled();
       const before = await top();
       await above(7);
@@ -341,18 +360,18 @@ describe('the line one writes in', () => {
       .locator('aside')
       .last()
       .evaluate(({ style }) => style.removeProperty('padding'));
-    await fill('one', 'two', 'three');
-    await ruya().getByText('three').click();
+    await fill(...Array.from({ length: 120 }, (_, index) => `line ${index}`));
+    await ruya().getByText('line 100').click();
     await settled();
-    await above(7);
+    await page.evaluate(() => window.pair.sides.mara.text.delete(101, 19));
     await expect.poll(room).not.toBe('');
-    await mara().getByText('three').click();
+    await mara().getByText('line 100').click();
     await page.evaluate(() => window.pair.show({ other: false }));
     await expect.poll(room).toBe('');
   });
 
   test('stays while a strip comes and goes and the preparation grows', async () => {
-    await fill(...Array.from({ length: 10 }, (_, index) => `line ${index}`));
+    await fill(...Array.from({ length: 60 }, (_, index) => `line ${index}`));
     await mara().getByText('line 5', { exact: true }).click();
     await settled();
     const before = await top();
