@@ -50,7 +50,7 @@ import { openFile as readFile } from './services/open-file.ts';
 import { reportWindow } from './services/report-window.ts';
 import { saveFile as writeFile } from './services/save-file.ts';
 import { createSaveForeign } from './services/save-foreign.ts';
-import { openSettings } from './services/settings-file.ts';
+import { openSettings, readSettings } from './services/settings-file.ts';
 import { createOpenMail, createShowFile } from './services/show-file.ts';
 import { tellStartFailure } from './services/start-failure.ts';
 import { startHosting } from './services/start-hosting.ts';
@@ -60,6 +60,7 @@ import { setShellLanguage } from './system/language.ts';
 import { listingAsRecent } from './system/recent-documents.ts';
 import { onSessionEnd } from './system/session-end.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
+import { darkenGtk, keepTheme } from './windows/theme.ts';
 import { createOpenTimer } from './windows/timer-window.ts';
 import { isOnWayland, warnOfMiniTimer, withoutPanels } from './windows/wayland.ts';
 
@@ -92,6 +93,8 @@ async function boot(): Promise<void> {
   const saveFile = finishWrites(app, writeFile, () => BrowserWindow.getAllWindows().length > 0);
   const openFile = listingAsRecent(app, readFile);
   const userData = app.getPath('userData');
+  const settingsPath = join(userData, 'settings.json');
+  const isGtkDarkened = darkenGtk(process, readSettings(settingsPath), app.whenReady());
   const log = openLog(join(userData, 'logs', 'quorum.log'), () => new Date(), console.error);
   const handed = createHandedFiles(openFile, () => main?.tell('file:arrived', null));
   const openOutside = (url: string) => openLink(url, (address) => shell.openExternal(address));
@@ -141,8 +144,9 @@ async function boot(): Promise<void> {
   const relays = limitRequests(session.defaultSession);
   serveApp(protocol, join(HERE, '..', 'renderer'));
 
-  const settings = await openSettings(join(userData, 'settings.json'), saveFile);
+  const settings = await openSettings(settingsPath, saveFile);
   await setShellLanguage(settings.current.language ?? app.getLocale());
+  const setTheme = keepTheme(nativeTheme, settings, isGtkDarkened);
   const isWayland = isOnWayland(app.commandLine);
   const displays = isWayland ? withoutPanels(screen) : screen;
   const window = keepOneWindow({
@@ -159,7 +163,7 @@ async function boot(): Promise<void> {
     preload: join(HERE, 'preload.cjs'),
   });
   main = window;
-  const system: Integration = integrate(window, settings, ICON, log.writeError);
+  const system: Integration = integrate(window, settings, ICON, log.writeError, setTheme);
   const markOrigin = createMarkOrigin({ ...SYSTEM, report: log.writeError });
   const files: FileHost = {
     dialog: createFileDialogs(dialog, settings, () => app.getPath('documents')),

@@ -102,8 +102,10 @@ async function start(root: Root): Promise<void> {
     document.body.dataset.printHint = t('app.printHint');
     return () => applyLook(document.documentElement, preferences.getState());
   });
+  host.shell?.setTheme(preferences.getState().theme).catch(console.error);
   preferences.subscribe((next, before) => {
     applyLook(document.documentElement, next);
+    if (next.theme !== before.theme) host.shell?.setTheme(next.theme).catch(console.error);
     if (next.language !== before.language) void switchLanguage(next.language);
   });
   await switchLanguage(preferences.getState().language);

@@ -1,12 +1,12 @@
 // What this computer remembers for the shell (not for meetings): a small JSON file, read once, written whole.
 
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import type { Result } from '../../shared/base/result.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { FOLDER_CHOICE } from '../../shared/ipc/markdown-folder.ts';
 import { PEER_MODES } from '../../shared/ipc/payload-checks.ts';
-import { SHELL_PREFERENCES } from '../../shared/ipc/shell.ts';
+import { SHELL_PREFERENCES, THEME } from '../../shared/ipc/shell.ts';
 import type { SaveFile } from './save-file.ts';
 
 const rectangle = { x: v.number(), y: v.number(), width: v.number(), height: v.number() };
@@ -28,8 +28,11 @@ const settingsCheck = v.object({
   /** Where the dialogs for files and for folders start. */
   dialogFolders: v.exactOptional(v.record(v.string(), v.string())),
   backupsOff: v.exactOptional(v.boolean()),
-  /** The page's, so that the next start has it before the page loads. */
+  /** The page's language and theme, so that the next start has them before the page loads. */
   language: v.exactOptional(v.string()),
+  theme: v.exactOptional(THEME),
+  /** Whether the system was dark when the user last stopped following it. */
+  isSystemDark: v.exactOptional(v.boolean()),
   preferences: v.exactOptional(v.object(SHELL_PREFERENCES.entries)),
   trayExplained: v.exactOptional(v.boolean()),
   /** The username and password, encrypted by the system's keychain. */
@@ -70,7 +73,7 @@ export interface SettingsFile {
 
 /** A file that is missing, broken or not to be read gives the defaults: it holds nothing that anybody would miss. */
 export async function openSettings(path: string, saveFile: SaveFile): Promise<SettingsFile> {
-  let current = await readSettings(path);
+  let current = readSettings(path);
   let writing: Promise<unknown> = Promise.resolve();
   return {
     get current() {
@@ -87,9 +90,10 @@ export async function openSettings(path: string, saveFile: SaveFile): Promise<Se
   };
 }
 
-async function readSettings(path: string): Promise<Settings> {
+/** Synchronous, for what must be known before the app is ready. */
+export function readSettings(path: string): Settings {
   try {
-    const checked = v.safeParse(settingsCheck, JSON.parse(await readFile(path, 'utf8')));
+    const checked = v.safeParse(settingsCheck, JSON.parse(readFileSync(path, 'utf8')));
     return checked.success ? checked.output : NO_SETTINGS;
   } catch (error) {
     const unreadable = error instanceof Error && 'code' in error;

@@ -10,6 +10,7 @@ import type {
   ShellChannel,
   ShellPreferences,
   ShellStatus,
+  Theme,
   WindowStatus,
 } from '../../shared/ipc/shell.ts';
 import type { Handlers, Report } from '../ipc/handle.ts';
@@ -41,6 +42,7 @@ export function integrate(
   settings: SettingsFile,
   icon: string,
   report: Report,
+  setTheme: (theme: Theme) => void,
 ): Integration {
   let page: PageState | null = null;
   /** Chosen while there was no window to run it, as on macOS. */
@@ -147,6 +149,10 @@ export function integrate(
         void settings.change({ language });
         await setShellLanguage(language);
         render();
+        return ok(null);
+      },
+      'shell:theme': (theme) => {
+        setTheme(theme);
         return ok(null);
       },
       'shell:report': (state) => {

@@ -89,6 +89,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
         return unwrap(await desktop.confirmStart());
       },
       setLanguage: async (payload) => unwrap(await desktop.setLanguage(payload)),
+      setTheme: async (payload) => unwrap(await desktop.setTheme(payload)),
       report: async (payload) => unwrap(await desktop.report(payload)),
       status: async () => unwrap(await desktop.status()),
       configure: async (payload) => unwrap(await desktop.configure(payload)),

@@ -21,6 +21,7 @@ import type {
   ProxyAnswer,
   ShellPreferences,
   ShellStatus,
+  Theme,
   WindowStatus,
 } from '../../shared/ipc/shell.ts';
 import type { Trackers } from '../../shared/ipc/tickets.ts';
@@ -88,6 +89,7 @@ export interface Shell extends Keychain {
   /** Tells the launcher that the page runs, once a first request has been answered. */
   confirmStart(): Promise<null>;
   setLanguage(language: string): Promise<null>;
+  setTheme(theme: Theme): Promise<null>;
   report(state: Public<PageState>): Promise<null>;
   status(): Promise<ShellStatus>;
   onStatus(listener: (status: ShellStatus) => void): Dispose;

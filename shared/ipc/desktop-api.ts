@@ -59,6 +59,7 @@ export function createDesktopApi(
     writeFolder: send('folder:write'),
     setPeerMode: send('lan:peers'),
     setLanguage: send('shell:language'),
+    setTheme: send('shell:theme'),
     report: send('shell:report'),
     status: get('shell:status'),
     configure: send('shell:configure'),

@@ -27,6 +27,8 @@ export const SHELL_PREFERENCES = v.strictObject({
   shortcut: v.picklist(['off', ...GLOBAL_SHORTCUTS]),
 });
 
+export const THEME = v.picklist(['system', 'light', 'dark']);
+
 const credential = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_CREDENTIAL_LENGTH));
 const proxyAddress = v.pipe(v.string(), v.regex(/^[\w.:[\]-]{1,255}:\d{1,5}$/));
 
@@ -44,6 +46,8 @@ const PROXY_ANSWER = v.variant('action', [
 
 export const SHELL_CHECKS = {
   'shell:language': v.pipe(v.string(), v.regex(/^[a-z]{2}(?:-[A-Z]{2})?$/)),
+  /** The page's theme, for what the system draws: the menu bar, menus, dialogs and the title bar. */
+  'shell:theme': THEME,
   'shell:report': PAGE_STATE,
   'shell:status': v.null(),
   'shell:configure': SHELL_PREFERENCES,
@@ -61,6 +65,7 @@ export const SHELL_CHECKS = {
 };
 
 export type PageState = v.InferOutput<typeof PAGE_STATE>;
+export type Theme = v.InferOutput<typeof THEME>;
 export type ShellPreferences = v.InferOutput<typeof SHELL_PREFERENCES>;
 
 export type ProxyAnswer = v.InferOutput<typeof PROXY_ANSWER>;

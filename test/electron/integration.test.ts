@@ -54,6 +54,17 @@ async function select(page: Page, label: string, option: string): Promise<void> 
 const toggle = (page: Page, name: string | RegExp) => page.getByRole('switch', { name }).press('Space');
 
 describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
+  test('the system’s parts of the window take the theme that is chosen in Settings', async () => {
+    const { app, page } = await startDesktop();
+    await chooseInMenu(app, 'settings');
+    for (const theme of ['Dark', 'System']) {
+      await page.getByRole('radiogroup', { name: 'Theme' }).getByText(theme).click();
+      await expect
+        .poll(() => app.evaluate(({ nativeTheme }) => nativeTheme.themeSource, null))
+        .toBe(theme.toLowerCase());
+    }
+  });
+
   test('the menu and the tray follow the meeting and the language', async () => {
     const { app, page } = await startDesktop();
     await watchSystem(app);

@@ -117,7 +117,10 @@ export function SettingsView(props: {
             </Row>
           </Group>
           <Group id="look" name={t('settings.appearance')}>
-            <Row label={t('settings.theme')}>
+            <Row
+              label={t('settings.theme')}
+              hint={host.shell && /Linux/.test(navigator.userAgent) && t('settings.theme.restart')}
+            >
               <Segmented
                 label={t('settings.theme')}
                 options={THEMES.map((id) => ({ id, label: t(`settings.theme.${id}`) }))}

@@ -19,10 +19,12 @@ export const shell = {
   showItemInFolder: () => {},
 } satisfies Pick<Electron.Shell, 'openExternal' | 'openPath' | 'showItemInFolder'>;
 
-export const nativeTheme = { shouldUseDarkColors: false } satisfies Pick<
-  Electron.NativeTheme,
-  'shouldUseDarkColors'
->;
+export const nativeTheme = {
+  themeSource: 'system' as Electron.NativeTheme['themeSource'],
+  get shouldUseDarkColors(): boolean {
+    return this.themeSource === 'dark';
+  },
+} satisfies Pick<Electron.NativeTheme, 'themeSource' | 'shouldUseDarkColors'>;
 
 const display = {
   id: 1,

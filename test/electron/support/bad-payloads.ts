@@ -65,6 +65,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'relay:allow': ['ws://127.0.0.1/signal'],
   'relay:probe': 'ws://127.0.0.1/signal',
   'shell:language': 'de',
+  'shell:theme': 'dark',
   'shell:report': {
     commands: ['home'],
     running: { ...place, paused: false },
