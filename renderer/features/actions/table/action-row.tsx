@@ -36,6 +36,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
         <Checkbox
           label={t('actions.select', { text })}
           hideLabel
+          className={styles.select}
           checked={selected}
           isDisabled={entry.later !== undefined}
           onChange={(on) => props.onSelect(key, on)}

@@ -57,7 +57,11 @@ export function ActionsTable(props: {
     [choose, chosen?.key],
   );
   return (
-    <table className={styles.table} aria-rowcount={rows.length + 1} {...printed}>
+    <table
+      className={cx(styles.table, keys.length > 0 && styles.selecting)}
+      aria-rowcount={rows.length + 1}
+      {...printed}
+    >
       <thead>
         <tr aria-rowindex={1}>
           <th scope="col" className={styles.box}>

@@ -83,6 +83,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       ref={box}
       className={styles.section}
       data-files-of={item.id}
+      data-unselected={!isSelected || undefined}
       style={isMounted ? undefined : { height: height.current }}
       onFocusCapture={() => !isSelected && onSelect(item.id)}
     >
