@@ -171,7 +171,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const [isAdding, setAdding] = useState(false);
   const addTask = useCallback(() => setAdding(true), []);
   const close = useCallback(() => setOver(null), []);
-  const { startNow, newMeeting, importFile, openSample } = acts;
+  const { startNow, newMeeting, importFile, openWeeklySample, openSample } = acts;
   const commands = useCommands({
     path,
     go,
@@ -179,6 +179,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
     newMeeting,
     addTask,
     importFile,
+    openWeeklySample,
     openSample,
     savePdf,
     share,

@@ -21,7 +21,8 @@ const RUNNING = [
   { selector: '[contenteditable="true"]' },
 ];
 const START_SAMPLE = [
-  { selector: 'button', text: ENGLISH.format('library.openSample'), click: true },
+  // The label of the three-day sample has these words in every release.
+  { selector: 'button', text: 'sample meeting', click: true },
   { selector: 'nav a[href$="/run"]', click: true },
   { selector: 'aside button', text: 'Start', click: true },
   // At weekends the sample is planned for Monday.

@@ -69,7 +69,7 @@ describe('the library', () => {
 
   test('opens the sample meeting, which is a meeting like any other', async () => {
     const page = await app.open();
-    await page.getByRole('button', { name: 'look at a sample meeting' }).click();
+    await page.getByRole('button', { name: 'three-day sample meeting' }).click();
     await page.getByRole('main', { name: 'Plan' }).waitFor();
     await expect.poll(() => page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
   });

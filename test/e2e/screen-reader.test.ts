@@ -205,7 +205,7 @@ async function chairByEar(orca: Orca, page: Page): Promise<void> {
   await orca.hear(/Undone/, () => orca.press('ctrl+z'));
   await button(page, /notes.*call the bank/i).waitFor();
 
-  await orca.hear(/, Plan\./, () => command('Open a sample meeting'));
+  await orca.hear(/, Plan\./, () => command('Open a three-day sample meeting'));
   await orca.hear(/, Run\./, () => command('Run'));
   await orca.hear(/Current item/, () => orca.press('ctrl+Return'));
   await orca.hear(/Current item/, () => orca.press('ctrl+Return'));

@@ -34,7 +34,7 @@ test('the token is entered once on Home, and reaches guests and the desktop app 
   );
   expect(page.url()).toBe(`${served.url}#/`);
 
-  await button(page, 'Take a look at a sample meeting').click();
+  await button(page, 'Take a look at a three-day sample meeting').click();
   await button(page, 'Share').click();
   const link = page.getByRole('textbox', { name: 'Invite link' });
   await expect.poll(() => link.inputValue()).toContain('#/join/');

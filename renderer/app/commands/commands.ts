@@ -12,6 +12,7 @@ export interface Command {
     | 'start-now'
     | 'add-task'
     | 'calendar'
+    | 'weekly-sample'
     | 'sample'
     | 'meetings'
     | 'report'

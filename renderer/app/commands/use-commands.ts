@@ -33,6 +33,7 @@ export interface CommandDeps {
   readonly newMeeting: () => void;
   readonly addTask: () => void;
   readonly importFile: () => void;
+  readonly openWeeklySample: () => void;
   readonly openSample: () => void;
   readonly savePdf: () => void;
   readonly share: () => void;
@@ -73,6 +74,12 @@ function listCommands(deps: CommandDeps): readonly Command[] {
     { id: 'start-now', label: t('app.command.startNow'), group: 'action', run: deps.startNow },
     { id: 'join', label: t('library.join'), group: 'action', run: () => go(JOIN) },
     { id: 'add-task', label: t('actions.add'), group: 'action', run: deps.addTask },
+    {
+      id: 'weekly-sample',
+      label: t('app.command.sampleWeekly'),
+      group: 'action',
+      run: deps.openWeeklySample,
+    },
     { id: 'sample', label: t('app.command.sample'), group: 'action', run: deps.openSample },
     { id: 'home', label: t('common.home'), group: 'navigation', keys: [KEYS.home], run: () => go(HOME) },
     { id: 'meetings', label: t('app.command.meetings'), group: 'navigation', run: () => go(MEETINGS) },

@@ -60,6 +60,12 @@ export function FirstMeeting(props: {
         />
         <p className={styles.sample}>
           {t('library.first.sampleHint')}{' '}
+          <Button variant="quiet" onPress={acts.openWeeklySample}>
+            {t('library.openWeeklySample')}
+          </Button>
+        </p>
+        <p className={cx(styles.sample, styles.second)}>
+          {t('library.first.sampleLongHint')}{' '}
           <Button variant="quiet" onPress={acts.openSample}>
             {t('library.openSample')}
           </Button>

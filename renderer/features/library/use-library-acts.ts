@@ -27,6 +27,8 @@ export interface LibraryActs {
   readonly showTemplates: () => void;
   readonly importFile: () => void;
   readonly join: () => void;
+  readonly openWeeklySample: () => void;
+  /** Opens the sample of three days. */
   readonly openSample: () => void;
   /** Asks when the copy is to be, and what it takes along. */
   readonly duplicate: (id: MeetingId) => void;
@@ -136,6 +138,10 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         if (file) onImport(file);
       }, t('library.failed.read')),
       join: onJoin,
+      openWeeklySample: told(async () => {
+        const { createWeeklySample } = await import('./create-weekly-sample.ts');
+        onMade(await createWeeklySample(services));
+      }, t('library.failed.create')),
       openSample: told(async () => {
         const { createSample } = await import('./create-sample.ts');
         onMade(await createSample(services));

@@ -2,7 +2,7 @@ import { ownPersonId } from '../people/claims.ts';
 import { knowPeople, type User } from '../people/known-people.ts';
 import type { CalendarDate } from '../time.ts';
 import type { ActionLine, MeetingRegister } from './register-lines.ts';
-import { rosterOf, tasksOf } from './tasks.ts';
+import { isInvented, rosterOf, tasksOf } from './tasks.ts';
 
 /**
  * The open tasks of a user, or of the person of a name, that are due today or overdue, each once. `registers` include
@@ -26,6 +26,7 @@ export function dueActions(
     const { of, assignees } = task;
     const isPrivate = of.kind === 'tasks' && !of.seriesId;
     const ids = [own, people.idByFirstName(of, name)];
+    if (isInvented(task)) return false;
     return (
       isPrivate ||
       assignees.some((id) => ids.includes(id) || (me !== null && people.keyIn(rosterOf(task, id), id) === me))

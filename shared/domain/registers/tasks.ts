@@ -28,6 +28,14 @@ export function isClosed({ status }: { readonly status: ActionStatus }): boolean
   return status === 'done' || status === 'cancelled';
 }
 
+/** The ids of the weekly sample's action items begin with this. */
+export const SAMPLE_TASK = 'weekly-sample-';
+
+/** An action item that came with the weekly sample is no real person's, whatever their name, until somebody reassigns it. */
+export function isInvented({ id, history = [] }: Pick<Task, 'id' | 'history'>): boolean {
+  return id.startsWith(SAMPLE_TASK) && !history.some(({ update }) => update.field === 'person');
+}
+
 const known = new WeakMap<MeetingRegister, readonly Task[]>();
 
 const updated = new WeakMap<Task, Task>();

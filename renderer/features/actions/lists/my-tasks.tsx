@@ -3,7 +3,7 @@
 
 import { CalendarArrowDown } from 'lucide-react';
 import { type ReactNode, useCallback } from 'react';
-import { type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
+import { isInvented, type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { comingEvents } from '../../../../shared/publish/calendar/cancellations.ts';
 import { openSentEvents } from '../../../session/library/exports/sent-events.ts';
@@ -46,7 +46,10 @@ export function MyTasks(props: MyTasksProps): ReactNode {
 
 function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllRegisters }): ReactNode {
   const self = useSelf(all);
-  const isListed = useCallback((task: Task) => isOpen(task) && isMine(task, task.assignees, self), [self]);
+  const isListed = useCallback(
+    (task: Task) => isOpen(task) && !isInvented(task) && isMine(task, task.assignees, self),
+    [self],
+  );
   const { keep, ...tasks } = useOpenTasks(all.registers, isListed);
   const isInCalendar = useHasSentTasks();
   if (tasks.entries.length === 0 && !isInCalendar) {
@@ -76,7 +79,7 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
 
 /** A single meeting may be somebody else's, such as an import or the sample. */
 function isAssignedInSeries(task: Task): boolean {
-  return isOpen(task) && task.assignees.length > 0 && Boolean(task.of.seriesId);
+  return isOpen(task) && task.assignees.length > 0 && Boolean(task.of.seriesId) && !isInvented(task);
 }
 
 /** Whether a saved calendar file has a coming task that no later one has cancelled. */
