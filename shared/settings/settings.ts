@@ -45,6 +45,8 @@ const MEETING = {
     erasures: or(v.number(), 0),
     fields: recordOf(STRINGS),
   }),
+  /** The questions about the minutes that the user has left as they are, as hashes. */
+  'questions.left.*': STRINGS,
   'publish.meeting.*': or(MEETING_CHOICES, null),
   'publish.single.*': LAYOUT,
   'calendar.links': recordOf(EVENT_LINK),
@@ -69,6 +71,8 @@ const DEVICE = {
   /** The name that the user picked as theirs in the task report. */
   'actions.me': or(v.string(), ''),
   'cleared-comments': STRINGS,
+  /** The people with like names whom the user has kept apart, as hashes of their ids. */
+  'questions.apart': STRINGS,
   'tasks.reminded': STRINGS,
   'calendar.sent.tasks': listOf(SENT_EVENT),
   'run.counting': or(v.literal('elapsed'), 'remaining'),

@@ -145,7 +145,7 @@ test('a conflict shows both versions by name, Publish warns of it, and one click
   expect(await decided.count()).toBe(0);
 
   await openView(host, 'Publish');
-  await host.getByRole('status').filter({ hasText: 'Resolve conflicting edits' }).getByRole('link').click();
+  await host.getByRole('group', { name: 'Resolve conflicting edits' }).getByRole('link').click();
   await host.getByRole('button', { name: 'Keep this edit: Ines' }).click();
   await conflict(host).waitFor({ state: 'detached' });
   await host.getByRole('button', { name: 'Combine' }).click();

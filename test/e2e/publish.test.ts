@@ -88,9 +88,6 @@ test('an owner is read on Enter, and Publish offers the one of a line that was n
   await action('book the hall').waitFor();
   await page.getByRole('button', { name: /^Assign to Ines/ }).waitFor();
   await view('Publish');
-  await options()
-    .getByText(/no assignee$/)
-    .click();
   await options().getByRole('button', { name: 'Assign to Ines Maur' }).click();
   await view('Run');
   await action('Ines will print the plan').waitFor();

@@ -1,11 +1,12 @@
 // The five views of a meeting: what each is given. Those that show the texts of all items get the
 // whole record.
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import { createStore } from 'zustand/vanilla';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { useMeeting } from '../../session/meeting/meeting-context.tsx';
+import { QuestionsContext } from '../../session/meeting/question-slots.tsx';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
 import type { OpenReview } from '../../session/meeting/use-review.ts';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
@@ -42,6 +43,13 @@ const review = {
   minutes: <LazyView code={APPROVAL} props={{ minutesHref }} waiting={null} />,
 };
 
+const QUESTIONS = lazyCode(
+  async () => (await import('../../features/publish/questions/run-questions.tsx')).RunQuestions,
+);
+const SAME_PEOPLE = lazyCode(
+  async () => (await import('../../features/publish/questions/question-list.tsx')).SamePeopleList,
+);
+
 export interface MeetingViewProps {
   readonly place: MeetingPlace;
   /** A PDF was asked for; Publish makes it. */
@@ -50,7 +58,23 @@ export interface MeetingViewProps {
 }
 
 /** The view that the address names. */
-export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewProps) {
+export function MeetingViewOf(props: MeetingViewProps): ReactNode {
+  const { id } = props.place;
+  const questions = useMemo(() => {
+    const itemPath = (item: ItemId): string => `#${meetingPath(id, 'run', item)}`;
+    return {
+      all: <LazyView code={QUESTIONS} props={{ itemPath }} waiting={null} />,
+      samePeople: <LazyView code={SAME_PEOPLE} props={{}} waiting={null} />,
+    };
+  }, [id]);
+  return (
+    <QuestionsContext value={questions}>
+      <View {...props} />
+    </QuestionsContext>
+  );
+}
+
+function View({ place, pdfWished, onPdfAnswered }: MeetingViewProps) {
   const [, go] = useLocation();
   const itemPath = (item: ItemId) => `#${meetingPath(place.id, 'run', item)}`;
   switch (place.view) {

@@ -3,6 +3,9 @@
 import type { ReactNode } from 'react';
 import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { itemNumbers } from '../../../shared/domain/registers/registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type FormatId, isRedacted } from '../../../shared/publish/export-formats.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -11,17 +14,17 @@ import { hasLooseNumbers } from '../../session/library/exports/fix-numbers.ts';
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
-import { leftOutWords, unendedItem } from './find-missing.ts';
 import { OldLines } from './old-lines.tsx';
-import type { Outgoing } from './outgoing.ts';
+import type { CopyOptions, Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { QuoteWarning } from './quote-warning.tsx';
+import { unendedItem } from './record-items.ts';
 import { SyncWarning } from './sync-warning.tsx';
 
 export function CopyWarnings(props: {
   readonly outgoing: Outgoing;
   readonly format: FormatId;
-  readonly options: PublishOptions;
+  readonly options: CopyOptions;
   /** Without it, nothing is a link. */
   readonly itemPath?: (item: ItemId) => string;
 }): ReactNode {
@@ -41,7 +44,8 @@ export function CopyWarnings(props: {
   return (
     <>
       <SyncWarning />
-      <ConflictWarning record={record} {...(itemPath && { itemPath })} />
+      {/* A draft has its conflicts in the list of questions. */}
+      {options.version && <ConflictWarning record={record} {...(itemPath && { itemPath })} />}
       {isRedacted(format) ? (
         confidential &&
         (options.confidential ? (
@@ -70,6 +74,17 @@ export function CopyWarnings(props: {
       {areNumbersLoose && <Warning>{t('publish.numbersLoose')}</Warning>}
     </>
   );
+}
+
+/** Tells the sender which confidential items an export lacks. */
+function leftOutWords(record: MeetingRecord, { days }: PublishOptions): string {
+  const numbers = itemNumbers(record);
+  const items = agendaItems(record.days.filter(({ id }) => days?.includes(id) ?? true))
+    .filter(({ confidential }) => confidential)
+    .map(({ id, title }) => `${numbers.get(id) ?? ''} ${title || t('common.untitledItem')}`.trim());
+  return items.length > 0
+    ? t('publish.leftOut.items', { items: items.join(', ') })
+    : t('publish.leftOut.parts');
 }
 
 function Warning({ children }: { readonly children: ReactNode }): ReactNode {

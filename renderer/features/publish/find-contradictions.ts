@@ -1,7 +1,7 @@
 // Entries that cannot both be true. Only the user knows which is wrong, so Publish names them before they are printed.
 
-import { readAttendance } from '../../../shared/domain/attendance/attendance.ts';
-import { attendedByDay, daysOf } from '../../../shared/domain/attendance/attendance-days.ts';
+import { type Attendance, readAttendance } from '../../../shared/domain/attendance/attendance.ts';
+import { attendedByDay, daysOf, type SatDay } from '../../../shared/domain/attendance/attendance-days.ts';
 import { attendedIn } from '../../../shared/domain/attendance/attended.ts';
 import { timesOfItem } from '../../../shared/domain/attendance/room-words.ts';
 import { displayLanguage } from '../../../shared/domain/calendar/region.ts';
@@ -32,6 +32,8 @@ export interface Contradiction {
   /** `null` where it concerns the whole meeting. */
   readonly item: ItemId | null;
   readonly text: string;
+  /** The person whose absence it is about. */
+  readonly absent?: PersonId;
 }
 
 type Act = 'moved' | 'seconded' | 'voted' | 'presents' | 'moderates' | 'chair' | 'minutes';
@@ -48,8 +50,12 @@ export function findContradictions(record: MeetingRecord): readonly Contradictio
     motion = '',
   ): readonly Contradiction[] =>
     [...new Set(ids)]
-      .filter((id) => id !== null && absentFrom(item).has(id))
-      .map((id) => ({ item, text: t('publish.contradiction.absent', { name: nameOf(id), act, motion }) }));
+      .flatMap((id) => (id !== null && absentFrom(item).has(id) ? id : []))
+      .map((absent) => ({
+        item,
+        absent,
+        text: t('publish.contradiction.absent', { name: nameOf(absent), act, motion }),
+      }));
 
   const passages = new Map(
     agendaItems(days).flatMap(({ prep, minutes }) => [...motionPassages(prep), ...motionPassages(minutes)]),
@@ -119,16 +125,21 @@ function hasOutvotedDecision({ content }: RichDoc): boolean {
   );
 }
 
+/** The days of the meeting with their attendance, as the minutes state it. */
+export function printedDays(record: MeetingRecord, attendance: Attendance): readonly SatDay[] {
+  const zone = listedZone(record);
+  const timed = attendedByDay(attendance, record.people, attendance.sittings, zone);
+  return withUntimedDays(record, attendance, rollCall(record, attendance, timed, zone), zone);
+}
+
 /** Who missed an item, or with `null` the whole meeting, as the minutes state it. */
 function absences(
   record: MeetingRecord,
   { stays }: RunState,
 ): (item: ItemId | null) => ReadonlySet<PersonId> {
   const { people } = record;
-  const zone = listedZone(record);
   const attendance = readAttendance(record, stays);
-  const timed = attendedByDay(attendance, people, attendance.sittings, zone);
-  const days = withUntimedDays(record, attendance, rollCall(record, attendance, timed, zone), zone);
+  const days = printedDays(record, attendance);
   const listed = people.filter(({ kind }) => kind !== 'named');
   const never = listed.filter((person) =>
     days.length > 0 ? !daysOf(person, days, null).came : person.kind === 'absent',

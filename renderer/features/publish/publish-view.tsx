@@ -18,19 +18,19 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { changedOptions } from './changed-options.ts';
-import { type Choices, optionsOf, partsKey } from './choices.ts';
+import { type Choices, optionsOf } from './choices.ts';
 import { CompleteFileOptions } from './complete-file-options.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { CopyWarnings } from './copy-warnings.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
 import { MinutesState } from './minutes-state.tsx';
-import { MissingList } from './missing-list.tsx';
 import { type Outgoing, outgoingOf } from './outgoing.ts';
 import { Preview } from './preview.tsx';
 import { PrintSheet } from './print-sheet.ts';
 import { PublishOptionsForm } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
+import { QuestionList } from './questions/question-list.tsx';
 import { SendDialog } from './send-dialog.tsx';
 import { type Choose, useChoices } from './use-choices.ts';
 import { keptRecipients } from './use-recipients.ts';
@@ -208,8 +208,8 @@ function Publish(
             )}
           </details>
           {changes.length > 0 && <p className={styles.changes}>{changes.join(' · ')}</p>}
-          {!options.version && (
-            <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
+          {!options.version && !sending && (
+            <QuestionList record={record} scope={options} itemPath={props.itemPath} />
           )}
           {hasMinutes(pdf.options.what) && (
             <MinutesState
@@ -232,6 +232,7 @@ function Publish(
         <SendDialog
           outgoing={sent.outgoing}
           options={sent.options}
+          itemPath={props.itemPath}
           onClose={(madeCopy) => {
             setSending(null);
             if (sending === 'minutes') props.onSendClosed();

@@ -3,6 +3,7 @@
 import { Paperclip } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { currentRegion } from '../../../shared/domain/calendar/region.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
@@ -14,7 +15,6 @@ import {
   recipientsOf,
   unreachableOf,
 } from '../../../shared/publish/mail/write-mail.ts';
-import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { copyRichText, copyText } from '../../platform/copy-text.ts';
 import type { Host } from '../../platform/host.ts';
@@ -29,15 +29,17 @@ import { useToasts } from '../../ui/overlays/toast.tsx';
 import { changedOptions } from './changed-options.ts';
 import { CopyWarnings } from './copy-warnings.tsx';
 import { SaveStatus } from './export-progress.tsx';
-import type { Outgoing } from './outgoing.ts';
+import type { CopyOptions, Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
+import { QuestionList } from './questions/question-list.tsx';
 import { useMailEdits } from './use-mail-edits.ts';
 import { keptRecipients, useKeepRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
 
 export function SendDialog(props: {
   readonly outgoing: Outgoing;
-  readonly options: PublishOptions;
+  readonly options: CopyOptions;
+  readonly itemPath: (item: ItemId) => string;
   /** `madeCopy`: something was copied, saved or handed to the mail app. */
   readonly onClose: (madeCopy: boolean) => void;
 }) {
@@ -147,6 +149,7 @@ export function SendDialog(props: {
     >
       <div className={styles.meaning}>
         <CopyWarnings outgoing={outgoing} format="pdf" options={options} />
+        {!options.version && <QuestionList record={record} scope={options} itemPath={props.itemPath} />}
         <TextField
           label={t('publish.send.to')}
           inputRef={toField}

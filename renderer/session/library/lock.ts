@@ -27,10 +27,15 @@ export function isLocked(doc: Y.Doc): boolean {
 
 export function breaksLock(doc: Y.Doc, act: Act): boolean {
   if (!isLocked(doc)) return false;
+  const [before, after] = onCopy(doc, act, (copy) => whatIsSaid(readRecord(copy), 'approved'));
+  return after !== before;
+}
+
+/** Tries `act` on a copy of the document, and reads that before and after. */
+export function onCopy<T>(doc: Y.Doc, act: Act, read: (copy: Y.Doc) => T): readonly [T, T] {
   const copy = new Y.Doc();
   Y.applyUpdate(copy, Y.encodeStateAsUpdate(doc));
-  const said = (): string => whatIsSaid(readRecord(copy), 'approved');
-  const before = said();
+  const before = read(copy);
   act(copy, true);
-  return said() !== before;
+  return [before, read(copy)];
 }

@@ -1,9 +1,8 @@
 // Carries the user's claims and name into the documents that are not open: series, and meetings that are still to come.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import { editPerson, mergePeople } from '../../../shared/doc/commands/people.ts';
+import { nameEntry } from '../../../shared/doc/commands/people.ts';
 import { applyClaim } from '../../../shared/doc/people/write-claims.ts';
-import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import {
   claimIn,
   latestClaim,
@@ -11,7 +10,7 @@ import {
   ownPersonId,
   renamed,
 } from '../../../shared/domain/people/claims.ts';
-import { findByName, meansWriter } from '../../../shared/domain/people/person-search.ts';
+import { meansWriter } from '../../../shared/domain/people/person-search.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { isPast, type Registers } from '../../../shared/domain/series/series-registers.ts';
 import { cleanName } from '../identity.ts';
@@ -65,10 +64,7 @@ async function nameOwnEntries(
     const entry = people.find(({ id }) => id === own);
     if (!entry || tried.has(meeting) || (entry.name !== '' && !meansWriter(entry.name))) continue;
     tried.add(meeting);
-    await editStored(services)(meeting, (doc) => {
-      const listed = findByName(readMeeting(doc).people, name);
-      return listed ? mergePeople(doc, own, listed.id) : editPerson(doc, own, { name });
-    });
+    await editStored(services)(meeting, (doc) => nameEntry(doc, own, name));
   }
 }
 

@@ -7,7 +7,7 @@ import { PERSON } from '../../domain/fields/tables.ts';
 import type { ItemId, NewId, PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
 import { findPerson, idsOf, type MergedPerson } from '../../domain/people/aliases.ts';
-import { foldName } from '../../domain/people/person-search.ts';
+import { findByName, foldName } from '../../domain/people/person-search.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
 import { additionFields, aliasesOf, editCopies } from '../duplicates/copies.ts';
 import { command, patchEntity, setMembers } from '../entity.ts';
@@ -62,6 +62,12 @@ export function mergePeople(doc: Y.Doc, id: PersonId, into: PersonId): boolean {
     setGuestOf(doc, to.id, [...to.guestOf, ...from.guestOf]);
     return editEntity(doc, 'people', from.id, { mergedInto: to.id });
   });
+}
+
+/** Names an entry such as "Me". If somebody is listed under that name, the entry is that person. */
+export function nameEntry(doc: Y.Doc, id: PersonId, name: string): boolean {
+  const listed = findByName(readMeeting(doc).people, name);
+  return listed ? mergePeople(doc, id, listed.id) : editPerson(doc, id, { name });
 }
 
 /** The entries that were merged into a person, under the names they had. */

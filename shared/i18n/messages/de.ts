@@ -14,6 +14,7 @@ import people from './de/people.json' with { type: 'json' };
 import plan from './de/plan.json' with { type: 'json' };
 import proposals from './de/proposals.json' with { type: 'json' };
 import publish from './de/publish.json' with { type: 'json' };
+import questions from './de/questions.json' with { type: 'json' };
 import run from './de/run.json' with { type: 'json' };
 import search from './de/search.json' with { type: 'json' };
 import series from './de/series.json' with { type: 'json' };
@@ -39,6 +40,7 @@ export const MESSAGES: Catalog = {
   ...plan,
   ...proposals,
   ...publish,
+  ...questions,
   ...run,
   ...search,
   ...series,

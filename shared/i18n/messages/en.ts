@@ -13,6 +13,7 @@ import people from './en/people.json' with { type: 'json' };
 import plan from './en/plan.json' with { type: 'json' };
 import proposals from './en/proposals.json' with { type: 'json' };
 import publish from './en/publish.json' with { type: 'json' };
+import questions from './en/questions.json' with { type: 'json' };
 import run from './en/run.json' with { type: 'json' };
 import search from './en/search.json' with { type: 'json' };
 import series from './en/series.json' with { type: 'json' };
@@ -38,6 +39,7 @@ export const MESSAGES = {
   ...plan,
   ...proposals,
   ...publish,
+  ...questions,
   ...run,
   ...search,
   ...series,

@@ -14,6 +14,7 @@ import people from './es/people.json' with { type: 'json' };
 import plan from './es/plan.json' with { type: 'json' };
 import proposals from './es/proposals.json' with { type: 'json' };
 import publish from './es/publish.json' with { type: 'json' };
+import questions from './es/questions.json' with { type: 'json' };
 import run from './es/run.json' with { type: 'json' };
 import search from './es/search.json' with { type: 'json' };
 import series from './es/series.json' with { type: 'json' };
@@ -39,6 +40,7 @@ export const MESSAGES: Catalog = {
   ...plan,
   ...proposals,
   ...publish,
+  ...questions,
   ...run,
   ...search,
   ...series,

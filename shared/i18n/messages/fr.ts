@@ -14,6 +14,7 @@ import people from './fr/people.json' with { type: 'json' };
 import plan from './fr/plan.json' with { type: 'json' };
 import proposals from './fr/proposals.json' with { type: 'json' };
 import publish from './fr/publish.json' with { type: 'json' };
+import questions from './fr/questions.json' with { type: 'json' };
 import run from './fr/run.json' with { type: 'json' };
 import search from './fr/search.json' with { type: 'json' };
 import series from './fr/series.json' with { type: 'json' };
@@ -39,6 +40,7 @@ export const MESSAGES: Catalog = {
   ...plan,
   ...proposals,
   ...publish,
+  ...questions,
   ...run,
   ...search,
   ...series,

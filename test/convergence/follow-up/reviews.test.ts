@@ -2,7 +2,7 @@ import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { applyChanges, inverseOf } from '../../../renderer/features/actions/model/change-action.ts';
-import { findMissing } from '../../../renderer/features/publish/find-missing.ts';
+import { findQuestions } from '../../../renderer/features/publish/questions/find-questions.ts';
 import { buildFacts } from '../../../renderer/storage/lists/meeting-summary.ts';
 import { editEntity, removeEntity } from '../../../shared/doc/change.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
@@ -194,7 +194,9 @@ test('the passcode of an invitation in a note is left out, also where it is repe
 test('a guest is warned of publishing without the review, and a member can then publish the whole', () => {
   const [ann, guest] = [followed(), new Device('Gus', [2])];
   guest.sync(ann);
-  expect(findMissing(guest.exported(2), 'minutes')[0]?.text).toMatch(/^The review lacks 3 action items/);
+  expect(findQuestions(guest.exported(2), { what: 'minutes' })[0]?.text).toMatch(
+    /^The review lacks 3 action items/,
+  );
   for (const publisher of [guest, ann]) {
     publisher.publish(2);
     guest.sync(ann);

@@ -3,7 +3,7 @@ import { strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { withWrittenReview } from '../../../renderer/features/import/written-review.ts';
-import { findMissing } from '../../../renderer/features/publish/find-missing.ts';
+import { findQuestions } from '../../../renderer/features/publish/questions/find-questions.ts';
 import { editAction } from '../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { addPerson, editPerson, removePerson } from '../../../shared/doc/commands/people.ts';
@@ -327,7 +327,7 @@ describe('a progress note from a review of release 0.5 or earlier', () => {
       for (const record of [readRecord(first), ...[FIRST, id, last].map((each) => series.exported(each))])
         expect(await exportedText('html', record)).not.toContain('Ola');
       if (isMarked || isInReview)
-        expect(JSON.stringify(findMissing(series.exported(FIRST), 'minutes'))).toContain(
+        expect(JSON.stringify(findQuestions(series.exported(FIRST), { what: 'minutes' }))).toContain(
           'may be from a confidential review',
         );
       if (isMarked || !isInReview)

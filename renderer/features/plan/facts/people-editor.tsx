@@ -13,6 +13,7 @@ import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
 import { useAttendedDays } from '../../../session/meeting/people/use-attended-days.ts';
 import { useClaims } from '../../../session/meeting/people/use-claims.ts';
+import { SamePeopleSlot } from '../../../session/meeting/question-slots.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -41,6 +42,7 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
   return (
     <Dialog title={t('common.people')} size="lg" isOpen={props.isOpen} onClose={props.onClose}>
       {!readOnly && <AddPeople />}
+      <SamePeopleSlot />
       {list.length === 0 ? (
         <Empty title={t('plan.people.empty')} text={t('plan.people.emptyHint')} />
       ) : (

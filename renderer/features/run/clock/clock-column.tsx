@@ -14,6 +14,7 @@ import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
 import { ClockControls } from './clock-controls.tsx';
 import { ClockFace } from './clock-face.tsx';
+import { EndedQuestions } from './ended-questions.tsx';
 import { LeftOver } from './left-over.tsx';
 import { Pace } from './pace.tsx';
 import { Roles } from './roles.tsx';
@@ -34,6 +35,7 @@ export function ClockColumn(props: { readonly withClock: boolean }) {
           </div>
         )}
         <ClockControls isInDrawer={!props.withClock} />
+        {props.withClock && <EndedQuestions />}
         <Pace only={props.withClock ? undefined : 'late'} />
         {props.withClock && <LeftOver />}
         <Roles />

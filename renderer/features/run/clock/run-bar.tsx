@@ -12,6 +12,7 @@ import { useRun } from '../run-context.tsx';
 import type { Columns } from '../use-columns.ts';
 import { MainPress } from './clock-controls.tsx';
 import { ClockLine } from './clock-face.tsx';
+import { EndedQuestions } from './ended-questions.tsx';
 import { LeftOver } from './left-over.tsx';
 import { Offers } from './offers.tsx';
 import { Pace } from './pace.tsx';
@@ -70,6 +71,7 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
       />
       {leads && <Pace only="off-plan" />}
       <LeftOver asNotice />
+      <EndedQuestions isInBar />
     </section>
   );
 }

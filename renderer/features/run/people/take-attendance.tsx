@@ -13,6 +13,7 @@ import { isMember } from '../../../../shared/domain/voting/quorum.ts';
 import { matchPastedPeople, parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
+import { SamePeopleSlot } from '../../../session/meeting/question-slots.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -163,6 +164,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
         {!chosen && matches.length > 1 && t('people.enter.which')}
         {isNew && matches.length === 0 && t('people.enter.present', { name: typed.trim() })}
       </p>
+      <SamePeopleSlot />
       {typed.trim() === '' && (
         <RollCall
           taking={taking}

@@ -104,7 +104,9 @@ export function followPeople(
   off.add(open.sync.people.subscribe(checkViewers));
   off.add(
     watchMerges(open.doc, (merges) => {
-      queue = queue.then(() => spreadMerges(services, open.id, merges)).catch(warn);
+      queue = queue
+        .then(() => spreadMerges(services, open.id, merges, open.meeting.getState().people))
+        .catch(warn);
     }),
   );
   claimsOf(open.doc).observe(check);

@@ -225,7 +225,9 @@ test('two entries that were merged are one in the meetings to come, until that i
   const undo = createUndoManager(first.doc);
   const listsAfter = async (act: () => unknown) => {
     const spreads: Promise<void>[] = [];
-    const stop = watchMerges(first.doc, (merges) => spreads.push(spreadMerges(dana.services, FIRST, merges)));
+    const stop = watchMerges(first.doc, (merges) =>
+      spreads.push(spreadMerges(dana.services, FIRST, merges, readRecord(first.doc).people)),
+    );
     act();
     stop();
     await Promise.all(spreads);
@@ -391,4 +393,19 @@ test('a guest who afterwards picks a name that was only mentioned stays a guest 
   expect(people.filter(({ id }) => id !== DANA && id !== MARCO)).toMatchObject([
     { name: 'Dr Ek', kind: 'guest', guestOf: [NEWS] },
   ]);
+});
+
+test('a full name that was added and merged in one meeting replaces the short one in the meetings to come', async () => {
+  const { dana, second, third } = await team();
+  await dana.visit(second, ({ doc }) => editItem(doc, NEWS, { title: 'Changed' }));
+  const { doc } = await dana.open(FIRST);
+  const into = addPerson(doc, newId, { name: 'Marco Polo', email: 'marco@example.org' });
+  mergePeople(doc, MARCO, into);
+  await spreadMerges(dana.services, FIRST, [{ id: MARCO, into }], readRecord(doc).people);
+  await dana.enter(third);
+  const listed = ['Dana', 'Marco Polo'];
+  expect([await dana.attendees(second), await dana.attendees(third)]).toEqual([listed, listed]);
+  expect((await dana.library.read(third)).people).toContainEqual(
+    expect.objectContaining({ email: 'marco@example.org' }),
+  );
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findMissing, unendedItem } from '../../../../renderer/features/publish/find-missing.ts';
+import { findQuestions } from '../../../../renderer/features/publish/questions/find-questions.ts';
+import { unendedItem } from '../../../../renderer/features/publish/record-items.ts';
 import { fileName } from '../../../../shared/domain/files/file-name.ts';
 import type { RecordItem } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
@@ -19,33 +20,95 @@ import {
 } from '../../../shared/publish/sample-record.ts';
 
 const meeting = (...items: RecordItem[]) => emptyRecord({ days: [day('d1', '2026-03-11', items)] });
-const said = doc(para('Agreed.'));
+const said = doc(para('Noted.'));
 const words = (record: ReturnType<typeof meeting>, what: 'minutes' | 'agenda') =>
-  findMissing(record, what).map(({ text }) => text);
+  findQuestions(record, { what }).map(({ text }) => text);
 
 describe('what the minutes lack', () => {
-  test('are items without a word, each with its place', () => {
-    const record = meeting(item('Opening', { minutes: said }), item('Budget'), item('Any other business'));
-    expect(findMissing(record, 'minutes')).toEqual([
-      {
-        text: '2 items have no minutes',
-        places: [
-          { item: 'Budget', label: '2 Budget' },
-          { item: 'Any other business', label: '3 Any other business' },
-        ],
-      },
+  test('an item without minutes makes them say nothing false, and raises no question', () => {
+    expect(words(meeting(item('Opening', { minutes: said }), item('Any other business')), 'minutes')).toEqual(
+      [],
+    );
+  });
+
+  test('a confidential item is asked about only where the export includes it', () => {
+    const minutes = doc(
+      para('Agreed that Ola is dismissed'),
+      action('a1', 'tell Ola'),
+      motion('m', 'Pay Ola'),
+    );
+    const record = meeting(item('Staff', { minutes, confidential: true }));
+    expect(findQuestions(record, { what: 'minutes' })).toEqual([]);
+    expect(findQuestions(record, { what: 'minutes', confidential: true }).map(({ quote }) => quote)).toEqual([
+      'Pay Ola',
+      'Agreed that Ola is dismissed',
+      'tell Ola',
     ]);
   });
 
-  test('are not breaks, cancelled items, or rounds whose slots are minuted', () => {
-    const slots = [item('Berlin', { minutes: said })];
-    const record = meeting(
-      item('Coffee', { kind: 'break' }),
-      item('Night lights', { cancelled: '' }),
-      item('Around the houses', { kind: 'round', slots }),
+  test('a conflict, an open comment and a missing picture each lead to their place', () => {
+    const image = (file: string | null) =>
+      ({ type: 'image', attrs: { file, alt: '', width: null } }) as never;
+    const passage = { item: 'a', field: 'minutes', ranges: [], words: '', isChanged: false };
+    const comment = (id: string, more: object) => ({
+      id,
+      proposal: null,
+      by: '',
+      at: at(0),
+      text: 'Hm',
+      ...more,
+    });
+    const record = {
+      ...meeting(
+        item('a', { minutes: doc(image('here')) }),
+        item('b', { minutes: doc(image('away'), image(null)) }),
+      ),
+      attachments: ['here', 'away'].map((id) => ({ id, sha256: `${id}-hash` })),
+      comments: [
+        ...[comment('open', { passage }), comment('closed', { passage })],
+        comment('closing', { parent: 'closed', action: 'resolve', text: '' }),
+      ],
+    } as never;
+    const found = findQuestions(
+      record,
+      { what: 'minutes' },
+      { conflicts: ['b' as never], lacking: ['away-hash'] },
     );
-    expect(words(record, 'minutes')).not.toContain('2 items have no minutes');
-    expect(words(record, 'minutes')).not.toContain('3 items have no minutes');
+    expect(found.map(({ text, places }) => [text, places])).toEqual([
+      ['Resolve conflicting edits before you publish:', [{ item: 'b', part: 'conflicts' }]],
+      ['1 comment or suggestion is open', [{ item: 'a', part: 'open' }]],
+      ['2 pictures are missing', [{ item: 'b' }, { item: 'b' }]],
+    ]);
+  });
+
+  test.each([
+    ['Agreed that we mend the roof', true],
+    ['Ann to call the roofer', true],
+    ['It was resolved that the dues rise', true],
+    ['We will meet in Lisbon next week', false],
+    ['[ ] Compiler extensions', false],
+    ['Decision: maybe later', false],
+    ['Ann will be late', false],
+  ])('the plain line %j is asked about: %s', (line, isAsked) => {
+    const record = { ...meeting(item('a', { minutes: doc(para(line)) })), people: [person('ann', 'Ann')] };
+    expect(findQuestions(record, { what: 'minutes' }).map(({ quote }) => quote)).toEqual(
+      isAsked ? [line] : [],
+    );
+    expect(findQuestions(record, { what: 'minutes' }, { suggests: false })).toEqual([]);
+  });
+
+  test.each([
+    ['Carl', 'Carl Ostrom', true],
+    ['ostrom', 'Carl Öström', true],
+    ['C. Ostrom', 'Carl Ostrom', true],
+    ['Carl O.', 'Carl Ostrom', true],
+    ['Carl Ostrom', 'Carl Ostrom', true],
+    ['Carl Berg', 'Carl Ostrom', false],
+    ['Carl', 'Carla Ostrom', false],
+    ['Carl', 'Carla', false],
+  ])('the attendees %s and %s may be one person: %s', (short, full, isAsked) => {
+    const record = { ...meeting(item('a')), people: [person('p1', short), person('p2', full)] };
+    expect(words(record, 'minutes')).toHaveLength(Number(isAsked));
   });
 
   test('is their end, while the timer runs or is paused', () => {
@@ -59,7 +122,7 @@ describe('what the minutes lack', () => {
     expect(unendedItem(pressed('end'), 'minutes')).toBeNull();
   });
 
-  test('are open actions without somebody or a date', () => {
+  test('an open action item without an assignee raises a question, and one without a due date does not', () => {
     const due = '2026-03-16' as CalendarDate;
     const minutes = doc(
       action('a1', 'one', { due }),
@@ -67,8 +130,7 @@ describe('what the minutes lack', () => {
       action('a3', 'three', { status: 'done' }),
     );
     expect(words(meeting(item('Budget', { minutes })), 'minutes')).toEqual([
-      '1 action item has no assignee',
-      '1 action item has no due date',
+      'This action item has no assignee',
     ]);
   });
 });
@@ -111,7 +173,7 @@ describe('the checklist names', () => {
   const counted = (yes: number) => moved({ result: { ...NO_RESULT, count: { yes, no: 0, abstain: 0 } } });
 
   test.each<[string, Partial<RecordItem>, object?]>([
-    ['M1 Buy a van', moved({ result: null })],
+    ['1 a · Motion M1 has no outcome', moved({ result: null })],
     ['1 a · Di was absent, but moved M1', moved({ mover: 'di' })],
     ['1 a · Cy was absent, but seconded M1', moved({ seconder: 'cy' }), roll],
     ['1 a · Cy was absent, but moved M1', moved({ mover: 'cy' }), late],
@@ -134,9 +196,12 @@ describe('the checklist names', () => {
     ['', moved({ mover: 'cy' })],
     ['', moved({ result: { ...ballot, rules: { ...ballot.rules, proxies: true } } })],
   ])('"%s" (%#)', (label, fields, rest) => {
-    const found = findMissing({ ...meeting(item('a', fields), item('b')), people, ...rest }, 'minutes');
+    const record = { ...meeting(item('a', fields), item('b')), people, ...rest };
+    const found = findQuestions(record, { what: 'minutes' });
     expect(
-      found.flatMap(({ isUrgent, places }) => (isUrgent ? places.map((each) => each.label) : [])).join(),
+      found
+        .map(({ places = [], text }) => [...places.map(({ item }) => `1 ${item}`), text].join(' · '))
+        .join(),
     ).toBe(label);
   });
 });

@@ -1,0 +1,138 @@
+// What the answers write into the meeting. Each reads the document anew, because a colleague may have answered first.
+
+import { recordAttendance } from '../../../../shared/doc/commands/attendance.ts';
+import { editPerson } from '../../../../shared/doc/commands/people.ts';
+import { updateVotes } from '../../../../shared/doc/commands/voting.ts';
+import { noteCutsSeen } from '../../../../shared/doc/cut-lines.ts';
+import { command } from '../../../../shared/doc/entity.ts';
+import { readClaims } from '../../../../shared/doc/people/read-claims.ts';
+import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import { readRecord } from '../../../../shared/doc/record.ts';
+import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
+import { readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
+import { arrive } from '../../../../shared/domain/attendance/attendance-ticks.ts';
+import type { ItemId, MeetingId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { Person } from '../../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../../shared/domain/people/aliases.ts';
+import type { User } from '../../../../shared/domain/people/known-people.ts';
+import { confidentialItems } from '../../../../shared/domain/plan/confidential.ts';
+import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
+import { datesOfItems } from '../../../../shared/domain/run/held-dates.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { motionWords } from '../../../../shared/domain/voting/motion-words.ts';
+import { writingOn } from '../../../../shared/grammar/writing.ts';
+import { createContext } from '../../../../shared/publish/layout/context.ts';
+import { quorumLines } from '../../../../shared/publish/layout/quorum.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { redact } from '../../../../shared/publish/redact.ts';
+import { isFullRoll } from '../../../../shared/publish/roll-call.ts';
+import { linesWithId } from '../../../../shared/text/crdt/lines.ts';
+import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
+import { LINE_KINDS } from '../../../../shared/text/line-kinds.ts';
+import { type Act, onCopy } from '../../../session/library/lock.ts';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { addTyped } from '../../../session/meeting/people/add-typed.ts';
+import { printedDays } from '../find-contradictions.ts';
+import { convertedLine, findLineOffers, replaceLine } from './line-offers.ts';
+import { type Arrival, keyOf } from './question.ts';
+
+type Doc = OpenMeeting['doc'];
+
+// i18n-ignore: the word that `meansWriter` knows, which the user's name replaces
+const WRITER_NAME = 'Me';
+
+export function markPresent(doc: Doc, newId: NewId, id: PersonId, from: readonly Instant[]): boolean {
+  const { people, meta } = readMeeting(doc);
+  const person = findPerson(people, id);
+  if (!person) return false;
+  command(doc, () => {
+    // Being present makes nobody a voting member.
+    if (person.kind === 'named') editPerson(doc, person.id, { kind: meta.voting ? 'guest' : 'attendee' });
+    if (person.kind === 'absent') editPerson(doc, person.id, { kind: 'attendee' });
+    for (const at of from) recordAttendance(doc, newId, person.id, [], arrive([], at));
+  });
+  return true;
+}
+
+/** In `came`, `null` is the user, who is on no list yet. */
+export function takeRoll(
+  doc: Doc,
+  { newId, me }: { readonly newId: NewId; readonly me: User },
+  came: readonly Arrival<null>[],
+  away: readonly Person[],
+): boolean {
+  return command(doc, () => {
+    for (const { person, from } of came)
+      markPresent(
+        doc,
+        newId,
+        person?.id ?? addTyped(doc, newId, { name: WRITER_NAME, kind: 'named' }, me),
+        from,
+      );
+    const record = readRecord(doc);
+    if (record.days.length > 1) return true;
+    const attendance = readAttendance(record, deriveRun(record.run).stays);
+    const days = printedDays(record, attendance);
+    // Too few ticks are no roll call, and the minutes would go on listing everybody.
+    const hasRoll = attendance.presences.size > 1 && days.every((day) => isFullRoll(day, record.people));
+    // A guest without a tick is printed as a guest. One who has joined stays a guest, which covers confidential items.
+    const covered = confidentialItems(record.days).size > 0 ? Object.values(readClaims(doc)) : [];
+    for (const { id, kind } of away)
+      if (kind === 'attendee' ? !hasRoll : !covered.some(({ person }) => person === id))
+        editPerson(doc, id, { kind: kind === 'attendee' ? 'absent' : 'named' });
+    return true;
+  });
+}
+
+/** False where the line has been changed or converted since. */
+export function convertLine(
+  doc: Doc,
+  { newId, meeting }: { readonly newId: NewId; readonly meeting: MeetingId },
+  { item, words }: { readonly item: ItemId; readonly words: string },
+): boolean {
+  const [text, state] = [itemText(doc, item, 'minutes'), readMeeting(doc)];
+  // "By Friday" counts from the day of the item, also when the question is answered a week later.
+  const writing = writingOn(datesOfItems(state).get(item)?.() ?? null, state.people);
+  const content = text ? readRichText(text).doc.content : [];
+  const offer = findLineOffers(content, writing).find((each) => each.words === words);
+  if (!text || !offer) return false;
+  // Two people who convert the line at once write the same id, and get one line.
+  const derived = keyOf(meeting, item, words);
+  const id = linesWithId(text).some((line) => line.id === derived) ? newId() : derived;
+  command(doc, () => {
+    noteCutsSeen(text);
+    writeRichText(text, {
+      type: 'doc',
+      content: replaceLine(content, offer.line, convertedLine(offer, writing, id)),
+    });
+  });
+  return true;
+}
+
+export interface Effect {
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+
+/** What `act` would change in the minutes' statements of the quorum and of outcomes; `null` if nothing. */
+export function effectOnVotes(doc: Doc, act: Act, now: Instant): Effect | null {
+  if (!readMeeting(doc).meta.voting) return null;
+  const stated = (copy: Doc): readonly string[] => {
+    updateVotes(copy);
+    const options = { ...defaultPublishOptions('minutes', now), confidential: true };
+    const context = createContext(redact(readRecord(copy), options));
+    const outcomes = collectRegisters(context.record).motions.map((line) => {
+      const { outcome } = motionWords(line.motion.attrs, context.language, context.nameOf);
+      return `${LINE_KINDS.motion.letter}${numberText(line)}: ${outcome}`;
+    });
+    return [...quorumLines(context), ...outcomes];
+  };
+  const [was, is] = onCopy(doc, act, stated);
+  const [before, after] = [
+    was.filter((line) => !is.includes(line)),
+    is.filter((line) => !was.includes(line)),
+  ];
+  return before.length + after.length > 0 ? { before, after } : null;
+}

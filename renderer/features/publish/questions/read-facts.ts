@@ -1,0 +1,42 @@
+import { countConflicts } from '../../../../shared/doc/conflicts.ts';
+import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
+import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import { readRunSteps } from '../../../../shared/doc/runners.ts';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import { readWriters } from '../../../../shared/doc/writers.ts';
+import type { PersonId } from '../../../../shared/domain/ids.ts';
+import type { User } from '../../../../shared/domain/people/known-people.ts';
+import { findByName } from '../../../../shared/domain/people/person-search.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import type { Facts } from './question.ts';
+
+/** Reads who used the timer, who typed minutes, and where edits conflict. A record holds none of these. */
+export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
+  const { people, days } = readMeeting(doc);
+  // Nobody has a claim in a meeting that was never shared, so there the name counts.
+  const personOf = (user: string | null, given: string): PersonId | undefined => {
+    const name = user === me.user ? me.name : given;
+    return ((user && personOfUser(doc, people, user)) || (name && findByName(people, name)) || undefined)?.id;
+  };
+  const writers = readWriters(doc);
+  const items = agendaItems(days).map(({ id }) => id);
+  return {
+    me: personOf(me.user, me.name),
+    presses: readRunSteps(doc).flatMap(({ user, by, at, presses }) => {
+      const person =
+        presses.some(({ type }) => ['start', 'next', 'end'].includes(type)) && personOf(user, by);
+      return person ? { person, at } : [];
+    }),
+    writers: items.flatMap((item) => {
+      const text = itemText(doc, item, 'minutes');
+      const spans = text?.length ? layoutOf(text).lines.flatMap((line) => line.spans) : [];
+      return [...new Set(spans.map(({ client }) => client))].flatMap((client) => {
+        const writer = writers.get(client);
+        return writer ? { item, person: personOf(writer.user, writer.name) ?? null } : [];
+      });
+    }),
+    conflicts: items.filter((item) => countConflicts(doc, item) > 0),
+  };
+}

@@ -1,0 +1,310 @@
+// Random meetings whose truth is known: who came, who is who, and what was decided. They are held untidily, and the questions
+// are answered truthfully. What the PDF's layout then states is compared with the truth.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import * as Y from 'yjs';
+import {
+  convertLine,
+  effectOnVotes,
+  markPresent,
+  takeRoll,
+} from '../../../../renderer/features/publish/questions/answers.ts';
+import { findQuestions } from '../../../../renderer/features/publish/questions/find-questions.ts';
+import { readFacts } from '../../../../renderer/features/publish/questions/read-facts.ts';
+import { addTyped } from '../../../../renderer/session/meeting/people/add-typed.ts';
+import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
+import { mergePeople, nameEntry } from '../../../../shared/doc/commands/people.ts';
+import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
+import { noteVote, updateVotes } from '../../../../shared/doc/commands/voting.ts';
+import { countConflicts } from '../../../../shared/doc/conflicts.ts';
+import { readFloor } from '../../../../shared/doc/read-floor.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import { noteWriter } from '../../../../shared/doc/writers.ts';
+import type { Person } from '../../../../shared/domain/meeting.ts';
+import { collectRegisters, plainText } from '../../../../shared/domain/registers/registers.ts';
+import { changeResult } from '../../../../shared/domain/voting/record-vote.ts';
+import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
+import { buildPrintable } from '../../../../shared/publish/build-printable.ts';
+import { descendants, textOfSpans } from '../../../../shared/publish/layout/blocks.ts';
+import type { Block } from '../../../../shared/publish/layout/model.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { fork, meet, newId, present } from '../../../shared/doc/peers.ts';
+import { withMeta } from '../../../shared/publish/export-samples.ts';
+import {
+  action,
+  bullets,
+  day,
+  decision,
+  emptyRecord,
+  instant,
+  item,
+  motion,
+  NOW,
+  para,
+  person,
+  point,
+} from '../../../shared/publish/sample-record.ts';
+
+const NAMES = ['Ann Lee', 'Carl Ostrom', 'Dina Roy', 'Emil Voss', 'Fay Wu'];
+const [ME = '', OTHER_CARL, GUEST] = [NAMES[0], 'Carl', 'Gus Hale'];
+const THINGS = ['roof', 'hall', 'gate', 'van', 'sign'];
+const [ITEM, MEETING] = ['Business' as never, 'meeting' as never];
+const START = instant('2026-03-10T10:00Z');
+const minute = (count: number) => (START + count * 60_000) as never;
+
+const PERSON = fc.record({ came: fc.boolean(), isTyped: fc.boolean() });
+const LINE = fc.record({
+  is: fc.constantFrom('decision', 'task', 'talk'),
+  /** `text`: the note-taker typed on past the offer. `bare`: an action item got no assignee. */
+  as: fc.constantFrom('line', 'text', 'bullet', 'bare'),
+  who: fc.nat(),
+});
+const STORY = fc.record({
+  people: fc.array(PERSON, { minLength: 2, maxLength: NAMES.length }),
+  lines: fc.array(LINE, { maxLength: THINGS.length }),
+  roll: fc.constantFrom('full', 'none', 'herself', 'latecomer', 'all but me'),
+  me: fc.constantFrom('listed', 'nameless', 'unlisted'),
+  guest: fc.constantFrom(null, 'came', 'stayed away'),
+  hasOtherCarl: fc.boolean(),
+  isTimed: fc.boolean(),
+});
+type Story = typeof STORY extends fc.Arbitrary<infer S> ? S : never;
+
+const first = (name: string) => name.split(' ')[0] ?? '';
+const TIDY: Story = {
+  people: [0, 1, 2].map(() => ({ came: true, isTyped: false })),
+  lines: [],
+  ...{ roll: 'full', me: 'listed', guest: null, hasOtherCarl: false, isTimed: true },
+};
+
+function hold(story: Story) {
+  const cast = story.people.map((each, at) => ({
+    ...each,
+    name: NAMES[at] ?? '',
+    came: each.came || at < 2,
+  }));
+  if (story.hasOtherCarl) cast.push({ name: OTHER_CARL, came: true, isTyped: false });
+  const isListed = story.me !== 'unlisted' || story.roll !== 'none';
+  const me = { user: 'u-ann', name: story.me === 'nameless' && story.roll !== 'all but me' ? '' : ME };
+  /** Whom each entry stands for. */
+  const who = new Map<string, string>();
+  const entry = (name: string, shown = name, fields: Partial<Person> = {}) => {
+    who.set(`p-${who.size}`, name);
+    return person(`p-${who.size - 1}`, shown, fields);
+  };
+  const listed = cast.filter(({ name }) => isListed || name !== ME).map(({ name }) => entry(name));
+  const typed = cast
+    .filter(({ isTyped, came, name }) => isTyped && came && name !== ME)
+    .filter(({ name }) => !(story.hasOtherCarl && first(name) === OTHER_CARL))
+    .map(({ name }) => entry(name, first(name)));
+  const guests = story.guest && story.roll === 'none' ? [entry(GUEST, GUEST, { kind: 'guest' })] : [];
+  const idOf = (name: string) => [...typed, ...listed].find(({ id }) => who.get(id) === name)?.id;
+  const came = cast.filter((each) => each.came).map(({ name }) => name);
+  const doc = new Y.Doc();
+  const people = [...listed, ...typed, ...guests];
+  const days = [day('d', '2026-03-10', [item('Business', { presenters: typed.map(({ id }) => id) })])];
+  writeRecord(doc, withMeta(emptyRecord({ people, days }), { timeZone: 'UTC' as never, createdAt: START }));
+  noteWriter(doc, doc.clientID, me);
+  if (story.isTimed)
+    for (const press of [
+      { type: 'start', item: ITEM, at: minute(0) },
+      { type: 'end', at: minute(60) },
+    ])
+      appendRunEvent(doc, { id: newId(), by: me.name, ...press } as never, me.user);
+
+  const ticked = {
+    full: came,
+    none: [],
+    herself: came.slice(1, 2),
+    latecomer: story.isTimed ? came.slice(1, 2) : [],
+    'all but me': came.slice(1),
+  }[story.roll];
+  for (const name of ticked) {
+    const { id } = present(listed.find((each) => who.get(each.id) === name));
+    markPresent(doc, newId, id, [minute(story.roll === 'latecomer' ? 20 : 0)]);
+  }
+
+  const [decided, tasks] = [[] as string[], new Map<string, string>()];
+  const blocks = story.lines.map(({ is, as, who: pick }, at) => {
+    const thing = THINGS[at] ?? '';
+    const plain = (words: string) =>
+      as === 'bullet' ? bullets(point('Noted'), point(words), point('More')) : para(words);
+    // This reads like a task, and is none.
+    if (is === 'talk') return plain(`${came[1]} will talk about the ${thing} some day`);
+    if (is === 'decision') {
+      decided.push(thing);
+      return as === 'line'
+        ? decision(`d${at}`, `We mend the ${thing}`)
+        : plain(`Agreed that we mend the ${thing}`);
+    }
+    const owners = came.filter((name) => name !== OTHER_CARL);
+    const name = owners[pick % owners.length] ?? '';
+    tasks.set(thing, name);
+    if (as === 'bare' && idOf(name)) return action(`a${at}`, `check the ${thing}`);
+    if (as !== 'line' && name !== ME) return plain(`${name} to check the ${thing}`);
+    const id = name === ME ? addTyped(doc, newId, { name: 'Me', kind: 'named' }, me) : present(idOf(name));
+    return action(`a${at}`, `check the ${thing}`, { assignees: [id] });
+  });
+  appendBlocks(doc, ITEM, [para('We met.'), ...blocks]);
+  const absent = cast.flatMap((each) => (each.came ? [] : each.name));
+  const truth = {
+    came,
+    absent,
+    guests: guests.length > 0 && story.guest === 'came' ? [GUEST] : [],
+    decided,
+    tasks,
+  };
+  return { doc, me, who, truth };
+}
+type Held = ReturnType<typeof hold>;
+
+const questionsOf = ({ doc, me }: Pick<Held, 'doc' | 'me'>, left: readonly string[] = []) =>
+  findQuestions(readRecord(doc), { what: 'minutes' }, { ...readFacts(doc, me), left });
+
+/** Answers the question at `pick` until none is left, so the order varies. */
+function answerTruthfully(held: Held, pick: number): void {
+  const { doc, me, who, truth } = held;
+  const left: string[] = [];
+  const nameOf = ({ id }: Person) => who.get(id) ?? ME;
+  const hasCome = (each: Person) => [...truth.came, ...truth.guests].includes(nameOf(each));
+  for (let presses = 0; presses < 40; presses += 1) {
+    const questions = questionsOf(held, left);
+    const question = questions[pick % questions.length];
+    if (!question) return;
+    const { offer, quote = '', key } = question;
+    const thing = THINGS.find((each) => quote.includes(each)) ?? '';
+    const same = offer?.kind === 'same' && offer.others.find((each) => nameOf(each) === nameOf(offer.person));
+    if (offer?.kind === 'attendance') {
+      const came = offer.invited.filter((each) => hasCome(each.person));
+      const away = offer.invited.flatMap((each) => (hasCome(each.person) ? [] : each.person));
+      takeRoll(doc, { newId, me }, [...came, ...(offer.me ? [offer.me] : [])], away);
+    } else if (offer?.kind === 'present' && hasCome(offer.person))
+      markPresent(doc, newId, offer.person.id, offer.from);
+    else if (offer?.kind === 'same' && same) mergePeople(doc, offer.person.id, same.id);
+    else if (offer?.kind === 'name') {
+      nameEntry(doc, offer.person, ME);
+      me.name = ME;
+    } else if (offer?.kind === 'assignee') {
+      const owner = readRecord(doc).people.find((each) => nameOf(each) === truth.tasks.get(thing));
+      editAction(doc, offer.item, offer.action, { assignees: [present(owner).id] });
+    } else if (offer && 'words' in offer && (truth.tasks.has(thing) || truth.decided.includes(thing)))
+      convertLine(doc, { newId, meeting: MEETING }, offer);
+    else left.push(key);
+  }
+  throw new Error('The questions do not end');
+}
+
+const wordsOf = (blocks: readonly Block[]): string =>
+  descendants(blocks)
+    .flatMap((block) => ('spans' in block ? textOfSpans(block.spans) : []))
+    .join(' ');
+
+/** What the layout states, in the form of the truth. */
+function stated({ doc }: Held) {
+  const { blocks } = buildPrintable(readRecord(doc), defaultPublishOptions('minutes', NOW));
+  const rows = descendants(blocks)
+    .flatMap((block) => (block.type === 'table' ? block.rows : []))
+    .map(({ cells }) => cells.map(wordsOf));
+  const names = (label: RegExp) =>
+    rows
+      .filter(([head = '']) => label.test(head))
+      .flatMap(([, list = '']) => list.replace(/ \([^)]*\)/g, '').split(', '))
+      .sort();
+  const thingIn = (words = '') => THINGS.find((each) => words.includes(each)) ?? words;
+  const numbered = (letter: string) =>
+    rows.filter(([head = '']) => new RegExp(`^\\W*${letter}\\d+$`).test(head));
+  return {
+    came: names(/^(Present|Attendees)$/),
+    absent: names(/^Absent$/),
+    guests: names(/^Guests$/),
+    decided: numbered('D').map(([, words]) => thingIn(words)),
+    tasks: new Map(numbered('A').map(([, words, owner]) => [thingIn(words), owner])),
+  };
+}
+
+const truthOf = ({ truth }: Held) => ({
+  ...truth,
+  came: truth.came.toSorted(),
+  absent: truth.absent.toSorted(),
+});
+
+test('after truthful answers, the minutes of an untidy meeting state who came and what was decided', () => {
+  let wrongAtFirst = 0;
+  fc.assert(
+    fc.property(STORY, fc.nat(), (story, pick) => {
+      const held = hold(story);
+      const before = stated(held);
+      answerTruthfully(held, pick);
+      expect(stated(held)).toEqual(truthOf(held));
+      wrongAtFirst += Number(JSON.stringify(before) !== JSON.stringify(stated(held)));
+    }),
+    { numRuns: Number(process.env.QUORUM_MEETINGS ?? 60) },
+  );
+  expect(wrongAtFirst).toBeGreaterThan(0);
+});
+
+test('a tidy meeting gets no question, and its minutes are right', () => {
+  fc.assert(
+    fc.property(STORY, ({ people, lines, isTimed }) => {
+      const held = hold({
+        ...{ ...TIDY, isTimed },
+        people: people.map((each) => ({ ...each, isTyped: false })),
+        lines: lines.flatMap((each) => (each.is === 'talk' ? [] : { ...each, as: 'line' as const })),
+      });
+      expect([questionsOf(held), stated(held)]).toEqual([[], truthOf(held)]);
+    }),
+    { numRuns: 20 },
+  );
+});
+
+test('two people who give the same answers at once get one decision, one action item and one roll call', () => {
+  const lines = [
+    { is: 'decision', as: 'bullet', who: 0 },
+    { is: 'task', as: 'text', who: 1 },
+  ] as const;
+  const people = TIDY.people.map((each) => ({ ...each, isTyped: true }));
+  const ann = hold({ ...TIDY, people, lines: [...lines], roll: 'none' });
+  const other = { ...ann, doc: fork(ann.doc) };
+  answerTruthfully(ann, 0);
+  answerTruthfully(other, 3);
+  meet(ann.doc, other.doc);
+  expect([stated(ann), stated(other)]).toEqual([truthOf(ann), truthOf(ann)]);
+  expect([questionsOf(ann), countConflicts(ann.doc, ITEM)]).toEqual([[], 0]);
+  expect(readRecord(ann.doc).days[0]?.blocks[0]?.items.map(({ minutes }) => plainText(minutes))).toEqual([
+    'We met.\nNoted\nAgreed that we mend the roof\nMore\ncheck the hall',
+  ]);
+});
+
+test('a converted action item is due on the Friday after its meeting, and a line that is gone is not converted', () => {
+  const { doc } = hold(TIDY);
+  const words = 'Carl and Dina to book the hall by Friday';
+  appendBlocks(doc, ITEM, [para(words)]);
+  const convert = () => convertLine(doc, { newId, meeting: MEETING }, { item: ITEM, words });
+  expect([convert(), convert()]).toEqual([true, false]);
+  expect(collectRegisters(readRecord(doc)).actions).toMatchObject([
+    { text: 'book the hall', action: { attrs: { assignees: ['p-1', 'p-2'], due: '2026-03-13' } } },
+  ]);
+});
+
+test('an answer that changes the quorum and an outcome says so, without changing the meeting', () => {
+  const { doc } = hold({ ...TIDY, roll: 'none' });
+  editMeta(doc, { voting: USUAL_RULES });
+  const { conditions } = readFloor(doc, readRecord(doc), present(itemText(doc, ITEM, 'minutes')));
+  const result = changeResult(null, { count: { yes: 1, no: 0, abstain: 0 } }, conditions, 'Buy a van');
+  appendBlocks(doc, ITEM, [motion('m', 'Buy a van', { result })]);
+  noteVote(doc, 'm' as never, minute(30));
+  updateVotes(doc);
+  const before = readRecord(doc);
+  const [ann, ...others] = before.people;
+  const came = [{ person: present(ann), from: [minute(0)] }];
+  const me = { user: 'u-ann', name: ME };
+  const effect = effectOnVotes(doc, (copy) => takeRoll(copy, { newId, me }, came, others), NOW);
+  expect(effect?.after).toEqual([expect.stringMatching(/1 of 3/), expect.stringMatching(/^M1: .*quorum/i)]);
+  expect(effect?.before).toContain('M1: Carried');
+  expect(effectOnVotes(doc, (copy) => nameEntry(copy, present(ann).id, 'Ann Li'), NOW)).toBeNull();
+  expect(readRecord(doc)).toEqual(before);
+});
