@@ -6,14 +6,16 @@ import { attachmentsTable, closingLine, nextMeetings, proposalsTable, timesTable
 import { estimateLines, paragraph, spans, textOfSpans, words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { agendaOfDay, minutesOfDay } from './layout/days.ts';
-import { approvalBlock, factsTable, subtitleOf } from './layout/head.ts';
+import { approvalBlock, factsTable, subtitleOf, unlessTitle } from './layout/head.ts';
 import type { Block, Printable } from './layout/model.ts';
 import { cancelledTable, registersOf, registerTable } from './layout/registers.ts';
 import type { PlacedLines } from './layout/rich-text.ts';
 import { holdersOf } from './layout/roles.ts';
 import { amendmentsTable, approvedNotes, standingNotes } from './layout/standing.ts';
+import { placeSummary } from './layout/summary-place.ts';
 import { linkBlocks } from './layout/tickets.ts';
 import { meetingDates, stampWords } from './layout/times.ts';
+import { predates } from './layout-revisions.ts';
 import { hasMinutes, isExtract, MAX_FOOTER, type PublishOptions } from './publish-options.ts';
 import type { Copy } from './redact.ts';
 import { redactWithAmendments } from './versions/amendments.ts';
@@ -41,10 +43,11 @@ export function layOut(copy: Copy, context: Context = createContext(copy)): Prin
     title,
     status,
     ...(copy.isConfidential && { classification: t('confidential') }),
+    ...(!predates('fittedEnd', options) && { fitsEnd: true }),
     description: words(' · ', status, subtitle),
     authors: holdersOf('note-taker', context),
     masthead: [
-      copy.record.meta.series,
+      unlessTitle(copy.record.meta.series, context),
       `${status}, ${stampWords(options.now, copy.zone, copy.locale, copy.hours)}`,
     ],
     logo: options.logo?.startsWith('data:image/')
@@ -85,22 +88,25 @@ function bodyOf(context: Context): readonly Block[] {
   }
   const lines: PlacedLines = new Map();
   const days = record.days.flatMap((day) => minutesOfDay(day, context, lines));
-  const registers = registersOf(lines, context).flatMap((each) => registerTable(each, context));
-  if (isExtract(options.what)) return registers;
+  const registers = registersOf(lines, context).map((each) => registerTable(each, context));
+  if (isExtract(options.what)) return registers.flat();
 
   const severalDays = record.days.length > 1;
+  const summary = placeSummary(options.summary ? [...registers, cancelledTable(context)] : [], context);
   const body = [
-    ...(options.summary ? [...registers, ...cancelledTable(context)] : []),
+    ...summary.before,
     ...days,
     ...closingLine(context),
     ...nextMeetings(context),
     ...amendmentsTable(context),
     ...approvalBlock(context),
     // The annex ends the last day's running head.
-    ...annex.map((block, index) => (index === 0 && severalDays ? { ...block, runningHead: '' } : block)),
+    ...[...summary.after, ...annex].map((block, index) =>
+      index === 0 && severalDays ? { ...block, runningHead: '' } : block,
+    ),
   ];
   const isLong = severalDays || estimateLines(days, CHARACTERS_PER_LINE) >= CONTENTS_FROM_LINES;
-  return [...head, ...(isLong ? contentsOf(body, context) : []), ...body];
+  return [...head, ...summary.pointers, ...(isLong ? contentsOf(body, context) : []), ...body];
 }
 
 function contentsOf(body: readonly Block[], { t }: Context): readonly Block[] {

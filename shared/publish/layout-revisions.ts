@@ -13,7 +13,7 @@ interface Revision {
   readonly changes: Readonly<Record<string, Flag | null>>;
 }
 
-/** The first is revision 1. To change what is printed, add a revision for the coming release. */
+/** The first is revision 1. To change what is printed, add one for the coming release, and store its number. */
 const REVISIONS = [
   // 0.3.0
   {
@@ -69,12 +69,31 @@ const REVISIONS = [
       tidyRecord: 'legacyRecord',
     },
   },
+  // 0.9.0
+  {
+    stored: { revision: 7 },
+    changes: {
+      /** A series' name or a day's theme that repeats the title is left out. */
+      titleOnce: null,
+      /** The closing lines get no page of their own where a little less spacing avoids it. */
+      fittedEnd: null,
+      /** Summary tables of over a page follow the minutes, and the first page points to them. */
+      longTablesLast: null,
+      /** An open proposal has no outcome. */
+      blankOutcome: null,
+      /** Action items have a column for the due date and one for the status. */
+      dueApart: null,
+    },
+  },
 ] as const satisfies readonly Revision[];
 
 type NamesOf<T> = T extends Revision ? keyof T['changes'] : never;
 export type LayoutChange = NamesOf<(typeof REVISIONS)[number]>;
 
 const ALL: readonly Revision[] = REVISIONS;
+
+/** The last revision of the releases whose callers named a version by its `versionFormat`. */
+const LAST_WITH_FLAGS = 6;
 
 /** What a version that is published now stores. */
 export const REVISION_MARKERS: Revision['stored'] = Object.assign({}, ...ALL.map(({ stored }) => stored));
@@ -89,7 +108,8 @@ export function revisionOf(version: Frozen): number {
 
 /** Whether the copy is laid out as before `change`. A caller's flag overrides the revision. */
 export function predates(change: LayoutChange, options: PublishOptions): boolean {
-  const { versionFormat, layoutRevision = ALL.length } = options;
+  const { versionFormat, layoutRevision = versionFormat === undefined ? ALL.length : LAST_WITH_FLAGS } =
+    options;
   const index = ALL.findIndex(({ changes }) => change in changes);
   const [flag, format] = [ALL[index]?.changes[change], ALL[index]?.stored.format];
   if (flag) return options[flag] ?? layoutRevision <= index;

@@ -88,7 +88,7 @@ describe('a list of action items', () => {
     const lines = await listed('');
     const { left, right } = lineOf(lines, /^ask/);
     expect(right - left).toBeGreaterThan(TEXT_WIDTH / 2);
-    expect(rowsOf(lines).map(({ text }) => text)).toContain('No. Action Assignees Due, state Item');
+    expect(rowsOf(lines).map(({ text }) => text)).toContain('No. Action Assignees Due Status Item');
   });
 });
 

@@ -93,14 +93,19 @@ describe('long minutes', () => {
   });
 
   test('no row of a table is split between pages, and each page repeats the heads', () => {
-    const rows = linesOf(pdf).filter((line) => /^A\d+ ?Task|^A\d+$/u.test(line.text) && line.page < 6);
+    const first = pagesOf(pdf).findIndex((page) => /^Action items$/mu.test(page)) + 1;
+    const rows = linesOf(pdf).filter((line) => /^A\d+ ?Task|^A\d+$/u.test(line.text) && line.page >= first);
     expect(new Set(rows.map((row) => row.text.split(' ')[0])).size).toBe(24);
-    const pages = pagesOf(pdf).filter(
-      (page) => /^\s+A\d+\s+Task/mu.test(page) && !page.includes('Preparation'),
-    );
+    const pages = pagesOf(pdf)
+      .slice(first - 1)
+      .filter((page) => /^\s+A\d+\s+Task/mu.test(page));
+    expect(pages.length).toBeGreaterThan(1);
     for (const page of pages) {
-      expect(page).toMatch(/No\. +Action +Assignees +Due, state +Item/u);
-      const body = page.slice(page.indexOf('Due, state')).split('\n').slice(1);
+      expect(page).toMatch(/No\. +Action +Assignees +Due +Status +Item/u);
+      const body = page
+        .slice(page.search(/Due +Status/u))
+        .split('\n')
+        .slice(1);
       expect(body.find((line) => line.trim() !== '')).toMatch(/^\s*A\d+\s+Task/u);
     }
   });

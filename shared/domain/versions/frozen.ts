@@ -24,6 +24,7 @@ export interface Frozen {
   readonly hasDetailsApart?: boolean;
   readonly hasDayEnds?: boolean;
   readonly hasTidyRecord?: boolean;
+  readonly revision?: number;
   readonly logo?: Attachment;
   /** The item in which each reviewed task stood, in its own meeting. */
   readonly taskItems?: Readonly<Record<string, string>>;

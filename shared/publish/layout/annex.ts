@@ -122,7 +122,9 @@ function proposalRow(proposal: RecordProposal, context: Context): Row {
   ];
   const { item } = standsFor(record.proposals, proposal);
   const link = itemLink(item, context);
-  const state = into ? t('mergedInto', into) : words(': ', t(proposal.state), proposal.reason);
+  // "Open" would deny that it was held, as it often is under another title.
+  const isBlank = proposal.state === 'open' && !predates('blankOutcome', context.options);
+  const state = into ? t('mergedInto', into) : words(': ', isBlank ? '' : t(proposal.state), proposal.reason);
   const cancelled = cancellation(findItem(record.days, item)?.item ?? { cancelled: null }, context);
   const comments = record.comments
     .filter((comment) => comment.proposal === proposal.id)

@@ -2,6 +2,8 @@
 
 import { type DaysOfPerson, dayName } from '../../domain/attendance/attendance-days.ts';
 import type { JoinWay, Person } from '../../domain/meeting.ts';
+import { foldName } from '../../domain/people/person-search.ts';
+import { undatedName } from '../../domain/series/undated-name.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
 import { predates } from '../layout-revisions.ts';
@@ -17,6 +19,12 @@ import { meetingDates, meetingTimes } from './times.ts';
 /** A longer place reads like a sentence, and is listed among the ways to join only. */
 const LONGEST_PLACE = 40;
 
+/** `name`, unless the title says the same, with or without its dates. */
+export function unlessTitle(name: string, { title, options }: Context): string {
+  const isSame = [title, undatedName(title)].some((each) => foldName(each) === foldName(name));
+  return isSame && !predates('titleOnce', options) ? '' : name;
+}
+
 export function subtitleOf(context: Context): string {
   const { record, t, days, options } = context;
   const places = record.logistics
@@ -26,7 +34,7 @@ export function subtitleOf(context: Context): string {
   const online = record.logistics.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
   const isSaid =
     !predates('plainWords', options) && places.some((place) => place.toLowerCase().includes(t('online')));
-  const theme = days.size === 1 ? (record.days[0]?.title ?? '') : '';
+  const theme = days.size === 1 ? unlessTitle(record.days[0]?.title ?? '', context) : '';
   return words(
     ' · ',
     theme,

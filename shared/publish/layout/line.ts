@@ -9,14 +9,22 @@ import type { Block, BoxStyle, Span } from './model.ts';
 export const REGISTERS = {
   decisions: [['decision', 65]],
   actions: [
-    ['action', 45],
-    ['assignees', 20],
-    ['dueState', 17],
+    ['action', 37],
+    ['assignees', 18],
+    ['dueDate', 15],
+    ['status', 12],
   ],
   questions: [['question', 65]],
   topics: [['topic', 65]],
 } as const satisfies Partial<Record<Label, readonly (readonly [Label, number])[]>>;
 export type RegisterId = keyof typeof REGISTERS;
+
+/** The columns of action items before the change `dueApart`. */
+export const OLD_ACTIONS = [
+  ['action', 45],
+  ['assignees', 20],
+  ['dueState', 17],
+] as const;
 
 export interface Line {
   /** "A3". */

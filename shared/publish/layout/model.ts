@@ -17,6 +17,8 @@ export interface Printable {
   readonly status: string;
   /** "Confidential", for every page of a copy that includes such items. */
   readonly classification?: string;
+  /** A writer that knows its pages avoids a last one with only the closing lines. */
+  readonly fitsEnd?: true;
   readonly description: string;
   readonly authors: readonly string[];
   /** The line above the title: series on one side, status and date on the other. */
@@ -35,7 +37,9 @@ export interface Span extends Readonly<Partial<Record<StyleMark, boolean>>> {
   readonly href?: string;
   /** An anchor in this document. */
   readonly to?: string;
-  /** The same, for a link of little use that only the web page has: Typst lays out whatever holds a link twice. */
+  /** The PDF adds the number of the page that `to` is on. */
+  readonly withPage?: true;
+  /** The same as `to`, for a link of little use that only the web page has: Typst lays out whatever holds a link twice. */
   readonly webTo?: string;
   /** The raised number of a link's note, on paper only. */
   readonly note?: boolean;

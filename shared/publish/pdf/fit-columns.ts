@@ -85,7 +85,7 @@ function fitAlike(tables: readonly TableBlock[], width: number, measure: Measure
   return tables.map((each) => [each, { ...each, widths, gaps, rows: each.rows.map(narrowed) }]);
 }
 
-/** Leaves out empty columns, except in a list of action items: the importer knows that by its five columns. */
+/** Leaves out empty columns, except in a list of action items: the importer reads its columns by their place. */
 function shownColumns({ style, widths }: TableBlock, rows: readonly Row[]): readonly number[] {
   const all = widths.map((_, index) => index);
   const filled = all.filter((index) => rows.some(({ cells }) => cells[index]?.length));

@@ -8,19 +8,21 @@ import { CONTENTS } from './contents.ts';
 export const TEMPLATE: string = `
 #let doc = json("data.json")
 #let (ink, dim, faint, soft) = ("#16181b", "#54595f", "#d4d4cf", "#f4f4f1").map(rgb)
+// The share of the usual space between blocks, below 1 where that saves the last page (last-page.ts).
+#let space = doc.spacing
 #let hairline = 0.6pt + faint
 
 #set document(title: doc.title, author: doc.authors, description: doc.description, date: datetime(..doc.date))
 #set text(font: doc.font, fallback: false, size: 10pt, fill: ink, lang: doc.mainLanguage, dir: ltr, top-edge: 0.78em, bottom-edge: -0.22em, overhang: false)
-#set par(leading: 0.44em, spacing: 0.8em)
+#set par(leading: 0.44em - 0.27em * (1 - space), spacing: 0.8em * space)
 #set strong(delta: 200)
 #set underline(stroke: 0.5pt + luma(150), offset: 0.16em, evade: false)
 // Typst lays out each entry of a list three times, at every level, and each cell of a table twice. It reuses the first result
 // only for a block of the same size. So entries and cells are such blocks, and a marker takes no width from them.
 #let reusable(tall, body) = block(width: 100%, breakable: tall, body)
 #let marker(it) = block(width: 0pt, breakable: false, it)
-#set list(indent: 0.3em, body-indent: 1.16em, spacing: 0.5em, marker: ("•", "–").map(marker))
-#set enum(body-indent: 0.5em, spacing: 0.5em, numbering: number => marker(str(number) + "."))
+#set list(indent: 0.3em, body-indent: 1.16em, spacing: 0.5em - 0.3em * (1 - space), marker: ("•", "–").map(marker))
+#set enum(body-indent: 0.5em, spacing: 0.5em - 0.3em * (1 - space), numbering: number => marker(str(number) + "."))
 #show heading: set text(weight: 600, size: 10pt)
 #show heading.where(level: 1): set text(size: 21pt, tracking: -0.015em)
 #show heading.where(level: 1): set par(leading: 0.2em)
@@ -59,6 +61,7 @@ export const TEMPLATE: string = `
     if "dim" in span { it = text(dim, it) }
     if "note" in span { it = super(typographic: false, size: 0.68em, text(dim, it)) }
     if "href" in span { it = link(span.href, underline(it)) }
+    if "withPage" in span { it += ", " + doc.onPage + "\u00a0" + context for target in query(label(span.to)) { str(target.location().page()) } }
     if "to" in span { it = link-to(span.to, it) }
     it
   }
@@ -76,12 +79,12 @@ export const TEMPLATE: string = `
 
 #let paragraphs = (
   body: (it, sticky) => if sticky { block(sticky: true, width: 100%, it) } else { it },
-  subtitle: (it, sticky) => block(sticky: sticky, below: 1.3em, text(dim, it)),
+  subtitle: (it, sticky) => block(sticky: sticky, below: 1.3em * space, text(dim, it)),
   small: (it, sticky) => text(0.9em, dim, block(sticky: sticky, width: 100%, it)),
   links: (it, sticky) => text(0.78em, dim, block(sticky: sticky, width: 100%, it)),
   label: (it, sticky) => block(sticky: sticky, below: 0.55em, text(0.95em, dim, weight: 600, it)),
-  section: (it, sticky) => block(sticky: sticky, above: 1.3em, it),
-  "break": (it, sticky) => block(sticky: sticky, width: 100%, above: 1.3em, inset: (y: 0.5em), stroke: (y: hairline), breakable: false, text(0.93em, dim, it)),
+  section: (it, sticky) => block(sticky: sticky, above: 1.3em * space, it),
+  "break": (it, sticky) => block(sticky: sticky, width: 100%, above: 1.3em * space, inset: (y: 0.5em * space), stroke: (y: hairline), breakable: false, text(0.93em, dim, it)),
 )
 
 #let bars = (
@@ -90,7 +93,7 @@ export const TEMPLATE: string = `
 )
 #let draw-box(node, body) = {
   let side = if "rtl" in node { "right" } else { "left" }
-  let frame = block.with(width: 100%, breakable: node.tall, sticky: "sticky" in node, below: 8pt)
+  let frame = block.with(width: 100%, breakable: node.tall, sticky: "sticky" in node, below: 8pt * space)
   if node.style == "task" {
     set par(hanging-indent: 12.3pt)
     set list(indent: 12.3pt)
@@ -110,7 +113,7 @@ export const TEMPLATE: string = `
   let ruled = if day { (stroke: (top: 1.5pt + ink), inset: (top: 8pt)) } else { (:) }
   show heading: set text(size: 14pt) if day
   show heading: set text(size: 9.2pt, fill: dim) if "isSubheading" in node
-  block(sticky: "sticky" in node, breakable: node.tall, width: 100%, above: above, below: 7pt, ..ruled, {
+  block(sticky: "sticky" in node, breakable: node.tall, width: 100%, above: above * space, below: 7pt * space, ..ruled, {
     if "day" in node [#metadata(node.day)<day-boundary>]
     if node.aside == () { title }
     else if node.beside { grid(columns: (1fr, auto), column-gutter: 1em, align: bottom, title, aside) }
@@ -145,7 +148,7 @@ export const TEMPLATE: string = `
   block(breakable: node.tall, sticky: "sticky" in node, table(
     columns: node.widths.map(width => width * 1%),
     align: if boxed { node.numeric.map(numeric => if numeric { end } else { start }) } else { start },
-    inset: if boxed { 0.5em } else { (x, y) => (left: 0pt, right: node.gaps.at(x) * 1pt, bottom: 0.55em, top: if node.style == "form" { 2.4em } else { 0.55em }) },
+    inset: if boxed { 0.5em } else { (x, y) => (left: 0pt, right: node.gaps.at(x) * 1pt, bottom: 0.55em * space, top: if node.style == "form" { 2.4em } else { 0.55em * space }) },
     stroke: if boxed { hairline } else { (x, y) => (bottom: if node.header and y == 0 { 0.9pt + ink } else { hairline }) },
     ..rows.flatten(),
   ))

@@ -14,9 +14,10 @@ import { PAPER_SIZES } from '../layout/pages.ts';
 import type { PackPaper } from './append-papers.ts';
 import { declareAccessible } from './declare-accessible.ts';
 import { createFontPicker, type ReadFont } from './fonts.ts';
+import { withFittedEnd } from './last-page.ts';
 import { findKeeps } from './page-breaks.ts';
 import { pageRuns } from './page-runs.ts';
-import { EMBEDDED_FILE, openPdf } from './pdf-objects.ts';
+import { EMBEDDED_FILE, openPdf, type PdfObjects } from './pdf-objects.ts';
 import { TEMPLATE } from './template.ts';
 import { rebuildTextLayer } from './text-layer/rebuild-text-layer.ts';
 import { createTypstData, mapInOrder } from './typst-data.ts';
@@ -92,6 +93,7 @@ async function typeset(
     date: { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() },
     language: doc.language,
     mainLanguage: doc.mainLanguage,
+    onPage: t('onPage'),
     font: fonts.textFont,
     width,
     height,
@@ -104,12 +106,15 @@ async function typeset(
       blocks: await data.blocks(blocks, { width, height, keeps: findKeeps(blocks, width) }),
     })),
   };
-  files.set('data.json', strToU8(JSON.stringify(json)));
   files.set('footer.json', strToU8(JSON.stringify(footer)));
   const fontFiles = await fonts.files();
   warnings.push(...fonts.warnings());
   typesetter.onStage?.('layout');
-  const pdf = openPdf(await typesetter.compile(TEMPLATE, files, fontFiles));
+  const setWith = async (spacing: number): Promise<PdfObjects> => {
+    files.set('data.json', strToU8(JSON.stringify({ ...json, spacing })));
+    return openPdf(await typesetter.compile(TEMPLATE, files, fontFiles));
+  };
+  const pdf = await (doc.fitsEnd ? withFittedEnd(setWith) : setWith(1));
   rebuildTextLayer(pdf, fonts.shapedFonts());
   for (const file of embedded ? pdf.all(EMBEDDED_FILE) : [])
     pdf.write({ ...file, entries: `${file.entries}\n  ${LEGACY_MARKER}` });

@@ -5,6 +5,7 @@ import type { CalendarDate } from '../../domain/time.ts';
 import { layOut } from '../build-printable.ts';
 import { cells, descendants, joined, paragraph } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
+import { unlessTitle } from '../layout/head.ts';
 import type { Block } from '../layout/model.ts';
 import { meetingDates, meetingTimes } from '../layout/times.ts';
 import { nameTarget } from '../markdown/markdown-text.ts';
@@ -48,8 +49,8 @@ export function readableBlocks(
 /** Replaces the PDF's masthead and subtitle. The place is among the facts that follow. */
 function headOf(context: Context): readonly Block[] {
   const { t, record, title, days } = context;
-  const series = title.includes(record.meta.series) ? '' : record.meta.series;
-  const theme = days.size === 1 ? (record.days[0]?.title ?? '') : '';
+  const series = title.includes(record.meta.series) ? '' : unlessTitle(record.meta.series, context);
+  const theme = days.size === 1 ? unlessTitle(record.days[0]?.title ?? '', context) : '';
   const facts = [
     [t('date'), meetingDates(context)],
     [t('time'), meetingTimes(context)],

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
+import { ended, tasks } from '../publish/ended-meeting.ts';
 import { exported, minuted, reopen, withMeta } from '../publish/export-samples.ts';
 import { action, para, remark } from '../publish/sample-record.ts';
 import { importDocument } from './documents.ts';
@@ -85,6 +86,24 @@ describe.each([
       // The list does not print where an action item was carried from.
       const listed = (each: MeetingRecord) => outcomes(each).actions.map((facts) => facts.slice(0, -1));
       expect(listed(record)).toEqual(listed(spring));
+    },
+  );
+
+  test('a list of action items with one column for date and state, as 0.8.0 wrote it, is read alike', async () => {
+    const [old, today] = [
+      await again(spring, { what: 'actions', layoutRevision: 6 }),
+      await again(spring, { what: 'actions' }),
+    ];
+    expect(outcomes(old.record).actions).toEqual(outcomes(today.record).actions);
+  });
+
+  test.each(['en', 'de', 'fr', 'es'] as const)(
+    'a table after the minutes, and the line that points to it, add nothing, from %s',
+    async (language) => {
+      const meeting = withMeta(ended(...tasks(40)), { language });
+      const [old, today] = [await again(meeting, { layoutRevision: 6 }), await again(meeting)];
+      expect(outcomes(today.record)).toEqual(outcomes(meeting));
+      expect(today.record).toEqual(old.record);
     },
   );
 

@@ -23,6 +23,12 @@ test.for([
   ['0.6.0', { hasDetailsApart: true, format: 4 }, 4],
   ['0.7.0', { hasDetailsApart: true, format: 4, hasDayEnds: true }, 5],
   ['0.8.0', { hasDetailsApart: true, format: 4, hasDayEnds: true, hasTidyRecord: true }, 6],
+  ['0.9.0', { hasDetailsApart: true, format: 4, hasDayEnds: true, hasTidyRecord: true, revision: 7 }, 7],
+  [
+    'a later release',
+    { hasDetailsApart: true, format: 4, hasDayEnds: true, hasTidyRecord: true, revision: 99 },
+    7,
+  ],
 ] as const)('the markers that %s stored give its revision', ([, markers, revision]) => {
   expect(revisionOf({ record: emptyRecord(), layout: {}, ...markers })).toBe(revision);
 });

@@ -17,6 +17,9 @@ export function isOwnExport(styles: string): boolean {
 }
 
 const CONTENTS = /<h2>[^<]*<\/h2>(?:<nav>.*?<\/nav>)+/s;
+/** The first page's line about a table that follows the minutes: "Action items (27): see …". */
+const POINTER =
+  /<p><a href="#\w+">[^<]*\(\d+\)\s?: (?:see the table|siehe die Tabelle|voir le tableau|véase la tabla) (?:(?!<\/p>).)*<\/p>/g;
 const LINK_NOTE = /(?<=<a href="[^#][^>]*>(?:(?!<\/a>).){1,500}<\/a>)<sup>\d{1,3}<\/sup>/g;
 const ITEM_NUMBER = /<a id="item_\d+"><\/a>\d+(?= )/g;
 const SUMMARY =
@@ -43,6 +46,7 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
   const isRepeat = (row: string): boolean => anchors.has(/<a href="#(\w+)">/.exec(row)?.[1]);
   const plain = html
     .replace(CONTENTS, '')
+    .replace(POINTER, '')
     .replace(LINK_NOTE, '')
     .replace(ITEM_NUMBER, '$&.')
     .replace(SUMMARY, (whole, id: string, title: string, head = '', body: string) => {
@@ -84,12 +88,13 @@ export function actionLine(tick: string, who: string, rest: string): string {
   return writeAction({ tick, who, text: parts.join(' · '), facts: [carried, state, due, helpers] });
 }
 
-/** `null` unless every row is an action item: number, words, assignees, date and state, and agenda item. */
+/** `null` unless every row is an action item: number, words, assignees, date, state and agenda item. Up to 0.8.0, date and state shared a cell. */
 function listedActions(body: string): string | null {
   const lines = (body.match(/<tr>.*?<\/tr>/gs) ?? []).map((row) => {
     const cells = [...row.matchAll(/<td>(?:<p>)?(.*?)(?:<\/p>)?<\/td>/gs)].map(([, cell = '']) => cell);
-    const [number = '', words = '', people = '', when = '', place = ''] = cells;
-    if (cells.length !== 5 || !/\bA\d+[b-z]*$/.test(number)) return null;
+    const [number = '', words = '', people = ''] = cells;
+    const [when, place] = [cells.slice(3, -1).join(' ').trim(), cells.at(-1)];
+    if (![5, 6].includes(cells.length) || !/\bA\d+[b-z]*$/.test(number)) return null;
     const [text = '', title = ''] = words.split('</p><p>');
     const [who = '', helpers = ''] = people.split(/(?:^|\s|<br \/>)(?:with|mit|avec|con) /);
     const [, due = '', state = ''] =

@@ -41,6 +41,16 @@ const TEXT_OBJECT =
   /\/MCID (\d+)|\/Artifact|^1 0 0 -1 (\S+) (\S+) cm\n((?:.* (?:cs|scn)\n)*)BT\n([\s\S]*?)^ET$/dgm;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
 
+/** The lowest baseline on a page, without its header and footer. */
+export function lowestBaseline(content: string): number {
+  let [lowest, isTagged] = [Number.POSITIVE_INFINITY, false];
+  for (const [, id, , y] of content.matchAll(TEXT_OBJECT)) {
+    if (y === undefined) isTagged = id !== undefined;
+    else if (isTagged) lowest = Math.min(lowest, Number(y));
+  }
+  return lowest;
+}
+
 /** The fragments in the font with this resource name, in the order of drawing. */
 export function readFragments(content: string, font: string, info: GlyphInfo): readonly Fragment[] {
   const fragments: Fragment[] = [];
