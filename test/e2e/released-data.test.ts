@@ -176,6 +176,16 @@ test('the database of b22b09d0 opens whole, with its days’ ends and its unsent
   }
 });
 
+test('the database of e2220fb7 opens whole, and its version reads as it did', async () => {
+  const folder = join(ROOT, 'test', 'fixtures', 'released-e2220fb7');
+  const page = await openProfile(await unpackDatabase(folder, 5194), '2027-01-05T09:00:00Z');
+  await page.evaluate(() => location.assign('#/m/iJyPLCMNNkmkW_DIirZMqw/publish'));
+  await expectFields(page, join(folder, 'meeting.json'));
+  await chooseFormat(page, 'Markdown');
+  await pickVersion(page, 'Version 1');
+  expect(String(await saveExport(page, 'readable'))).toBe(readFileSync(join(folder, 'version-1.md'), 'utf8'));
+});
+
 test.each([
   ['during the backup', 'keptBytes'],
   ['between the backup and the upgrade', 'updates'],

@@ -12,6 +12,9 @@ import { exportName } from '../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, statusWords } from '../../../shared/publish/published.ts';
 import { redactWithAmendments } from '../../../shared/publish/versions/amendments.ts';
+import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
+import { present } from '../doc/peers.ts';
+import { exportedText, reopen } from './export-samples.ts';
 import { NOW } from './sample-record.ts';
 
 const MINUTES = defaultPublishOptions('minutes', NOW);
@@ -67,4 +70,15 @@ test('words that are struck out of approved minutes are listed as an amendment',
   expect(redactWithAmendments(record, MINUTES).amendments).toMatchObject([
     { before: 'We sold forty crates.', after: '[struck out: We sold forty crates.]' },
   ]);
+});
+
+test.for(['meeting.json', 'meeting.quorum'])('the version in %s of 0.8.0 keeps its words', async (name) => {
+  const frozen = (file: string) =>
+    readFileSync(new URL(`../../fixtures/released-e2220fb7/${file}`, import.meta.url));
+  const today = imported(reopen(name, frozen(name)).record);
+  const opened = openVersion(today, present(standingVersion(today)));
+  if (!opened.ok) throw new Error('The version does not open.');
+  const { record, options } = opened.value;
+  expect(await exportedText('readable', record, options)).toBe(String(frozen('version-1.md')));
+  expect(await exportedText('html', record, options)).toContain('Due, state');
 });

@@ -19,6 +19,7 @@ import orchardLinks from '../../../fixtures/released-881e2861/links.json' with {
 import links from '../../../fixtures/released-c126677e/links.json' with { type: 'json' };
 import offline from '../../../fixtures/released-c126677e/offline-week.json' with { type: 'json' };
 import harbourLinks from '../../../fixtures/released-d6bd50ea/links.json' with { type: 'json' };
+import quayLinks from '../../../fixtures/released-e2220fb7/links.json' with { type: 'json' };
 import { date, deskOf } from '../series/desk.ts';
 import { testPage } from '../test-session.ts';
 import { type Device, eventually, startDevice, startServer } from './team.ts';
@@ -125,6 +126,19 @@ test.for(['view', 'series'] as const)('the %s link of d6bd50ea gives the meeting
     'Written while the owner was away.',
   );
   if (kind === 'series') await arrived(device, 'd244bce45df8a67d9644578f79ee497c' as MeetingId);
+});
+
+test('the edit link of e2220fb7 gives the meeting with its version', async () => {
+  const database = readFileSync(new URL('../released-e2220fb7/relay.sqlite', RELAY));
+  const server = await startServer({ now: () => 0 }, database);
+  const invite = decodeInvite(quayLinks.edit.slice(quayLinks.edit.indexOf('v2.')));
+  if (!invite.ok) throw new Error(invite.error.code);
+  const device = await startDevice('Tove', () => Date.UTC(2027, 0, 5) as Instant);
+  await device.join({ ...invite.value, relays: [server.address] });
+  const { meeting } = invite.value;
+  await arrived(device, meeting);
+  await eventually(async () => (await device.library.read(meeting)).publications.length).toBe(1);
+  expect(JSON.stringify(await device.library.read(meeting))).toContain('We take the second offer');
 });
 
 test.for([
