@@ -56,7 +56,7 @@ const toggle = (page: Page, name: string | RegExp) => page.getByRole('switch', {
 describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
   test('the system’s parts of the window take the theme that is chosen in Settings', async () => {
     const { app, page } = await startDesktop();
-    await chooseInMenu(app, 'settings');
+    await page.getByRole('link', { name: 'Settings' }).click();
     for (const theme of ['Dark', 'System']) {
       await page.getByRole('radiogroup', { name: 'Theme' }).getByText(theme).click();
       await expect
