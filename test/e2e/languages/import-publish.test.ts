@@ -117,7 +117,6 @@ test('Publish, and opening the saved file', async () => {
   await app.context.route('**/*.wasm', (route) => route.abort());
   await press(page, 'publish.save.pdf');
   await shown(page, 'publish.error.notLoaded');
-  await page.locator('summary').last().click();
   await showOptions(page);
   await checkScreen(page, 'publish-failed', language);
 
