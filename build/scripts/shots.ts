@@ -142,7 +142,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await shoot('search');
   await place('#/join');
   await page.getByRole('textbox', { name: 'Invite' }).fill(inviteTo(app));
-  await page.getByText('Syncs through').waitFor();
+  await page.getByText('You can edit').waitFor();
   await shoot('join');
   await page.getByRole('button', { name: 'Join' }).click();
   await page.getByRole('heading', { name: 'Waiting for the meeting' }).waitFor();

@@ -29,6 +29,7 @@ import { DropImport } from './drop-import.tsx';
 import { ErrorBoundary } from './errors/error-boundary.tsx';
 import { useRestoreFocus } from './focus/use-restore-focus.ts';
 import { Help } from './help.tsx';
+import { beginArrival, useArrivalEnd } from './meeting/arrival.ts';
 import { useBeside } from './meeting/beside.ts';
 import { useFollowUp } from './meeting/use-follow-up.ts';
 import { useOpenTimer } from './meeting/use-open-timer.ts';
@@ -136,7 +137,13 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
     },
     [go],
   );
-  const toDay = useCallback((id: MeetingId) => go(dayPath(id)), [go]);
+  const toJoined = useCallback(
+    (id: MeetingId, bySeriesLink: boolean) => {
+      if (bySeriesLink) beginArrival(id);
+      go(dayPath(id));
+    },
+    [go],
+  );
   const toMinutes = useCallback(
     (id: MeetingId, item: ItemId) => go(meetingPath(id, 'run', item), { state: toWrite(item) }),
     [go],
@@ -155,6 +162,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const invite = useGivenInvite(path, go);
   const place = readMeetingPath(path);
   const meetingId = place?.id;
+  useArrivalEnd(meetingId);
   const beside = useBeside(meetingId);
   const { show, toggle } = beside;
   const share = useCallback(() => show({ kind: 'share' }), [show]);
@@ -209,11 +217,12 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
             acts={acts}
             onImported={toImported}
             invite={invite}
-            onJoined={toDay}
+            onJoined={toJoined}
             beside={beside}
             onSearch={showPalette}
             pdfWished={pdfWished}
             onPdfAnswered={pdfAnswered}
+            onSavePdf={savePdf}
           />
         </ErrorBoundary>
       </div>

@@ -79,7 +79,7 @@ test('a guest loads the editor before joining, the meeting after it, and everyth
   await guest.goto(link, { waitUntil: 'commit' });
 
   await guest.getByLabel('Your name').fill('Ines');
-  await guest.getByRole('textbox', { name: 'Invite' }).waitFor();
+  await guest.getByRole('button', { name: 'Show invite' }).waitFor();
   await guest.clock.fastForward(30_000);
   await guest.getByLabel('Your name').fill('Ines Maur');
   expect(asked).toContainEqual(expect.stringContaining('/live-editor-'));

@@ -504,6 +504,7 @@ describe('joining', () => {
     page = await app.open(`#/join/${code}`);
     await page.getByText('Spring review').waitFor();
     await page.waitForURL(/#\/join$/);
+    await button('Show invite').click();
     await expect.poll(() => page.getByRole('textbox', { name: 'Invite' }).inputValue()).toContain(code);
     await expect.poll(() => page.title()).toBe('Join a meeting - Quorum');
     await button('Join').click();
@@ -543,7 +544,9 @@ describe('joining', () => {
       `> Hello Jonas,\n> this is the link:\n> ${link.slice(0, 60)}\n> ${link.slice(60)}\n> Ines`,
     );
     await page.getByText('Spring review').waitFor();
-    await field.press('Enter');
+    // The field gives way to the meeting's title, and passes the caret on.
+    expect(await field.count()).toBe(0);
+    await page.keyboard.press('Enter');
     await page.getByText('Enter your name.').waitFor();
   });
 
@@ -552,12 +555,12 @@ describe('joining', () => {
     page = await app.open();
     await page.getByRole('button', { name: /^Join with an invite/ }).waitFor();
     const given = invite('Spring review');
-    const paste = () =>
+    const paste = (pasted = given) =>
       page.evaluate((text) => {
         const data = new DataTransfer();
         data.setData('text/plain', text);
         document.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true }));
-      }, encodeInvite(given));
+      }, encodeInvite(pasted));
     await paste();
     await page.getByRole('textbox', { name: 'Your name' }).fill('Jonas Lindqvist');
     await button('Join').click();
@@ -565,7 +568,18 @@ describe('joining', () => {
     await page.getByRole('link', { name: 'Back' }).click();
     await page.getByRole('button', { name: /^Join with an invite/ }).waitFor();
     await paste();
-    await page.getByText('You’ve already joined this meeting.').waitFor();
+    await page.getByRole('heading', { name: 'Waiting for the meeting' }).waitFor();
+    // A link that names another server, or a series, is not taken without a press.
+    for (const more of [
+      { relays: ['ws://127.0.0.1:9/signal'] },
+      { series: { secret: invite('').secret, owner: given.secret }, owner: given.secret },
+    ]) {
+      await page.getByRole('link', { name: /^(Back|Home)$/ }).click();
+      await page.getByRole('button', { name: /^Join with an invite/ }).waitFor();
+      await paste({ ...given, ...more });
+      await page.getByText('You’ve already joined this meeting.').waitFor();
+    }
+    await button('Show invite').click();
     const field = page.getByRole('textbox', { name: 'Invite' });
     await field.fill(encodeInvite({ ...given, secret: invite('').secret }));
     await page.getByText('You’re already waiting for this meeting with another invite.').waitFor();

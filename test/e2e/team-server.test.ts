@@ -68,7 +68,6 @@ test('the token is entered once on Home, and reaches guests and the desktop app 
   await page.getByText(/already there/).waitFor();
   await page.getByRole('dialog').getByText('no longer accepts').waitFor({ state: 'detached' });
   await guest.goto(await link.inputValue());
-  await button(guest, 'Open meeting').click();
   await guest.getByRole('button', { name: /^2 online/ }).waitFor();
 
   // It changes again, and is entered on Home, which also offers the owner a recovery code.

@@ -27,6 +27,7 @@ import {
   useOpenMeeting,
   useSync,
 } from '../../session/meeting/meeting-context.tsx';
+import { isPast } from '../../session/meeting/people/join-people.ts';
 import { useKeptAwake } from '../../session/meeting/run/use-kept-awake.ts';
 import { EarlierTalkProvider } from '../../session/meeting/text/earlier-talk.tsx';
 import { useServices } from '../../session/services.tsx';
@@ -48,10 +49,12 @@ import { Busy } from '../routes/busy.tsx';
 import { HOME, type MeetingPlace, meetingPath, openingPath } from '../routes/paths.ts';
 import { usePageTitle } from '../routes/use-page-title.ts';
 import { viewOfDay } from '../routes/view-of-day.ts';
+import { useArrival } from './arrival.ts';
 import type { BesideMeeting } from './beside.ts';
 import { BesideView, preloadBeside } from './beside-view.tsx';
 import { useAsCurrent } from './current-meeting.tsx';
 import { DisclosureQuestion } from './disclosure-question.tsx';
+import { FollowLink } from './follow-link.tsx';
 import { preloadView, VIEWS } from './meeting-code.ts';
 import { MeetingPrint } from './meeting-print.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
@@ -79,9 +82,20 @@ export interface MeetingFrameProps extends MeetingViewProps {
   readonly acts: LibraryActs;
   readonly preferences: PreferencesStore;
   readonly beside: BesideMeeting;
+  readonly onSavePdf: () => void;
 }
 
 export function MeetingFrame(props: MeetingFrameProps) {
+  const arrival = useArrival(props.place.id);
+  return (
+    <>
+      {arrival && arrival.phase !== 'settled' && <FollowLink arrival={arrival} />}
+      {arrival?.phase === 'choosing' ? <Busy /> : <Opener {...props} />}
+    </>
+  );
+}
+
+function Opener(props: MeetingFrameProps) {
   const { place } = props;
   const { opening, reopen } = useOpening(place.id);
   // While the document is read, not after it.
@@ -103,7 +117,10 @@ function Entrance(props: MeetingFrameProps) {
   const { id, meeting, sync } = useOpenMeeting();
   const { now, ownZone } = useServices();
   const redirect = useRedirect(`/m/${id}`);
-  const isWaiting = useAccess().kind === 'waiting';
+  const lacksSeries = useArrival(id)?.phase === 'downloading';
+  // A newcomer would start to write in last week's minutes.
+  const isHeldBack = useMeeting((open) => lacksSeries && isPast({ now, ownZone }, open));
+  const isWaiting = useAccess().kind === 'waiting' || isHeldBack;
   const [hasWaited, setHasWaited] = useState(isWaiting);
   // Before anything is painted: the view that the address had would only be made to be thrown away (100 ms at 40 items).
   useLayoutEffect(() => {
@@ -187,6 +204,7 @@ function OpenFrame(props: MeetingFrameProps) {
         <MeetingNotices
           place={place}
           beside={beside}
+          onSavePdf={props.onSavePdf}
           onRestore={(name) => props.acts.restore(place.id, name)}
         />
       </PanelBoundary>

@@ -18,7 +18,9 @@ import { historyPath, type MeetingPlace } from '../routes/paths.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
 import { GuestWarning } from './guest-warning.tsx';
 import { HostingNotice } from './hosting-notice.tsx';
+import { KeepTabNotice } from './keep-tab-notice.tsx';
 import { LostFilesNotice } from './lost-files-notice.tsx';
+import { OtherMeetingNotice } from './other-meeting-notice.tsx';
 import { RoundNotices } from './round-notices.tsx';
 import { SeriesNotices } from './series-notices.tsx';
 import { StateNotices } from './state-notices.tsx';
@@ -29,6 +31,7 @@ const EVENT = lazyCode(async () => (await import('../../features/calendar/event-
 export function MeetingNotices(props: {
   readonly place: MeetingPlace;
   readonly beside: BesideMeeting;
+  readonly onSavePdf: () => void;
   readonly onRestore: (title: string) => void;
 }): ReactNode {
   const { place, beside } = props;
@@ -58,6 +61,7 @@ export function MeetingNotices(props: {
       )}
       {place.view !== 'history' && <DeletionNotice />}
       <HostingNotice />
+      {!isSecureContext && <KeepTabNotice onSavePdf={props.onSavePdf} />}
       {broughtBack && (
         <Notice kind="recovered">
           <RecoveredStrip {...broughtBack} />
@@ -67,6 +71,7 @@ export function MeetingNotices(props: {
       <WhoAreYou />
       <RoundNotices />
       <SeriesNotices />
+      <OtherMeetingNotice />
       {calendar && <LazyView code={EVENT} props={{ status: calendar }} waiting={null} />}
       <PdfOffer />
     </>

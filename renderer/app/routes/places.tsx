@@ -78,22 +78,23 @@ export interface PlacesProps {
   readonly acts: LibraryActs;
   readonly onImported: (id: MeetingId, isHeld: boolean) => void;
   readonly invite: GivenInvite;
-  readonly onJoined: (id: MeetingId) => void;
+  readonly onJoined: (id: MeetingId, bySeriesLink: boolean) => void;
   readonly beside: BesideMeeting;
   readonly onSearch: () => void;
   /** A PDF was asked for; Publish makes it. */
   readonly pdfWished: boolean;
   readonly onPdfAnswered: () => void;
+  readonly onSavePdf: () => void;
 }
 
 export function Places(props: PlacesProps) {
-  const { path, place, acts, preferences, invite, beside, pdfWished, onPdfAnswered } = props;
+  const { path, place, acts, preferences, invite, beside, pdfWished, onPdfAnswered, onSavePdf } = props;
   if (place) {
     return (
       <LazyView
         key={place.id}
         code={MEETING}
-        props={{ place, acts, preferences, beside, pdfWished, onPdfAnswered }}
+        props={{ place, acts, preferences, beside, pdfWished, onPdfAnswered, onSavePdf }}
         waiting={<Busy />}
       />
     );

@@ -4,6 +4,7 @@
 export const FIRST_WORDS = [
   'share.join.title',
   'share.join.leadBrowser',
+  'share.join.leadPlainHttp',
   'common.yourName',
   'common.yourNameHint',
   'share.join.submit',
@@ -18,6 +19,12 @@ export function showFirstForm(catalogs: Readonly<Record<string, FirstWords>>): v
   // With a service worker the app is here already.
   if (!root || root.firstChild || !/^#\/join\/./.test(location.hash) || navigator.serviceWorker?.controller)
     return;
+  try {
+    // A browser that has joined a meeting has a name, and needs no form if it is a member (use-first-form.ts).
+    if (localStorage.getItem('quorum:has-joined')) return;
+  } catch {
+    // Storage is blocked, which the app will report.
+  }
   const languages = navigator.languages.map((locale) => locale.toLowerCase().split(/[-_]/)[0] ?? '');
   const language = languages.find((each) => each in catalogs) ?? 'en';
   const words = catalogs[language];
@@ -30,7 +37,9 @@ export function showFirstForm(catalogs: Readonly<Record<string, FirstWords>>): v
 
   const form = add(add(root, 'main', { id: 'first-form', lang: language }), 'form');
   add(form, 'h1', { textContent: words['share.join.title'] });
-  add(form, 'p', { textContent: words['share.join.leadBrowser'] });
+  add(form, 'p', {
+    textContent: words[isSecureContext ? 'share.join.leadBrowser' : 'share.join.leadPlainHttp'],
+  });
   // Room for the invite, so that the field does not jump when that is shown.
   add(form, 'hr', { ariaHidden: 'true' });
   const field = add(form, 'div');

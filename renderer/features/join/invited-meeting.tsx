@@ -13,18 +13,30 @@ const WORDS: Readonly<Record<CopyHere, MessageKey | null>> = {
   deleted: 'share.join.copy.deleted',
   awaited: 'share.join.copy.awaited',
   unshared: 'share.join.copy.unshared',
+  member: 'share.join.copy.sameInvite',
   'same-room': 'share.join.copy.sameInvite',
+  ended: 'share.join.copy.earlierInvite',
   'earlier-room': 'share.join.copy.earlierInvite',
   'other-room': 'share.join.copy.otherInvite',
 };
 
-/** Which meeting an invite is for, where its people meet, and what of it is here. */
-export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: CopyHere }) {
+/** A page on HTTPS may not connect to a server without TLS. */
+export function isBlocked({ relays }: Invite): boolean {
+  return location.protocol === 'https:' && relays.every((relay) => /^ws:/i.test(secured(relay)));
+}
+
+/** Which meeting an invite is for and what of it is here. Its servers are named on request. */
+export function InvitedMeeting(props: {
+  readonly invite: Invite;
+  readonly copy: CopyHere;
+  readonly showsServers: boolean;
+}) {
   const { invite, copy } = props;
   // What an earlier link once gave says nothing about the access that this device has now.
-  const gives = copy !== 'earlier-room';
-  const blocked =
-    gives && location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(secured(relay)));
+  const gives = copy !== 'earlier-room' && copy !== 'ended';
+  const servers = invite.relays.map((relay) =>
+    isLoopback(relay) ? t('share.join.localServer') : relayName(relay),
+  );
   return (
     <section aria-label={t('share.join.invitedTo')} aria-live="polite" className={styles.meeting}>
       <Calendar />
@@ -32,11 +44,8 @@ export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: 
         <p className={styles.title}>{invite.title || t('common.untitledMeeting')}</p>
         {gives && (
           <p className={styles.where}>
-            {t(invite.writeKey ? 'share.join.canView' : 'share.join.canEdit', {
-              servers: invite.relays
-                .map((relay) => (isLoopback(relay) ? t('share.join.localServer') : relayName(relay)))
-                .join(', '),
-            })}
+            {t(invite.writeKey ? 'share.join.canView' : 'share.join.canEdit')}
+            {props.showsServers && ` · ${t('share.join.servers', { servers: servers.join(', ') })}`}
           </p>
         )}
         {gives && invite.series && (
@@ -45,7 +54,7 @@ export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: 
           </p>
         )}
         {WORDS[copy] && <p className={styles.copy}>{t(WORDS[copy])}</p>}
-        {blocked && (
+        {gives && isBlocked(invite) && (
           <p className={styles.warning}>
             <TriangleAlert />
             <span>{t('share.join.insecure')}</span>

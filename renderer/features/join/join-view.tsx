@@ -1,8 +1,8 @@
 // Joining a meeting with an invite: paste it, see which meeting it is, say who you are. Whatever is wrong with an invite
-// is said while it is pasted, not after a press.
+// is said while it is pasted, not after a press. A member who opens a link sees no form.
 
 import { ChevronLeft, Link2 } from 'lucide-react';
-import { type FormEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { type FormEvent, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { EXPOSED } from '../../../shared/invite/encoded-link.ts';
@@ -15,24 +15,26 @@ import { NameField } from '../../ui/controls/name-field.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { useSubmit } from '../../ui/use-submit.ts';
-import { InvitedMeeting } from './invited-meeting.tsx';
+import { InvitedMeeting, isBlocked } from './invited-meeting.tsx';
 import styles from './join-view.module.css';
 import { OpenInApp } from './open-in-app.tsx';
 import { type CopyHere, useCopyHere } from './use-copy-here.ts';
-import { useFirstForm } from './use-first-form.ts';
+import { retireFirstForm, useFirstForm } from './use-first-form.ts';
 
 export interface JoinViewProps {
   /** What the address or the clipboard held; '' for an empty field. */
   readonly given: string;
   readonly homeHref: string;
   readonly onName: (name: string) => void;
-  readonly onJoined: (id: MeetingId) => void;
+  readonly onJoined: (id: MeetingId, bySeriesLink: boolean) => void;
   /** The field holds a recovery code or a device link. */
   readonly onPersonalCode: (text: string) => void;
 }
 
+/** Joining only opens the meeting. */
+const KNOWN: ReadonlySet<CopyHere> = new Set(['member', 'ended', 'earlier-room']);
 /** Joining does nothing here that the page would warn of. */
-const PLAIN: ReadonlySet<CopyHere> = new Set(['none', 'awaited', 'same-room', 'earlier-room']);
+const PLAIN: ReadonlySet<CopyHere> = new Set(['none', 'awaited', 'same-room', ...KNOWN]);
 
 export function JoinView(props: JoinViewProps) {
   useEffect(prefetchConnection, []);
@@ -42,6 +44,7 @@ export function JoinView(props: JoinViewProps) {
   const given = isExposed ? props.given.slice(EXPOSED.length) : props.given;
   const [text, setText] = useState(given);
   const [name, setName] = useState(me.name);
+  const [showsDetails, setShowsDetails] = useState(false);
   const [pressed, setPressed] = useState(false);
   const { busy, problem, submit } = useSubmit();
   const inviteField = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
@@ -62,18 +65,31 @@ export function JoinView(props: JoinViewProps) {
     if (!invite) return inviteField.current?.focus();
     if (noName) return nameField.current?.focus();
     await submit(async () => {
-      await joinByInvite(services, invite);
+      if (copy !== 'ended') await joinByInvite(services, invite);
       // Then only: the disk writes one after the other, and the meeting waits for its place on it.
       if (name.trim() !== me.name) props.onName(name.trim());
-      props.onJoined(invite.meeting);
+      retireFirstForm();
+      props.onJoined(invite.meeting, invite.series !== undefined);
     });
   };
 
-  const isJoinDue = useFirstForm(nameField, setName) && text === given && copy !== 'asking';
+  const isLink = invite !== null && text === given;
+  const mayBeMember = isLink && !isExposed && !noName && name === me.name && !problem;
+  const isMember = mayBeMember && KNOWN.has(copy) && !(copy === 'member' && isBlocked(invite));
+  const [hasFirstForm] = useState(() => document.getElementById('first-form') !== null);
+  const isJoinDue = (useFirstForm(nameField, setName) || isMember) && isLink && copy !== 'asking';
   const joinNow = useEffectEvent(() => !pressed && !isExposed && PLAIN.has(copy) && enter());
   useEffect(() => {
     if (isJoinDue) void joinNow();
   }, [isJoinDue]);
+  // The first form is replaced at once, since somebody may be typing in it.
+  const isHidden = !hasFirstForm && (isMember || (mayBeMember && copy === 'asking'));
+  const showsInvite = !invite || showsDetails;
+  // A valid invite takes its field away, with the caret.
+  useLayoutEffect(() => {
+    if (!isHidden) (showsInvite ? inviteField : nameField).current?.focus();
+  }, [isHidden, showsInvite]);
+  if (isHidden) return null;
 
   return (
     <main className={styles.page}>
@@ -83,34 +99,40 @@ export function JoinView(props: JoinViewProps) {
         </a>
         <h1>{t('share.join.title')}</h1>
         <p className={styles.lead}>
-          {host.kind === 'browser' ? t('share.join.leadBrowser') : t('share.join.leadDesktop')}
+          {t(
+            host.kind === 'desktop'
+              ? 'share.join.leadDesktop'
+              : isSecureContext
+                ? 'share.join.leadBrowser'
+                : 'share.join.leadPlainHttp',
+          )}
         </p>
-        <TextField
-          label={t('share.invite')}
-          multiline
-          rows={3}
-          inputRef={inviteField}
-          onKeyDown={(event) => {
-            // An invite is pasted; nobody needs a new line in it.
-            if (event.key !== 'Enter' || event.shiftKey) return;
-            event.preventDefault();
-            event.currentTarget.form?.requestSubmit();
-          }}
-          value={text}
-          onChange={setText}
-          autoFocus={!invite}
-          spellCheck="false"
-          autoComplete="off"
-          placeholder={t('share.join.placeholder')}
-          error={inviteError(text, read, pressed)}
-          className={styles.invite}
-        />
-        {invite && <InvitedMeeting invite={invite} copy={copy} />}
+        {showsInvite && (
+          <TextField
+            label={t('share.invite')}
+            multiline
+            rows={3}
+            inputRef={inviteField}
+            onKeyDown={(event) => {
+              // An invite is pasted; nobody needs a new line in it.
+              if (event.key !== 'Enter' || event.shiftKey) return;
+              event.preventDefault();
+              event.currentTarget.form?.requestSubmit();
+            }}
+            value={text}
+            onChange={setText}
+            spellCheck="false"
+            autoComplete="off"
+            placeholder={t('share.join.placeholder')}
+            error={inviteError(text, read, pressed)}
+            className={styles.invite}
+          />
+        )}
+        {invite && <InvitedMeeting invite={invite} copy={copy} showsServers={showsDetails} />}
         <NameField
           inputRef={nameField}
           value={name}
           onChange={setName}
-          autoFocus={Boolean(invite)}
           error={pressed && invite && noName ? t('share.join.nameRequired') : ''}
         />
         {isExposed && text === given && (
@@ -125,11 +147,21 @@ export function JoinView(props: JoinViewProps) {
         )}
         <div className={styles.acts}>
           <Button type="submit" variant="primary" size="lg" icon={<Link2 />} isDisabled={busy}>
-            {copy === 'same-room' || copy === 'earlier-room' ? t('share.join.open') : t('share.join.submit')}
+            {copy === 'same-room' || KNOWN.has(copy) ? t('share.join.open') : t('share.join.submit')}
           </Button>
           {invite && (copy === 'other-room' || copy === 'unshared') && (
-            <Button size="lg" onPress={() => props.onJoined(invite.meeting)}>
+            <Button size="lg" onPress={() => props.onJoined(invite.meeting, false)}>
               {t('share.join.openCopy')}
+            </Button>
+          )}
+          {!showsInvite && (
+            <Button
+              size="lg"
+              variant="quiet"
+              className={styles.details}
+              onPress={() => setShowsDetails(true)}
+            >
+              {t('share.join.showInvite')}
             </Button>
           )}
         </div>

@@ -23,3 +23,12 @@ export function useFirstForm(
   }, [first, field, setName]);
   return wasPressed;
 }
+
+/** From now on, this browser opens an invite without the form of first-form.ts, which cannot import the key. */
+export function retireFirstForm(): void {
+  try {
+    localStorage.setItem('quorum:has-joined', '1');
+  } catch {
+    // The form is then shown again, which does no harm.
+  }
+}

@@ -1,7 +1,17 @@
 // The priorities of a meeting's notices.
 
-/** Work is at risk, cannot go on, or is being read by guests. */
-const URGENT = ['save-failed', 'damaged', 'read-only', 'split', 'repaired', 'guests', 'hosting'] as const;
+/** Work is at risk, cannot go on, or is being read by guests. A viewer always has `read-only`, so what they must see precedes it. */
+const URGENT = [
+  'save-failed',
+  'damaged',
+  'keep-tab',
+  'other-meeting',
+  'read-only',
+  'split',
+  'repaired',
+  'guests',
+  'hosting',
+] as const;
 /** These leave after a few seconds, so they would be missed behind one that waits for an answer. */
 const PASSING = ['moved-on', 'sync'] as const;
 
@@ -34,7 +44,7 @@ export function canWait(kind: NoticeKind): boolean {
 }
 
 /** Outside a meeting these have a row of their own: a lasting notice would hide their controls for good. */
-const OWN_ROW: readonly NoticeKind[] = ['approved', 'who-are-you', 'repeat-change'];
+const OWN_ROW: readonly NoticeKind[] = ['other-meeting', 'approved', 'who-are-you', 'repeat-change'];
 
 /** Which of the notices that apply are shown, most urgent first. */
 export function shownNotices(pending: readonly NoticeKind[], isInMeeting: boolean): NoticeKind[] {

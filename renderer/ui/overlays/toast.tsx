@@ -26,6 +26,8 @@ const TICK = 250;
 export interface ToastMessage {
   readonly text: string;
   readonly undo?: (() => void) | undefined;
+  /** A button other than Undo. */
+  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
   readonly tone?: 'neutral' | 'ok' | 'warn' | undefined;
   /** A message takes the place of an older one on the same subject, whose undo would take back too much. */
   readonly subject?: string | undefined;
@@ -159,12 +161,13 @@ function ToastLine(props: {
 }): ReactNode {
   const { toast, holdsBack, onClose } = props;
   const { undo } = toast;
+  const action = undo ? { label: t('common.undo'), run: undo } : toast.action;
   return (
     <div className={styles.toast}>
       {toast.tone === 'ok' && <Check />}
       {toast.tone === 'warn' && <TriangleAlert />}
       <span className={styles.text}>{toast.text}</span>
-      {undo && (
+      {action && (
         <>
           <span className={styles.left} aria-hidden>
             {Math.ceil(toast.left / 1000)} s
@@ -174,10 +177,10 @@ function ToastLine(props: {
             className={styles.button}
             onPress={() => {
               onClose();
-              undo();
+              action.run();
             }}
           >
-            {t('common.undo')}
+            {action.label}
           </Button>
         </>
       )}

@@ -48,7 +48,10 @@ export interface Visit extends Held {
 /** A meeting whose timer was used this recently is being held, whatever its date. */
 const STILL_HELD = 12 * 60 * MINUTE;
 
-function isPast(services: SeriesServices, { meta, days, run, publications }: Meeting): boolean {
+export function isPast(
+  services: Pick<SeriesServices, 'now' | 'ownZone'>,
+  { meta, days, run, publications }: Meeting,
+): boolean {
   if (meta.kind === 'series') return false;
   if (meta.template || publications.length > 0 || isMeetingOver(days, deriveRun(run))) return true;
   const today = todayIn(services, meta.timeZone);

@@ -1,0 +1,137 @@
+// Tells somebody who is in the wrong meeting of a series which one is on, and somebody who came by its link where that has led.
+
+import { ArrowRight } from 'lucide-react';
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { useLocation } from 'wouter';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { listedDay } from '../../session/library/meeting-times.ts';
+import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { MeetingSummary } from '../../session/series/series-list.ts';
+import { type SeriesView, useChoice } from '../../session/series/use-choice.ts';
+import { type Services, useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { Notice } from '../../ui/notices/notice.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { rich } from '../../ui/rich-message.ts';
+import { useArrival } from '../meeting/arrival.ts';
+import { dayPath, seriesPath } from '../routes/paths.ts';
+
+interface Advice {
+  /** A notice that was closed returns when this changes, as when the meeting that was due starts. */
+  readonly key: string;
+  readonly text: ReactNode;
+  readonly way?: { readonly label: string; readonly path: string; readonly isPrimary?: true };
+}
+
+export function OtherMeetingNotice(): ReactNode {
+  const { id } = useOpenMeeting();
+  const arrival = useArrival(id);
+  const isTemplate = useMeeting(({ meta }) => meta.template);
+  return (
+    <>
+      {!isTemplate && <AdviceStrip id={id} byLink={arrival !== null} />}
+      {arrival && arrival.own !== id && <WayBack from={id} to={arrival.own} />}
+    </>
+  );
+}
+
+function AdviceStrip({ id, byLink }: { readonly id: MeetingId; readonly byLink: boolean }): ReactNode {
+  const [view, services] = [useChoice(id), useServices()];
+  const [, go] = useLocation();
+  const [closed, setClosed] = useState('');
+  const advice = view && adviceOf(view, byLink, services);
+  if (!advice || advice.key === closed) return null;
+  const { way } = advice;
+  return (
+    <Notice kind="other-meeting">
+      <Strip
+        tone="accent"
+        role="status"
+        icon={way?.isPrimary && <ArrowRight />}
+        actions={
+          <>
+            {way && (
+              <Button
+                size="sm"
+                variant={way.isPrimary ? 'primary' : 'secondary'}
+                onPress={() => go(way.path)}
+              >
+                {way.label}
+              </Button>
+            )}
+            <Button size="sm" variant="quiet" onPress={() => setClosed(advice.key)}>
+              {t('common.close')}
+            </Button>
+          </>
+        }
+      >
+        {advice.text}
+      </Strip>
+    </Notice>
+  );
+}
+
+/** Somebody who chose a coming meeting, or one of today's two, is only told if they came by the link or another is running. */
+function adviceOf(
+  { own, tense, series, choice }: SeriesView,
+  byLink: boolean,
+  reader: Services,
+): Advice | null {
+  const { meeting, reason, obstacle, next } = choice;
+  const isLost = byLink || tense === 'past';
+  if (reason === 'running' || reason === 'today') {
+    const isWorthIt = reason === 'running' ? isLost || tense === 'present' : isLost && !meeting.isOver;
+    if (meeting.id === own.id || !isWorthIt) return null;
+    return {
+      key: `${reason} ${meeting.id}`,
+      text: rich(`series.other.${reason}`, {
+        title: meeting.title || t('common.untitledMeeting'),
+        when: dateOf(meeting, reader, true),
+        b: (text) => <strong>{text}</strong>,
+      }),
+      way: { label: t('series.other.go'), path: dayPath(meeting.id), isPrimary: true },
+    };
+  }
+  if (!obstacle || !(obstacle === 'viewer' ? isLost : byLink && tense === 'past')) return null;
+  const advice = { key: obstacle, text: t(`series.obstacle.${obstacle}`) };
+  if (obstacle === 'no-rule')
+    return { ...advice, way: { label: t('series.link.openSeries'), path: seriesPath(series) } };
+  if (obstacle !== 'not-today' || !next) return advice;
+  const label = t('series.link.openNext', { date: dateOf(next, reader) });
+  return { ...advice, way: { label, path: dayPath(next.id) } };
+}
+
+function WayBack({ from, to }: { readonly from: MeetingId; readonly to: MeetingId }): null {
+  const [reader, toasts] = [useServices(), useToasts()];
+  const [, go] = useLocation();
+  const all = useKeptMeetings()?.all;
+  const [here, there] = [from, to].map((id) => all?.find((each) => each.id === id && each.firstDay));
+  const offer = useEffectEvent((): void => {
+    if (!here || !there) return;
+    toasts.show({
+      text: t('series.link.led', { date: dateOf(here, reader) }),
+      action: { label: t('series.link.back', { date: dateOf(there, reader) }), run: () => go(dayPath(to)) },
+      subject: 'series-link',
+    });
+  });
+  const isKnown = Boolean(here && there);
+  const { drop } = toasts;
+  useEffect(() => {
+    if (!isKnown) return;
+    offer();
+    return () => drop('series-link');
+  }, [isKnown, drop]);
+  return null;
+}
+
+function dateOf(meeting: MeetingSummary, reader: Services, withTime = false): string {
+  const { firstDay, startMinutes } = meeting;
+  if (!firstDay) return '';
+  const day = listedDay(meeting, firstDay, reader);
+  return withTime && startMinutes !== null
+    ? `${day.date('short')} ${day.clock(startMinutes)}`
+    : day.date('short');
+}
