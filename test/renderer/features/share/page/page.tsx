@@ -149,7 +149,7 @@ function Page({ onName }: { readonly onName: (name: string) => void }) {
   return (
     <div className={appStyles.meeting} style={{ height: '100dvh' }}>
       <TopBar place={place} acts={acts} beside={beside} />
-      <MeetingNotices onRestore={() => {}} place={place} beside={beside} />
+      <MeetingNotices onSavePdf={() => {}} onRestore={() => {}} place={place} beside={beside} />
       <div className={appStyles.view}>
         {place.view === 'history' ? (
           <HistoryView
