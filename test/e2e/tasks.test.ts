@@ -190,6 +190,9 @@ test('Next shows a long review from its start, to the note taker too', async () 
   await openView(page, 'Run');
   await page.setViewportSize({ width: 1280, height: 600 });
   await page.getByRole('radio', { name: 'One item' }).click();
+  // The review is to follow an item whose minutes are long.
+  await button('Options for Review of action items').click();
+  await page.getByRole('menuitem', { name: 'Move down' }).click();
   await button(/^Start: Discussion/).click();
   await page.getByRole('button', { name: /^Next/ }).waitFor();
   await page.getByText('Saved on this device').waitFor();

@@ -176,15 +176,15 @@ test('week 2, with the host away and the clocks changed: the right Sam is remind
     .waitFor();
   await region(sam, 'My action items').getByText('fix the chart').waitFor();
   for (const page of [sam, namesake]) await meetings(page, 'Upcoming').click();
-  await namesake.getByRole('link', { name: /^10:0\d Discussion/ }).waitFor();
-  await moveOn(namesake, /^Start: Discussion/);
+  await namesake.getByRole('link', { name: /^10:0\d Review/ }).waitFor();
+  await moveOn(namesake, /^Start: Review/);
   await button(namesake, 'Start meeting').click();
-  await moveOn(namesake, /^Next: Review/);
   await region(namesake, 'Open action items').getByText('Samuel Lee').waitFor();
   expect(await namesake.getByText(/^You have \d+ action items? due/).count()).toBe(0);
   await sam.getByRole('checkbox', { name: 'Done: fix the chart' }).click();
   await minutes(sam, REVIEW).click();
   await sam.keyboard.type('Chart is live');
+  await moveOn(namesake, /^Next: Discussion/);
   await moveOn(namesake, /^Next: Budget/);
   await button(sam, 'Go to current item').waitFor();
   await sam.keyboard.type(' now');
@@ -204,6 +204,7 @@ test('week 3: the host opens Quorum offline, and has a new meeting beside the on
   await offline.routeWebSocket(/./, (socket) => socket.close());
   await offline.goto(served.url);
   await meetings(offline, 'Upcoming').click();
+  await showItem(offline, 'Discussion');
   await minutes(offline, 'Discussion').click();
   await offline.keyboard.type('Written on the train');
   await link(offline, 'Home').click();
@@ -213,6 +214,7 @@ test('week 3: the host opens Quorum offline, and has a new meeting beside the on
   for (const page of [host, sam]) await page.goto(served.url);
   await expect.poll(() => meetings(host, 'Past').count()).toBe(2);
   await meetings(sam, 'Upcoming').click();
+  await showItem(sam, 'Discussion');
   await minutes(sam, 'Discussion').getByText('Written on the train').waitFor();
   await meetings(host, 'Upcoming').click();
   await showItem(host, REVIEW);
