@@ -7,7 +7,7 @@ import type { ProxyProblem } from '../../../../shared/relay/probe.ts';
 import { type PeerProblem, peerProblem } from '../../../platform/peer-problem.ts';
 import { isSameHost, relayKind } from '../../../platform/relay-places.ts';
 import type { RemotePeer, TransportState } from '../../../sync/transport.ts';
-import { knownRelays, requiresKeyCheck } from '../../library/rooms/room-memory.ts';
+import { isOwner, knownRelays, requiresKeyCheck } from '../../library/rooms/room-memory.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../../sync-types.ts';
 
 export interface StatusFacts {
@@ -222,7 +222,8 @@ function whoIsUnreachable(
 ): SyncStatus['unreachable'] {
   if (!mesh || relayUp(mesh) || !online || paused || room.offline || room.ended) return null;
   if (isTokenRefused(mesh)) return null;
-  return proxy ?? (room.guest ? relayKind(room.invite.relays) : 'server');
+  // A member of a series is no guest in a meeting that their own device created.
+  return proxy ?? (room.guest || !isOwner(room) ? relayKind(room.invite.relays) : 'server');
 }
 
 /** Not counting the windows of this computer. */

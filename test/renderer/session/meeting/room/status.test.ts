@@ -133,6 +133,17 @@ describe('the status', () => {
     expect(look(4_100)).toMatchObject({ state: 'offline', unreachable });
   });
 
+  test('names the host for a member whose device created this meeting of the series', () => {
+    const [look, url] = [story(), 'ws://192.168.1.20:4718/signal'];
+    const room = {
+      ...ROOM,
+      self: 'ben',
+      invite: { ...ROOM.invite, owner: new Uint8Array(32), relays: [url] },
+    };
+    look(0, { room, mesh: { relays: [{ ...DOWN, url }] } });
+    expect(look(4_100).unreachable).toBe('host');
+  });
+
   test('is not live before something was exchanged', () => {
     const look = story();
     const relays = [{ ...UP, members: 2 }];
