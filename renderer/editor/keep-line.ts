@@ -1,6 +1,7 @@
 // Makes the caret's line the scroll anchor while one writes, and tells the anchor which changes are one's own.
 
 import { Extension } from '@tiptap/core';
+import type { Node } from '@tiptap/pm/model';
 import { Plugin } from '@tiptap/pm/state';
 import { isRemote } from './binding/sync-state.ts';
 import { anchorScroll } from './scroll-anchor.ts';
@@ -9,6 +10,10 @@ export const KeepLine = Extension.create({
   name: 'keepLine',
   addProseMirrorPlugins: () => [keepLine()],
 });
+
+function hasWords(node: Node): boolean {
+  return node.isText || node.children.some(hasWords);
+}
 
 function keepLine(): Plugin {
   let hasRemote = false;
@@ -23,7 +28,7 @@ function keepLine(): Plugin {
       const anchor = anchorScroll(view.dom);
       const release = anchor?.hold({
         // A caret that only waits in an empty text must not push out of view what loads above it.
-        hasFocus: () => view.hasFocus() && view.state.doc.textContent !== '',
+        hasFocus: () => view.hasFocus() && hasWords(view.state.doc),
         top: () => (view.isDestroyed ? null : view.coordsAtPos(view.state.selection.head, -1).top),
       });
       return {

@@ -6,7 +6,7 @@ import { RichTextView } from '../ui/text/rich-text-view.tsx';
 import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
 import { anchorScroll } from './scroll-anchor.ts';
-import { createSpeakerMarks } from './speakers/speaker-marks.ts';
+import { markSpeakers } from './speakers/speaker-marks.ts';
 
 /** A text as it is, following its changes, never changing it. `reason` says why it cannot be edited. */
 export function StaticText(props: {
@@ -27,12 +27,7 @@ export function StaticText(props: {
     return () => text.unobserveDeep(read);
   }, [text]);
   useEffect(() => void (frame.current && anchorScroll(frame.current)), []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the lines are made anew with the content
-  useEffect(() => {
-    const mark = createSpeakerMarks();
-    mark(shown.current, people);
-    return () => mark(null, people);
-  }, [content, people]);
+  useEffect(() => (shown.current ? markSpeakers(shown.current, people) : undefined), [people]);
   return (
     <section ref={frame} aria-label={props.label}>
       {props.heading && <div className={styles.head}>{props.heading}</div>}

@@ -157,7 +157,10 @@ function createMargin(page: HTMLElement): Margin {
     return placed.findLast(({ note }) => note.words().some(has))?.note ?? null;
   };
   const followCaret = debounce(() => {
-    if (![...store.getState().drawn].some(hasFocus)) store.setState({ active: noteAtCaret(), isOpen: false });
+    const { drawn, active, isOpen } = store.getState();
+    if ([...drawn].some(hasFocus)) return;
+    const atCaret = noteAtCaret();
+    if (atCaret !== active || isOpen) store.setState({ active: atCaret, isOpen: false });
   }, REST);
   /** To the note of the caret's words, or else the next. On selected words the shortcut starts a comment. */
   const goToNext = (event: KeyboardEvent): void => {

@@ -2,6 +2,7 @@ import { Extension } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import type { FollowUpStore } from '../../ui/text/follow-up.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
+import { isInline } from '../binding/writer.ts';
 
 /** Calls `onRemoved` when the user deletes an action item that has a history, or turns it into text. */
 export function watchFollowedLines(store: FollowUpStore, onRemoved: () => void): Extension {
@@ -16,7 +17,7 @@ export function watchFollowedLines(store: FollowUpStore, onRemoved: () => void):
   return Extension.create({
     name: 'followedLines',
     onTransaction: ({ transaction: tr }) => {
-      if (!store.getState().lines?.size || !tr.docChanged || isFromDocument(tr)) return;
+      if (!store.getState().lines?.size || !tr.docChanged || isFromDocument(tr) || isInline(tr)) return;
       if (countIn(tr.doc) < countIn(tr.before)) onRemoved();
     },
   });

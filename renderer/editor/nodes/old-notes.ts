@@ -18,6 +18,7 @@ import type { ProgressLine } from '../../../shared/domain/registers/register-lin
 import { noteKey, plainText } from '../../../shared/domain/registers/registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isFromDocument, sharedTextOf } from '../binding/sync-state.ts';
+import { isInline } from '../binding/writer.ts';
 
 export type ReviewNoteEvent = 'refused' | 'deleted';
 
@@ -73,6 +74,7 @@ export function guardReviewNotes(meeting: Y.Doc, tell: (event: ReviewNoteEvent) 
   return new Plugin({
     filterTransaction: (tr) => {
       if (!tr.docChanged || isFromDocument(tr) || reviewEntriesOf(meeting).size === 0) return true;
+      if (isInline(tr)) return true;
       const [before, after] = [outsideNotes(tr.before), outsideNotes(tr.doc)];
       const linesLost = before.words.split('\n').length - after.words.split('\n').length;
       if (after.notes >= before.notes && linesLost <= 0) return true;

@@ -1,44 +1,74 @@
 // Marks who speaks: "Mara: ..." at the start of a line, known people only. The line stays plain text, in the document and on
 // the page: the browser paints the mark (CSS Custom Highlights), as it does for selections and what was found. Its look is in
-// editor.module.css.
+// editor.module.css. The browser goes through every range of a highlight after each key, so lines far from the view have none.
 
+import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { readName } from '../../../shared/grammar/known-name.ts';
+import { scrollerOf } from '../../ui/scroller-of.ts';
 import { highlightOf } from '../highlight.ts';
 
 const MARK = 'speaker';
 /** A name, then a colon; what follows is said by them. */
 const HEAD = /^[^:\n]{1,60}(?=:(?:\s|$))/;
 
-/** Marks the speakers in `text`, and those only: the next call, with `null` the last one, takes the marks back. */
-export type MarkSpeakers = (text: Element | null, people: readonly Person[]) => void;
+/** Marks the speakers in `text` until the result is called. A change looks again only at the lines that it touched. */
+export function markSpeakers(text: Element, people: readonly Person[]): Dispose {
+  if (typeof Highlight === 'undefined') return () => {};
+  const marks = new Map<Element, Range>();
+  const names = new Map<string, boolean>();
+  const far = new WeakSet<Element>();
+  const view = new IntersectionObserver(
+    (entries) => {
+      for (const { target, isIntersecting } of entries) {
+        far[isIntersecting ? 'delete' : 'add'](target);
+        mark(target);
+      }
+    },
+    { root: scrollerOf(text), rootMargin: '50% 0%' },
+  );
 
-export function createSpeakerMarks(): MarkSpeakers {
-  let marked: readonly Range[] = [];
-  return (text, people) => {
-    if (typeof Highlight === 'undefined') return;
-    const found = text
-      ? [...text.querySelectorAll('p')].flatMap((line) => speakerOf(line, people) ?? [])
-      : [];
-    // Asked after each letter: marks that are taken and given again have the browser draw another frame.
-    if (found.length === marked.length && found.every((range, index) => isSame(range, marked[index]))) return;
-    const highlight = highlightOf(MARK);
-    for (const range of marked) highlight.delete(range);
-    for (const range of found) highlight.add(range);
-    marked = found;
+  function isName(head: string): boolean {
+    const answer = names.get(head) ?? readName(head, 0, people)?.end === head.length;
+    names.set(head, answer);
+    return answer;
+  }
+
+  function mark(line: Element): void {
+    const [words, old] = [line.firstChild, marks.get(line)];
+    const head = words instanceof Text && text.contains(line) ? HEAD.exec(words.data)?.[0] : undefined;
+    const hasName = head !== undefined && isName(head);
+    view[hasName ? 'observe' : 'unobserve'](line);
+    const end = hasName && !far.has(line) ? head.length : 0;
+    // A mark that is taken and given again has the browser draw another frame.
+    if (end > 0 && old?.startContainer === words && old.startOffset === 0 && old.endOffset === end) return;
+    if (old) highlightOf(MARK).delete(old);
+    marks.delete(line);
+    if (!words || end === 0) return;
+    const range = document.createRange();
+    range.setStart(words, 0);
+    range.setEnd(words, end);
+    marks.set(line, range);
+    highlightOf(MARK).add(range);
+  }
+
+  const edits = new MutationObserver((changes) => new Set(changes.flatMap(touchedLines)).forEach(mark));
+  edits.observe(text, { subtree: true, childList: true, characterData: true });
+  linesIn(text).forEach(mark);
+  return () => {
+    edits.disconnect();
+    view.disconnect();
+    view.takeRecords();
+    for (const range of marks.values()) highlightOf(MARK).delete(range);
   };
 }
 
-function isSame(range: Range, other: Range | undefined): boolean {
-  return range.startContainer === other?.startContainer && range.endOffset === other.endOffset;
+function linesIn(node: Node): Element[] {
+  if (!(node instanceof Element)) return [];
+  return node.matches('p') ? [node] : [...node.querySelectorAll('p')];
 }
 
-function speakerOf(line: Element, people: readonly Person[]): Range | null {
-  const { firstChild } = line;
-  const head = firstChild instanceof Text ? HEAD.exec(firstChild.data)?.[0] : undefined;
-  if (!firstChild || !head || readName(head, 0, people)?.end !== head.length) return null;
-  const range = document.createRange();
-  range.setStart(firstChild, 0);
-  range.setEnd(firstChild, head.length);
-  return range;
+function touchedLines({ target, addedNodes, removedNodes }: MutationRecord): Element[] {
+  const line = (target instanceof Element ? target : target.parentElement)?.closest('p');
+  return line ? [line] : [...addedNodes, ...removedNodes].flatMap(linesIn);
 }

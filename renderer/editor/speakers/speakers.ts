@@ -1,9 +1,9 @@
 import { Extension } from '@tiptap/core';
 import { Plugin } from '@tiptap/pm/state';
 import type { PeopleSource } from '../people-source.ts';
-import { createSpeakerMarks } from './speaker-marks.ts';
+import { markSpeakers } from './speaker-marks.ts';
 
-/** Marks the speakers in the editor, at most once a frame. */
+/** Marks the speakers in the editor. */
 export const Speakers = Extension.create<{ readonly people: PeopleSource | null }>({
   name: 'speakers',
   addOptions: () => ({ people: null }),
@@ -16,24 +16,15 @@ export const Speakers = Extension.create<{ readonly people: PeopleSource | null 
 function speakers(people: PeopleSource): Plugin {
   return new Plugin({
     view: (view) => {
-      const mark = createSpeakerMarks();
-      let frame = 0;
-      const soon = () => {
-        frame ||= requestAnimationFrame(() => {
-          frame = 0;
-          mark(view.dom, people.get());
-        });
-      };
-      const unwatch = people.watch(soon);
-      soon();
+      let stop = markSpeakers(view.dom, people.get());
+      const unwatch = people.watch(() => {
+        stop();
+        stop = markSpeakers(view.dom, people.get());
+      });
       return {
-        update: (_, before) => {
-          if (view.state.doc !== before.doc) soon();
-        },
         destroy: () => {
           unwatch();
-          cancelAnimationFrame(frame);
-          mark(null, []);
+          stop();
         },
       };
     },

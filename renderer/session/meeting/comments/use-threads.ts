@@ -1,6 +1,6 @@
 // The open meeting's threads. A comment shows at once; where its words stand is worked out off the typing path.
 
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -12,6 +12,8 @@ import { useOpenMeeting } from '../meeting-context.tsx';
 
 /** Milliseconds. */
 export const THREADS_THROTTLE = 400;
+/** While a colleague types without a pause. Reading takes as long as there are threads. */
+const TYPING_THROTTLE = 2_000;
 
 interface Threads {
   readonly store: StoreApi<readonly PlacedThread[]>;
@@ -41,14 +43,18 @@ function watchThreads(doc: Y.Doc): Threads {
   };
   const soon = throttle(read, THREADS_THROTTLE);
   const inPause = debounce(read, THREADS_THROTTLE);
+  const whileTyping = throttle(read, TYPING_THROTTLE);
   const comments = rootOf(doc, 'comments');
   comments.observeDeep(() => {
     isStale = true;
     queueMicrotask(read);
   });
-  doc.on('update', (_update, _origin, _doc, { local }) => {
+  doc.on('update', (_update, _origin, _doc, { local, changed }) => {
     isStale = true;
-    if (comments.size > 0) (local ? inPause : soon)();
+    if (comments.size === 0) return;
+    const isTyping = [...changed.keys()].every((type) => type instanceof Y.Text);
+    (local || isTyping ? inPause : soon)();
+    if (!local && isTyping) whileTyping();
   });
   return { store, read };
 }
