@@ -9,6 +9,7 @@ import { LOADED } from '../../../shared/doc/origins.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
+import { isMarkedAsTyping } from '../../../shared/text/crdt/write/context.ts';
 import { whileUnfrozen } from '../freezing.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { type Derived, putDerived } from '../lists/derived.ts';
@@ -200,7 +201,7 @@ export function openStoredMeeting(
 
   function onUpdate(update: Uint8Array, origin: unknown, _: Y.Doc, transaction: Y.Transaction): void {
     if (origin === LOADED) return;
-    log.append(update, !transaction.local);
+    log.append(update, !transaction.local, isMarkedAsTyping(transaction));
     if (marksConfidential(transaction)) void log.whenDurable()?.then(onConfidential);
   }
 

@@ -17,8 +17,11 @@ export interface SaveStatus {
 }
 
 export interface UpdateLog {
-  /** `theirs`: somebody else's, who has it too. It may wait a little for more, and costs the disk less. */
-  append(update: Uint8Array, theirs?: boolean): void;
+  /**
+   * `theirs`: somebody else's, who has it too. It may wait a little for more, and costs the disk less. So does what `isTyped`,
+   * except after a pause.
+   */
+  append(update: Uint8Array, theirs?: boolean, isTyped?: boolean): void;
   readonly status: SaveStatus;
   onStatus(listener: (status: SaveStatus) => void): Dispose;
   /** Tries again at once after a failure. */
@@ -55,6 +58,9 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   const inWrite: (() => void)[] = [];
   /** Something of one's own waits. */
   let urgent = false;
+  /** All of that was typed. */
+  let isTyping = false;
+  let typingPutAt = Number.NEGATIVE_INFINITY;
   const putLater = debounce(() => void put());
   const settling: ((status: SaveStatus) => void)[] = [];
   const retryLater = debounce(retry, retryEvery);
@@ -69,12 +75,14 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   /** Begins the next write: of others' words when more has come, of one's own once the press that made it is shown. */
   function next(): void {
     if (settling.length > 0 || (urgent && !isShown())) return void put();
-    putLater.after(urgent ? SHOWN_MS : GATHER_MS);
+    const restMs = isTyping ? typingPutAt + GATHER_MS - performance.now() : 0;
+    putLater.after(urgent ? Math.max(SHOWN_MS, restMs) : GATHER_MS);
   }
 
   async function put(): Promise<void> {
     putLater.cancel();
-    urgent = false;
+    if (isTyping) typingPutAt = performance.now();
+    urgent = isTyping = false;
     const [first, ...rest] = waiting;
     if (!first) return;
     const row = rest.length === 0 ? first : mergeUpdates(waiting);
@@ -117,9 +125,10 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   }
 
   return {
-    append: (update, theirs = false) => {
+    append: (update, theirs = false, isTyped = false) => {
       waiting.push(update);
-      const isFirst = !theirs && !urgent;
+      const isFirst = !theirs && (!urgent || (isTyping && !isTyped));
+      if (isFirst) isTyping = isTyped;
       urgent ||= !theirs;
       if (urgent && status.state === 'saved') tell({ ...status, state: 'saving' });
       if (writing.size === 0 && !retryLater.isPending() && (isFirst || !putLater.isPending())) next();

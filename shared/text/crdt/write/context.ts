@@ -33,6 +33,10 @@ export function markAsTyping({ meta }: Y.Transaction): void {
   meta.set(TYPING, true);
 }
 
+export function isMarkedAsTyping({ meta }: Y.Transaction): boolean {
+  return meta.has(TYPING);
+}
+
 export function isTyping({ doc }: TextIndex): boolean {
   return doc._transaction?.meta.has(TYPING) === true;
 }

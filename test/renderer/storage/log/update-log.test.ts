@@ -36,9 +36,9 @@ function slowDisk() {
 }
 
 /** Types into a document whose updates go to the log; `theirs`: as somebody at another computer. */
-function writer(log: UpdateLog, theirs = false) {
+function writer(log: UpdateLog, theirs = false, isTyped = false) {
   const doc = new Y.Doc();
-  doc.on('update', (update: Uint8Array) => log.append(update, theirs));
+  doc.on('update', (update: Uint8Array) => log.append(update, theirs, isTyped));
   const text = doc.getText('t');
   return { type: (letters: string) => text.insert(text.length, letters), text: () => text.toString() };
 }
@@ -81,7 +81,7 @@ describe('the update log', () => {
   describe('in a window that somebody looks at', () => {
     const page = { visibilityState: 'visible' };
     beforeEach(() => {
-      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
       page.visibilityState = 'visible';
       vi.stubGlobal('document', page);
     });
@@ -104,6 +104,58 @@ describe('the update log', () => {
       await disk.finish();
       expect(log.status.state).toBe('saved');
       expect(textOf(disk.rows)).toBe('ab');
+    });
+
+    /** The first key is on the disk, and the second waits for its turn. */
+    async function typeOn() {
+      const disk = slowDisk();
+      const log = createUpdateLog({ write: disk.write, now });
+      const { type } = writer(log, false, true);
+      type('a');
+      vi.advanceTimersByTime(20);
+      await disk.finish();
+      type('b');
+      vi.advanceTimersByTime(100);
+      expect([log.status.state, disk.pending.length]).toEqual(['saving', 0]);
+      return { disk, log, type };
+    }
+
+    test('writes the first key after a pause at once, and then twice a second, also beside a colleague', async () => {
+      const disk = slowDisk();
+      const log = createUpdateLog({ write: disk.write, now });
+      const [own, other] = [writer(log, false, true), writer(log, true)];
+      const writes: number[] = [];
+      for (let ms = 0; ms < 4_000; ms += 5) {
+        if (ms % 125 === 0 && (ms <= 1_500 || ms === 3_000)) own.type('a');
+        if (ms % 125 === 60 && ms < 1_500) other.type('b');
+        if (disk.pending.length > 0) {
+          writes.push(ms);
+          await disk.finish();
+        }
+        if (log.status.state === 'saved') expect(textOf(disk.rows).replaceAll('b', '')).toBe(own.text());
+        vi.advanceTimersByTime(5);
+      }
+      expect(writes).toEqual([20, 520, 1_020, 1_520, 3_020]);
+      expect(textOf(disk.rows)).toHaveLength(own.text().length + other.text().length);
+    });
+
+    test.each(['hurry', 'settled'] as const)(
+      'writes waiting keys at once when asked to (%s)',
+      async (how) => {
+        const { disk, log } = await typeOn();
+        void log[how]();
+        await disk.finish();
+        expect([log.status.state, textOf(disk.rows)]).toEqual(['saved', 'ab']);
+      },
+    );
+
+    test('writes a command at once, with the keys that wait, and a key after it does not delay it', async () => {
+      const { disk, log, type } = await typeOn();
+      writer(log).type('!');
+      type('c');
+      vi.advanceTimersByTime(20);
+      await disk.finish();
+      expect([log.status.state, textOf(disk.rows).length]).toEqual(['saved', 4]);
     });
 
     test.each(['hurry', 'settled'] as const)('writes at once when it is to be safe now (%s)', (how) => {
