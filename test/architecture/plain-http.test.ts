@@ -23,6 +23,7 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
     'platform/offline/build-check.ts',
     'storage/files/blobs.ts',
     'storage/files/file-pieces.ts',
+    'sync/relay/record-sender.ts',
     'sync/relay/records.ts',
   ],
   'navigator.clipboard': ['platform/copy-text.ts'],

@@ -14,7 +14,7 @@ export interface RelayKeys {
   readonly contentKey: Uint8Array;
   readonly canWrite: boolean;
   /** The write key of an editor, or the read key of a viewer. */
-  readonly signer: Signer;
+  readonly signer: Pick<DeviceKey, keyof Signer | 'seed'>;
   /** What a view-only invite holds. */
   readonly viewAccess: Required<RoomAccess>;
 }
@@ -44,8 +44,8 @@ export function relayKeysOf(access: RoomAccess): RelayKeys {
 
 function derive(access: RoomAccess): RelayKeys {
   const secret = readSecretOf(access);
-  const reader = createSigner(deriveKey(secret, 'reader'));
-  const signer = access.writeKey ? reader : createSigner(deriveKey(access.secret, 'writer'));
+  const reader = createDeviceKey(deriveKey(secret, 'reader'));
+  const signer = access.writeKey ? reader : createDeviceKey(deriveKey(access.secret, 'writer'));
   const writeKey = access.writeKey ?? signer.publicKey;
   const owner = access.owner ?? sharedOwner(access).publicKey;
   const policy = initialPolicy({ owner, writers: [writeKey], readers: [reader.publicKey] });

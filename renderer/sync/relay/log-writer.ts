@@ -17,7 +17,8 @@ import { PeerChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';
 import { MAX_DOCUMENT, MAX_UPDATE } from '../validation/update-validator.ts';
 import type { LogReader } from './log-reader.ts';
-import { writeRecord } from './records.ts';
+import { createRecordSender } from './record-sender.ts';
+import { draftRecord } from './records.ts';
 import type { RoomLog } from './room-log.ts';
 
 export interface LogWriter {
@@ -82,6 +83,7 @@ export function writeLog(
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
+  const records = createRecordSender(log);
   const flushLater = debounce(flush);
   const compactInPause = debounce(compact, SNAPSHOT_PAUSE_MS);
 
@@ -128,7 +130,7 @@ export function writeLog(
       isState || update.length > MAX_UPDATE
         ? { ...sender(), type: 'state' as const }
         : { type: 'update' as const };
-    const reply = await log.append(writeRecord(log.keys, { ...kind, update }, covers, covers && isInLog()));
+    const reply = await records.send(draftRecord(log.keys, { ...kind, update }, covers, covers && isInLog()));
     return reply.ok ? null : reply.error;
   }
 
@@ -164,6 +166,7 @@ export function writeLog(
   }
 
   function flush(): void {
+    records.hurry();
     const mustWait = !isIdle() && !(mayFollow() && outbox?.some(isMissing));
     // The next reply or key tries again.
     due = log.live && mustWait ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
@@ -248,6 +251,7 @@ export function writeLog(
       doc.off('update', onUpdate);
       waitingSince = Number.NEGATIVE_INFINITY;
       if (ownFlushed < ownChanges && !refusal) flush();
+      records.hurry();
       flushLater.cancel();
       compactInPause.cancel();
     },

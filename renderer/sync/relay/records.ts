@@ -15,6 +15,7 @@ import {
 import {
   digestOf,
   mayAppend,
+  type RecordDraft,
   roleOf,
   type Signer,
   signRecord,
@@ -44,24 +45,25 @@ export type LogEntry = { readonly kind: RecordKind; readonly covers?: Cursor } &
   | { readonly type: 'invalid' }
 );
 
+export function writeRecord(...args: Parameters<typeof draftRecord>): SignedRecord {
+  const [{ signer, room }] = args;
+  return signRecord(signer, room, draftRecord(...args));
+}
+
 /** A record with `covers` is a snapshot. `isRepeat` marks a snapshot that current subscribers do not need. */
-export function writeRecord(
+export function draftRecord(
   keys: RelayKeys,
   payload: Payload,
   covers?: Cursor,
   isRepeat = false,
-): SignedRecord {
+): RecordDraft {
   const body = encrypt(
     keys.contentKey,
     'record',
     encode(PAYLOAD, payload),
     isRepeat ? REPEAT_MARK : undefined,
   );
-  return signRecord(
-    keys.signer,
-    keys.room,
-    covers ? { kind: 'snapshot', body, covers } : { kind: 'update', body },
-  );
+  return covers ? { kind: 'snapshot', body, covers } : { kind: 'update', body };
 }
 
 /** `device` is the member's own, or the owner's, which carries members over to a new room. */
@@ -113,15 +115,28 @@ function successionStatement(next: Uint8Array): Uint8Array {
   return concatBytes(utf8ToBytes('quorum/succession/v1'), next);
 }
 
-export async function readRecord(keys: RelayKeys, record: SignedRecord): Promise<LogEntry> {
+/** `sent` are records that this device has signed. An update that is one of them, byte for byte, needs no second check. */
+export async function readRecord(
+  keys: RelayKeys,
+  record: SignedRecord,
+  sent: readonly SignedRecord[] = [],
+): Promise<LogEntry> {
   const { kind, covers } = record;
   const invalid = { kind, type: 'invalid' } as const;
-  if (!mayAppend(keys.policy, record) || !(await verify(keys, record))) return invalid;
+  const isEcho = sent.some((own) => isSameUpdate(own, record));
+  if (!mayAppend(keys.policy, record) || !(isEcho || (await verify(keys, record)))) return invalid;
   const plain = decrypt(keys.contentKey, kind === 'member' ? 'member' : 'record', record.body);
   if (!plain) return readGrant(keys, record) ?? readSuccession(keys, record) ?? invalid;
   if (kind !== 'member') return { kind, ...(covers && { covers }), ...(decode(PAYLOAD, plain) ?? invalid) };
   const member = await readMember(keys, record.author, plain);
   return member ? { kind, type: 'member', member } : invalid;
+}
+
+function isSameUpdate(a: SignedRecord, b: SignedRecord): boolean {
+  const areUpdates = [a, b].every(({ kind, covers }) => kind === 'update' && covers === null);
+  return (
+    areUpdates && (['signature', 'author', 'body'] as const).every((part) => equalBytes(a[part], b[part]))
+  );
 }
 
 async function readMember(keys: RelayKeys, author: Uint8Array, plain: Uint8Array): Promise<Member | null> {

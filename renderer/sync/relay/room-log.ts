@@ -87,6 +87,8 @@ export function openRoomLog(
   /** The last task of the queue, while further records can join it. */
   let batch: { readonly records: SignedRecord[]; through: Cursor } | null = null;
   let batchAt = Number.NEGATIVE_INFINITY;
+  /** The relay sends each of these back before its reply. */
+  const unanswered = new Set<SignedRecord>();
   const known = rotation && endOf(rotation, device);
   let rotated = known?.kind === 'rotated' ? known : null;
   let subscription = subscribe();
@@ -118,7 +120,7 @@ export function openRoomLog(
         await new Promise((resolve) => setTimeout(resolve));
         sliceStart = performance.now();
       }
-      entries.push(await readRecord(keys, record));
+      entries.push(await readRecord(keys, record, [...unanswered]));
     }
     for (const listener of listeners) listener.onEntries?.(entries, through);
   }
@@ -205,8 +207,10 @@ export function openRoomLog(
     listen: (listener) => void listeners.add(listener),
     append: async (record) => {
       if (isRetired?.()) return fail('offline');
+      unanswered.add(record);
       const reply = await subscription.append(record);
       await queue;
+      unanswered.delete(record);
       return reply;
     },
     send: (message, to) => {

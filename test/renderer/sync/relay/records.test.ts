@@ -60,6 +60,23 @@ describe('whatever a relay lets through, a member', () => {
     );
   });
 
+  test('checks no echo of an update that it has sent, but whatever differs from it', async () => {
+    const [sent, other] = [writeRecord(editor, UPDATE), writeRecord(editor, UPDATE)];
+    const verify = vi.spyOn(crypto.subtle, 'verify');
+    onTestFinished(() => verify.mockRestore());
+    expect(await readRecord(editor, structuredClone(sent), [sent])).toMatchObject(UPDATE);
+    expect(verify).not.toHaveBeenCalled();
+    const changes = [
+      { body: other.body },
+      { signature: other.signature },
+      { author: owner.publicKey },
+      { kind: 'snapshot', covers: { seq: 1, hash: 'a'.repeat(22) } },
+    ] as const;
+    for (const change of changes)
+      expect((await readRecord(editor, { ...sent, ...change }, [sent])).type).toBe('invalid');
+    expect(verify).toHaveBeenCalledTimes(changes.length);
+  });
+
   test('lets a device list only itself, with no more than its role', async () => {
     const read = async (...args: Parameters<typeof writeMemberRecord>) =>
       (await readRecord(editor, writeMemberRecord(...args))).type;
