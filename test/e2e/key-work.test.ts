@@ -26,8 +26,8 @@ function installCounter(): void {
       return result;
     });
   };
-  // Every comparison with a person's name normalizes it.
-  count('lookUps', String.prototype, 'normalize');
+  // Looking for a name, or a ticket, begins by cutting the line into words.
+  count('lookUps', String.prototype, 'matchAll');
   count('decorations', Range.prototype, 'setStart');
   count('decorations', Highlight.prototype, 'add');
   count('decorations', Document.prototype, 'createElement');
