@@ -41,6 +41,7 @@ import { saveProblem } from './storage/log/save-problem.ts';
 import { mergeCopiesOf } from './storage/safety/bring-back.ts';
 import { listen } from './stores/listen.ts';
 import { onPrint } from './stores/printing.ts';
+import { gaugeKey } from './sync/strain.ts';
 import { guardClearedFields } from './ui/keyboard/cleared-field.ts';
 import { trackFocusOrigin } from './ui/keyboard/focus-origin.ts';
 import { maskInputMethodKeys } from './ui/keyboard/input-method.ts';
@@ -48,6 +49,7 @@ import { finishPressOnRollover } from './ui/keyboard/rollover.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
 import { tolerateTranslation } from './ui/page-translation.ts';
 
+listen(window, { keydown: gaugeKey }, { capture: true });
 maskInputMethodKeys();
 finishPressOnRollover();
 trackFocusOrigin();

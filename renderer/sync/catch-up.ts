@@ -11,6 +11,7 @@ const QUIET_MS = 3_000;
 export interface CatchUps {
   listen(listener: CatchUpListener): Dispose;
   opened(change: PeerChange): void;
+  isOpen(change: PeerChange): boolean;
   /** A change is about to get into the document. */
   changing(change: PeerChange): void;
   /** Both ends are equal, or the link is closed. */
@@ -37,6 +38,7 @@ export function createCatchUps(doc: Y.Doc, now: () => number): CatchUps {
       return () => listeners.delete(listener);
     },
     opened: (change) => open.set(change, { before: null, last: now() }),
+    isOpen: (change) => open.has(change),
     changing: (change) => {
       const catchUp = open.get(change);
       if (!catchUp) return;

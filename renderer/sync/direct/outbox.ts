@@ -5,6 +5,7 @@ import * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
+import { strainedWait } from '../strain.ts';
 import { PeerChange, RelayChange } from '../validation/peer-change.ts';
 import { MAX_UPDATE } from '../validation/update-validator.ts';
 import { encodeFrame, MAX_PART_BYTES, type Part } from './messages.ts';
@@ -88,8 +89,8 @@ export function createOutbox(options: OutboxOptions): Outbox {
     );
     if (targets.length === 0) return;
     for (const { outbox } of targets) outbox.push(update);
-    const waitMs =
-      lastBatchAt + Math.min(BATCH_MS.max, BATCH_MS.perPeer * (peers.size - 1)) - performance.now();
+    const batchMs = Math.min(BATCH_MS.max, BATCH_MS.perPeer * (peers.size - 1));
+    const waitMs = Math.max(lastBatchAt + batchMs - performance.now(), strainedWait(lastBatchAt));
     if (waitMs > 0) flushBatch.after(waitMs);
     else queueMicrotask(flush);
   }

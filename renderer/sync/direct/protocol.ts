@@ -14,7 +14,8 @@ import { createUpdateValidator } from '../validation/update-validator.ts';
 import type { Connection } from './connection.ts';
 import { createDigest } from './digest.ts';
 import { createHeartbeatSender, noteHeartbeat } from './heartbeats.ts';
-import { decodeFrame, HEARTBEAT, type Part } from './messages.ts';
+import { createInbox } from './inbox.ts';
+import { decodeFrame, type Frame, HEARTBEAT, type Part } from './messages.ts';
 import { createOutbox } from './outbox.ts';
 import { createPeer, type Peer, type Peers } from './peer.ts';
 import { receivePresence } from './presence.ts';
@@ -88,6 +89,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
       counts.bytesSent += bytes;
     },
   });
+  const inbox = createInbox(takeTogether);
   const resync = createResync({
     doc,
     digest,
@@ -158,6 +160,32 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
     counts.bytesReceived += bytes.length;
     const frame = decodeFrame(bytes);
     if (!frame) return 'bad frame';
+    return inbox.hold(peer, frame, bytes.length) ? null : takeFrame(peer, frame);
+  }
+
+  /** As one change, which is stored and shown once. */
+  function takeTogether(peer: Peer, frames: readonly Frame[]): void {
+    const takeEach = (): void => {
+      for (const frame of frames) {
+        const fault = takeFrame(peer, frame);
+        if (fault) banList.strike(peer.hello, fault);
+      }
+    };
+    // The listeners of a catch-up, and another peer's update that has waited for these, must not act in this peer's name.
+    const isWaiting = [...linked.values()].some(({ origin }) => validator.waitingFor(origin) !== null);
+    try {
+      if (isWaiting || catchUps.isOpen(peer.origin)) takeEach();
+      else Y.transact(doc, takeEach, peer.origin, false);
+    } catch (error) {
+      // Whoever watches the document failed, which must not lose the frames of the next peer.
+      queueMicrotask(() => {
+        throw error;
+      });
+    }
+  }
+
+  function takeFrame(peer: Peer, frame: Frame): Fault | null {
+    if (banList.isDropped(peer.hello.device)) return null;
     const isWhole = frame.parts.some((part) => part.type === 'sync' && part.step === 'step2');
     let remaining = frame.parts.length;
     const done = (): void => {
@@ -174,6 +202,8 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
   function receiveHeartbeat(peer: Peer, bytes: Uint8Array): Fault | null {
     const heartbeat = decode(HEARTBEAT, bytes);
     if (!heartbeat) return 'bad beat';
+    // Its digest includes what came before it.
+    inbox.flush();
     noteHeartbeat(peer, heartbeat);
     outbox.confirm(peer, peer.acks.confirm(heartbeat.ack));
     if (resync.compare(peer, heartbeat.digest)) {
@@ -187,6 +217,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
 
   function setQuiet(peer: Peer, isQuiet: boolean): void {
     if (peer.isQuiet === isQuiet) return;
+    inbox.flush();
     outbox.flush();
     peer.isQuiet = isQuiet;
     peer.acks.markIncomplete();
@@ -209,6 +240,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
     peers: linked,
     setQuiet,
     add: (hello, connection) => {
+      inbox.flush();
       const previous = linked.get(hello.session);
       const peer = createPeer(hello, connection, ++lastEpoch, previous);
       if (previous) release(previous);
@@ -220,6 +252,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
       return peer;
     },
     remove: (peer) => {
+      inbox.flush();
       linked.delete(peer.hello.session);
       release(peer);
       peers.delete(peer.hello.session);
@@ -238,6 +271,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
     counters: () => ({ ...counts, framesSuppressed: validator.suppressed }),
     onCatchUp: catchUps.listen,
     dispose: () => {
+      inbox.flush();
       outbox.dispose();
       digest.dispose();
       doc.off('update', onUpdate);

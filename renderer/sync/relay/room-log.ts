@@ -5,6 +5,7 @@ import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import type { RelayClient, Reply, Subscription } from '../../../shared/relay/client-types.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import type { Cursor, Policy, Refusal, Role, SignedRecord } from '../../../shared/relay/protocol.ts';
+import { strainedWait } from '../strain.ts';
 import { decrypt, encrypt } from './cipher.ts';
 import { type DeviceKey, keysOf, type RelayKeys } from './keys.ts';
 import { EPHEMERAL, type Ephemeral } from './payloads.ts';
@@ -19,7 +20,7 @@ export interface RoomTarget {
   readonly rotation?: Policy | undefined;
   /** The keys are known to be outdated, whatever this relay says. The log is then only read. */
   readonly isRetired?: () => boolean;
-  /** The least time between two deliveries of live entries. */
+  /** The least time between two deliveries of live entries. With it, a strained page takes them in batches too. */
   readonly batchMs?: (() => number) | undefined;
 }
 
@@ -134,7 +135,8 @@ export function openRoomLog(
     }
     const next = { records: [...records], through };
     enqueue(async () => {
-      const waitMs = live ? batchAt + (batchMs?.() ?? 0) - performance.now() : 0;
+      const waitMs =
+        live && batchMs ? Math.max(batchAt + batchMs() - performance.now(), strainedWait(batchAt)) : 0;
       if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, waitMs));
       if (batch === next) batch = null;
       batchAt = performance.now();

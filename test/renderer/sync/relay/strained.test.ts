@@ -1,0 +1,49 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { TODAY } from './builds.ts';
+import { startTypists, type Typist } from './typists.ts';
+
+/** Everybody shares the one gauge of this process. */
+const page = vi.hoisted(() => ({ isStrained: false }));
+vi.mock('../../../../renderer/sync/strain.ts', () => ({
+  strainedWait: (lastAt: number) => (page.isStrained ? Math.max(0, lastAt + 400 - performance.now()) : 0),
+}));
+
+afterEach(() => {
+  page.isStrained = false;
+});
+
+/** As an open meeting reads its log. */
+const OPEN: typeof TODAY = {
+  ...TODAY,
+  openRoomLog: (target, from) => TODAY.openRoomLog({ ...target, batchMs: () => 0 }, from),
+};
+
+/** Ana types eight keys, 100 ms apart, on a good line. Returns how many records she sent, and in how many changes Ben got them. */
+async function typeWhile(strained: 'nobody' | 'ana' | 'ben') {
+  const { people, exchange, pass } = await startTypists([TODAY, OPEN]);
+  const [ana, ben] = people as [Typist, Typist];
+  let changes = 0;
+  ben.doc.on('update', () => changes++);
+  for (const key of [...'abcdefgh', '', '', '', '', '']) {
+    page.isStrained = strained === 'ana';
+    if (key) await ana.type(key);
+    await exchange(ana);
+    page.isStrained = strained === 'ben';
+    await exchange(ben);
+    await pass(100);
+  }
+  expect([ben.lines()[0], ana.writer.sent]).toEqual(['Line 0: a b c d e f g h ', true]);
+  return [ana.line.sent.length, changes];
+}
+
+test('pages that keep up send and apply each key by itself', async () => {
+  expect(await typeWhile('nobody')).toEqual([8, 8]);
+});
+
+test('a strained page sends the first key at once, and then a record every 400 ms', async () => {
+  expect(await typeWhile('ana')).toEqual([3, 3]);
+});
+
+test('a strained page applies the first key at once, and then a batch every 400 ms', async () => {
+  expect(await typeWhile('ben')).toEqual([8, 3]);
+});
