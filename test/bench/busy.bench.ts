@@ -1,4 +1,4 @@
-// Two people on a sync server, beside 0.7.0: while one page is slowed down, at full speed, and idle.
+// Two people on a sync server, beside 0.8.0: while one page is slowed down, at full speed, and idle.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
@@ -30,7 +30,7 @@ const type = ({ pages }: Call, slowdown: number): Promise<Delays> =>
 async function throughServer(): Promise<BenchResult[]> {
   const calls: Call[] = [];
   try {
-    for (const checkout of [releaseCheckout('b22b09d0'), ROOT]) {
+    for (const checkout of [releaseCheckout('e2220fb7'), ROOT]) {
       const call = await startServerCall(checkout);
       calls.push(call);
       await call.join();

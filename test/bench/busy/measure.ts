@@ -32,7 +32,7 @@ export const p95 = (rounds: readonly Delays[], ...kinds: readonly (keyof Delays)
     0.95,
   );
 
-/** Three figures: for 0.7.0, for this build, and their ratio. */
+/** Three figures: for 0.8.0, for this build, and their ratio. */
 export function compare(
   name: string,
   [before = 0, now = 0]: number[],
@@ -40,7 +40,7 @@ export function compare(
   goal?: number,
 ): BenchResult[] {
   return [
-    figure(`${name}, 0.7.0`, before, unit),
+    figure(`${name}, 0.8.0`, before, unit),
     figure(name, now, unit),
     figure(`${name}, ratio`, now / before, 'x', goal),
   ];
@@ -52,16 +52,24 @@ export function startServerCall(checkout: string): Promise<Call> {
 }
 
 /** Both subjects take turns, and each begins every other round. */
-export async function inTurns<T, R>(subjects: readonly T[], measure: (subject: T) => Promise<R>) {
+export async function inTurns<T, R>(
+  subjects: readonly T[],
+  measure: (subject: T) => Promise<R>,
+  count = ROUNDS,
+) {
   const results = subjects.map((subject) => ({ subject, rounds: [] as R[] }));
-  for (let round = 0; round < ROUNDS; round += 1)
+  for (let round = 0; round < count; round += 1)
     for (const { subject, rounds } of round % 2 ? results.toReversed() : results)
       rounds.push(await measure(subject));
   return results.map(({ rounds }) => rounds);
 }
 
 /** Runs in the page. Resolves when each typist's marks have been shown, and saved. */
-function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly string[]; count: number }) {
+function watchKeys(
+  minutes: HTMLElement,
+  options: { marks: readonly string[]; count: number; saves: boolean },
+) {
+  const { marks, count, saves } = options;
   const now = (): number => performance.timeOrigin + performance.now();
   const times = { pressed: [] as number[], shown: marks.map((): number[] => []), saved: [] as number[] };
   const onKey = ({ key, timeStamp }: KeyboardEvent): void => {
@@ -77,7 +85,11 @@ function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly str
       });
     return add.apply(this, values);
   };
-  const counts = (): number[] => marks.map((mark) => minutes.textContent.split(mark).length);
+  // Only the end is read, or counting would cost more below longer minutes.
+  const counts = (): number[] => {
+    const end = `${minutes.lastElementChild?.previousElementSibling?.textContent}${minutes.lastElementChild?.textContent}`;
+    return marks.map((mark) => end.split(mark).length);
+  };
   const before = counts();
   const observer = new MutationObserver(() =>
     requestAnimationFrame(() => {
@@ -90,7 +102,8 @@ function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly str
   return {
     finish: async () => {
       const deadline = now() + 60_000;
-      const lengths = (): number[] => [...times.shown, times.saved].map(({ length }) => length);
+      const lengths = (): number[] =>
+        [...times.shown, ...(saves ? [times.saved] : [])].map(({ length }) => length);
       while (Math.min(...lengths()) < count) {
         if (now() > deadline) throw new Error(`Of ${count} keys, hers, his and saved: ${lengths()}`);
         await new Promise((resolve) => setTimeout(resolve, 200));
@@ -103,19 +116,19 @@ function watchKeys(minutes: HTMLElement, { marks, count }: { marks: readonly str
   };
 }
 
-async function threadMs(session: CDPSession): Promise<number> {
+export async function threadMs(session: CDPSession): Promise<number> {
   const { metrics } = await session.send('Performance.getMetrics');
   return Number(metrics.find(({ name }) => name === 'ThreadTime')?.value) * 1_000;
 }
 
-/** Both have the caret in a line of their own. */
-export async function typeTogether(her: Page, him: Page, slowdown: number): Promise<Delays> {
+/** Each has the caret in one of the last two lines. Without `saves`, the pages have no disk. */
+export async function typeTogether(her: Page, him: Page, slowdown: number, saves = true): Promise<Delays> {
   const marks = MARKS.slice(0, 2);
   const isSpace = (key: number): boolean => key % (WORD_LENGTH + 1) === WORD_LENGTH;
   const count = KEYS - Math.floor(KEYS / (WORD_LENGTH + 1));
   const [hers, his] = await Promise.all(
     [her, him].map(async (page, at) => {
-      const watcher = await minutesOf(page).evaluateHandle(watchKeys, { marks, count });
+      const watcher = await minutesOf(page).evaluateHandle(watchKeys, { marks, count, saves });
       const session = await page.context().newCDPSession(page);
       if (page === her) await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
       await session.send('Performance.enable');

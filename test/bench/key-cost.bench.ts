@@ -1,0 +1,179 @@
+// Two people type eight keys a second below 40 and 400 bullets such as "Point 3: ...", beside stock Tiptap and 0.8.0: through a
+// sync server and over a direct link, at full speed and with her page slowed down. All take turns. Stock Tiptap always has a server.
+
+import { setTimeout as delay } from 'node:timers/promises';
+import { Server } from '@hocuspocus/server';
+import type { TiptapEditorHTMLElement } from '@tiptap/core';
+import type { Browser, Page } from 'playwright-core';
+import { type Bench, type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
+import { ROOT } from '../../build/scripts/project.ts';
+import { startCall } from '../e2e/crowd/call.ts';
+import { bundlePage } from '../e2e/support/bundled-page.ts';
+import { minutesOf } from '../e2e/support/meeting.ts';
+import { untilLinked } from '../e2e/support/team.ts';
+import { quantile } from '../net/app/key-times.ts';
+import {
+  type Delays,
+  inTurns,
+  p95,
+  SETTLE_MS,
+  SLOWDOWN,
+  SLOWED_ROWS,
+  startServerCall,
+  threadMs,
+  typeTogether,
+} from './busy/measure.ts';
+import { startLines } from './crowd/measure.ts';
+import { releaseCheckout } from './release.ts';
+
+const LINES = (process.env.QUORUM_LINES ?? '40,400').split(',').map(Number);
+/** Below more lines, the slowed 0.8.0 needs minutes to catch up. The slowed rounds then run only once, too. */
+const MAX_SLOWED_LINES = 40;
+const IDLE_MS = 10_000;
+const WAYS = ['sync server', 'direct link'] as const;
+
+type Build = 'stock Tiptap' | '0.8.0' | 'today';
+type Goal = readonly [against: Build, times: number];
+
+interface Pair {
+  readonly build: Build;
+  readonly way?: (typeof WAYS)[number];
+  readonly pages: readonly Page[];
+}
+
+const SLOWED_GOALS: Partial<Record<keyof Delays, Goal>> = {
+  hersToHerself: ['stock Tiptap', 3],
+  hisToHer: ['stock Tiptap', 10],
+  hersToDisk: ['0.8.0', 0.1],
+};
+
+type Closers = (() => Promise<unknown>)[];
+
+async function startQuorum(checkout: string, way: Pair['way'], closers: Closers): Promise<Page[]> {
+  const call = await (way === 'direct link' ? startCall(checkout) : startServerCall(checkout));
+  closers.push(call.close);
+  await call.join();
+  if (way === 'direct link') await untilLinked(call.chair, 1);
+  return call.pages;
+}
+
+async function startStock(browser: Browser, closers: Closers): Promise<Page[]> {
+  const bundled = await bundlePage('test/bench/tiptap-page', [], { configFile: false, base: './' });
+  closers.push(bundled.close);
+  const server = new Server({ address: '127.0.0.1', port: 0, quiet: true, stopOnSignals: false });
+  await server.listen();
+  closers.push(() => server.destroy());
+  const pages: Page[] = [];
+  while (pages.length < 2) {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, bypassCSP: true });
+    closers.push(() => page.close());
+    await page.goto(`${bundled.url}#${server.address.port}`);
+    await minutesOf(page).waitFor();
+    pages.push(page);
+  }
+  return pages;
+}
+
+async function addBullets({ pages }: Pair, from: number, to: number): Promise<void> {
+  const words =
+    'the group went over the plan for the spring, and asked what it would cost to be ready sooner.';
+  const bullets = Array.from(
+    { length: to - from },
+    (_, at) => `<li><p>Point ${from + at}: ${words}</p></li>`,
+  );
+  await minutesOf(pages[0] as Page).evaluate(
+    (field: TiptapEditorHTMLElement, html) => {
+      field.editor?.commands.insertContentAt(0, html, { updateSelection: false });
+    },
+    `<ul>${bullets.join('')}</ul>`,
+  );
+  for (const page of pages)
+    await minutesOf(page)
+      .getByText(`Point ${to - 1}:`)
+      .waitFor();
+}
+
+const type = ({ pages, build }: Pair, slowdown: number): Promise<Delays> =>
+  typeTogether(pages[1] as Page, pages[0] as Page, slowdown, build !== 'stock Tiptap');
+
+/** Percent of a core, on her page's main thread. */
+async function idleShare({ pages }: Pair): Promise<number> {
+  const page = pages[1] as Page;
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const before = await threadMs(session);
+  await delay(IDLE_MS);
+  return (100 * ((await threadMs(session)) - before)) / IDLE_MS;
+}
+
+/** A figure for each pair, and for each way today's against the build that `goal` names. */
+function row(name: string, unit: string, pairs: readonly Pair[], values: readonly number[], goal?: Goal) {
+  const of = (build: Build, way: Pair['way']): number =>
+    values[pairs.findIndex((pair) => pair.build === build && (pair.way ?? way) === way)] ?? Number.NaN;
+  const label = ({ build, way }: Pair): string => [name, way, build].filter(Boolean).join(', ');
+  const ratios = WAYS.flatMap((way) =>
+    goal
+      ? figure(`${name}, ${way}, against ${goal[0]}`, of('today', way) / of(goal[0], way), 'x', goal[1])
+      : [],
+  );
+  return [...pairs.map((pair, at) => figure(label(pair), Number(values[at]), unit)), ...ratios].filter(
+    ({ value }) => !Number.isNaN(value),
+  );
+}
+
+async function measureBelow(lines: number, pairs: readonly Pair[]): Promise<BenchResult[]> {
+  const quick = await inTurns(pairs, (pair) => type(pair, 1));
+  const work = quick.map((rounds) =>
+    quantile(
+      rounds.flatMap((round) => round.work),
+      0.5,
+    ),
+  );
+  const toOther = quick.map((rounds) => p95(rounds, 'hersToHim', 'hisToHer'));
+  const isShort = lines <= MAX_SLOWED_LINES;
+  const able = pairs.filter(({ build }) => isShort || build !== '0.8.0');
+  const slowed = await inTurns(able, (pair) => type(pair, SLOWDOWN), isShort ? undefined : 1);
+  const below = `below ${lines} bullets`;
+  return [
+    ...row(`${below}: the main thread for a pair of keys`, 'ms', pairs, work, ['stock Tiptap', 1.5]),
+    ...row(`${below}: a key until the other sees it, p95`, 'ms', pairs, toOther, ['0.8.0', 1.1]),
+    ...SLOWED_ROWS.flatMap(([kind, name]) =>
+      row(
+        `${below}, slowed: ${name}, p95`,
+        'ms',
+        able,
+        slowed.map((rounds) => p95(rounds, kind)),
+        SLOWED_GOALS[kind],
+      ),
+    ),
+  ];
+}
+
+export const bench: Bench = async () => {
+  const closers: Closers = [];
+  try {
+    const pairs: Pair[] = [];
+    for (const way of WAYS)
+      for (const [build, checkout] of [
+        ['0.8.0', releaseCheckout('e2220fb7')],
+        ['today', ROOT],
+      ] as const)
+        pairs.push({ build, way, pages: await startQuorum(checkout, way, closers) });
+    const browser = pairs[0]?.pages[0]?.context().browser() as Browser;
+    pairs.unshift({ build: 'stock Tiptap', pages: await startStock(browser, closers) });
+    await Promise.all(pairs.map(({ pages }) => startLines(pages)));
+    // This round only warms up.
+    await Promise.all(pairs.map((pair) => type(pair, 1)));
+    await delay(SETTLE_MS);
+    const idle = await Promise.all(pairs.map(idleShare));
+    const results = row('nobody types: the main thread', '% of a core', pairs, idle, ['0.8.0', 0.5]);
+    for (const [at, lines] of LINES.entries()) {
+      for (const pair of pairs) await addBullets(pair, LINES[at - 1] ?? 0, lines);
+      await delay(SETTLE_MS);
+      results.push(...(await measureBelow(lines, pairs)));
+    }
+    return results;
+  } finally {
+    for (const close of closers.reverse()) await close();
+  }
+};
