@@ -120,4 +120,14 @@ test('a key, own or a colleague’s, does no more below 400 lines of each kind t
     expect.soft(new Set(long.marks)).toEqual(new Set(['Mara Okafor']));
     expect.soft(long.marks.length).toBeLessThan(40);
   }
+
+  // A speaker is marked again when the line comes into view.
+  const line = her.getByText('Mara Okafor: box 600 has gone missing.');
+  const isMarked = () =>
+    line.evaluate((shown) =>
+      [...(CSS.highlights.get('speaker') ?? [])].some(({ startContainer }) => shown.contains(startContainer)),
+    );
+  expect(await isMarked()).toBe(false);
+  await line.scrollIntoViewIfNeeded();
+  await expect.poll(isMarked).toBe(true);
 });

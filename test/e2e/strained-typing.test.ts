@@ -61,6 +61,8 @@ async function typistOn(page: Page, seed: number) {
       });
     await session.send('Input.insertText', { text: '日本' });
     await end('日本');
+    // Tiptap reads the line again in a timer, which throws if it is so late that Next has taken the editor away.
+    await page.evaluate(() => new Promise((done) => setTimeout(done)));
   }
   return { typist, random };
 }
