@@ -50,7 +50,8 @@ export interface ReplicaOptions {
   readonly quarantined?: boolean;
 }
 
-const TICK_MS = 250;
+/** An open meeting polls for hours, and nobody waits for its end. */
+const TICK_MS = { background: 250, session: 500 } as const;
 const CHECKPOINT_MS = 10_000;
 
 export async function openReplica(
@@ -185,17 +186,20 @@ export async function openReplica(
   const offMemory = library.settings.watch(`room:${id}`, (value) => {
     marks = Object.entries(value.unsent).filter(([by]) => by !== session?.id);
   });
-  const timer = setInterval(() => {
-    blobs.poll();
-    refusals.poll();
-    membership.register(me());
-    if (ticking) return;
-    ticking = tick()
-      .catch(console.warn)
-      .finally(() => {
-        ticking = null;
-      });
-  }, TICK_MS);
+  const timer = setInterval(
+    () => {
+      blobs.poll();
+      refusals.poll();
+      membership.register(me());
+      if (ticking) return;
+      ticking = tick()
+        .catch(console.warn)
+        .finally(() => {
+          ticking = null;
+        });
+    },
+    TICK_MS[session ? 'session' : 'background'],
+  );
 
   return {
     address: relay.address,

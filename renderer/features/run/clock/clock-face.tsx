@@ -1,6 +1,7 @@
-// The one large thing of the screen: numerals, phase in a word, bar. Renders once a second and nothing around it does.
+// The one large thing of the screen: numerals, phase in a word, bar. The numerals tick without React, each of whose commits
+// walks through the whole of a focused editor.
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -15,8 +16,8 @@ import {
   timerName,
 } from '../../../session/meeting/run/clock-words.ts';
 import { isOver, startWord, untilWord } from '../../../session/meeting/run/moment-words.ts';
-import { type LiveClock, useClock } from '../../../session/meeting/run/use-clock.ts';
-import { useTick } from '../../../session/meeting/run/use-tick.ts';
+import { type LiveClock, liveClockAt } from '../../../session/meeting/run/use-clock.ts';
+import { useTick, useTicker } from '../../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../../session/services.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
@@ -28,8 +29,8 @@ const MAX_LARGE_DIGITS = 7;
 
 export function ClockFace() {
   const run = useRun();
-  const clock = useClock(run);
   const [counting, setCounting] = useCounting();
+  const clock = useSlowClock(counting);
   const chip = useChip(clock);
   const tone = clockTone(clock);
   const other = counting === 'remaining' ? 'elapsed' : 'remaining';
@@ -47,7 +48,7 @@ export function ClockFace() {
           title={t('timer.toggle', { mode: other })}
           onClick={() => setCounting(other)}
         >
-          {numerals(clock, counting)}
+          <Numerals counting={counting} />
         </button>
       </div>
       <ClockBar clock={clock} />
@@ -80,14 +81,14 @@ function LengthWord({ length }: { readonly length: Duration }) {
 /** The clock in the bar of a narrow window. The line below it has `lead`, the phase and `children`. */
 export function ClockLine({ lead, children }: { readonly lead: ReactNode; readonly children: ReactNode }) {
   const run = useRun();
-  const clock = useClock(run);
-  const phase = useChip(clock);
   const [counting] = useCounting();
+  const clock = useSlowClock(counting);
+  const phase = useChip(clock);
   if (isOver(run)) return <Ended className={styles.status} />;
   return (
     <>
       <div role="timer" aria-label={timerName(clock)} className={cx(styles.small, styles[clock.phase])}>
-        <span aria-hidden>{numerals(clock, counting)}</span>
+        <Numerals counting={counting} aria-hidden />
       </div>
       <div className={styles.status}>
         {lead}
@@ -97,6 +98,40 @@ export function ClockLine({ lead, children }: { readonly lead: ReactNode; readon
       <ClockBar clock={clock} isEdge />
     </>
   );
+}
+
+function Numerals({ counting, ...rest }: { readonly counting: Counting; readonly 'aria-hidden'?: boolean }) {
+  const [run, ticker] = [useRun(), useTicker()];
+  const shown = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const show = (): void => {
+      const words = numerals(liveClockAt(run, ticker.read()), counting);
+      if (shown.current && shown.current.textContent !== words) shown.current.textContent = words;
+    };
+    const stop = ticker.subscribe(show);
+    show();
+    return stop;
+  }, [run, ticker, counting]);
+  return <span ref={shown} {...rest} />;
+}
+
+/** Renders when anything but the numerals looks different: a word, a whole minute, or the bar by half a percent. */
+function useSlowClock(counting: Counting): LiveClock {
+  const [run, ticker] = [useRun(), useTicker()];
+  useTick((now) => {
+    const clock = liveClockAt(run, now);
+    const { isOver: isOverrun, filled, end } = clockBar(clock);
+    const bar = [filled, end].map((percent) => Math.round(2 * (percent ?? 0)));
+    return [
+      clock.phase,
+      clock.paused,
+      isOverrun,
+      timerName(clock),
+      numerals(clock, counting).length,
+      bar,
+    ].join();
+  });
+  return liveClockAt(run, ticker.read());
 }
 
 function Ended({ className }: { readonly className: string | undefined }) {

@@ -2,6 +2,7 @@
 // when one of them changes, and twice a second while the meeting is in a room.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
@@ -92,6 +93,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   const proxy = watchProxy(options.host, () => connection?.retryNow());
   const unsent = createUnsentKeeper(options, changed);
   const presses = watchPendingPresses(options.doc);
+  const tickLater = debounce(tick, LOOK_EVERY);
 
   /** To the minute is told; more often than every few seconds, it would only make screens render. */
   function noteConfirmed(): void {
@@ -167,6 +169,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
         presses.confirm();
       }
       changed();
+      // A relay's transport reports as often as this would look, which saves a wake-up.
+      if (reach.hearing && tickLater.isPending()) tickLater.after(1.5 * LOOK_EVERY);
     });
   }
 
@@ -215,16 +219,14 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       .catch(console.error);
   }
 
-  let timer: ReturnType<typeof setInterval> | undefined;
-  const tick = (): void => {
+  function tick(): void {
+    tickLater();
     changed();
     if (!reach.hearing) presses.markUndelivered();
-  };
+  }
+
   // A meeting that is in no room wakes nobody.
-  const look = () => {
-    clearInterval(timer);
-    if (room.getState().room) timer = setInterval(tick, LOOK_EVERY);
-  };
+  const look = (): void => (room.getState().room ? tickLater() : tickLater.cancel());
   const offRoom = room.subscribe(look);
   look();
   changed();
@@ -267,7 +269,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     dispose: () => {
       offRoom();
       offHosted?.();
-      clearInterval(timer);
+      tickLater.cancel();
       offMesh?.();
       unsent.dispose();
       presses.dispose();
