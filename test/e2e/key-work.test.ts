@@ -32,6 +32,9 @@ function installCounter(): void {
   count('decorations', Highlight.prototype, 'add');
   count('decorations', Document.prototype, 'createElement');
   count('decorations', Element.prototype, 'setAttribute');
+  const hidden = Object.getOwnPropertyDescriptor(HTMLElement.prototype, 'hidden') ?? {};
+  count('decorations', hidden, 'set');
+  Object.defineProperty(HTMLElement.prototype, 'hidden', hidden);
   for (const { prototype } of [Element, Range])
     for (const name of ['getBoundingClientRect', 'getClientRects']) count('layoutReads', prototype, name);
   count('searchedElements', Element.prototype, 'querySelectorAll', (found) => (found as NodeList).length);

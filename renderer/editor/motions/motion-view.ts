@@ -1,6 +1,6 @@
 // The look of a motion inside the editor: its label, its words, what became of it, and the button that edits that.
 
-import type { NodeViewRendererProps } from '@tiptap/core';
+import type { EditorEvents, NodeViewRendererProps } from '@tiptap/core';
 import type { NodeView } from '@tiptap/pm/view';
 import { outcomeOf, quorumAtVote } from '../../../shared/domain/voting/tally.ts';
 import { mayEndInCount } from '../../../shared/grammar/result.ts';
@@ -12,7 +12,7 @@ import type { ActionHost } from '../nodes/action-view.ts';
 import { button, element, isOutside, leaveByEscape } from '../nodes/parts.ts';
 import { disagreementAt } from './disagreement.ts';
 import own from './motions.module.css';
-import { motionsOf, wordsOf } from './motions.ts';
+import { isTypedElsewhere, motionsOf, wordsOf } from './motions.ts';
 
 export function motionView(host: ActionHost, { editor, node, getPos }: NodeViewRendererProps): NodeView {
   const dom = element('div', own.motion);
@@ -36,13 +36,14 @@ export function motionView(host: ActionHost, { editor, node, getPos }: NodeViewR
   dom.append(body, details, facts, hint);
   leaveByEscape(dom, editor);
 
-  let [current, shown] = [node, ''];
+  let [current, shown, isTyping] = [node, '', false];
+  const hasCaret = (): boolean => editor.state.selection.$from.parent === current;
   let endsInCount = mayEndInCount(node.textContent);
   const show = (): void => {
     const standing = motionsOf(editor.state.doc).find(({ motion }) => motion.node === current);
     if (!standing) return;
     const { motion, isDecision } = standing;
-    const isTyping = editor.state.selection.$from.parent === current;
+    isTyping = hasCaret();
     const quorum = quorumAtVote(motion.attrs.result);
     const isAsked = quorum?.verdict === 'unchecked' && editor.isEditable;
     hint.hidden = !isAsked && (isTyping || outcomeOf(motion.attrs.result) !== null || !endsInCount);
@@ -79,7 +80,11 @@ export function motionView(host: ActionHost, { editor, node, getPos }: NodeViewR
   show();
   const stop = host.onPeople(show);
   // An amendment further down changes what a motion says.
-  editor.on('transaction', show);
+  const follow = ({ transaction, appendedTransactions }: EditorEvents['transaction']): void => {
+    if (appendedTransactions.length > 0 || isTyping !== hasCaret() || !isTypedElsewhere(transaction, current))
+      show();
+  };
+  editor.on('transaction', follow);
 
   return {
     dom,
@@ -95,7 +100,7 @@ export function motionView(host: ActionHost, { editor, node, getPos }: NodeViewR
     ignoreMutation: (mutation) => isOutside(text, mutation),
     destroy: () => {
       stop();
-      editor.off('transaction', show);
+      editor.off('transaction', follow);
     },
   };
 }

@@ -2,6 +2,7 @@
 
 import type { Node } from '@tiptap/pm/model';
 import { TextSelection, type Transaction } from '@tiptap/pm/state';
+import { ReplaceStep } from '@tiptap/pm/transform';
 import { withoutAnyLabels } from '../../../shared/domain/disputes.ts';
 import { lineText } from '../../../shared/domain/registers/registers.ts';
 import { type Standing, standingsOf } from '../../../shared/domain/voting/motions.ts';
@@ -10,6 +11,7 @@ import { changeResult, conditionsFor, type ResultChange } from '../../../shared/
 import { isVote } from '../../../shared/domain/voting/result.ts';
 import { shownLanguage } from '../../../shared/i18n/translate.ts';
 import type { MotionNode } from '../../../shared/text/rich-text.ts';
+import { isInline } from '../binding/writer.ts';
 
 export interface VotingHost {
   /** Rules and attendance for a vote that is recorded now. */
@@ -42,6 +44,15 @@ export function motionsOf(doc: Node): readonly Standing<Motion>[] {
 
 export function motionAt(doc: Node, pos: number): Standing<Motion> | undefined {
   return motionsOf(doc).find(({ motion }) => motion.pos === pos);
+}
+
+/** Whether `tr` only changes the words of a line that has no bearing on `motion`: no motion, and none that may tell its vote. */
+export function isTypedElsewhere(tr: Transaction, motion: Node): boolean {
+  const [step, other] = tr.steps;
+  if (!(step instanceof ReplaceStep) || other || !isInline(tr)) return false;
+  if (tr.doc.resolve(step.from).parent.type === motion.type) return false;
+  if (!motion.attrs.result) return true;
+  return motionsOf(tr.doc).findLast((above) => above.motion.pos < step.from)?.motion.node !== motion;
 }
 
 /** What a further amendment to this line would amend. */
