@@ -1,7 +1,7 @@
 // The real page in the shell, at a meeting that it hosts on its network.
 
 import { once } from 'node:events';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
@@ -15,18 +15,9 @@ import { freePort } from '../e2e/support/free-port.ts';
 import { appendToMinutes, minutesOf, openView } from '../e2e/support/meeting.ts';
 import { join as joinAs } from '../e2e/support/team.ts';
 import { button, chooseInMenu, startDesktop, temporaryFolder } from './support/desktop.ts';
+import { ONLY_LOOPBACK, putOnNetwork } from './support/on-network.ts';
 
-const ONLY_LOOPBACK = ['--host-resolver-rules=MAP * 127.0.0.1', '--no-proxy-server'];
 const chip = (page: Page): Locator => page.locator('[data-connection-chip]');
-
-/** Whatever network this computer is on, the app finds itself at `host.lan`. */
-function putOnNetwork(folder: string): void {
-  const main = join(folder, 'dist', 'electron', 'main.js');
-  const stub = `
-    process.getBuiltinModule('os').networkInterfaces = () => ({ eth0: [{ address: 'host.lan', family: 'IPv4' }] });
-    process.getBuiltinModule('module').syncBuiltinESMExports();`;
-  writeFileSync(main, stub + readFileSync(main, 'utf8'));
-}
 
 test.runIf(SHELL_RUNS_ON === 'electron')(
   'a host who only saves the PDF stays synced, and is asked before quitting on a guest',
