@@ -83,6 +83,8 @@ const REVISIONS = [
       blankOutcome: null,
       /** Action items have a column for the due date and one for the status. */
       dueApart: null,
+      /** An item that took a skipped one's place starts when that was skipped. */
+      waitApart: null,
     },
   },
 ] as const satisfies readonly Revision[];

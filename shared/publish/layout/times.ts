@@ -127,7 +127,7 @@ export function itemTimes(entry: AgendaItem, planned: string, day: Day, context:
   if (stays.length === 0 && isHeld) return planned && context.t('planned', planned);
   const spans = predates('resumedSpans', context.options)
     ? reportedSittings(stays)
-    : itemSpans(entry, context.run);
+    : itemSpans(entry, context.run, predates('waitApart', context.options));
   return actualAndPlanned(spans, planned, day, context);
 }
 

@@ -141,7 +141,8 @@ export function play(seed: number, story: string[], hasAccidents = false) {
       else before.pauses.push({ from: stretch.from, to: world.time });
       truth.pop();
       before.to = null;
-    } else Object.assign(stretch, { item: to, pauses: [{ from: stretch.from, to: world.time }] });
+    } else
+      Object.assign(stretch, { item: to, pauses: [{ from: stretch.from, to: world.time, isWait: true }] });
     return to;
   }
 

@@ -9,7 +9,7 @@ export interface Stretch {
   day: number;
   from: number;
   to: number | null;
-  pauses: { from: number; to: number | null }[];
+  pauses: { from: number; to: number | null; isWait?: true }[];
   /** It began because the one before it ended. */
   follows: boolean;
 }
@@ -27,13 +27,14 @@ export function spentOn(stretches: readonly Stretch[], item: string, now: number
   return stretches.reduce((sum, each) => sum + (each.item === item ? lengthOf(each, now) : 0), 0);
 }
 
-/** The parts of a stretch between its pauses of five minutes or more. */
+/** The parts of a stretch after the wait for a skipped item, and between its pauses of five minutes or more. */
 export function aroundPauses(stretch: Stretch): Stretch[] {
   const parts: Stretch[] = [];
   let { from } = stretch;
   for (const pause of stretch.pauses) {
     const end = Math.min(pause.to ?? Infinity, stretch.to ?? Infinity);
-    if (end === Infinity || end - pause.from < 5 * MINUTE) continue;
+    if (pause.isWait) from = end;
+    if (pause.isWait || end === Infinity || end - pause.from < 5 * MINUTE) continue;
     parts.push({ ...stretch, from, to: pause.from });
     from = end;
   }

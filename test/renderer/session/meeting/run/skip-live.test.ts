@@ -19,6 +19,7 @@ import { itemText, writeRichText } from '../../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import { pressesToReset } from '../../../../../shared/domain/run/corrections.ts';
 import { liveLength } from '../../../../../shared/domain/run/fixed-starts.ts';
+import { itemSpans } from '../../../../../shared/domain/run/item-spans.ts';
 import { skippedItems } from '../../../../../shared/domain/run/left-for-later.ts';
 import { nextItem } from '../../../../../shared/domain/run/next-item.ts';
 import { runOrder } from '../../../../../shared/domain/run/run-order.ts';
@@ -101,6 +102,20 @@ describe('skipping the running item', () => {
     const m = waitingForB();
     expect(m.skip()).toBe(true);
     expect(m.story()).toBe('A 0+10, C 10+0 running, skipped B');
+  });
+
+  test('dates the next item from the skip on, and the one before until its own end', () => {
+    const m = waitingForB();
+    m.skip();
+    m.at(20);
+    m.next();
+    const spans = [...'AC'].flatMap((title) =>
+      itemSpans({ id: m.id(title), kind: 'topic', slots: [] }, m.run()),
+    );
+    const minutes = spans.map(({ start, end }) =>
+      [start, end ?? 0].map((at) => Math.round((at - m.moment(0)) / MINUTE)),
+    );
+    expect(minutes.join(' ')).toBe('0,10 12,20');
   });
 
   test('keeps the start of the meeting if it is the first, and the starter keeps the controls', () => {
