@@ -152,20 +152,42 @@ test('with a stale copy the link opens at once, and somebody who has typed is to
   expect(meetingOf(ana)).toBe(first);
   await button(ana, 'Go to that meeting').click();
   await expect.poll(() => meetingOf(ana)).toBe(meetingOf(ben));
+  await minutesOf(ana).and(ana.locator(':focus')).waitFor();
+  await ana.keyboard.type('Here now');
+  await minutesOf(ben).getByText('Here now').waitFor();
+});
+
+test('somebody who has not heard of a skip is told of it, and of what writing in that meeting did', async () => {
+  await later('2026-10-28T10:30+01:00');
+  const ana = await apps.ana.open();
+  await ana.locator('a[href^="#/series/"]').first().click();
+  await ana.getByRole('button', { name: /^Skip.*10 Nov/ }).click();
+  await ana.getByText('Skipped', { exact: true }).waitFor();
+
+  await later('2026-11-10T10:00+01:00');
+  const again = await apps.ana.open(links.edit);
+  await notice(again, 'Today’s meeting is skipped.').waitFor();
+  let isCut = true;
+  await apps.ben.context.routeWebSocket(/./, (socket) => (isCut ? socket.close() : socket.connectToServer()));
+  const ben = await apps.ben.open(links.edit);
+  await appendToMinutes(ben, 'Is anybody here?');
+  isCut = false;
+  await ben.evaluate(() => dispatchEvent(new Event('online')));
+  await notice(ben, 'This meeting was skipped').waitFor();
 });
 
 test('a member who was removed while away is told why the link opens no new meeting', async () => {
-  await later('2026-10-28T11:00+01:00');
+  await later('2026-11-11T11:00+01:00');
   const ana = await apps.ana.open(links.edit);
   await button(ana, 'Share').click();
   await button(ana, 'Remove Ben').click();
   await button(ana, 'Remove').click();
   await ana.getByText('Ben was removed.').first().waitFor();
 
-  await later(WEEKS[2]);
+  await later('2026-11-17T10:00+01:00');
   const ben = await apps.ben.open(links.edit);
   await notice(ben, 'You no longer have access to this series').waitFor();
   const third = await apps.ana.open(links.edit);
-  await toast(third, 'meeting of Tue 3 Nov').waitFor();
+  await toast(third, 'meeting of Tue 17 Nov').waitFor();
   expect(meetingOf(ben)).not.toBe(meetingOf(third));
 });

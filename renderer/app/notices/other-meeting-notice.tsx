@@ -1,30 +1,37 @@
 // Tells somebody who is in the wrong meeting of a series which one is on, and somebody who came by its link where that has led.
 
-import { ArrowRight } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useLocation } from 'wouter';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { listedDay } from '../../session/library/meeting-times.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { toWrite } from '../../session/meeting/run/to-write.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { type SeriesView, useChoice } from '../../session/series/use-choice.ts';
 import { type Services, useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { focusOrigin } from '../../ui/keyboard/focus-origin.ts';
 import { Notice } from '../../ui/notices/notice.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { useArrival } from '../meeting/arrival.ts';
-import { dayPath, seriesPath } from '../routes/paths.ts';
+import { dayPath, meetingPath, seriesPath } from '../routes/paths.ts';
 
 interface Advice {
   /** A notice that was closed returns when this changes, as when the meeting that was due starts. */
   readonly key: string;
   readonly text: ReactNode;
-  readonly way?: { readonly label: string; readonly path: string; readonly isPrimary?: true };
+  readonly way?: Way;
 }
+
+/** `item` is the one that is running there. */
+type Way = { readonly label: string } & (
+  | { readonly series: MeetingId }
+  | { readonly meeting: MeetingId; readonly item?: ItemId | null }
+);
 
 export function OtherMeetingNotice(): ReactNode {
   const { id } = useOpenMeeting();
@@ -45,20 +52,22 @@ function AdviceStrip({ id, byLink }: { readonly id: MeetingId; readonly byLink: 
   const advice = view && adviceOf(view, byLink, services);
   if (!advice || advice.key === closed) return null;
   const { way } = advice;
+  const follow = (to: Way): void => {
+    if ('series' in to) go(seriesPath(to.series));
+    // The user may have been typing, and goes on. On a phone the keyboard would cover the meeting.
+    else if (to.item && focusOrigin.input !== 'touch')
+      go(meetingPath(to.meeting, 'run', to.item), { state: toWrite(to.item) });
+    else go(dayPath(to.meeting));
+  };
   return (
     <Notice kind="other-meeting">
       <Strip
         tone="accent"
         role="status"
-        icon={way?.isPrimary && <ArrowRight />}
         actions={
           <>
             {way && (
-              <Button
-                size="sm"
-                variant={way.isPrimary ? 'primary' : 'secondary'}
-                onPress={() => go(way.path)}
-              >
+              <Button size="sm" variant="primary" onPress={() => follow(way)}>
                 {way.label}
               </Button>
             )}
@@ -75,16 +84,18 @@ function AdviceStrip({ id, byLink }: { readonly id: MeetingId; readonly byLink: 
 }
 
 /** Somebody who chose a coming meeting, or one of today's two, is only told if they came by the link or another is running. */
-function adviceOf(
-  { own, tense, series, choice }: SeriesView,
-  byLink: boolean,
-  reader: Services,
-): Advice | null {
+function adviceOf(view: SeriesView, byLink: boolean, reader: Services): Advice | null {
+  const { own, tense, series, choice } = view;
   const { meeting, reason, obstacle, next } = choice;
   const isLost = byLink || tense === 'past';
   if (reason === 'running' || reason === 'today') {
+    // Somebody who had not heard of the skip has written in it.
+    if (meeting.id === own.id && view.isOnSkippedDate && !own.live && !own.isOver && !own.nextDay)
+      return { key: 'revived', text: t('series.other.revived') };
     const isWorthIt = reason === 'running' ? isLost || tense === 'present' : isLost && !meeting.isOver;
     if (meeting.id === own.id || !isWorthIt) return null;
+    const item =
+      meeting.live && reason === 'running' && !meeting.live.confidential ? meeting.live.itemId : null;
     return {
       key: `${reason} ${meeting.id}`,
       text: rich(`series.other.${reason}`, {
@@ -92,16 +103,19 @@ function adviceOf(
         when: dateOf(meeting, reader, true),
         b: (text) => <strong>{text}</strong>,
       }),
-      way: { label: t('series.other.go'), path: dayPath(meeting.id), isPrimary: true },
+      way: { label: t('series.other.go'), meeting: meeting.id, item },
     };
   }
-  if (!obstacle || !(obstacle === 'viewer' ? isLost : byLink && tense === 'past')) return null;
-  const advice = { key: obstacle, text: t(`series.obstacle.${obstacle}`) };
-  if (obstacle === 'no-rule')
-    return { ...advice, way: { label: t('series.link.openSeries'), path: seriesPath(series) } };
-  if (obstacle !== 'not-today' || !next) return advice;
-  const label = t('series.link.openNext', { date: dateOf(next, reader) });
-  return { ...advice, way: { label, path: dayPath(next.id) } };
+  // A device with a stale copy opens today's meeting from Home too, before it hears that it is skipped.
+  if (!obstacle || !(byLink || own.isSkipped || (obstacle === 'viewer' && isLost))) return null;
+  const when = next ? dateOf(next, reader, true) : '';
+  const advice = { key: obstacle, text: t(`series.obstacle.${obstacle}`, { when }) };
+  if (obstacle === 'no-rule') return { ...advice, way: { label: t('series.link.openSeries'), series } };
+  if (!next || next.id === own.id || obstacle === 'viewer' || obstacle === 'removed') return advice;
+  return {
+    ...advice,
+    way: { label: t('series.link.open', { date: dateOf(next, reader) }), meeting: next.id },
+  };
 }
 
 function WayBack({ from, to }: { readonly from: MeetingId; readonly to: MeetingId }): null {
@@ -117,13 +131,14 @@ function WayBack({ from, to }: { readonly from: MeetingId; readonly to: MeetingI
       subject: 'series-link',
     });
   });
-  const isKnown = Boolean(here && there);
+  // A stale copy may learn that the meeting was moved.
+  const date = there && here?.firstDay;
   const { drop } = toasts;
   useEffect(() => {
-    if (!isKnown) return;
+    if (!date) return;
     offer();
     return () => drop('series-link');
-  }, [isKnown, drop]);
+  }, [date, drop]);
   return null;
 }
 

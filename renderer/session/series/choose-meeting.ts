@@ -8,7 +8,7 @@ import { compare } from '../../../shared/base/sorted.ts';
 import { addDays, daysBetween, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { latestPress } from '../../../shared/domain/run/run-clock.ts';
-import { nextMeeting, occurrences } from '../../../shared/domain/series/schedule.ts';
+import { nextMeeting, type Occurrence, occurrences } from '../../../shared/domain/series/schedule.ts';
 import { currentRule, EMPTY_PLAN } from '../../../shared/domain/series/series-plan.ts';
 import { DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { type MeetingSummary, summaryOf } from './series-list.ts';
@@ -24,9 +24,9 @@ export interface Visitor {
 export interface Choice {
   readonly meeting: MeetingSummary;
   readonly reason: 'running' | 'today' | 'own' | 'next' | 'latest';
-  /** Why the visitor gets no meeting of today. It is `null` if they get one, or one that is still to come. */
-  readonly obstacle: 'viewer' | 'removed' | 'no-rule' | 'not-today' | null;
-  /** The next meeting, if the visitor can open it. */
+  /** Why the visitor gets no meeting of today. It is `null` if they get one, or if none was due and they get a coming one. */
+  readonly obstacle: 'viewer' | 'removed' | 'moved' | 'skipped' | 'no-rule' | 'not-today' | null;
+  /** The meeting that was moved away from today, or else the next one if the visitor can open it. */
   readonly next: MeetingSummary | null;
 }
 
@@ -56,9 +56,11 @@ export function chooseMeeting(
 
   // Regular meetings that nobody has changed are in no list. One that began some days ago may still be on.
   const regular: MeetingSummary[] = [];
+  let due: Occurrence<MeetingSummary> | undefined;
   if (document)
     for (const each of occurrences(series, plan, all, addDays(today, -Math.max(1, lengthOf(document))))) {
       if (each.date > addDays(today, 1)) break;
+      if (each.date === today) due = each;
       if (!each.meeting && !each.isSkipped) regular.push(summaryOf(document, each));
     }
   const [current] = [...stored, ...regular]
@@ -80,13 +82,15 @@ export function chooseMeeting(
     .sort((a, b) => byStart(a, b) || compare(a.id, b.id))
     .at(-1);
   // A viewer who waits for today's meeting is not sent on to the one after it.
-  if ((latest || own.isSkipped) && next && !current)
-    return { meeting: next, reason: 'next', obstacle: null, next };
-  const meeting = latest ?? own;
-  const choice = { meeting, reason: latest ? 'latest' : 'own', next } as const;
+  const choice: Omit<Choice, 'obstacle'> =
+    (latest || own.isSkipped) && next && !current
+      ? { meeting: next, reason: 'next', next }
+      : { meeting: latest ?? own, reason: latest ? 'latest' : 'own', next };
   if (visitor.role === 'removed') return { ...choice, obstacle: 'removed' };
   if (current) return { ...choice, obstacle: 'viewer' };
-  if (!document || tenseOf(meeting, visitor) !== 'past') return { ...choice, obstacle: null };
+  if (due?.isSkipped) return { ...choice, obstacle: 'skipped' };
+  if (due?.meeting?.deletedAt === null) return { ...choice, obstacle: 'moved', next: due.meeting };
+  if (!document || tenseOf(choice.meeting, visitor) === 'future') return { ...choice, obstacle: null };
   return { ...choice, obstacle: upcoming || currentRule(plan) ? 'not-today' : 'no-rule' };
 }
 

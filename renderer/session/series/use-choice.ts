@@ -13,6 +13,8 @@ export interface SeriesView {
   readonly tense: ReturnType<typeof tenseOf>;
   readonly series: MeetingId;
   readonly choice: Choice;
+  /** The meeting's date is skipped, which does not count for a meeting that has minutes. */
+  readonly isOnSkippedDate: boolean;
   /** The series document is on this device, and so is every meeting that its link has listed. */
   readonly hasArrived: boolean;
 }
@@ -41,6 +43,11 @@ export function useChoice(id: MeetingId): SeriesView | null {
     return { own, series, tense: tenseOf(own, visitor), choice: chooseMeeting(own, series, all, visitor) };
   }, [all, own, series, role, now, ownZone, minute]);
   if (!all || !view) return null;
-  const hasDocument = all.some((each) => each.id === series && each.plan);
-  return { ...view, hasArrived: hasDocument && !all.some((each) => each.waiting && isLinked(each)) };
+  const plan = all.find((each) => each.id === series)?.plan;
+  return {
+    ...view,
+    isOnSkippedDate:
+      !view.own.mergedFrom && Boolean(plan?.skipped.some((date) => date === view.own.occurrence)),
+    hasArrived: plan !== undefined && !all.some((each) => each.waiting && isLinked(each)),
+  };
 }

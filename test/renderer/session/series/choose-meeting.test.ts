@@ -81,6 +81,22 @@ test('on its day the link opens a meeting that was ended, rather than the next',
   expect(outcome(at('2026-10-27', 1300), [seriesOf(), second])).toEqual(['2026-10-27', 'today', null]);
 });
 
+test('the link tells that the meeting of today was skipped or moved, also when it leads to a coming one', () => {
+  const [second, today] = [meetingOn(date('2026-10-27'), HELD), date('2026-11-03')];
+  expect(outcome(at(today), [seriesOf({ skipped: [today] }), second])).toEqual([
+    '2026-11-10',
+    'next',
+    'skipped',
+  ]);
+  const moved = meetingOn(today, { firstDay: date('2026-11-04'), lastDay: date('2026-11-04') });
+  expect(outcome(at(today), [seriesOf(), second, moved])).toEqual(['2026-11-04', 'next', 'moved']);
+  expect(choose(at(today), [seriesOf(), moved])).toMatchObject({
+    meeting: own,
+    obstacle: 'moved',
+    next: moved,
+  });
+});
+
 test('a series without a rule creates no meeting, and its link opens the latest', () => {
   const all = [seriesOf({ rules: [] }), meetingOn(date('2026-10-27'), HELD)];
   expect(outcome(at('2026-11-03'), all)).toEqual(['2026-10-27', 'latest', 'no-rule']);
