@@ -11,8 +11,8 @@ import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import { arrive } from '../../../../shared/domain/attendance/attendance-ticks.ts';
-import type { ItemId, MeetingId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
-import type { Person } from '../../../../shared/domain/meeting.ts';
+import type { AttendanceId, ItemId, MeetingId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
 import { findPerson } from '../../../../shared/domain/people/aliases.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { confidentialItems } from '../../../../shared/domain/plan/confidential.ts';
@@ -23,6 +23,7 @@ import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { motionWords } from '../../../../shared/domain/voting/motion-words.ts';
 import { writingOn } from '../../../../shared/grammar/writing.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { createContext } from '../../../../shared/publish/layout/context.ts';
 import { quorumLines } from '../../../../shared/publish/layout/quorum.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
@@ -62,8 +63,10 @@ export function takeRoll(
   { newId, me }: { readonly newId: NewId; readonly me: User },
   came: readonly Arrival<null>[],
   away: readonly Person[],
+  replaces?: readonly AttendanceId[],
 ): boolean {
   return command(doc, () => {
+    if (replaces && !replaceRolls(doc, newId, replaces, came, away)) return false;
     for (const { person, from } of came)
       markPresent(
         doc,
@@ -79,11 +82,40 @@ export function takeRoll(
     const hasRoll = attendance.presences.size > 1 && days.every((day) => isFullRoll(day, record.people));
     // A guest without a tick is printed as a guest. One who has joined stays a guest, which covers confidential items.
     const covered = confidentialItems(record.days).size > 0 ? Object.values(readClaims(doc)) : [];
-    for (const { id, kind } of away)
+    for (const { id, kind } of away.filter(({ kind }) => kind !== 'absent'))
       if (kind === 'attendee' ? !hasRoll : !covered.some(({ person }) => person === id))
         editPerson(doc, id, { kind: kind === 'attendee' ? 'absent' : 'named' });
     return true;
   });
+}
+
+/**
+ * Writes the day's ticks anew as one roll call, which ends the question on every device. If two people do so apart and
+ * still differ, it is asked again. False where a colleague has answered first.
+ */
+function replaceRolls(
+  doc: Doc,
+  newId: NewId,
+  ticks: readonly AttendanceId[],
+  came: readonly Arrival<null>[],
+  away: readonly Person[],
+): boolean {
+  const meeting = readMeeting(doc);
+  if (!ticks.every((tick) => meeting.attendance.some(({ id }) => id === tick))) return false;
+  for (const [person, all] of readAttendance(meeting, deriveRun(meeting.run).stays).presences) {
+    const before = all.filter(({ spans }) => spans.some((id) => ticks.includes(id)));
+    const kept = away.some(({ id }) => id === person) ? [] : before;
+    recordAttendance(
+      doc,
+      newId,
+      person,
+      before,
+      kept.map((presence) => ({ ...presence, spans: [] })),
+    );
+  }
+  // One of the roll calls took this guest off the list.
+  for (const { person } of came) if (person?.kind === 'named') editPerson(doc, person.id, { kind: 'guest' });
+  return true;
 }
 
 /** False where the line has been changed or converted since. */
@@ -116,18 +148,31 @@ export interface Effect {
   readonly after: readonly string[];
 }
 
-/** What `act` would change in the minutes' statements of the quorum and of outcomes; `null` if nothing. */
-export function effectOnVotes(doc: Doc, act: Act, now: Instant): Effect | null {
-  if (!readMeeting(doc).meta.voting) return null;
+/**
+ * What `act` would change in the minutes' statements of the quorum and of outcomes; `null` if nothing. Motions are quoted
+ * only from `shown`, which also knows what the series makes confidential.
+ */
+export function effectOnVotes(doc: Doc, act: Act, now: Instant, shown?: MeetingRecord): Effect | null {
+  const { meta, days } = readMeeting(doc);
+  if (!meta.voting) return null;
+  const secret = confidentialItems(days);
+  const open = shown && redact(shown, { ...defaultPublishOptions('minutes', now), confidential: false });
+  const quotable = (open ? collectRegisters(createContext(open).record).motions : []).filter(
+    ({ item }) => !secret.has(item),
+  );
   const stated = (copy: Doc): readonly string[] => {
     updateVotes(copy);
     const options = { ...defaultPublishOptions('minutes', now), confidential: true };
     const context = createContext(redact(readRecord(copy), options));
     const outcomes = collectRegisters(context.record).motions.map((line) => {
       const { outcome } = motionWords(line.motion.attrs, context.language, context.nameOf);
-      return `${LINE_KINDS.motion.letter}${numberText(line)}: ${outcome}`;
+      const words = quotable.find(({ motion }) => motion.attrs.id === line.motion.attrs.id)?.text;
+      const motion = LINE_KINDS.motion.letter + numberText(line);
+      return words
+        ? t('questions.stated.quoted', { motion, words: firstWords(words), outcome })
+        : t('questions.stated.motion', { motion, outcome });
     });
-    return [...quorumLines(context), ...outcomes];
+    return [...quorumLines(context).map((state) => t('questions.stated.quorum', { state })), ...outcomes];
   };
   const [was, is] = onCopy(doc, act, stated);
   const [before, after] = [
@@ -135,4 +180,10 @@ export function effectOnVotes(doc: Doc, act: Act, now: Instant): Effect | null {
     is.filter((line) => !was.includes(line)),
   ];
   return before.length + after.length > 0 ? { before, after } : null;
+}
+
+function firstWords(text: string): string {
+  return text.replace(/^(.{30}\S{0,15}).+/su, (all, start: string) =>
+    all.length > 45 ? `${start.trimEnd()}…` : all,
+  );
 }

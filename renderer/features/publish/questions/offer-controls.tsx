@@ -103,7 +103,7 @@ export function AnswerButton(props: {
   );
 }
 
-function Roll({ offer: { invited, me }, answer }: Props<'attendance'>): ReactNode {
+function Roll({ offer: { invited, me, replaces }, answer }: Props<'attendance'>): ReactNode {
   const services = useServices();
   const people = useMeeting((state) => state.people);
   const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({});
@@ -114,10 +114,14 @@ function Roll({ offer: { invited, me }, answer }: Props<'attendance'>): ReactNod
   return (
     <>
       <div className={styles.people}>
-        {invited.map(({ person }) => (
+        {invited.map(({ person, by }) => (
           <Checkbox
             key={person.id}
-            label={distinctName(people, person)}
+            label={
+              by
+                ? t('questions.attendance.tickedBy', { name: distinctName(people, person), by })
+                : distinctName(people, person)
+            }
             checked={hasCome(person)}
             onChange={(checked) => setTicks({ ...ticks, [person.id]: checked })}
           />
@@ -126,7 +130,9 @@ function Roll({ offer: { invited, me }, answer }: Props<'attendance'>): ReactNod
       </div>
       <AnswerButton
         label={t(away.length === 0 ? 'questions.attendance.everyone' : 'questions.attendance.save')}
-        onPress={() => answer(t('questions.attendance.done'), (doc) => takeRoll(doc, services, came, away))}
+        onPress={() =>
+          answer(t('questions.attendance.done'), (doc) => takeRoll(doc, services, came, away, replaces))
+        }
       />
     </>
   );

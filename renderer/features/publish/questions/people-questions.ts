@@ -16,6 +16,7 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isFullRoll } from '../../../../shared/publish/roll-call.ts';
 import { type Contradiction, printedDays } from '../find-contradictions.ts';
+import { differingRolls } from './differing-rolls.ts';
 import { type Arrival, type Facts, keyOf, type Question } from './question.ts';
 
 export function sameQuestions(people: readonly Person[]): readonly Question[] {
@@ -43,13 +44,14 @@ export function nameQuestions({ people }: MeetingRecord, { me }: Facts): readonl
     }));
 }
 
-/** Asks about each day without a roll call, and once about each absent person who did something. */
+/** Asks about each day without a roll call or with two that differ, and once about each absent person who did something. */
 export function attendanceQuestions(
   record: MeetingRecord,
-  { me, presses = [], writers = [], dayName = String }: Facts,
+  facts: Facts,
   contradictions: readonly Contradiction[],
 ): readonly Question[] {
   const { people, meta } = record;
+  const { me, presses = [], writers = [], dayName = String } = facts;
   const zone = listedZone(record);
   const attendance = readAttendance(record, deriveRun(record.run).stays);
   const printed = printedDays(record, attendance);
@@ -78,6 +80,17 @@ export function attendanceQuestions(
     };
     const date = days.length > 1 ? dayName(day.date) : 'none';
     const hasRoll = isFullRoll(day, people);
+    const rolls = differingRolls(record, attendance, day, facts);
+    if (rolls) {
+      const key = keyOf(
+        'rolls',
+        day.date,
+        rolls.invited.map(({ person }) => person.id),
+      );
+      // The other questions on this day depend on the answer.
+      if (!facts.left?.includes(key))
+        return [{ key, text: t('questions.attendance.differs', { date }), offer: rolls }];
+    }
 
     const absent = people.flatMap((person): readonly Question[] => {
       const isAbsent = hasRoll ? person.kind !== 'named' : person.kind === 'absent';

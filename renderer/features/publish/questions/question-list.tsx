@@ -56,7 +56,7 @@ export function QuestionList(props: {
   const [answer, dialog] = useAnswer(() => {
     keepPlace();
     props.onAnswered?.();
-  });
+  }, record);
   const leave = useLeave();
   if (questions.length === 0) return null;
   const numbers = itemNumbers(record);

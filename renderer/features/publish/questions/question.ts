@@ -2,7 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { ActionId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { ActionId, AttendanceId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { LikelySame } from '../../../../shared/domain/people/likely-same.ts';
 import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
@@ -26,7 +26,13 @@ export interface Place {
 }
 
 export type Offer =
-  | { readonly kind: 'attendance'; readonly invited: readonly Arrival[]; readonly me: Arrival<null> | null }
+  | {
+      readonly kind: 'attendance';
+      readonly invited: readonly Arrival[];
+      readonly me: Arrival<null> | null;
+      /** The ticks of roll calls that differ. */
+      readonly replaces?: readonly AttendanceId[];
+    }
   | ({ readonly kind: 'present' } & Arrival)
   | ({ readonly kind: 'same' } & LikelySame)
   | { readonly kind: 'name'; readonly person: PersonId; readonly isMine: boolean }
@@ -43,6 +49,18 @@ export type Offer =
 export interface Arrival<Unlisted = never> {
   readonly person: Person | Unlisted;
   readonly from: readonly Instant[];
+  /** The name of whoever ticked them, where somebody else did not. */
+  readonly by?: string;
+}
+
+/** Who wrote an entry of the attendance. */
+export interface Tick {
+  readonly client: number;
+  readonly name: string;
+  /** The entry in the list of people that was ticked, which may have been merged since. */
+  readonly entry: unknown;
+  /** The writer ticked themselves and nobody else, which is no roll call. */
+  readonly isOnlyOwn: boolean;
 }
 
 /** What the document and this device know beyond the meeting's record. */
@@ -52,6 +70,9 @@ export interface Facts {
   readonly presses?: readonly { readonly person: PersonId; readonly at: Instant }[];
   /** Who typed in an item's minutes; `null` for somebody who is not listed. */
   readonly writers?: readonly { readonly person: PersonId | null; readonly item: ItemId }[];
+  readonly ticks?: ReadonlyMap<string, Tick>;
+  /** The Yjs client that last set each person's kind. */
+  readonly kindWriters?: ReadonlyMap<PersonId, number | undefined>;
   readonly conflicts?: readonly ItemId[];
   /** The hashes of the files that this device lacks. */
   readonly lacking?: readonly string[];

@@ -1,7 +1,9 @@
+import { groupBy } from '../../../../shared/base/group-by.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
 import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRunSteps } from '../../../../shared/doc/runners.ts';
+import { entityOf, rootOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { readWriters } from '../../../../shared/doc/writers.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
@@ -12,7 +14,7 @@ import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
 import type { Facts } from './question.ts';
 
-/** Reads who used the timer, who typed minutes, and where edits conflict. A record holds none of these. */
+/** Reads who used the timer, who typed minutes, who took attendance, and where edits conflict. A record holds none of these. */
 export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
   const { people, days } = readMeeting(doc);
   // Nobody has a claim in a meeting that was never shared, so there the name counts.
@@ -22,7 +24,22 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
   };
   const writers = readWriters(doc);
   const items = agendaItems(days).map(({ id }) => id);
+  const ticks = [...rootOf(doc, 'attendance').keys()].flatMap((id) => {
+    const span = entityOf(doc, 'attendance', id);
+    return span?._item ? { id, client: span._item.id.client, entry: span.get('person') } : [];
+  });
+  const byClient = groupBy(ticks, ({ client }) => client);
   return {
+    ticks: new Map(
+      ticks.map(({ id, client, entry }) => {
+        const { user = null, name = '' } = writers.get(client) ?? {};
+        const isOnlyOwn = byClient.get(client)?.length === 1 && personOf(user, name) === entry;
+        return [id, { client, name, entry, isOnlyOwn }];
+      }),
+    ),
+    kindWriters: new Map(
+      people.map(({ id }) => [id, entityOf(doc, 'people', id)?._map.get('kind')?.id.client]),
+    ),
     me: personOf(me.user, me.name),
     presses: readRunSteps(doc).flatMap(({ user, by, at, presses }) => {
       const person =

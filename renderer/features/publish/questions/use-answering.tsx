@@ -2,6 +2,7 @@
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { updateVotes } from '../../../../shared/doc/commands/voting.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { Act } from '../../../session/library/lock.ts';
 import { useSetting } from '../../../session/library/use-setting.ts';
@@ -43,7 +44,7 @@ export function useLeave(): (question: Question) => void {
 }
 
 /** Returns the function that answers, and the dialog that first says what an answer does to a quorum or an outcome. */
-export function useAnswer(onAnswered?: () => void): readonly [Answer, ReactNode] {
+export function useAnswer(onAnswered?: () => void, shown?: MeetingRecord): readonly [Answer, ReactNode] {
   const { doc, undo } = useOpenMeeting();
   const { now } = useServices();
   const showUndo = useUndoToast(undo);
@@ -58,7 +59,7 @@ export function useAnswer(onAnswered?: () => void): readonly [Answer, ReactNode]
       then?.();
       onAnswered?.();
     };
-    const effect = effectOnVotes(doc, act, now());
+    const effect = effectOnVotes(doc, act, now(), shown);
     if (effect) setPending({ ...effect, proceed });
     else proceed();
   };

@@ -1,5 +1,4 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { countConflicts } from '../../../../shared/doc/conflicts.ts';
 import { needsCheck } from '../../../../shared/doc/edited-apart.ts';
 import { itemsOf } from '../../../../shared/doc/locate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -7,6 +6,7 @@ import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import type { MeetingSync } from '../../../session/sync-types.ts';
 import { useWhenNoKey } from '../../../ui/keyboard/use-when-no-key.ts';
 import { announce } from '../../../ui/overlays/live-region.tsx';
+import { lastingConflicts } from './lasting-conflicts.ts';
 import { type SyncStrip, stripWords } from './strip-words.ts';
 
 const SHOWN_FOR = 12_000;
@@ -38,11 +38,17 @@ export function useSyncStrip(): ShownStrip {
       const { lead, text } = stripWords(strip);
       if (strip.kind !== 'offline') announce(`${lead} ${text}`.trim());
     };
-    const disputedTitles = (): string[] =>
-      itemsOf(meeting.getState())
-        // The lines of a converted list are about to move to their slots, and have a notice of their own.
-        .filter(({ id }) => countConflicts(doc, id) > 0 && !needsCheck(doc, id))
+    const disputedTitles = (): string[] => {
+      const items = itemsOf(meeting.getState());
+      const disputed = lastingConflicts(
+        doc,
+        items.map(({ id }) => id),
+      );
+      // The lines of a converted list are about to move to their slots, and have a notice of their own.
+      return items
+        .filter(({ id }) => disputed.includes(id) && !needsCheck(doc, id))
         .map(({ title }) => title || t('common.untitledItem'));
+    };
     const off = watchSync(sync, disputedTitles, begin, end);
     return () => {
       off();

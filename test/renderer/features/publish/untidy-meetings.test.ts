@@ -12,6 +12,7 @@ import {
 } from '../../../../renderer/features/publish/questions/answers.ts';
 import { findQuestions } from '../../../../renderer/features/publish/questions/find-questions.ts';
 import { readFacts } from '../../../../renderer/features/publish/questions/read-facts.ts';
+import { lastingConflicts } from '../../../../renderer/features/share/merges/lasting-conflicts.ts';
 import { addTyped } from '../../../../renderer/session/meeting/people/add-typed.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
@@ -20,11 +21,11 @@ import { mergePeople, nameEntry } from '../../../../shared/doc/commands/people.t
 import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { noteVote, updateVotes } from '../../../../shared/doc/commands/voting.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
-import { readFloor } from '../../../../shared/doc/read-floor.ts';
+import { readFloor, readVotes } from '../../../../shared/doc/read-floor.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { noteWriter } from '../../../../shared/doc/writers.ts';
-import type { Person } from '../../../../shared/domain/meeting.ts';
+import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
 import { collectRegisters, plainText } from '../../../../shared/domain/registers/registers.ts';
 import { changeResult } from '../../../../shared/domain/voting/record-vote.ts';
 import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
@@ -32,6 +33,7 @@ import { buildPrintable } from '../../../../shared/publish/build-printable.ts';
 import { descendants, textOfSpans } from '../../../../shared/publish/layout/blocks.ts';
 import type { Block } from '../../../../shared/publish/layout/model.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { setLineAttrs } from '../../../../shared/text/crdt/lines.ts';
 import { fork, meet, newId, present } from '../../../shared/doc/peers.ts';
 import { withMeta } from '../../../shared/publish/export-samples.ts';
 import {
@@ -181,7 +183,7 @@ function answerTruthfully(held: Held, pick: number): void {
     if (offer?.kind === 'attendance') {
       const came = offer.invited.filter((each) => hasCome(each.person));
       const away = offer.invited.flatMap((each) => (hasCome(each.person) ? [] : each.person));
-      takeRoll(doc, { newId, me }, [...came, ...(offer.me ? [offer.me] : [])], away);
+      takeRoll(doc, { newId, me }, [...came, ...(offer.me ? [offer.me] : [])], away, offer.replaces);
     } else if (offer?.kind === 'present' && hasCome(offer.person))
       markPresent(doc, newId, offer.person.id, offer.from);
     else if (offer?.kind === 'same' && same) mergePeople(doc, offer.person.id, same.id);
@@ -279,6 +281,82 @@ test('two people who give the same answers at once get one decision, one action 
   ]);
 });
 
+/** The same meeting on another device, whose user believes that those came whom `hasCome` picks. */
+function believing(held: Held, name: string, hasCome: (at: number) => boolean): Held {
+  const [doc, me] = [fork(held.doc), { user: name, name }];
+  noteWriter(doc, doc.clientID, me);
+  // Both users know that Ann came, who wrote the minutes.
+  const came = readRecord(doc).people.flatMap((each, at) => (at === 0 || hasCome(at) ? each.name : []));
+  return { ...held, doc, me, truth: { ...held.truth, came, guests: [] } };
+}
+
+test('where attendance was answered differently on two devices, a question settles it for both', () => {
+  const belief = fc.array(fc.boolean(), { minLength: 7, maxLength: 7 });
+  fc.assert(
+    fc.property(STORY, belief, belief, ({ people, guest, isTimed }, hers, his) => {
+      const plain = people.map((each) => ({ ...each, isTyped: false }));
+      const held = hold({ ...TIDY, people: plain, guest, isTimed, roll: 'none' });
+      const names = readRecord(held.doc).people.map(({ name }) => name);
+      const ann = believing(held, ME, (at) => !!hers[at]);
+      const carl = believing(held, 'Carl Ostrom', (at) => !!his[at]);
+      const differing = names.filter((_, at) => at > 0 && hers[at] !== his[at]);
+      // In the second round both answer that question apart, and each insists.
+      for (const _round of [1, 2]) {
+        for (const each of [ann, carl]) answerTruthfully(each, 0);
+        meet(ann.doc, carl.doc);
+        const asked = questionsOf(ann).flatMap(({ offer }) =>
+          offer?.kind === 'attendance' ? offer.invited : [],
+        );
+        expect(asked.map((each) => each.person.name)).toEqual(differing);
+      }
+      answerTruthfully(ann, 0);
+      meet(ann.doc, carl.doc);
+      const { came, guests, absent } = stated(carl);
+      expect([[...came, ...guests].sort(), guests, absent, questionsOf(carl)]).toEqual([
+        ann.truth.came.toSorted(),
+        ann.truth.came.filter((name) => name === GUEST),
+        names.filter((name) => name !== GUEST && !ann.truth.came.includes(name)).sort(),
+        [],
+      ]);
+    }),
+    { numRuns: Number(process.env.QUORUM_MEETINGS ?? 40) },
+  );
+});
+
+test('people who share a roll call, tick themselves or add a latecomer get no question', () => {
+  const held = hold({ ...TIDY, people: NAMES.map(() => ({ came: true, isTyped: false })), roll: 'none' });
+  const tick = ({ doc }: Held, at: number, ...who: number[]) =>
+    who.map((each) => markPresent(doc, newId, `p-${each}` as never, [minute(at)]));
+  const device = (name: string) => believing(held, name, () => true);
+  const [ann, carl, dina] = [device(ME), device('Carl Ostrom'), device('Dina Roy')];
+  tick(dina, 0, 2);
+  tick(ann, 0, 0, 2);
+  meet(ann.doc, carl.doc);
+  tick(carl, 0, 1, 3);
+  meet(ann.doc, carl.doc);
+  const again = believing(ann, 'Emil Voss', () => true);
+  for (const each of [ann, again]) tick(each, 20, 4);
+  for (const each of [dina, again]) meet(ann.doc, each.doc);
+  expect(questionsOf(ann)).toEqual([]);
+});
+
+test('a vote that two devices counted with different attendance is no lasting conflict', () => {
+  const held = withVote();
+  const [ann, carl] = [believing(held, ME, () => false), believing(held, 'Carl Ostrom', () => true)];
+  for (const each of [ann, carl]) {
+    answerTruthfully(each, 0);
+    updateVotes(each.doc);
+  }
+  meet(ann.doc, carl.doc);
+  expect([countConflicts(ann.doc, ITEM), lastingConflicts(ann.doc, [ITEM])]).toEqual([1, []]);
+  for (const [yes, { doc }] of [ann, carl].entries()) {
+    const { ref, result } = present(readVotes(doc)[0]);
+    setLineAttrs(ref, { result: { ...result, count: { yes: yes + 2, no: 0, abstain: 0 } } });
+  }
+  meet(ann.doc, carl.doc);
+  expect(lastingConflicts(ann.doc, [ITEM])).toEqual([ITEM]);
+});
+
 test('a converted action item is due on the Friday after its meeting, and a line that is gone is not converted', () => {
   const { doc } = hold(TIDY);
   const words = 'Carl and Dina to book the hall by Friday';
@@ -290,21 +368,33 @@ test('a converted action item is due on the Friday after its meeting, and a line
   ]);
 });
 
-test('an answer that changes the quorum and an outcome says so, without changing the meeting', () => {
-  const { doc } = hold({ ...TIDY, roll: 'none' });
+function withVote(): Held {
+  const { doc, ...rest } = hold({ ...TIDY, roll: 'none' });
   editMeta(doc, { voting: USUAL_RULES });
   const { conditions } = readFloor(doc, readRecord(doc), present(itemText(doc, ITEM, 'minutes')));
   const result = changeResult(null, { count: { yes: 1, no: 0, abstain: 0 } }, conditions, 'Buy a van');
   appendBlocks(doc, ITEM, [motion('m', 'Buy a van', { result })]);
   noteVote(doc, 'm' as never, minute(30));
   updateVotes(doc);
+  return { doc, ...rest };
+}
+
+test('an answer that changes the quorum and an outcome says so, without changing the meeting', () => {
+  const { doc } = withVote();
   const before = readRecord(doc);
   const [ann, ...others] = before.people;
   const came = [{ person: present(ann), from: [minute(0)] }];
   const me = { user: 'u-ann', name: ME };
-  const effect = effectOnVotes(doc, (copy) => takeRoll(copy, { newId, me }, came, others), NOW);
-  expect(effect?.after).toEqual([expect.stringMatching(/1 of 3/), expect.stringMatching(/^M1: .*quorum/i)]);
-  expect(effect?.before).toContain('M1: Carried');
+  const effectIn = (shown: MeetingRecord) =>
+    effectOnVotes(doc, (copy) => takeRoll(copy, { newId, me }, came, others), NOW, shown);
+  expect(effectIn(before)).toEqual({
+    before: ['Quorum: Not checked (M1)', 'M1 “Buy a van”: Carried'],
+    after: ['Quorum: Not met, 1 of 3 voting members, 2 needed', 'M1 “Buy a van”: No quorum'],
+  });
+  // A series can mark an item as confidential without the meeting's document saying so.
+  const secret = { ...present(before.days[0]?.blocks[0]?.items[0]), confidential: true };
+  const days = [day('d', '2026-03-10', [secret])];
+  expect(effectIn({ ...before, days })?.after).toContain('M1: No quorum');
   expect(effectOnVotes(doc, (copy) => nameEntry(copy, present(ann).id, 'Ann Li'), NOW)).toBeNull();
   expect(readRecord(doc)).toEqual(before);
 });
