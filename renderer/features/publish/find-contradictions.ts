@@ -6,7 +6,7 @@ import { attendedIn } from '../../../shared/domain/attendance/attended.ts';
 import { timesOfItem } from '../../../shared/domain/attendance/room-words.ts';
 import { displayLanguage } from '../../../shared/domain/calendar/region.ts';
 import type { ItemId, PersonId } from '../../../shared/domain/ids.ts';
-import { isLanguage } from '../../../shared/domain/language.ts';
+import { isLanguage, type Language } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
@@ -17,8 +17,10 @@ import {
 } from '../../../shared/domain/registers/registers.ts';
 import { listedZone } from '../../../shared/domain/run/held-dates.ts';
 import { deriveRun, type RunState } from '../../../shared/domain/run/run-state.ts';
-import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
-import { countOf } from '../../../shared/domain/voting/result.ts';
+import { motionWords, sayIn } from '../../../shared/domain/voting/motion-words.ts';
+import { mayVote } from '../../../shared/domain/voting/quorum.ts';
+import { countOf, type MotionResult } from '../../../shared/domain/voting/result.ts';
+import { outcomeOf, quorumOf } from '../../../shared/domain/voting/tally.ts';
 import { isFailedVote } from '../../../shared/grammar/adoption.ts';
 import { disagreeingWords } from '../../../shared/grammar/disagreeing-votes.ts';
 import { motionPassages } from '../../../shared/grammar/written-votes.ts';
@@ -39,7 +41,7 @@ export interface Contradiction {
 type Act = 'moved' | 'seconded' | 'voted' | 'presents' | 'moderates' | 'chair' | 'minutes';
 
 export function findContradictions(record: MeetingRecord): readonly Contradiction[] {
-  const { meta, people, days } = record;
+  const { people, days } = record;
   const run = deriveRun(record.run);
   const nameOf = (id: PersonId | null): string => people.find((person) => person.id === id)?.name ?? '';
   const absentFrom = absences(record, run);
@@ -69,22 +71,13 @@ export function findContradictions(record: MeetingRecord): readonly Contradictio
     const motion = LINE_KINDS.motion.letter + numberText(line);
     const inPerson = result && !result.rules.proxies ? result : null;
     const voters = (inPerson?.ballots ?? []).flatMap(({ id, answer }) => (answer === 'recused' ? [] : id));
-    const count = inPerson && countOf(inPerson);
-    const votes = count ? count.yes + count.no + count.abstain : 0;
-    const listed = people.filter(({ kind }) => kind !== 'named');
-    const present = listed.filter(({ id }) => !absentFrom(item).has(id)).length;
-    const listsAll = listed.length >= (meta.voting?.members ?? 2) && !meta.membersPresent;
-    const language = displayLanguage();
-    const { warning, reworded } = motionWords(
-      attrs,
-      isLanguage(language) ? language : 'en',
-      nameOf,
-      plainText(line.worded),
-    );
+    const shown = displayLanguage();
+    const language = isLanguage(shown) ? shown : 'en';
+    const { warning, reworded } = motionWords(attrs, language, nameOf, plainText(line.worded));
     const words = disagreeingWords(line.motion, passages.get(line.motion) ?? []);
     const faults = [
       words && t('voting.disagrees', { words }),
-      warning || (listsAll && votes > present && t('publish.contradiction.votes', { votes, present })),
+      warning || (inPerson && againstAttendance(inPerson, record, absentFrom(item), language)),
       reworded,
       mover !== null && mover === seconder && t('publish.contradiction.ownSecond', { name: nameOf(mover) }),
     ];
@@ -116,6 +109,36 @@ export function findContradictions(record: MeetingRecord): readonly Contradictio
       .filter(({ minutes }) => hasOutvotedDecision(minutes))
       .map(({ id }) => ({ item: id, text: t('publish.contradiction.outvoted') })),
   ];
+}
+
+/** A vote keeps the rules that it was recorded under, so the minutes' attendance and quorum can speak against it. */
+function againstAttendance(
+  result: MotionResult,
+  { meta, people }: MeetingRecord,
+  absent: ReadonlySet<PersonId>,
+  language: Language,
+): string {
+  const { voting = null, membersPresent = null, proxies = null } = meta;
+  const count = countOf(result);
+  const votes = count ? count.yes + count.no + count.abstain : 0;
+  const listed = people.filter((person) => (voting ? mayVote(person, voting) : person.kind !== 'named'));
+  const ticked =
+    listed.length >= (voting?.members ?? 2) ? listed.filter(({ id }) => !absent.has(id)).length : null;
+  // A vote that was recorded under voting rules keeps the number present that it had.
+  const inRoom =
+    membersPresent === null
+      ? ticked
+      : result.members === null && result.rules.quorum === 'none'
+        ? membersPresent
+        : null;
+  const represented = voting?.proxies ? proxies : 0;
+  if (inRoom === null || represented === null) return '';
+  const present = inRoom + represented;
+  if (!voting) return votes > present ? t('publish.contradiction.votes', { votes, present }) : '';
+  if (votes > present) return sayIn(language)('excess', votes, present);
+  const isUnchecked = result.rules.quorum === 'none' && ['carried', 'lost'].includes(outcomeOf(result) ?? '');
+  const quorum = quorumOf({ rules: voting, members: voting.members ?? listed.length, present });
+  return isUnchecked && quorum?.verdict === 'missed' ? t('publish.contradiction.quorum') : '';
 }
 
 function hasOutvotedDecision({ content }: RichDoc): boolean {
