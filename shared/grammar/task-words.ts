@@ -67,7 +67,7 @@ export const TASK_WORDS = {
   goesOn: ['and|&|so|for|to|if|at the latest', 'und|damit', 'et|pour', 'y|para'],
   /** Begins a decision that has no label. */
   decided: [
-    "(?:(?:it (?:was|is)|we(?:'ve| have)?|the (?:group|meeting|team|board|committee)(?: has)?|all) )?(?:agreed|decided|resolved),? (?:that|to|on|against|not?(?= \\S)|we|it|this|if)|agreed(?= (?!with |by |last |at |in )\\S+ \\S+ \\S)|consensus(?= (?:is|was|in) (?!not |needed|required|reached\\W*$))|consensus(?= (?:this|it|we) (?:is|will|should) | (?:of|among) [^:.]{3,40}: )|agree(?:ment:|d [–—-])|(?:consensus|agreement|decision)(?: is| was)?(?: made| reached| taken)? (?:that|to|not to)|consensus(?: reached)? (?:on|for|[–—-])|we will(?! see\\b| discuss\\b| come back\\b| return\\b| be\\b| have\\b| need\\b| probably\\b| maybe\\b)",
+    "(?:(?:it (?:was|is)|we(?:'ve| have)?|the (?:group|meeting|team|board|committee)(?: has)?|all) )?(?:agreed|decided|resolved),? (?:that|to|on|against|not?(?= \\S)|we|it|this|if)|agreed(?= (?!with |by |last |at |in )\\S+ \\S+ \\S)|consensus(?= (?:is|was|in) (?!not |needed|required|reached\\W*$))|consensus(?= (?:this|it|we) (?:is|will|should) | (?:of|among) [^:.]{3,40}: )|we agree (?:to(?! disagree|.*: *$)|that(?= we (?:will|should) ))|agree(?:ment:|d [–—-])|(?:consensus|agreement|decision)(?: is| was)?(?: made| reached| taken)? (?:that|to|not to)|consensus(?: reached)? (?:on|for|[–—-])|we will(?! see\\b| discuss\\b| come back\\b| return\\b| be\\b| have\\b| need\\b| probably\\b| maybe\\b)",
   ],
   noAgreement: [
     "(?:no|(?:not|\\p{L}+n['’]t) (?:have|reach)(?: an?)?) (?:consensus|agreement|decision)",

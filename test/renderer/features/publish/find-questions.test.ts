@@ -5,6 +5,7 @@ import { fileName } from '../../../../shared/domain/files/file-name.ts';
 import type { RecordItem } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { NO_RESULT } from '../../../../shared/domain/voting/result.ts';
+import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
 import { A, at, plain, start } from '../../../shared/domain/presses.ts';
 import {
   action,
@@ -85,6 +86,12 @@ describe('what the minutes lack', () => {
     ['Agreed that we mend the roof', true],
     ['Ann to call the roofer', true],
     ['It was resolved that the dues rise', true],
+    ['We agree to give Ann a key', true],
+    ['We agree that we will not sell the van', true],
+    ['We agree that it sounds odd', false],
+    ['We agree to the following:', false],
+    ['We agree to disagree', false],
+    ['Last month, we agreed to sell the van', false],
     ['We will meet in Lisbon next week', false],
     ['[ ] Compiler extensions', false],
     ['Decision: maybe later', false],
@@ -172,7 +179,28 @@ describe('the checklist names', () => {
   const voted = (result: string) => ({ minutes: doc(decision('d', 'Buy a van'), para(result)) });
   const counted = (yes: number) => moved({ result: { ...NO_RESULT, count: { yes, no: 0, abstain: 0 } } });
 
+  /** The rules were set after the vote. Two of four members came, and a guest. */
+  const ruled = (voting: object = {}, headcount: object = {}) => ({
+    ...roll,
+    people: [...people, person('gus', 'Gus', { kind: 'guest' })],
+    attendance: [...ticks, { ...ticks[0], id: 'gus', person: 'gus' }],
+    meta: { ...meeting().meta, voting: { ...USUAL_RULES, ...voting }, ...headcount },
+  });
+
   test.each<[string, Partial<RecordItem>, object?]>([
+    ['1 a · M1 · More votes (3) than voters (2)', counted(3), ruled()],
+    ['1 a · M1 · More votes (2) than voters (1)', counted(2), ruled({ nonVoting: ['bo'] })],
+    [
+      '1 a · M1 · More votes (12) than voters (11)',
+      counted(12),
+      ruled({ members: 20 }, { membersPresent: 11 }),
+    ],
+    ['1 a · M1 · Recorded without the quorum rule, and too few members were present', counted(2), ruled()],
+    ['1 a · M1 · Recorded without the quorum rule, and too few members were present', moved({}), ruled()],
+    ['', counted(2), ruled({ quorum: 2 })],
+    ['', counted(3), ruled({ members: 20 })],
+    ['', counted(3), ruled({ proxies: true }, { proxies: 1 })],
+    ['', moved({ result: { ...NO_RESULT, declared: 'withdrawn' } }), ruled()],
     ['1 a · Motion M1 has no outcome', moved({ result: null })],
     ['1 a · Di was absent, but moved M1', moved({ mover: 'di' })],
     ['1 a · Cy was absent, but seconded M1', moved({ seconder: 'cy' }), roll],
