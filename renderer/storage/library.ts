@@ -60,6 +60,8 @@ export interface Library extends Deletions {
   together(work: () => Promise<unknown>): Promise<unknown>;
   /** All that a meeting says, to make another of. Throws, with a reason for the user, where that would be less. */
   read(id: MeetingId): Promise<MeetingRecord>;
+  /** The same, for what a record leaves out. `use` gets a copy of the document. */
+  readWith<T>(id: MeetingId, use: (doc: Y.Doc) => T): Promise<T>;
   /** The same meeting as a draft that has not run. Throws, with a reason for the user, where a copy would hold less. */
   duplicate(id: MeetingId): Promise<MeetingId>;
   /** Deletes a meeting or series for good, in every holder. If one fails, it rejects, and the meeting is among the deleted. */
@@ -291,6 +293,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     join,
     together: (work) => db.transaction('rw', joinTables(db), work),
     read: (id) => withWhole(db, id, readRecord),
+    readWith: (id, use) => withWhole(db, id, use),
     duplicate: (id) =>
       withWhole(db, id, (from) => create((doc) => copyMeeting(from, doc, now()), { from: id })),
     ...deletions,

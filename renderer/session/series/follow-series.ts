@@ -32,6 +32,7 @@ import { MINUTE } from '../../../shared/domain/time.ts';
 import { keepPrivateMarks } from '../library/private-marks.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { whenIdle } from '../when-idle.ts';
+import { followStanding } from './follow-standing.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 import { withheldTasksKeeper } from './withheld-tasks.ts';
 
@@ -160,6 +161,7 @@ export function followSeries(
   );
   // A line may also have been moved into a confidential item.
   off.add(all.subscribe(() => secretsOf(meeting.getState()) && passSecretsOn()));
+  off.add(followStanding(services, doc, mayEdit));
   off.add(all.subscribe(takeChanges));
   off.add(all.subscribe(mendCopies));
   off.add(all.subscribe(passMarksOn));

@@ -3,12 +3,19 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type * as Y from 'yjs';
+import { mergedEntries } from '../../../shared/doc/commands/people.ts';
+import { readClaims } from '../../../shared/doc/people/read-claims.ts';
+import { readMeeting } from '../../../shared/doc/read-meeting.ts';
+import { readRecord } from '../../../shared/doc/record.ts';
 import { followStandingAgenda } from '../../../shared/doc/series/agenda.ts';
 import { isUntouched } from '../../../shared/doc/series/read-register.ts';
+import { type Source, sourceOf } from '../../../shared/doc/series/rival-seeds.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { MeetingId, PersonId } from '../../../shared/domain/ids.ts';
+import type { MeetingRecord, Person } from '../../../shared/domain/meeting.ts';
+import { ownPersonId } from '../../../shared/domain/people/claims.ts';
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
 import { isDerivedId, occurrenceId, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
 import { regularDates } from '../../../shared/domain/series/series-plan.ts';
@@ -25,24 +32,37 @@ import { createDerived, editDocument, type SeriesServices, todayIn } from './ser
 /** How far the address of a meeting that has no document yet is recognised: days back, and occurrences from then on. */
 const [DAYS_BACK, MOST] = [35, 400];
 
-async function seedOf(
-  services: SeriesServices,
+export type SeedServices = Pick<SeriesServices, 'library' | 'now'>;
+
+/** Without the entries that claims have merged, which follow their claim. */
+function mergedIn(doc: Y.Doc): readonly (Person & { mergedInto: PersonId })[] {
+  const own = Object.keys(readClaims(doc)).map(ownPersonId);
+  return readMeeting(doc).people.flatMap((person) =>
+    mergedEntries(doc, person).flatMap((entry) =>
+      own.includes(entry.id) ? [] : { ...entry, mergedInto: person.id },
+    ),
+  );
+}
+
+/** What the series gives for a date, as far as this device knows. */
+export async function standingFor(
+  services: SeedServices,
   series: MeetingId,
   date: CalendarDate,
-): Promise<(doc: Y.Doc) => void> {
-  const planned = occurrenceRecord(
-    series,
-    labelDisputes(await services.library.read(series)),
-    date,
-    services.now(),
-  );
+): Promise<{ record: MeetingRecord; source: Source; seed: (doc: Y.Doc) => void }> {
+  const { standing, source, merged } = await services.library.readWith(series, (doc) => ({
+    standing: labelDisputes(readRecord(doc)),
+    source: sourceOf(doc),
+    merged: mergedIn(doc),
+  }));
+  const planned = occurrenceRecord(series, standing, date, services.now());
   const record = inLanguage(
     planned,
     planned.meta.language ?? (await languageOfMinutes(services, series, planned)),
   );
   const content = JSON.stringify({ ...record, meta: { ...record.meta, createdAt: 0 } });
   const version = bytesToHex(sha256(utf8ToBytes(content))).slice(0, 16);
-  return (doc) => followStandingAgenda(doc, record, version);
+  return { record, source, seed: (doc) => followStandingAgenda(doc, record, version, { ...source, merged }) };
 }
 
 async function mayPlan({ library }: SeriesServices, series: MeetingId): Promise<boolean> {
@@ -60,7 +80,7 @@ export async function prepareOccurrence(services: SeriesServices, id: MeetingId)
     const dates = regularDates(plan, addDays(todayIn(services, timeZone), -DAYS_BACK));
     const date = find(dates, (each) => occurrenceId(series, each) === id);
     if (!date || !(await mayPlan(services, series))) continue;
-    const seed = await seedOf(services, series, date);
+    const { seed } = await standingFor(services, series, date);
     if (!known) return createDerived(services, id, series, seed);
     return seedStored(services, id, (doc) => isUntouched(doc) && seed(doc));
   }
@@ -95,7 +115,7 @@ export async function addMeeting(
     all.flatMap(({ id, isUntouched, deletedAt }) => (isUntouched && deletedAt === null ? [] : id)),
   );
   const id = unusedMeetingId(occurrenceId(series, date), used);
-  await createDerived(services, id, series, await seedOf(services, series, date));
+  await createDerived(services, id, series, (await standingFor(services, series, date)).seed);
   // Off the rule, a meeting that nobody has touched would be listed nowhere.
   await editDocument(services, id, (doc) => touch(doc, services));
   return id;
