@@ -49,15 +49,19 @@ export function removePerson(doc: Y.Doc, id: PersonId): boolean {
 
 /** Makes two entries one. `into` keeps its name, and takes the details that it lacks. */
 export function mergePeople(doc: Y.Doc, id: PersonId, into: PersonId): boolean {
-  const { people } = readMeeting(doc);
+  const { people, attendance } = readMeeting(doc);
   const [from, to] = [findPerson(people, id), findPerson(people, into)];
   if (!from || !to || from === to) return false;
+  // A full name that is added later is an attendee only by default, which must not give a guest a vote.
+  const isCompletion = to.kind === 'attendee' && people.indexOf(from) < people.indexOf(to);
+  const isAway = from.kind === 'absent' && !attendance.some(({ person }) => person === to.id);
+  const takesPart = to.kind === 'named' || (isCompletion && (from.kind === 'guest' || isAway));
   return command(doc, () => {
     const { name: _, apology: __, ...details } = pick(PERSON, from, () => true);
     const lacking = Object.entries(details).filter(([field, value]) => value && !valueIn(to, field));
     editPerson(doc, to.id, {
       ...Object.fromEntries(lacking),
-      ...(to.kind === 'named' && { kind: from.kind, apology: from.apology }),
+      ...(takesPart && { kind: from.kind, apology: from.apology }),
     });
     setGuestOf(doc, to.id, [...to.guestOf, ...from.guestOf]);
     return editEntity(doc, 'people', from.id, { mergedInto: to.id });

@@ -9,7 +9,7 @@ const known = new WeakMap<
 >();
 const names = new WeakMap<MeetingRegister, ReadonlyMap<string, string>>();
 
-/** With `currentName` for those who have joined `series` under another name. The same object while that stays the same. */
+/** With `currentName` for those whom `series` has merged, or who joined it under another name. The same object while that stays the same. */
 export function withCurrentNames(
   register: MeetingRegister,
   series: MeetingRegister | undefined,
@@ -32,12 +32,13 @@ export function withCurrentNames(
 function claimedNames(series: MeetingRegister): ReadonlyMap<string, string> {
   const found =
     names.get(series) ??
-    new Map(
-      Object.values(series.claims ?? {}).flatMap(({ person, also }) => {
+    new Map([
+      ...series.people.flatMap(({ name, aliases = [] }) => aliases.map((id) => [id, name] as const)),
+      ...Object.values(series.claims ?? {}).flatMap(({ person, also }) => {
         const line = lineOf(series, person);
         return line ? [line.id, ...(line.aliases ?? []), ...also].map((id) => [id, line.name] as const) : [];
       }),
-    );
+    ]);
   names.set(series, found);
   return found;
 }

@@ -1,6 +1,6 @@
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { isPast, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
-import { readRegisters } from '../../library/read-library.ts';
+import { listMeetings, readRegisters } from '../../library/read-library.ts';
 import { type SeriesServices, todayIn } from '../../series/series-services.ts';
 
 /** The documents that a change to the people of `source` goes on into: its series, and the meetings that are still to come. */
@@ -8,7 +8,10 @@ export async function comingMeetings(
   services: SeriesServices,
   source: MeetingId,
 ): Promise<readonly MeetingId[]> {
-  const series = seriesOfMeeting(await readRegisters(services.library), source, source);
+  // An occurrence that this change is the first to touch has no register yet.
+  const listed = (await listMeetings(services.library)).find(({ id }) => id === source);
+  const seriesId = listed?.mergedFrom ?? listed?.seriesId ?? source;
+  const series = seriesOfMeeting(await readRegisters(services.library), source, seriesId);
   const today = todayIn(services, null);
   return (series?.all ?? []).flatMap((each) => {
     // An untouched occurrence has its people from the series.

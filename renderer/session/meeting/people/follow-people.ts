@@ -14,7 +14,7 @@ import type { PersonHere, SyncStatus } from '../../sync-types.ts';
 import { whenIdle } from '../../when-idle.ts';
 import type { OpenMeeting } from '../open-meeting.ts';
 import { joinPeople, listViewers, sayWhoIAm, type Visit } from './join-people.ts';
-import { spreadMerges } from './spread-merges.ts';
+import { type MadeMerges, spreadMerges } from './spread-merges.ts';
 
 function visitOf({ id, doc, meeting, sync }: OpenMeeting, all: Registers): Visit {
   const { room } = sync.room.getState();
@@ -64,6 +64,7 @@ export function followPeople(
 ): Dispose {
   const off = createDisposer();
   const registers = registerStoreOf(services.library);
+  const made: MadeMerges = new Map();
   let [queue, isQueued, isOn, viewers] = [Promise.resolve(), false, true, ''];
 
   async function update(): Promise<void> {
@@ -105,7 +106,7 @@ export function followPeople(
   off.add(
     watchMerges(open.doc, (merges) => {
       queue = queue
-        .then(() => spreadMerges(services, open.id, merges, open.meeting.getState().people))
+        .then(() => spreadMerges(services, open.id, merges, open.meeting.getState().people, made))
         .catch(warn);
     }),
   );
