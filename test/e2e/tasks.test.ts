@@ -227,6 +227,17 @@ test('picking oneself gives a name to somebody who has none', async () => {
   expect(await page.getByRole('textbox', { name: 'Name', exact: true }).inputValue()).toBe('Ana');
 });
 
+test('"@me" is its writer before the line is ended, also where a listed name begins alike', async () => {
+  const fresh = await startApp();
+  onTestFinished(() => fresh.close());
+  const own = await fresh.open();
+  await button(/^Start now/, own).click();
+  await minutesOf(own).and(own.locator(':focus')).waitFor();
+  await own.keyboard.type('a: @Melissa call the bank\na: @me check Dwolla');
+  await minutesOf(own).getByText('Me', { exact: true }).waitFor();
+  expect(await minutesOf(own).textContent()).toMatch(/^[^@]*Melissa[^@]*check Dwolla[^@]*$/);
+});
+
 test('"@me" in a meeting that has ended gets the name that is given afterwards', async () => {
   const fresh = await startApp();
   onTestFinished(() => fresh.close());

@@ -23,6 +23,8 @@ export interface PeopleHost {
   readonly here: () => readonly string[];
 }
 
+// i18n-ignore: the word that `meansWriter` knows, which the user's name replaces
+const WRITER_NAME = 'Me';
 const MOST = 8;
 /** One to three words of letters: a name, not the rest of a sentence. */
 const NAME = /^\p{L}[\p{L}\p{M}.'’-]+(?: \p{L}[\p{L}\p{M}.'’-]*){0,2}$/u;
@@ -100,6 +102,16 @@ function assign(tr: Transaction, { from, to }: Range, action: ActionLine, id: Pe
   const isParted = /^\s/.test(tr.doc.textBetween(to, $from.end()));
   tr.delete(start, start === $from.start() && isParted ? to + 1 : to);
   return tr.setNodeAttribute(action.pos, 'assignees', [...readAction(action.node).assignees, id]);
+}
+
+/** Assigns the action item to its writer. `range` is the "@me" with which it begins. */
+export function assignWriter(tr: Transaction, host: PeopleHost, range: Range): boolean {
+  const action = actionAt(tr.doc.resolve(range.from));
+  if (!action) return false;
+  const id = host.addPerson(WRITER_NAME);
+  if (readAction(action.node).assignees.includes(id)) tr.delete(range.from, range.to);
+  else assign(tr, range, action, id);
+  return true;
 }
 
 /** Assigns "@sam fix the chart" to Sam when nobody of that name is in the meeting yet. */

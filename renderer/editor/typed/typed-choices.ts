@@ -13,7 +13,7 @@ import { AutoConvert, undoableByBackspace } from './auto-convert.ts';
 import type { Choice } from './choice.ts';
 import { type ChoiceList, createChoiceList, INSIDE_WINDOW } from './choice-list.ts';
 import { type LineHost, lineChoices, writingIn } from './line-choices.ts';
-import { assignNewPerson, type PeopleHost, peopleChoices } from './people-choices.ts';
+import { assignNewPerson, assignWriter, type PeopleHost, peopleChoices } from './people-choices.ts';
 import { applyReading } from './read-lines.ts';
 
 export type TypedHost = PeopleHost & LineHost;
@@ -24,18 +24,26 @@ export const TypedChoices = Extension.create<{ readonly host: TypedHost | null }
   priority: 300,
   addOptions: () => ({ host: null }),
   // "@mara: call Nagoya": with the name out of the words, the sign behind it goes as well.
-  addInputRules: () => [
-    new InputRule({
-      find: /^[\s,:，：、]+([^\s,:，：、@＠/])$/,
-      undoable: false,
-      handler: ({ state, range, match }) => {
-        const action = actionAt(state.doc.resolve(range.from));
-        if (!action || readAction(action.node).assignees.length === 0) return null;
-        state.tr.insertText(match[1] ?? '', range.from, range.to);
-        return undefined;
-      },
-    }),
-  ],
+  addInputRules() {
+    const { host } = this.options;
+    return [
+      new InputRule({
+        find: /^[\s,:，：、]+([^\s,:，：、@＠/])$/,
+        undoable: false,
+        handler: ({ state, range, match }) => {
+          const action = actionAt(state.doc.resolve(range.from));
+          if (!action || readAction(action.node).assignees.length === 0) return null;
+          state.tr.insertText(match[1] ?? '', range.from, range.to);
+          return undefined;
+        },
+      }),
+      // "@me" is taken at once, as a listed name is: its writer may never press Enter at the end of the line.
+      new InputRule({
+        find: /^[@＠]me[ :,]$/,
+        handler: ({ state, range }) => (host && assignWriter(state.tr, host, range) ? undefined : null),
+      }),
+    ];
+  },
   addExtensions() {
     return [AutoConvert.configure(this.options)];
   },
