@@ -656,6 +656,11 @@ describe('an agenda', () => {
     await page.getByRole('dialog').getByText('1 already added').waitFor();
     await page.getByRole('button', { name: 'Add 2' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Name: Rüya Aydın' }).waitFor();
+    const field = page.getByRole('textbox', { name: 'Add people' });
+    await field.fill('Yael');
+    await field.press('Enter');
+    await page.getByRole('dialog').getByText('Already on the list: Yael').waitFor();
+    expect(await field.inputValue()).toBe('');
   });
 
   test('a choice in a list of a dialog leaves the focus at that list, whatever else it changes there', async () => {

@@ -66,6 +66,7 @@ function AddPeople() {
   const { doc, newId } = usePlan();
   const { list } = usePlanPeople();
   const [text, setText] = useState('');
+  const [listedNames, setListedNames] = useState('');
   useUnsubmitted(text.trim() !== '');
   const members = list.filter(({ kind }) => kind !== 'named');
   const pasted = matchPastedPeople(text, members);
@@ -91,7 +92,8 @@ function AddPeople() {
         else addPerson(doc, newId, { kind: 'attendee', ...person });
       }
     }, LOCAL);
-    announce(t('plan.people.added', { count: fresh.length }));
+    if (fresh.length > 0) announce(t('plan.people.added', { count: fresh.length }));
+    setListedNames(pasted.flatMap((person) => (fresh.includes(person) ? [] : person.name)).join(', '));
     setText('');
   };
   return (
@@ -102,14 +104,22 @@ function AddPeople() {
         multiline
         rows={2}
         value={text}
-        onChange={setText}
+        onChange={(typed) => {
+          setText(typed);
+          setListedNames('');
+        }}
         placeholder={t('plan.people.example')}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || event.shiftKey) return;
           event.preventDefault();
-          if (fresh.length > 0) add();
+          if (pasted.length > 0) add();
         }}
       />
+      {listedNames && (
+        <div className={styles.preview} role="status">
+          <Chip>{t('plan.people.alreadyListed', { names: listedNames })}</Chip>
+        </div>
+      )}
       {pasted.length > 0 && (
         <div className={styles.preview} aria-live="polite">
           {fresh.map((person) => (
