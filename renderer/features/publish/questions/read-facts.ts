@@ -1,5 +1,4 @@
 import { groupBy } from '../../../../shared/base/group-by.ts';
-import { countConflicts } from '../../../../shared/doc/conflicts.ts';
 import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRunSteps } from '../../../../shared/doc/runners.ts';
@@ -11,6 +10,7 @@ import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import { lastingConflicts } from '../../../session/meeting/lasting-conflicts.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
 import type { Facts } from './question.ts';
 
@@ -54,6 +54,6 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
         return writer ? { item, person: personOf(writer.user, writer.name) ?? null } : [];
       });
     }),
-    conflicts: items.filter((item) => countConflicts(doc, item) > 0),
+    conflicts: lastingConflicts(doc, items),
   };
 }

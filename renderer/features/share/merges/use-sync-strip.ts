@@ -2,11 +2,11 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { needsCheck } from '../../../../shared/doc/edited-apart.ts';
 import { itemsOf } from '../../../../shared/doc/locate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { lastingConflicts } from '../../../session/meeting/lasting-conflicts.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import type { MeetingSync } from '../../../session/sync-types.ts';
 import { useWhenNoKey } from '../../../ui/keyboard/use-when-no-key.ts';
 import { announce } from '../../../ui/overlays/live-region.tsx';
-import { lastingConflicts } from './lasting-conflicts.ts';
 import { type SyncStrip, stripWords } from './strip-words.ts';
 
 const SHOWN_FOR = 12_000;

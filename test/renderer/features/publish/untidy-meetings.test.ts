@@ -12,7 +12,7 @@ import {
 } from '../../../../renderer/features/publish/questions/answers.ts';
 import { findQuestions } from '../../../../renderer/features/publish/questions/find-questions.ts';
 import { readFacts } from '../../../../renderer/features/publish/questions/read-facts.ts';
-import { lastingConflicts } from '../../../../renderer/features/share/merges/lasting-conflicts.ts';
+import { lastingConflicts } from '../../../../renderer/session/meeting/lasting-conflicts.ts';
 import { addTyped } from '../../../../renderer/session/meeting/people/add-typed.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
@@ -348,7 +348,7 @@ test('a vote that two devices counted with different attendance is no lasting co
     updateVotes(each.doc);
   }
   meet(ann.doc, carl.doc);
-  expect([countConflicts(ann.doc, ITEM), lastingConflicts(ann.doc, [ITEM])]).toEqual([1, []]);
+  expect([countConflicts(ann.doc, ITEM), readFacts(ann.doc, ann.me).conflicts]).toEqual([1, []]);
   for (const [yes, { doc }] of [ann, carl].entries()) {
     const { ref, result } = present(readVotes(doc)[0]);
     setLineAttrs(ref, { result: { ...result, count: { yes: yes + 2, no: 0, abstain: 0 } } });

@@ -1,9 +1,9 @@
-import { updateVotes } from '../../../../shared/doc/commands/voting.ts';
-import { countConflicts } from '../../../../shared/doc/conflicts.ts';
-import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
-import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { onCopy } from '../../../session/library/lock.ts';
-import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { updateVotes } from '../../../shared/doc/commands/voting.ts';
+import { countConflicts } from '../../../shared/doc/conflicts.ts';
+import { readMeeting } from '../../../shared/doc/read-meeting.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import { onCopy } from '../library/lock.ts';
+import type { OpenMeeting } from './open-meeting.ts';
 
 /** The items with a conflict that somebody has to resolve. A vote that was counted with two attendances is about to be recounted. */
 export function lastingConflicts(doc: OpenMeeting['doc'], items: readonly ItemId[]): readonly ItemId[] {
