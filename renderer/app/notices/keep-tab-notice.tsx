@@ -12,7 +12,8 @@ import { Notice } from '../../ui/notices/notice.tsx';
 import { pdfToolsStore } from '../offline/offline-store.ts';
 import { ExportCopy } from '../saving/save-failure.tsx';
 
-export function KeepTabNotice({ onSavePdf }: { readonly onSavePdf: () => void }): ReactNode {
+/** `onSavePdf` is `null` in Publish, which offers the files itself. */
+export function KeepTabNotice({ onSavePdf }: { readonly onSavePdf: (() => void) | null }): ReactNode {
   const { sync } = useOpenMeeting();
   // The other causes, such as a proxy's sign-in page, come with advice of their own.
   const gone = useStore(sync.status, ({ unreachable }) =>
@@ -25,7 +26,7 @@ export function KeepTabNotice({ onSavePdf }: { readonly onSavePdf: () => void })
 
 function Warning(props: {
   readonly gone: 'host' | 'server' | 'either';
-  readonly onSavePdf: () => void;
+  readonly onSavePdf: (() => void) | null;
 }): ReactNode {
   const { doc } = useOpenMeeting();
   const hasPdfTools = useStore(pdfToolsStore) === 'cached';
@@ -38,7 +39,7 @@ function Warning(props: {
         role="status"
         actions={
           <>
-            {hasPdfTools ? (
+            {!props.onSavePdf ? null : hasPdfTools ? (
               <Button size="sm" onPress={props.onSavePdf}>
                 {t('publish.save.pdf')}
               </Button>

@@ -61,7 +61,7 @@ export function MeetingNotices(props: {
       )}
       {place.view !== 'history' && <DeletionNotice />}
       <HostingNotice />
-      {!isSecureContext && <KeepTabNotice onSavePdf={props.onSavePdf} />}
+      {!isSecureContext && <KeepTabNotice onSavePdf={place.view === 'publish' ? null : props.onSavePdf} />}
       {broughtBack && (
         <Notice kind="recovered">
           <RecoveredStrip {...broughtBack} />
