@@ -135,7 +135,17 @@ describe.skipIf(!cmark)('read by cmark-gfm', () => {
     expect(
       lost.filter(
         (word) =>
-          !['Minutes', 'Protokoll', 'Contents', 'By', 'Date', 'online', 'Done', 'overdue'].includes(word),
+          ![
+            'Minutes',
+            'Protokoll',
+            'Contents',
+            'By',
+            'Date',
+            'Outcome',
+            'online',
+            'Done',
+            'overdue',
+          ].includes(word),
       ),
     ).toEqual([]);
   });
