@@ -57,7 +57,7 @@ test.for(BROWSERS)(
     // The field has the focus, whether the app has replaced it yet or not.
     await expectShown('Your name');
     await guest.type('ines');
-    await expectShown('Invite');
+    await expectShown('Show invite');
     expect(await guest.evaluate('document.querySelector("input").value')).toBe('ines');
     await guest.click('//button[normalize-space() = "Join"]');
     await guest.click('//nav//a[contains(., "Run")]');

@@ -43,6 +43,7 @@ test.for(['0.8.0', 'today'] as const)(
       .locator(`a[href*="${meetingOf(led)}"]`)
       .first()
       .click();
+    await openView(fromHome, 'Run');
     await fromHome.getByRole('radio', { name: 'All notes' }).click();
     await minutesOf(fromHome).getByText('Week two').waitFor();
     expect(await led.getByText('Week one').count()).toBe(0);

@@ -204,8 +204,7 @@ test('week 3: the host opens Quorum offline, and has a new meeting beside the on
   await offline.routeWebSocket(/./, (socket) => socket.close());
   await offline.goto(served.url);
   await meetings(offline, 'Upcoming').click();
-  await showItem(offline, 'Discussion');
-  await minutes(offline, 'Discussion').click();
+  await minutes(offline, REVIEW).click();
   await offline.keyboard.type('Written on the train');
   await link(offline, 'Home').click();
   await region(offline, 'Upcoming').getByText('Not synced').waitFor();
@@ -214,8 +213,7 @@ test('week 3: the host opens Quorum offline, and has a new meeting beside the on
   for (const page of [host, sam]) await page.goto(served.url);
   await expect.poll(() => meetings(host, 'Past').count()).toBe(2);
   await meetings(sam, 'Upcoming').click();
-  await showItem(sam, 'Discussion');
-  await minutes(sam, 'Discussion').getByText('Written on the train').waitFor();
+  await minutes(sam, REVIEW).getByText('Written on the train').waitFor();
   await meetings(host, 'Upcoming').click();
   await showItem(host, REVIEW);
   await expect.poll(() => ticks(host)).toEqual(['book the hall', 'offer Ruth a rise', 'pay $5000']);
