@@ -62,7 +62,7 @@ function exchange(one: Y.Doc, other: Y.Doc): void {
   Y.applyUpdate(other, first);
 }
 
-test('a merge holds as soon as the two copies meet, also in a meeting that is closed', async () => {
+test('D151 a merge holds as soon as the two copies meet, also in a meeting that is closed', async () => {
   const { dana, tom, third } = await apart(0);
   for (const each of [dana, tom]) await each.visit(third, () => {});
   await send(tom, dana);
@@ -99,7 +99,7 @@ test('a device that has the meeting, but an older series, leaves the meeting as 
   expect(planOf((await tom.open(third)).doc)).toEqual(planOf(hers.doc));
 });
 
-test('what the stale colleague wrote stays, and so does what the series changed only later', async () => {
+test('D151 what the stale colleague wrote stays, and so does what the series changed only later', async () => {
   const { dana, tom, series, third } = await apart(0);
   const [hers, his] = [await dana.open(third), await tom.open(third)];
   editMeta(hers.doc, { title: 'Her own' });
