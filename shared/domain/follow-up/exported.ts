@@ -11,10 +11,13 @@ import type { Series } from '../series/series-registers.ts';
 import { type PlacedUpdate, rankOf, UNREVIEWED } from './history.ts';
 import { type ActionUpdate, detailsOf } from './updates.ts';
 
-function named(task: Task, ids: readonly PersonId[]): readonly NamedPerson[] {
+/** Somebody whom the reviewing meeting `own` lists under a corrected name must not be printed as two people. */
+function named(task: Task, ids: readonly PersonId[], own?: MeetingRegister): readonly NamedPerson[] {
   return ids.flatMap((id) =>
     rosterOf(task, id).people.flatMap((each) =>
-      each.id === id ? { id, name: each.currentName ?? each.name } : [],
+      each.id === id
+        ? { id, name: each.currentName ?? (own?.people.find((here) => here.id === id)?.name || each.name) }
+        : [],
     ),
   );
 }
@@ -34,7 +37,7 @@ export function exportedTask(task: ReviewedTask, own: MeetingRegister): Exported
   const notes = [...(old.notes ?? []), ...printedNotes(task, own)];
   return {
     ...{ id, meeting: of.meeting, ...originOf(task), text },
-    ...{ assignees: named(task, left.assignees), helpers: named(task, left.helpers) },
+    ...{ assignees: named(task, left.assignees, own), helpers: named(task, left.helpers, own) },
     ...{ due: left.due, status: left.status, confidential },
     ...(reworded && { reworded }),
     ...(closedOn && { closedOn }),

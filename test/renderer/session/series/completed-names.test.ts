@@ -5,9 +5,11 @@ import { spreadMerges } from '../../../../renderer/session/meeting/people/spread
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { addPerson, editPerson, mergePeople } from '../../../../shared/doc/commands/people.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
+import { withSeries } from '../../../../shared/domain/series/with-series.ts';
 import { newId, testPage } from '../test-session.ts';
 import { NEWS } from './desk.ts';
-import { assign, FIRST, MARCO, team } from './team.ts';
+import { assign, DUE, FIRST, MARCO, team } from './team.ts';
 
 beforeEach(() => void testPage());
 
@@ -57,4 +59,15 @@ test('an earlier action item is listed under the completed name, and its minutes
   expect(registers.find(({ meeting }) => meeting === FIRST)?.people).toContainEqual(
     expect.objectContaining({ name: 'Marco', currentName: 'Marco Polo' }),
   );
+});
+
+test('a review prints somebody under the name that its own meeting has corrected', async () => {
+  const { dana, series, second, hold } = await team();
+  await dana.edit(FIRST, (doc) => assign(doc, 'Pay', MARCO));
+  await hold();
+  await dana.visit(second, ({ doc }) => editPerson(doc, MARCO, { name: 'Marco Polo' }));
+  const all = await readRegisters(dana.library);
+  const own = all.registers.find(({ meeting }) => meeting === second);
+  const record = own && withSeries(await dana.library.read(second), own, seriesIn(all, series), DUE);
+  expect(record?.review?.tasks).toMatchObject([{ assignees: [{ name: 'Marco Polo' }] }]);
 });
