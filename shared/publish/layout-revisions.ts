@@ -85,6 +85,8 @@ const REVISIONS = [
       dueApart: null,
       /** An item that took a skipped one's place starts when that was skipped. */
       waitApart: null,
+      /** The quorum is not lost by somebody who leaves in the last minute. */
+      quorumToEnd: null,
     },
   },
 ] as const satisfies readonly Revision[];

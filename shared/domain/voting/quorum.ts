@@ -121,13 +121,15 @@ export function numbersPresent(
 
 /**
  * At the start of each sitting, and whenever it was won or lost. Comings and goings within a minute count as one, unless
- * a vote was taken in between: `atVotes` has the number present at each.
+ * a vote was taken in between: `atVotes` has the number present at each. A change in a sitting's last minute is left out too,
+ * unless `keepsLastMinute`: a typed end has no seconds, and would fall just before the meeting's.
  */
 export function quorumChanges(
   conditionsAt: ConditionsAt,
   people: readonly Person[],
   attendance: Attendance,
   atVotes: readonly (number | null)[],
+  keepsLastMinute = false,
 ): readonly QuorumChange[] {
   const stateFrom = (from: Instant | null): QuorumChange[] => {
     const state = quorumOf(conditionsAt(people, from));
@@ -135,10 +137,13 @@ export function quorumChanges(
   };
   if (attendance.sittings.length === 0) return stateFrom(null);
   return attendance.sittings.flatMap((sitting) => {
+    // A sitting of a few minutes might otherwise have no state that lasts.
+    const isLong = sitting.to !== null && sitting.to - sitting.from > 5 * MINUTE;
+    const end = (isLong && !keepsLastMinute && sitting.to) || Number.POSITIVE_INFINITY;
     const states = momentsIn(sitting, attendance).flatMap((at, i, all) =>
       stateFrom(at).map((state) => ({
         state,
-        lasts: (all[i + 1] ?? Number.POSITIVE_INFINITY) - at >= MINUTE,
+        lasts: (all[i + 1] ?? end) - at >= MINUTE,
       })),
     );
     const lasting = states.flatMap(({ state, lasts }) => (lasts ? numberKnown(state) : []));

@@ -44,9 +44,13 @@ export function quorumLines(context: Context): readonly string[] {
     return result ? { name, result, quorum: quorumAtVote(result) } : [];
   });
   const atVotes = votes.map(({ result }) => numberKnown({ conditions: result }));
-  const states = quorumChanges(conditionsAt, people, attendance, atVotes).filter(
-    ({ conditions }) => !isByTicks || conditions.members !== null,
-  );
+  const states = quorumChanges(
+    conditionsAt,
+    people,
+    attendance,
+    atVotes,
+    predates('quorumToEnd', options),
+  ).filter(({ conditions }) => !isByTicks || conditions.members !== null);
   const changes = states.map((state, index) => {
     const since =
       index > 0 && state.from !== null && zone

@@ -410,3 +410,19 @@ test('a vote that 881e2861 overruled is named in the head, and can be counted ag
     ROWS['nine members, attendance not taken']?.[2],
   ]);
 });
+
+test.each([
+  [30_000, 1],
+  [90_000, 2],
+])('a member who leaves %i ms before the end gives the quorum %i lines', (early, count) => {
+  const record = readRecord(meeting({ listed: 3, ticked: 2 }, 0));
+  const end = NOW + 1_800_000;
+  const run = [
+    { id: 'start', at: NOW, by: '', type: 'start', item: 'one' },
+    { id: 'end', at: end, by: '', type: 'end' },
+  ];
+  const attendance = record.attendance.map((span, at) => (at === 0 ? { ...span, to: end - early } : span));
+  expect(quorumLines(createContext(redact({ ...record, run, attendance } as never, OPTIONS)))).toHaveLength(
+    count,
+  );
+});
