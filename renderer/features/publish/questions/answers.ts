@@ -57,6 +57,13 @@ export function markPresent(doc: Doc, newId: NewId, id: PersonId, from: readonly
   return true;
 }
 
+/** Removes the ticks that hide a late arrival. False where a colleague has answered first. */
+export function dropTicks(doc: Doc, newId: NewId, person: PersonId, ticks: readonly AttendanceId[]): boolean {
+  const spans = readMeeting(doc).attendance.filter(({ id }) => ticks.includes(id));
+  const before = spans.map(({ id, from, to, note }) => ({ from, to, note, left: to !== null, spans: [id] }));
+  return before.length > 0 && recordAttendance(doc, newId, person, before, []);
+}
+
 /** In `came`, `null` is the user, who is on no list yet. */
 export function takeRoll(
   doc: Doc,

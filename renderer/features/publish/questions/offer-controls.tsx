@@ -18,7 +18,7 @@ import { isSecondClick } from '../../../ui/controls/second-click.ts';
 import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { useUnsubmitted } from '../../../ui/editing/use-draft.ts';
-import { convertLine, markPresent, takeRoll } from './answers.ts';
+import { convertLine, dropTicks, markPresent, takeRoll } from './answers.ts';
 import type { Offer } from './question.ts';
 import styles from './questions.module.css';
 import type { Answer } from './use-answering.tsx';
@@ -44,6 +44,12 @@ export function OfferControls({ offer, answer }: Props): ReactNode {
     case 'present':
       return button(t('people.markPresent'), t('people.markedPresent', { count: 1 }), (doc) =>
         markPresent(doc, newId, offer.person.id, offer.from),
+      );
+    case 'arrival':
+      return button(
+        t('questions.arrival.late', { time: offer.time }),
+        t('questions.attendance.done'),
+        (doc) => dropTicks(doc, newId, offer.person.id, offer.replaces),
       );
     case 'same':
       return offer.others.map((other) =>

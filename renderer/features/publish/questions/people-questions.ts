@@ -16,6 +16,7 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isFullRoll } from '../../../../shared/publish/roll-call.ts';
 import { type Contradiction, printedDays } from '../find-contradictions.ts';
+import { differingArrivals } from './differing-arrivals.ts';
 import { differingRolls } from './differing-rolls.ts';
 import { type Arrival, type Facts, keyOf, type Question } from './question.ts';
 
@@ -80,6 +81,11 @@ export function attendanceQuestions(
     };
     const date = days.length > 1 ? dayName(day.date) : 'none';
     const hasRoll = isFullRoll(day, people);
+    // Settling two roll calls would erase the later arrival.
+    const arrivals = differingArrivals(record, attendance, day, facts).filter(
+      ({ key }) => !facts.left?.includes(key),
+    );
+    if (arrivals.length > 0) return arrivals;
     const rolls = differingRolls(record, attendance, day, facts);
     if (rolls) {
       const key = keyOf(

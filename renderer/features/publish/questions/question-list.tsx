@@ -6,7 +6,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { itemNumbers } from '../../../../shared/domain/registers/registers.ts';
-import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
@@ -43,7 +43,8 @@ export function QuestionList(props: {
   const questions = useMemo(() => {
     if (!left) return [];
     const dayName = (date: CalendarDate): string => times.day(date, null).date('short');
-    const facts = { ...readFacts(doc, me), left, lacking, suggests, dayName };
+    const timeName = (at: Instant): string => times.time(at);
+    const facts = { ...readFacts(doc, me), left, lacking, suggests, dayName, timeName };
     return findQuestions(record, { what, confidential, days }, facts).filter(
       ({ offer }) => !(offer && isLocked),
     );

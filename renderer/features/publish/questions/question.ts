@@ -34,6 +34,13 @@ export type Offer =
       readonly replaces?: readonly AttendanceId[];
     }
   | ({ readonly kind: 'present' } & Arrival)
+  | {
+      readonly kind: 'arrival';
+      readonly person: Person;
+      readonly time: string;
+      /** The ticks that have the person there before that time. */
+      readonly replaces: readonly AttendanceId[];
+    }
   | ({ readonly kind: 'same' } & LikelySame)
   | { readonly kind: 'name'; readonly person: PersonId; readonly isMine: boolean }
   | { readonly kind: 'decision' | 'actionItem'; readonly item: ItemId; readonly words: string }
@@ -82,6 +89,7 @@ export interface Facts {
   readonly suggests?: boolean;
   /** Words the date of a day, where the meeting has several. */
   readonly dayName?: (date: CalendarDate) => string;
+  readonly timeName?: (at: Instant) => string;
 }
 
 /** A hash, so that a device keeps no words that an erasure would have to find. */

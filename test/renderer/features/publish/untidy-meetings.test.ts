@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import {
   convertLine,
+  dropTicks,
   effectOnVotes,
   markPresent,
   takeRoll,
@@ -338,6 +339,29 @@ test('people who share a roll call, tick themselves or add a latecomer get no qu
   for (const each of [ann, again]) tick(each, 20, 4);
   for (const each of [dina, again]) meet(ann.doc, each.doc);
   expect(questionsOf(ann)).toEqual([]);
+});
+
+test('a late arrival that a roll call from another device hides is asked about first, and then printed', () => {
+  const held = hold({ ...TIDY, people: NAMES.map(() => ({ came: true, isTyped: false })), roll: 'none' });
+  const [ann, ben] = [believing(held, ME, () => true), believing(held, 'Carl Ostrom', () => true)];
+  for (const who of NAMES.keys()) {
+    markPresent(ben.doc, newId, `p-${who}` as never, [minute(0)]);
+    if (who !== 3) markPresent(ann.doc, newId, `p-${who}` as never, [minute(who === 2 ? 20 : 0)]);
+  }
+  meet(ann.doc, ben.doc);
+  const [{ offer } = {}, ...others] = questionsOf(ann);
+  expect([offer, others]).toMatchObject([{ kind: 'arrival', person: { id: 'p-2' } }, []]);
+  const answer = () =>
+    offer?.kind === 'arrival' && dropTicks(ann.doc, newId, offer.person.id, offer.replaces);
+  expect([answer(), answer()]).toEqual([true, false]);
+  expect(questionsOf(ann)).toMatchObject([
+    { offer: { kind: 'attendance', invited: [{ person: { id: 'p-3' } }] } },
+  ]);
+  answerTruthfully(ann, 0);
+  meet(ann.doc, ben.doc);
+  expect(questionsOf(ben)).toEqual([]);
+  const arrivals = readRecord(ben.doc).attendance.filter(({ person }) => person === 'p-2');
+  expect(arrivals.map(({ from }) => from)).toEqual([minute(20)]);
 });
 
 test('a vote that two devices counted with different attendance is no lasting conflict', () => {
