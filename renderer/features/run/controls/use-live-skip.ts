@@ -7,7 +7,7 @@ import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-con
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
 
-/** The minutes are read in a pause, so that typing never waits for it. Skipping reads them again. */
+/** Minutes that have words are read again only in a pause, so that typing never waits for it. Skipping reads them again. */
 const SETTLE = 200;
 
 /** The running item, while it can be skipped for now: it has no minutes or earlier time, and another can take its place. */
@@ -19,12 +19,18 @@ export function useSkippableLive({ live, next }: RunFacts, canControl: boolean):
   useEffect(() => {
     const text = item && itemText(doc, item, 'minutes');
     if (!item || !text) return;
-    const look = (): void => setWritten(hasMinutes(doc, item) ? item : null);
+    let hasWords = false;
+    const look = (): void => {
+      hasWords = hasMinutes(doc, item);
+      setWritten(hasWords ? item : null);
+    };
     look();
     const lookSoon = debounce(look, SETTLE);
-    text.observeDeep(lookSoon);
+    // The first word counts at once, or Skip would stay on offer for as long as somebody types without a pause.
+    const onChange = (): void => (hasWords ? lookSoon() : queueMicrotask(look));
+    text.observeDeep(onChange);
     return () => {
-      text.unobserveDeep(lookSoon);
+      text.unobserveDeep(onChange);
       lookSoon.cancel();
     };
   }, [doc, item]);
