@@ -3,7 +3,7 @@
 
 /** A strained page sends and applies changes at most this often. */
 const STRAINED_BATCH_MS = 400;
-/** Of the smoothed wait. Batches shorten it, which must not end them, so the strain ends only below a lower one. */
+/** Thresholds for the smoothed wait. Batching shortens that wait, so the strain ends only below a lower threshold. */
 const WAIT_MS = { begins: 60, lasts: 30 } as const;
 /** A longer wait counts as this, so that one long task does not strain a page. */
 const LONGEST_MS = 150;

@@ -57,7 +57,7 @@ export interface PublishOptions extends LayoutFlags {
   readonly roomCounts?: boolean;
   /** Prints the number of a confidential item that is left out: "8 Confidential item". */
   readonly placeholders?: boolean;
-  /** That of the published version that is exported (layout-revisions.ts). The latest unless given. */
+  /** The layout revision of the published version that is exported (layout-revisions.ts). The latest unless given. */
   readonly layoutRevision?: number;
   /** `false`: who was absent is named, but not why. */
   readonly absenceReasons?: boolean;

@@ -163,7 +163,7 @@ export function createProtocol(options: ProtocolOptions, banList: BanList, onCha
     return inbox.hold(peer, frame, bytes.length) ? null : takeFrame(peer, frame);
   }
 
-  /** As one change, which is stored and shown once. */
+  /** Applies the frames as one change, which is stored and shown once. */
   function takeTogether(peer: Peer, frames: readonly Frame[]): void {
     const takeEach = (): void => {
       for (const frame of frames) {

@@ -9,7 +9,7 @@ const known = new WeakMap<
 >();
 const names = new WeakMap<MeetingRegister, ReadonlyMap<string, string>>();
 
-/** With `currentName` for those whom `series` has merged, or who joined it under another name. The same object while that stays the same. */
+/** Adds `currentName` to people whom `series` has merged or knows by another name. Returns the same object while nothing changes. */
 export function withCurrentNames(
   register: MeetingRegister,
   series: MeetingRegister | undefined,

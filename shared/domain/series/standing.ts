@@ -161,7 +161,7 @@ function isOpening(item: AgendaItem): boolean {
   return isOptional(item) && readsAsOpening(item.title);
 }
 
-/** With a review after the items that open the meeting. If there are none, it comes first and begins when `source` did. */
+/** Adds a review after the items that open the meeting. If there are none, it comes first and begins when `source` did. */
 export function withReviewItem(
   record: MeetingRecord,
   source: MeetingRecord,
