@@ -3,10 +3,13 @@
 
 /** A strained page sends and applies changes at most this often. */
 const STRAINED_BATCH_MS = 400;
-/** Thresholds for the smoothed wait. Batching shortens that wait, so the strain ends only below a lower threshold. */
-const WAIT_MS = { begins: 60, lasts: 30 } as const;
+/**
+ * Thresholds for the smoothed wait. A page falls behind when that nears the time between two quick keys; before, batches would only
+ * add delay. Batching shortens the wait, so the strain ends only below a lower threshold.
+ */
+const WAIT_MS = { begins: 100, lasts: 50 } as const;
 /** A longer wait counts as this, so that one long task does not strain a page. */
-const LONGEST_MS = 150;
+const LONGEST_MS = 200;
 const STRAINED_FOR_MS = 3_000;
 
 let usualWait = 0;

@@ -20,16 +20,16 @@ function press(keys: number, waitMs: number): void {
   }
 }
 
-test('a page whose tasks run within three frames of a key is not strained, even after one long task', () => {
-  press(100, 50);
+test('a page whose tasks run well before the next key is not strained, even after one long task', () => {
+  press(100, 90);
   expect(strain.isStrained()).toBe(false);
-  press(10, 15);
+  press(10, 50);
   press(1, 2_000);
   expect([strain.isStrained(), strain.strainedWait(now)]).toEqual([false, 0]);
 });
 
-test('a page that runs no task at all is strained after three keys', () => {
-  for (let key = 0; key < 3; key += 1) {
+test('a page that runs no task at all is strained after five keys', () => {
+  for (let key = 0; key < 5; key += 1) {
     now += 125;
     strain.gaugeKey();
   }
@@ -37,12 +37,12 @@ test('a page that runs no task at all is strained after three keys', () => {
 });
 
 test('the strain outlasts the relief that batches bring, and ends when the page keeps up or the typing stops', () => {
-  press(8, 100);
-  press(80, 40);
+  press(12, 120);
+  press(80, 60);
   expect(strain.isStrained()).toBe(true);
   press(32, 10);
   expect(strain.isStrained()).toBe(false);
-  press(8, 100);
+  press(12, 120);
   expect(strain.isStrained()).toBe(true);
   now += 3_000;
   expect(strain.isStrained()).toBe(false);
