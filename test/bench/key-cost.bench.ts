@@ -29,7 +29,8 @@ import { releaseCheckout } from './release.ts';
 const LINES = (process.env.QUORUM_LINES ?? '40,400').split(',').map(Number);
 /** Below more lines, the slowed 0.8.0 needs minutes to catch up. The slowed rounds then run only once, too. */
 const MAX_SLOWED_LINES = 40;
-const IDLE_MS = 10_000;
+/** The median of several spells leaves out the garbage collection that follows the typing. */
+const IDLE = { spells: 7, ms: 5_000 };
 const WAYS = ['sync server', 'direct link'] as const;
 
 type Build = 'stock Tiptap' | '0.8.0' | 'today';
@@ -101,9 +102,13 @@ async function idleShare({ pages }: Pair): Promise<number> {
   const page = pages[1] as Page;
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
-  const before = await threadMs(session);
-  await delay(IDLE_MS);
-  return (100 * ((await threadMs(session)) - before)) / IDLE_MS;
+  const shares: number[] = [];
+  while (shares.length < IDLE.spells) {
+    const before = await threadMs(session);
+    await delay(IDLE.ms);
+    shares.push((100 * ((await threadMs(session)) - before)) / IDLE.ms);
+  }
+  return quantile(shares, 0.5);
 }
 
 /** A figure for each pair, and for each way today's against the build that `goal` names. */
