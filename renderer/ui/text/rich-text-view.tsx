@@ -2,7 +2,7 @@
 // safeHref, so a text from a peer cannot carry a script. It does not know where the text is kept.
 
 import { Circle, CircleCheck } from 'lucide-react';
-import { Fragment, type ReactElement, type ReactNode, use } from 'react';
+import { Fragment, memo, type ReactElement, type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
@@ -60,8 +60,11 @@ interface BlocksProps {
 function Blocks({ blocks, people }: BlocksProps) {
   // Read-only and replaced as a whole: the place in the list is the only identity a line of text has.
   // biome-ignore lint/suspicious/noArrayIndexKey: see above
-  return blocks.map((block, index) => <BlockView key={index} block={block} people={people} />);
+  return blocks.map((block, index) => <MemoBlock key={index} block={block} people={people} />);
 }
+
+/** A colleague's key re-renders only the blocks around its line. */
+const MemoBlock = memo(BlockView);
 
 function BlockView({
   block,

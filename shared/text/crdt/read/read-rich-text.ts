@@ -6,6 +6,7 @@ import { isDeleted, type Layout, type Line, type Segment, type SharedText } from
 import { layoutOf } from './text-index.ts';
 
 const known = new WeakMap<Layout, RichDoc>();
+const nodes = new WeakMap<Layout['tree'], { readonly sources: readonly object[]; readonly node: object }>();
 
 /** The text as plain data, always well-formed, and the same object until it changes. `unknown` names what was not understood. */
 export function readRichText(text: SharedText): { doc: RichDoc; unknown: readonly string[] } {
@@ -33,11 +34,17 @@ function isDisputedWhole(segment: Segment, i: number): boolean {
   );
 }
 
-export function toNode({ type, attrs, children, line }: Layout['tree'], layout: Layout): object {
+/** A node is the same object until its line or one of its children changes, so that a view can skip it. */
+export function toNode(tree: Layout['tree'], layout: Layout): object {
+  const { type, attrs, children, line } = tree;
   const own = line && layout.lines[line.index];
-  const content = own ? inlineOf(own) : children.map((child) => toNode(child, layout));
+  const sources = own ? [own] : children.map((child) => toNode(child, layout));
+  const before = nodes.get(tree);
+  if (before?.sources.every((source, at) => source === sources[at])) return before.node;
+  const content = own ? inlineOf(own) : sources;
   const node: { type: string; attrs?: Fields; content?: readonly object[] } = { type };
   if (attrs) node.attrs = attrs;
   if (content.length > 0) node.content = content;
+  nodes.set(tree, { sources, node });
   return node;
 }
