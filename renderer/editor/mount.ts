@@ -2,7 +2,7 @@
 // the editor is refused, or taken away when it arrives. Knows nothing of React.
 
 import { type AnyExtension, Editor } from '@tiptap/core';
-import { Selection } from '@tiptap/pm/state';
+import { AllSelection, EditorState, Selection } from '@tiptap/pm/state';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
 import { layoutOf } from '../../shared/text/crdt/read/text-index.ts';
@@ -42,7 +42,10 @@ export function mountEditor(options: MountOptions): Mounted {
   });
   const dispose = (): void => {
     doc.off('afterTransaction', guard);
+    const { view } = editor;
     editor.destroy();
+    // After a composition, Tiptap runs its input rules at the view's caret in a timer, and throws if the editor is gone by then.
+    view.state = EditorState.create({ doc: view.state.doc, selection: new AllSelection(view.state.doc) });
   };
   const guard = (): void => {
     const found = findObstacle(text);

@@ -61,8 +61,6 @@ async function typistOn(page: Page, seed: number) {
       });
     await session.send('Input.insertText', { text: '日本' });
     await end('日本');
-    // Tiptap reads the line again in a timer, which throws if it is so late that Next has taken the editor away.
-    await page.evaluate(() => new Promise((done) => setTimeout(done)));
   }
   return { typist, random };
 }
@@ -101,7 +99,7 @@ test.each(['a sync server', 'a direct link'])(
       addEventListener(
         'keydown',
         () => {
-          for (const until = performance.now() + 70; performance.now() < until; );
+          for (const until = performance.now() + 110; performance.now() < until; );
         },
         true,
       ),
