@@ -20,30 +20,30 @@ function press(keys: number, waitMs: number): void {
   }
 }
 
-test('a page whose tasks run well before the next key is not strained, even after one long task', () => {
-  press(100, 90);
-  expect(strain.isStrained()).toBe(false);
-  press(10, 50);
+test('a page whose tasks run within three frames of a key is not strained, even after one long task', () => {
+  press(100, 50);
+  expect(strain.strainedWait(now)).toBe(0);
+  press(10, 5);
   press(1, 2_000);
-  expect([strain.isStrained(), strain.strainedWait(now)]).toEqual([false, 0]);
+  expect(strain.strainedWait(now)).toBe(0);
 });
 
-test('a page that runs no task at all is strained after five keys', () => {
-  for (let key = 0; key < 5; key += 1) {
+test('a page that runs no task at all has batches of 400 ms after a second of typing', () => {
+  for (let key = 0; key < 8; key += 1) {
     now += 125;
     strain.gaugeKey();
   }
   expect([now, now - 300, now - 500].map(strain.strainedWait)).toEqual([400, 100, 0]);
 });
 
-test('the strain outlasts the relief that batches bring, and ends when the page keeps up or the typing stops', () => {
-  press(12, 120);
-  press(80, 60);
-  expect(strain.isStrained()).toBe(true);
-  press(32, 10);
-  expect(strain.isStrained()).toBe(false);
-  press(12, 120);
-  expect(strain.isStrained()).toBe(true);
-  now += 3_000;
-  expect(strain.isStrained()).toBe(false);
+test('batches grow with the wait, and end when the page keeps up or the typing stops', () => {
+  press(80, 80);
+  expect(strain.strainedWait(now)).toBeCloseTo(100);
+  press(80, 120);
+  expect(strain.strainedWait(now)).toBeCloseTo(300);
+  press(4, 10);
+  expect(strain.strainedWait(now)).toBe(0);
+  press(80, 120);
+  now += 1_000;
+  expect(strain.strainedWait(now)).toBe(0);
 });
