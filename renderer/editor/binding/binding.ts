@@ -7,7 +7,6 @@ import type { Layout, SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { markAsTyping } from '../../../shared/text/crdt/write/context.ts';
 import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
-import { takeFilesAlong } from '../paste/undo-files.ts';
 import { undoManagerOf } from '../undo.ts';
 import { DeletionTracker } from './deletion-tracker.ts';
 import { followMovedLine } from './follow-line.ts';
@@ -108,7 +107,6 @@ export class Binding {
       if (!this.#quietly(() => takeStep(this.#undo, way, taken))) continue;
       const reverse = last(way === 'undo' ? 'redo' : 'undo');
       reverse?.meta.set(SELECTION, now);
-      takeFilesAlong(this.#undo.doc, step, reverse);
       this.#undo.stopCapturing();
       const isChanged = this.#show('undo', this.#shown.layout, step.meta.get(SELECTION) ?? now);
       if (isChanged || countConflicts() !== conflicts) return true;
