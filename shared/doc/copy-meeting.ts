@@ -5,7 +5,9 @@ import { MAX_FIELD } from './check-document.ts';
 import { isNoteMark } from './follow-up/old-notes.ts';
 import { reviewEntriesOf } from './follow-up/review.ts';
 import { IMPORTED } from './origins.ts';
+import { hiddenFiles } from './pasted-files.ts';
 import { purgeDeletedText } from './purge.ts';
+import { readMeeting } from './read-meeting.ts';
 import { takeOversOf } from './runners.ts';
 import { entityOf, erasuresOf, metaOf, noteFieldsOf, rootOf, runOf, updatesOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
@@ -31,6 +33,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
       const item = entityOf(to, 'items', id);
       for (const field of item ? noteFieldsOf(item) : []) item?.delete(field);
     }
+    for (const id of hiddenFiles(to, readMeeting(to))) rootOf(to, 'attachments').delete(id);
     updatesOf(to).clear();
     sentNumbersOf(to).clear();
     takeOversOf(to).clear();

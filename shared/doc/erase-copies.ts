@@ -1,4 +1,4 @@
-// Deleted words that a meeting keeps on purpose outside its texts. An erasure takes these out first, which can be seen.
+// Deleted words and pictures that a meeting keeps on purpose outside its texts. An erasure takes these out first, which can be seen.
 
 import type * as Y from 'yjs';
 import { GAP } from '../domain/versions/passages.ts';
@@ -8,6 +8,8 @@ import type { SharedText } from '../text/crdt/model.ts';
 import type { MotionNode } from '../text/rich-text.ts';
 import { textOf } from '../text/runs.ts';
 import { eraseCommentCopies } from './comments/erase-comments.ts';
+import { hiddenFiles } from './pasted-files.ts';
+import { readMeeting } from './read-meeting.ts';
 import { isRemoved, markRemoved } from './removal.ts';
 import { entityOf } from './schema.ts';
 import { readPlan } from './series/plan.ts';
@@ -20,6 +22,10 @@ export function eraseCopies(doc: Y.Doc): void {
     if (dismissed && !isRemoved(dismissed)) markRemoved(dismissed);
   }
   for (const { entity, text } of allTexts(doc)) if (!isRemoved(entity)) eraseVotedWordings(text);
+  for (const id of hiddenFiles(doc, readMeeting(doc))) {
+    const file = entityOf(doc, 'attachments', id);
+    if (file) markRemoved(file);
+  }
   eraseCommentCopies(doc);
 }
 

@@ -2,6 +2,8 @@
 
 /** A command of the person at this window. */
 export const LOCAL = Symbol('local');
+/** The file of a pasted picture. The text's own undo hides it (pasted-files.ts). */
+export const PASTED = Symbol('pasted');
 /** Read back from storage. */
 export const LOADED = Symbol('loaded');
 /** A record written into a fresh document. */

@@ -2,7 +2,8 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { useAttach } from '../../features/attachments/use-attach.ts';
-import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useListedFiles } from '../../session/meeting/files/files-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Notice } from '../../ui/notices/notice.tsx';
@@ -12,7 +13,7 @@ const MOST_NAMED = 3;
 /** Names the files whose only copy this device has lost, and asks for them. */
 export function LostFilesNotice(): ReactNode {
   const states = useStore(useOpenMeeting().files.states);
-  const attachments = useMeeting((meeting) => meeting.attachments);
+  const attachments = useListedFiles();
   const attach = useAttach();
   const [isClosed, setClosed] = useState(false);
   const lost = attachments.filter(({ sha256 }) => states.get(sha256 ?? '')?.isLost);

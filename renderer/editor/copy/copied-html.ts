@@ -3,10 +3,11 @@
 
 import { DOMSerializer, type Fragment, type Node, type Schema, type Slice } from '@tiptap/pm/model';
 import { LINE_NODES } from '../../../shared/text/line-nodes.ts';
+import type { TextImages } from '../../ui/text/text-images.tsx';
 import { dataName } from '../nodes/attributes.ts';
 import { enteredNodes, labelOf } from './labels.ts';
 
-/** On words that are there for other apps only. */
+/** On words and pictures that are there for other apps only. */
 export const LABEL = 'data-quorum-label';
 
 const LABELLED: readonly string[] = [...LINE_NODES.keys(), 'progressNote', 'image'];
@@ -15,8 +16,11 @@ export class CopiedHtml extends DOMSerializer {
   /** The editor asks for the HTML of what is copied without saying where in its lines that begins. */
   slice: Slice | null = null;
 
-  constructor(schema: Schema) {
+  readonly #images: TextImages | null;
+
+  constructor(schema: Schema, images: TextImages | null) {
     super(DOMSerializer.nodesFromSchema(schema), DOMSerializer.marksFromSchema(schema));
+    this.#images = images;
   }
 
   override serializeFragment(...[content, options, within]: Parameters<DOMSerializer['serializeFragment']>) {
@@ -32,10 +36,20 @@ export class CopiedHtml extends DOMSerializer {
     content.descendants((node) => {
       if (LABELLED.includes(node.type.name)) lines.push(node);
     });
+    const pictures = lines.filter(({ type, attrs }) => type.name === 'image' && attrs.file !== null);
+    const addresses = this.#images?.forCopy(pictures.map(({ attrs }) => attrs.file)) ?? [];
     // Both in the order of the text.
     const elements = html.querySelectorAll(LABELLED.map((name) => `[${dataName(name)}]`).join());
     for (const [index, element] of elements.entries()) {
       const node = lines[index];
+      const src = node && addresses[pictures.indexOf(node)];
+      if (src) {
+        const img = Object.assign(element.ownerDocument.createElement('img'), { src, alt: node.attrs.alt });
+        img.setAttribute(LABEL, '');
+        img.style.maxWidth = `${node.attrs.width ?? 100}%`;
+        element.append(img);
+        continue;
+      }
       const words = node && !entered?.has(node) ? labelOf(node) : '';
       if (words === '') continue;
       const label = element.ownerDocument.createElement('b');

@@ -8,7 +8,6 @@ import type { EditorView } from '@tiptap/pm/view';
 import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
-import { undoWithLastStep } from '../paste/undo-files.ts';
 import { attributesOf } from './attributes.ts';
 import { imageView } from './image-view.ts';
 
@@ -155,7 +154,6 @@ async function insertImages(
   tr.insert(place.pos, needsLine ? [...nodes, schema.node('paragraph')] : nodes);
   if (needsLine) tr.setSelection(TextSelection.near(tr.doc.resolve(place.pos + nodes.length + 1)));
   editor.view.dispatch(tr.scrollIntoView());
-  undoWithLastStep(editor.state, kept);
   editor.view.focus();
 }
 

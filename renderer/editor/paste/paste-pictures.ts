@@ -2,12 +2,10 @@
 
 import type { Editor } from '@tiptap/core';
 import type { Transaction } from '@tiptap/pm/state';
-import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
 import type { Pictures } from './pictures.ts';
-import { undoWithLastStep } from './undo-files.ts';
 
 const MOST_NAMED = 3;
 
@@ -23,11 +21,11 @@ export async function storeThenPaste(
     place = place.map(transaction.mapping);
   };
   editor.on('transaction', follow);
-  const kept = new Map<string, AttachedFile>();
+  const kept = new Map<string, AttachmentId>();
   try {
     for (const [src, file] of embedded) {
       const [stored] = await images.keep([file], editor.view.dom);
-      if (stored) kept.set(src, stored);
+      if (stored) kept.set(src, stored.id);
       if (editor.isDestroyed) break;
     }
   } finally {
@@ -35,8 +33,7 @@ export async function storeThenPaste(
     if (editor.isDestroyed) images.warn(t('editor.paste.interrupted'));
     else {
       editor.view.dispatch(editor.state.tr.setSelection(place.resolve(editor.state.doc)));
-      paste(new Map([...kept].map(([src, { id }]) => [src, id])));
-      undoWithLastStep(editor.state, [...kept.values()]);
+      paste(kept);
     }
   }
 }

@@ -45,7 +45,7 @@ export const PasteAsText = Extension.create<PasteHost>({
   },
   addProseMirrorPlugins() {
     const { newId, people, addPerson, images } = this.options;
-    const html = new CopiedHtml(this.editor.schema);
+    const html = new CopiedHtml(this.editor.schema, images);
     /** Copied in another app. */
     let isForeign = false;
     /** What is cut or moved gets no label for a dispute. */
@@ -76,7 +76,13 @@ export const PasteAsText = Extension.create<PasteHost>({
             pastedPlain.delete(view);
             isForeign = !html.includes('data-pm-slice');
             const isIntoTable = cellAt(view.state.selection.$from) !== null;
-            const { plain, pictures } = plainHtml(html, people(), kept ?? new Map(), isIntoTable);
+            const { plain, pictures } = plainHtml(
+              html,
+              people(),
+              kept ?? new Map(),
+              isIntoTable,
+              images?.has,
+            );
             arriving = { html, pictures };
             return plain;
           },

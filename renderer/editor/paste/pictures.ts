@@ -19,9 +19,29 @@ const MEDIA = 'img, svg, video, audio, canvas, object, embed, iframe';
 /** In pixels. Icons, avatars and tracking pixels are not worth a warning. */
 const LARGEST_ICON = 32;
 
-export function placePictures(page: Document, kept: ReadonlyMap<string, AttachmentId>): Pictures {
+/** `isFile` tells the files of this meeting from those of another, whose pictures must come with the copy. */
+export function placePictures(
+  page: Document,
+  kept: ReadonlyMap<string, AttachmentId>,
+  isFile: (id: AttachmentId) => boolean = () => true,
+): Pictures {
   const embedded = new Map<string, File>();
   const missing: string[] = [];
+  for (const own of page.querySelectorAll<HTMLElement>('figure[data-image][data-file]')) {
+    const { file: copied, alt = '' } = own.dataset;
+    const src = own.querySelector('img')?.getAttribute('src') ?? '';
+    const id = isFile(copied as AttachmentId) ? copied : kept.get(src);
+    if (id !== undefined) {
+      own.dataset.file = id;
+      own.replaceChildren();
+      continue;
+    }
+    const file = fileOf(src);
+    if (file) embedded.set(src, file);
+    missing.push(nameOf(alt, ''));
+    own.textContent = `[${alt || t('common.image')}]`;
+    delete own.dataset.image;
+  }
   for (const element of page.querySelectorAll(MEDIA)) {
     if (!element.isConnected) continue;
     const attrs = attributesOf(element);

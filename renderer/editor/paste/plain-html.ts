@@ -20,9 +20,10 @@ export function plainHtml(
   people: readonly Person[],
   kept: ReadonlyMap<string, AttachmentId>,
   isIntoTable: boolean,
+  isFile?: (id: AttachmentId) => boolean,
 ): { readonly plain: string; readonly pictures: Pictures } {
   const page = inertPage(html);
-  for (const label of page.querySelectorAll(`[${LABEL}]`)) label.remove();
+  for (const label of page.querySelectorAll(`[${LABEL}]:not(img)`)) label.remove();
   // What comes from an editor like ours is as it is meant.
   const isForeign = !page.querySelector('[data-pm-slice]');
   // Word processors underline every link.
@@ -34,7 +35,7 @@ export function plainHtml(
     wordLists(page);
     keepLinesApart(page);
   }
-  const pictures = placePictures(page, kept);
+  const pictures = placePictures(page, kept, isFile);
   if (isForeign) {
     tasksAsActions(page, people);
     listsByLabel(page);

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { editAttachment } from '../../../shared/doc/commands/attachments.ts';
+import { editAttachment, freeName } from '../../../shared/doc/commands/attachments.ts';
 import { renameFile } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -35,7 +35,7 @@ export function DetailsDialog({
     const item = items.find(({ id }) => id === place)?.id ?? null;
     const stored = label.trim() === shownLabel(file.label) ? file.label : label.trim();
     editAttachment(doc, file.id, {
-      name: renameFile(file.name, name),
+      name: freeName(doc, { id: file.id, name: renameFile(file.name, name), item }),
       label: stored,
       item,
       ...(file.confidential && { confidential }),

@@ -9,6 +9,7 @@ import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { totalSize } from '../../session/meeting/files/attach-files.ts';
+import { useListedFiles } from '../../session/meeting/files/files-context.tsx';
 import { useMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
@@ -19,7 +20,7 @@ import { useAttach } from './use-attach.ts';
 import { useSaveAll } from './use-save-all.ts';
 
 export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
-  const files = useMeeting((meeting) => meeting.attachments);
+  const files = useListedFiles();
   const days = useMeeting((meeting) => meeting.days);
   const readOnly = useReadOnly();
   const attach = useAttach();

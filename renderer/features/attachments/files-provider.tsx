@@ -1,6 +1,8 @@
 // Provides the open meeting's files to all of its views (session/meeting/files/files-context.tsx), and holds their dialogs.
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { throttle } from '../../../shared/base/debounce.ts';
+import { hiddenFiles } from '../../../shared/doc/pasted-files.ts';
 import { coversMeeting } from '../../../shared/domain/files/import-source.ts';
 import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
@@ -9,13 +11,16 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { type FilesView, FilesViewProvider } from '../../session/meeting/files/files-context.tsx';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useListen } from '../../stores/listen.ts';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { ConfirmDialog } from '../../ui/overlays/confirm-dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { TextImagesProvider } from '../../ui/text/text-images.tsx';
+import { copyShownImages } from './copy-shown-images.ts';
 import { DropFiles } from './drop-files.tsx';
 import { ItemFiles } from './item-files.tsx';
+import { ReplaceDialog, type ReplaceQuestion } from './replace-dialog.tsx';
 import { createTextImages } from './text-images.ts';
 import { ItemTranscripts } from './transcript/item-transcripts.tsx';
 import { useAttach } from './use-attach.ts';
@@ -46,6 +51,8 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const [transcript, setTranscript] = useState<{ id: AttachmentId; from: ItemId | undefined } | null>(null);
   const [shown, setShown] = useState<AttachmentId | null>(null);
   const [saving, setSaving] = useState<Attachment | null>(null);
+  const [[question], setQuestions] = useState<readonly ReplaceQuestion[]>([]);
+  const hidden = useHiddenFiles();
   const filesView = useMemo<FilesView>(() => {
     const save = (file: Attachment): void => {
       if (coversMeeting(file) && countConfidential(open.meeting.getState()) > 0) setSaving(file);
@@ -53,6 +60,15 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
     };
     return {
       save,
+      hidden,
+      askToReplace: (names) =>
+        new Promise((resolve) => {
+          const answer: ReplaceQuestion['answer'] = (choice) => {
+            setQuestions((all) => all.filter((other) => other.answer !== answer));
+            resolve(choice);
+          };
+          setQuestions((all) => [...all, { names, answer }]);
+        }),
       listOf: (item) => (
         <>
           <ItemTranscripts item={item} />
@@ -70,7 +86,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
         else save(file);
       },
     };
-  }, [open, acts]);
+  }, [open, acts, hidden]);
   // Texts keep what they were given: it must not change with the name that somebody gives themselves.
   const attach = useRef(forText);
   attach.current = forText;
@@ -85,6 +101,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
     [open, showToast],
   );
   useEffect(() => images.dispose, [images]);
+  useListen(document, { copy: (event) => copyShownImages(event, images) });
   return (
     <FilesViewProvider filesView={filesView}>
       <TextImagesProvider images={images}>{children}</TextImagesProvider>
@@ -101,6 +118,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
       {shown && (
         <LazyDialog code={PREVIEW} props={{ id: shown, onShow: setShown, onClose: () => setShown(null) }} />
       )}
+      {question && <ReplaceDialog {...question} />}
       {saving && (
         <ConfirmDialog
           title={t('attachments.covers.title')}
@@ -113,4 +131,27 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
       )}
     </FilesViewProvider>
   );
+}
+
+/** Milliseconds between two looks at the texts while somebody types. */
+const SETTLE = 150;
+
+function useHiddenFiles(): readonly string[] {
+  const { doc, meeting } = useOpenMeeting();
+  const [hidden, setHidden] = useState(() => hiddenFiles(doc, meeting.getState()));
+  useEffect(() => {
+    let last: string | undefined;
+    const look = throttle(() => {
+      const now = hiddenFiles(doc, meeting.getState());
+      if (now.join() !== last) setHidden(now);
+      last = now.join();
+    }, SETTLE);
+    look();
+    doc.on('update', look);
+    return () => {
+      doc.off('update', look);
+      look.cancel();
+    };
+  }, [doc, meeting]);
+  return hidden;
 }

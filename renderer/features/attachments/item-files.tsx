@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { useId } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useListedFiles } from '../../session/meeting/files/files-context.tsx';
+import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import styles from './attachments.module.css';
 import { FileRow } from './file-row.tsx';
@@ -11,7 +12,7 @@ import { useAttach } from './use-attach.ts';
 
 /** The files of an item, below its minutes. */
 export function ItemFiles({ item }: { readonly item: ItemId }) {
-  const files = useMeeting(({ attachments }) => attachments.filter((file) => file.item === item));
+  const files = useListedFiles((file) => file.item === item);
   const readOnly = useReadOnly();
   const attach = useAttach();
   const id = useId();

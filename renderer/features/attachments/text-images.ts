@@ -8,6 +8,7 @@ import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { FileState } from '../../session/library/files/files.ts';
+import { readPicture } from '../../session/library/markdown-folder/read-picture.ts';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import type { TextImage, TextImages } from '../../ui/text/text-images.tsx';
 import { whereabouts, whereWords } from './file-words.ts';
@@ -19,11 +20,24 @@ export interface TextImagesHost {
   readonly attach: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachedFile[]>;
 }
 
+/** Megabytes of pictures in one copy, as they stand in its HTML. Mail servers refuse much more. */
+const COPY_LIMIT = 10;
+
 export function createTextImages(host: TextImagesHost): TextImages & { readonly dispose: Dispose } {
   const { meeting, files } = host.open;
   /** By hash; '' while it is read, or where it cannot be. */
   const urls = new Map<string, string>();
   const watchers = new Set<() => void>();
+  /** The pictures as exports have them. A copy cannot wait, so each is prepared once it is shown, one after the other. */
+  const copies = new Map<AttachmentId, string>();
+  let preparing = Promise.resolve();
+
+  function prepareCopy(file: Attachment): void {
+    copies.set(file.id, '');
+    preparing = preparing
+      .then(() => (copies.has(file.id) ? readPicture({ get: files.read }, file) : null))
+      .then((address) => void copies.set(file.id, address ?? ''), console.warn);
+  }
 
   async function load(sha256: string, name: string): Promise<void> {
     urls.set(sha256, '');
@@ -46,6 +60,7 @@ export function createTextImages(host: TextImagesHost): TextImages & { readonly 
         if (file && state?.here && previewOf(file.name) === 'image' && !urls.has(sha256)) {
           load(sha256, file.name).catch(console.warn);
         }
+        if (file && urls.get(sha256) && !copies.has(id)) prepareCopy(file);
         const next = imageOf(file, state, urls.get(sha256) ?? '');
         const isSame = last?.url === next.url && last.words === next.words && last.canFetch === next.canFetch;
         if (isSame) return;
@@ -64,6 +79,19 @@ export function createTextImages(host: TextImagesHost): TextImages & { readonly 
       const sha256 = find(id)?.sha256;
       if (sha256) files.fetch(sha256);
     },
+    has: (id) => find(id) !== undefined,
+    forCopy: (ids) => {
+      let room = COPY_LIMIT * 1024 * 1024;
+      const addresses = ids.map((id) => {
+        const address = copies.get(id) ?? '';
+        if (address.length > room) return '';
+        room -= address.length;
+        return address;
+      });
+      const count = addresses.filter((address) => address === '').length;
+      if (count > 0) host.warn(t('attachments.notCopied', { count, limit: COPY_LIMIT }));
+      return addresses;
+    },
     open: host.show,
     warn: host.warn,
     keep: (given, place) => {
@@ -77,6 +105,7 @@ export function createTextImages(host: TextImagesHost): TextImages & { readonly 
     dispose: () => {
       for (const url of urls.values()) if (url) URL.revokeObjectURL(url);
       urls.clear();
+      copies.clear();
     },
   };
 }

@@ -9,7 +9,14 @@ import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
-import { type Attached, attachAgain, giveFile, keepFiles } from '../../session/meeting/files/attach-files.ts';
+import {
+  type AskToReplace,
+  type Attached,
+  attachAgain,
+  giveFile,
+  keepFiles,
+  keepPictures,
+} from '../../session/meeting/files/attach-files.ts';
 import { useFilesView } from '../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
@@ -40,9 +47,18 @@ export function useAttach(): Attach {
   const filesView = useFilesView();
   const undoable = useUndoToast(open.undo);
   return useMemo(() => {
+    let isAsking = false;
+    const ask: AskToReplace = (names) => {
+      isAsking = true;
+      toasts.drop(SUBJECT);
+      return filesView.askToReplace(names).finally(() => {
+        isAsking = false;
+      });
+    };
     const tell = async (given: readonly File[], attaching: Promise<Attached>) => {
       const wondering = setTimeout(
         () =>
+          isAsking ||
           toasts.show({
             text: t('attachments.attaching', { count: given.length, name: given[0]?.name ?? '' }),
             subject: SUBJECT,
@@ -60,7 +76,7 @@ export function useAttach(): Attach {
       const lost = open.meeting
         .getState()
         .attachments.filter(({ sha256 }) => states.get(sha256 ?? '')?.isLost);
-      const attached = await tell(given, keepFiles(open, services, given, item));
+      const attached = await tell(given, keepFiles(open, services, given, item, ask));
       if (attached.some(({ how }) => how !== 'there')) undoable(saidOf(attached, item));
       else if (lost.some((file) => attached.some(({ id }) => id === file.id)))
         toasts.show({ text: t('attachments.lost.found', { count: attached.length }) });
@@ -89,7 +105,7 @@ export function useAttach(): Attach {
         const { length: count } = await tell(given, attachAgain(open, services, given));
         if (count > 0) toasts.show({ text: t('attachments.lost.found', { count }) });
       },
-      forText: (given, item) => tell(given, keepFiles(open, services, given, item)),
+      forText: (given, item) => tell(given, keepPictures(open, services, given, item)),
     };
 
     function saidOf(attached: readonly AttachedFile[], item: ItemId | null): string {

@@ -2,11 +2,12 @@
 
 import { useMemo } from 'react';
 import { removeAttachment } from '../../../shared/doc/commands/attachments.ts';
-import { readRecord } from '../../../shared/doc/record.ts';
+import { placesOfPictures } from '../../../shared/doc/pasted-files.ts';
 import { mediaType, opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import { fileName } from '../../../shared/domain/files/file-name.ts';
-import { filesInTexts } from '../../../shared/domain/files/text-files.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { HostError } from '../../platform/host.ts';
 import { isLocked } from '../../session/library/lock.ts';
@@ -25,7 +26,7 @@ export interface FileActs {
 }
 
 export function useFileActs(): FileActs {
-  const { doc, files, undo } = useOpenMeeting();
+  const { doc, meeting, files, undo } = useOpenMeeting();
   const { host } = useServices();
   const toasts = useToasts();
   const undoable = useUndoToast(undo);
@@ -61,12 +62,17 @@ export function useFileActs(): FileActs {
           host.saveFile({ name, type: bytes.type, bytes, fromOthers: true }),
         ),
       remove: (file) => {
-        if (isLocked(doc) && filesInTexts(readRecord(doc)).has(file.id))
-          toasts.show({ text: t('app.edit.locked'), subject: 'meeting' });
+        const now = meeting.getState();
+        const place = placesOfPictures(doc, now).get(file.id);
+        const item = agendaItems(now.days).find(({ id }) => id === place);
+        const title = item ? shownTitle(item) : now.proposals.find(({ id }) => id === place)?.title;
+        if (place && isLocked(doc)) toasts.show({ text: t('app.edit.locked'), subject: 'meeting' });
+        else if (place)
+          toasts.show({ text: t('attachments.shownInText', { name: file.name, title: title ?? '' }) });
         else if (removeAttachment(doc, file.id)) undoable(t('attachments.removed', { name: file.name }));
       },
     };
-  }, [doc, files, host, toasts, undoable]);
+  }, [doc, meeting, files, host, toasts, undoable]);
 }
 
 /** What a press on the name of a file does. */

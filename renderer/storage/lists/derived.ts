@@ -2,6 +2,7 @@
 // document: caches, made of the meeting alone, thrown away and made anew at any time.
 
 import type * as Y from 'yjs';
+import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister, readSeriesFacts } from '../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -30,7 +31,8 @@ export function derive(id: MeetingId, doc: Y.Doc, updatedAt: Instant): Derived {
     summary: { ...buildFacts(id, record, updatedAt), ...readSeriesFacts(id, doc, record) },
     register: readRegister(id, doc, record),
     passages: passagesOf(record),
-    files: filesOf(record),
+    // The record lacks deleted pictures, which an undo may bring back.
+    files: filesOf(readMeeting(doc)),
   };
 }
 

@@ -17,20 +17,18 @@ export interface TextImage {
   readonly canFetch: boolean;
 }
 
-export interface KeptImage {
-  readonly id: AttachmentId;
-  /** Only `added` made a new file of the meeting. */
-  readonly how: 'added' | 'given' | 'there';
-}
-
 export interface TextImages {
   /** Calls with what is known now, and after each change. */
   watch(id: AttachmentId, onChange: (image: TextImage) => void): Dispose;
   fetch(id: AttachmentId): void;
+  /** Whether it is a file of this meeting. */
+  has(id: AttachmentId): boolean;
+  /** A `data:` address for each image of a copy, as exports have it. '' for one that is left out, which is said to the user. */
+  forCopy(ids: readonly AttachmentId[]): readonly string[];
   /** Shows it large. */
   open(id: AttachmentId): void;
   /** Keeps images with the item to which `place` belongs. What could not be kept is said to the user, and left out. */
-  keep(files: readonly File[], place: Element): Promise<readonly KeptImage[]>;
+  keep(files: readonly File[], place: Element): Promise<readonly { readonly id: AttachmentId }[]>;
   /** The same for an earlier state of the meeting, whose files may have been removed since. */
   among(files: readonly Attachment[]): TextImages;
   /** Tells the user of images that did not reach the text. */
@@ -51,6 +49,8 @@ const NONE: TextImages = {
     return () => {};
   },
   fetch: () => {},
+  has: () => true,
+  forCopy: () => [],
   open: () => {},
   keep: async () => [],
   among: () => NONE,
@@ -81,7 +81,11 @@ export function TextImageView({ file, alt, width }: TextImageViewProps) {
   const [image, setImage] = useState(NO_IMAGE);
   useEffect(() => (file === null ? undefined : images.watch(file, setImage)), [images, file]);
   return (
-    <figure className={styles.figure} style={width === null ? undefined : { width: `${width}%` }}>
+    <figure
+      className={styles.figure}
+      data-shows={file ?? undefined}
+      style={width === null ? undefined : { width: `${width}%` }}
+    >
       {image.url === '' ? (
         <span className={styles.missing}>
           {alt || image.words}

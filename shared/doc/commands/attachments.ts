@@ -1,11 +1,14 @@
 import type * as Y from 'yjs';
 import { storedDefaults } from '../../domain/fields/field.ts';
 import { ATTACHMENT } from '../../domain/fields/tables.ts';
+import { uniqueName } from '../../domain/files/file-name.ts';
 import type { AttachmentId, ItemId, NewId } from '../../domain/ids.ts';
 import type { Attachment } from '../../domain/meeting.ts';
 import { addListed, editEntity, removeEntity } from '../change.ts';
 import { keepingConfidential } from '../confidential.ts';
 import { command } from '../entity.ts';
+import { PASTED } from '../origins.ts';
+import { isPasted, placesOfPictures, withoutHiddenFiles } from '../pasted-files.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { isRemoved } from '../removal.ts';
 import { entityOf, REMOVED } from '../schema.ts';
@@ -31,24 +34,85 @@ export interface AttachedFile {
   readonly how: 'added' | 'given' | 'there';
 }
 
-/** Attaches files to an item, or to the meeting as a whole (`null`), as one step to undo. */
+/**
+ * Attaches files to an item, or to the meeting as a whole (`null`), as one step to undo. A file replaces the one of its name
+ * among `replaced`, and otherwise gets a name that is free there.
+ */
 export function attachFiles(
   doc: Y.Doc,
   newId: NewId,
   files: readonly KeptFile[],
   item: ItemId | null,
+  replaced: readonly Attachment[] = [],
 ): readonly AttachedFile[] {
   return command(doc, () =>
     files.map((file): AttachedFile => {
       const { attachments } = readMeeting(doc);
-      const same = attachments.find((other) => other.sha256 === file.sha256 && other.item === item);
-      if (same) return { id: same.id, how: 'there' };
-      const listed = attachments.find((other) => isWaitingFor(other, file, item));
-      if (!listed) return { id: addAttachment(doc, newId, { ...file, item }), how: 'added' };
-      editAttachment(doc, listed.id, { ...contentOf(file), item: item ?? listed.item });
-      return { id: listed.id, how: 'given' };
+      const same = attachments.find((other) => isSame(other, file, item));
+      if (same && !isPasted(doc, same.id)) return { id: same.id, how: 'there' };
+      const listed = !same && attachments.find((other) => isWaitingFor(other, file, item));
+      if (listed) {
+        editAttachment(doc, listed.id, { ...contentOf(file), item: item ?? listed.item });
+        return { id: listed.id, how: 'given' };
+      }
+      const old = replaced.find((other) => hasName(other, file) && removeAttachment(doc, other.id));
+      const name = freeName(doc, { id: same?.id, name: file.name, item });
+      const id = same?.id ?? addAttachment(doc, newId, { ...file, name, item });
+      if (same) editEntity(doc, 'attachments', id, { name, pasted: false });
+      if (old) {
+        const order = entityOf(doc, 'attachments', old.id)?.get('order');
+        editEntity(doc, 'attachments', id, { order, label: old.label, confidential: old.confidential });
+      }
+      return { id, how: 'added' };
     }),
   );
+}
+
+/** Adds the files of pictures that are about to be put into a text. This is no step of the meeting's undo. */
+export function attachPasted(
+  doc: Y.Doc,
+  newId: NewId,
+  files: readonly KeptFile[],
+  item: ItemId | null,
+): readonly AttachedFile[] {
+  const attach = (file: KeptFile): AttachedFile => {
+    const { attachments } = readMeeting(doc);
+    const same = attachments.find((other) => isSame(other, file, item));
+    if (same) return { id: same.id, how: 'there' };
+    const fields = { ...file, name: uniqueName(file.name, namesAt(attachments, item)), item, pasted: true };
+    return { id: addAttachment(doc, newId, fields), how: 'added' };
+  };
+  return doc.transact(() => files.map(attach), PASTED);
+}
+
+/** The files of that place which `files` could replace: the same name, other bytes, and shown in no text. */
+export function findNamesakes(doc: Y.Doc, files: readonly KeptFile[], item: ItemId | null): Attachment[] {
+  const meeting = readMeeting(doc);
+  const here = meeting.attachments.filter((other) => other.item === item && !isPasted(doc, other.id));
+  const added = files.filter((file) => !here.some((other) => isSame(other, file, item)));
+  const named = here.filter((other) => other.sha256 !== null && added.some((file) => hasName(other, file)));
+  return named.filter(({ id }) => !placesOfPictures(doc, meeting).has(id));
+}
+
+/** The name, with a number if another file is listed under it in that place. */
+export function freeName(
+  doc: Y.Doc,
+  { id, name, item }: Pick<Attachment, 'name' | 'item'> & { readonly id: AttachmentId | undefined },
+): string {
+  const others = withoutHiddenFiles(doc, readMeeting(doc)).attachments.filter((other) => other.id !== id);
+  return uniqueName(name, namesAt(others, item));
+}
+
+function namesAt(files: readonly Attachment[], item: ItemId | null): Set<string> {
+  return new Set(files.flatMap((file) => (file.item === item ? file.name.trim().toLowerCase() : [])));
+}
+
+function isSame(other: Attachment, { sha256 }: KeptFile, item: ItemId | null): boolean {
+  return other.sha256 === sha256 && other.item === item;
+}
+
+function hasName(other: Attachment, { name }: KeptFile): boolean {
+  return other.name.trim().toLowerCase() === name.trim().toLowerCase();
 }
 
 /** What an entry that was only listed takes from its file. A transcript's date is part of its content. */
@@ -57,8 +121,8 @@ export function contentOf({ name: _, author: __, date, ...content }: KeptFile): 
 }
 
 /** Listed without bytes, as pages list their files, by this name; not if that is the file of another item. */
-function isWaitingFor(listed: Attachment, { name }: KeptFile, item: ItemId | null): boolean {
-  if (listed.sha256 !== null || listed.name.trim().toLowerCase() !== name.trim().toLowerCase()) return false;
+function isWaitingFor(listed: Attachment, file: KeptFile, item: ItemId | null): boolean {
+  if (listed.sha256 !== null || !hasName(listed, file)) return false;
   return listed.item === null || item === null || listed.item === item;
 }
 

@@ -4,7 +4,7 @@
 import type { AttachmentId, ItemId } from '../ids.ts';
 import type { AgendaItem, Attachment, Day } from '../meeting.ts';
 import { agendaItems, titleOf } from '../plan/find-item.ts';
-import { fileName } from './file-name.ts';
+import { fileName, uniqueName } from './file-name.ts';
 
 export function archivePaths(
   files: readonly Attachment[],
@@ -17,7 +17,7 @@ export function archivePaths(
     files.map(({ id, name, item }) => {
       const folder = item === null ? undefined : folders.get(item);
       const path = `${folder === undefined ? '' : `${folder}/`}${fileName(name, 'Untitled file')}`;
-      return [id, unique(path, taken)];
+      return [id, uniqueName(path, taken)];
     }),
   );
 }
@@ -32,13 +32,4 @@ function foldersOf(days: readonly Day[], nameOf: (item: AgendaItem) => string): 
       `${String(index + 1).padStart(digits, '0')} ${fileName(nameOf(item), 'Untitled item')}`,
     ]),
   );
-}
-
-function unique(path: string, taken: Set<string>): string {
-  const ending = /\.[^./]+$/.exec(path)?.[0] ?? '';
-  const stem = path.slice(0, path.length - ending.length);
-  let free = path;
-  for (let count = 2; taken.has(free.toLowerCase()); count++) free = `${stem} (${count})${ending}`;
-  taken.add(free.toLowerCase());
-  return free;
 }

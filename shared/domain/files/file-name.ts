@@ -40,3 +40,13 @@ export function renameFile(file: string, typed: string): string {
   if (tidy === '') return file;
   return tidy.toLowerCase().endsWith(ending.toLowerCase()) ? tidy : `${tidy}${ending}`;
 }
+
+/** "Slides (2).pdf" if "slides.pdf" is `taken`. That set holds names in lower case, and gains the result. */
+export function uniqueName(name: string, taken: Set<string>): string {
+  const ending = /\.[^./]+$/.exec(name)?.[0] ?? '';
+  const stem = name.slice(0, name.length - ending.length);
+  let free = name;
+  for (let count = 2; taken.has(free.toLowerCase()); count++) free = `${stem} (${count})${ending}`;
+  taken.add(free.toLowerCase());
+  return free;
+}

@@ -54,11 +54,21 @@ test('attachments: list, previews, transcripts and images in the minutes', async
   await checkWideAndNarrow(page, 'files-preview');
   await byRole(dialog, 'button', 'common.close').click();
 
+  await minutesOf(page).locator('figure img').click();
+  await page.keyboard.press('Backspace');
+  await page.getByRole('button', { name: 'run.png', exact: true }).waitFor({ state: 'detached' });
+  await page.locator('article[data-files-of]').evaluate((article) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['corrected'], 'slides.pdf'));
+    article.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+  });
+  await checkPopup(page, 'alertdialog', 'files-replace');
+
   await tourView(page, 'plan');
-  await byRole(page, 'button', 'attachments.count', { count: 4 }).click();
+  await byRole(page, 'button', 'attachments.count', { count: 3 }).click();
   await byRole(dialog, 'button', 'attachments.zip.save').waitFor();
   await checkWideAndNarrow(page, 'files-all');
-  for (const name of ['slides.pdf', 'call.vtt', 'broken.png', 'run.png']) {
+  for (const name of ['slides.pdf', 'call.vtt', 'broken.png']) {
     await byRole(page, 'button', 'attachments.options', { name }).click();
     await byRole(page, 'menuitem', 'common.remove').click();
   }

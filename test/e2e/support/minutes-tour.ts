@@ -38,7 +38,7 @@ export async function checkWideAndNarrow(
 /** Checks the open menu, list or dialog, then closes it. */
 export async function checkPopup(
   page: Page,
-  role: 'menu' | 'listbox' | 'dialog',
+  role: 'menu' | 'listbox' | 'dialog' | 'alertdialog',
   screen: string,
   names?: readonly string[],
 ): Promise<void> {

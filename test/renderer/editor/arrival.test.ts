@@ -2,8 +2,7 @@
 // Typing without looking: where the first word goes in a text, and what becomes of the last line. "^" shows the caret.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { undoWithLastStep } from '../../../renderer/editor/paste/undo-files.ts';
-import { addAttachment } from '../../../shared/doc/commands/attachments.ts';
+import { addAttachment, attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { present } from '../../shared/doc/peers.ts';
@@ -164,10 +163,11 @@ describe.each(['', '  '])(
 describe('the file of a pasted picture', () => {
   async function pasted(how: 'added' | 'there' = 'added') {
     const peer = open('a');
-    const id = addAttachment(peer.doc, () => 'shot', { name: 'image.png', sha256: 'a'.repeat(64) });
+    const file = { name: 'image.png', sha256: 'a'.repeat(64), size: 1, type: '', author: '', date: null };
+    if (how === 'there') addAttachment(peer.doc, () => 'shot', file);
+    const { id } = present(attachPasted(peer.doc, () => 'shot', [file], null)[0]);
     const image = { type: 'image', attrs: { file: id, alt: '', width: null } } as const;
     peer.editor.commands.insertContentAt(0, image);
-    undoWithLastStep(peer.editor.state, [{ id, how }]);
     const filesAfter = (way: 'undo' | 'redo') =>
       peer.editor.commands[way]() && readRecord(peer.doc).attachments.length;
     return { peer, image, filesAfter };
@@ -189,9 +189,9 @@ describe('the file of a pasted picture', () => {
     expect(filesAfter('undo')).toBe(1);
   });
 
-  test('stays when the picture is deleted', async () => {
+  test('goes when the picture is deleted, and returns with undo', async () => {
     const { peer, filesAfter } = await pasted();
     peer.editor.commands.deleteRange({ from: 0, to: 1 });
-    expect([filesAfter('undo'), filesAfter('redo')]).toEqual([1, 1]);
+    expect([filesAfter('undo'), filesAfter('redo')]).toEqual([1, 0]);
   });
 });

@@ -32,14 +32,18 @@ export interface PreviewDialogProps {
 }
 
 export function PreviewDialog({ id, onShow, onClose }: PreviewDialogProps) {
+  const filesView = useFilesView();
+  // History may open a deleted picture.
+  const hidden = filesView.hidden.filter((other) => other !== id);
   const files = useMeeting(({ attachments }) =>
-    attachments.filter(({ name, sha256 }) => sha256 !== null && previewOf(name) !== null),
+    attachments.filter(
+      (file) => file.sha256 !== null && previewOf(file.name) !== null && !hidden.includes(file.id),
+    ),
   );
   const index = files.findIndex((file) => file.id === id);
   const file = files[index];
   const [zoom, setZoom] = useState(1);
   const acts = useFileActs();
-  const filesView = useFilesView();
   const isGone = file === undefined;
   // Somebody removed it meanwhile.
   useEffect(() => {

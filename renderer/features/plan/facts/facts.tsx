@@ -14,7 +14,7 @@ import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import { isImportSource } from '../../../../shared/domain/files/import-source.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
+import { useFilesView, useListedFiles } from '../../../session/meeting/files/files-context.tsx';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import { useSeriesOf } from '../../../session/series/use-series.ts';
@@ -106,7 +106,7 @@ function Where(): ReactNode {
 
 function Files(): ReactNode {
   const { showAll, open } = useFilesView();
-  const files = useMeeting(({ attachments }) => attachments);
+  const files = useListedFiles();
   const original = files.find(isImportSource);
   const count = files.filter((file) => file !== original).length;
   return (

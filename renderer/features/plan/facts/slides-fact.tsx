@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { addJoinWay, editJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
+import { useFilesView, useListedFiles } from '../../../session/meeting/files/files-context.tsx';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
@@ -13,8 +13,8 @@ import styles from './facts.module.css';
 export function SlidesFacts(): ReactNode {
   const { doc, newId, readOnly } = usePlan();
   const policy = useMeeting((meeting) => meeting.logistics.find(({ kind }) => kind === 'slides') ?? null);
+  const withFiles = new Set(useListedFiles().map(({ item }) => item));
   const { due, present } = useMeeting((meeting) => {
-    const withFiles = new Set(meeting.attachments.map(({ item }) => item));
     const items = meeting.days
       .flatMap((day) => day.blocks.flatMap((block) => block.items))
       .filter((item) => item.cancelled === null && item.presenters.length > 0);

@@ -2,6 +2,8 @@
 
 import * as Y from 'yjs';
 import { fail, ok, type Result } from '../../../../shared/base/result.ts';
+import { hiddenFiles } from '../../../../shared/doc/pasted-files.ts';
+import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { checkVersion } from '../../../../shared/doc/upgrade.ts';
 import type { BundleHistory } from '../../../../shared/domain/files/bundle-history.ts';
@@ -59,7 +61,10 @@ export async function canAdopt(
   try {
     if (applyHistory(doc, history.state) !== 'changed') return false;
     Y.applyUpdate(original, history.state);
-    const [read, previewed] = [readRecord(doc), record].map((one) => {
+    // Version 0.8.0 lists the files of deleted pictures too.
+    const hidden = hiddenFiles(doc, readMeeting(doc));
+    const attachments = record.attachments.filter(({ id }) => !hidden.includes(id));
+    const [read, previewed] = [readRecord(doc), { ...record, attachments }].map((one) => {
       // What the file has of its series is in no history.
       const {
         review: _,

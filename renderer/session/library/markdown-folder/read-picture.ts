@@ -19,7 +19,10 @@ const redraw: Redraw = async (bytes, plan) => {
 };
 
 /** Gives a picture upright and without its camera data, as a `data:` address; `null` where it has not arrived. */
-export async function readPicture(shelf: MeetingShelf, { name, sha256 }: Attachment): Promise<string | null> {
+export async function readPicture(
+  shelf: Pick<MeetingShelf, 'get'>,
+  { name, sha256 }: Attachment,
+): Promise<string | null> {
   const blob = sha256 && previewOf(name) === 'image' ? await shelf.get(sha256) : null;
   return blob && fitPicture(new Uint8Array(await blob.arrayBuffer()), redraw, true);
 }

@@ -4,8 +4,10 @@
 import {
   type AttachedFile,
   attachFiles,
+  attachPasted,
   contentOf,
   editAttachment,
+  findNamesakes,
   type KeptFile,
 } from '../../../../shared/doc/commands/attachments.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
@@ -35,18 +37,37 @@ export interface Attached {
 type Open = Pick<OpenMeeting, 'id' | 'doc' | 'meeting' | 'access'>;
 type Keeping = Pick<Services, 'library' | 'newId' | 'now' | 'ownZone' | 'me'>;
 
+/** Asks what to do about files whose names are taken. `null` cancels. */
+export type AskToReplace = (names: readonly string[]) => Promise<'replace' | 'keep' | null>;
+
 /** Attaches to an item, or to the meeting as a whole (`null`). What can be attached is, whatever becomes of the others. */
 export async function keepFiles(
   open: Open,
   services: Keeping,
   files: readonly File[],
   item: ItemId | null,
+  ask: AskToReplace = async () => 'keep',
 ): Promise<Attached> {
   const { kept, problems } = await keepBytes(open, services, files, item);
-  return {
-    files: kept.length === 0 ? [] : attachFiles(open.doc, services.newId, kept, item),
-    problems,
-  };
+  const asked = findNamesakes(open.doc, kept, item);
+  const answer = asked.length === 0 ? 'keep' : await ask(asked.map(({ name }) => name));
+  if (kept.length === 0 || answer === null) return { files: [], problems };
+  // The meeting may have changed while the question was open.
+  if (open.access.getState().kind !== 'edit')
+    return { files: [], problems: [t('attachments.error.readOnly')] };
+  const replaced = answer === 'replace' ? findNamesakes(open.doc, kept, item) : [];
+  return { files: attachFiles(open.doc, services.newId, kept, item, replaced), problems };
+}
+
+/** Keeps the files of pictures that are about to be put into a text. */
+export async function keepPictures(
+  open: Open,
+  services: Keeping,
+  files: readonly File[],
+  item: ItemId | null,
+): Promise<Attached> {
+  const { kept, problems } = await keepBytes(open, services, files, item);
+  return { files: attachPasted(open.doc, services.newId, kept, item), problems };
 }
 
 /** Gives a file to an entry that was only listed, whatever the file is called. */

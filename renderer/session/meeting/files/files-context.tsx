@@ -3,6 +3,8 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import type { AttachmentId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
+import { useMeeting } from '../meeting-context.tsx';
+import type { AskToReplace } from './attach-files.ts';
 
 export interface FilesView {
   /** The files of an item, with all that can be done to them. */
@@ -13,9 +15,19 @@ export interface FilesView {
   readonly open: (file: AttachmentId, from?: ItemId) => void;
   /** Saves one, and asks first if it may hold what was said in confidence. */
   readonly save: (file: Attachment) => void;
+  readonly askToReplace: AskToReplace;
+  /** The files of deleted pictures, which no list shows. */
+  readonly hidden: readonly string[];
 }
 
-const NO_FILES: FilesView = { listOf: () => null, showAll: () => {}, open: () => {}, save: () => {} };
+const NO_FILES: FilesView = {
+  listOf: () => null,
+  showAll: () => {},
+  open: () => {},
+  save: () => {},
+  askToReplace: async () => 'keep',
+  hidden: [],
+};
 
 const FilesViewContext = createContext(NO_FILES);
 
@@ -25,4 +37,12 @@ export function FilesViewProvider(props: { readonly filesView: FilesView; readon
 
 export function useFilesView(): FilesView {
   return useContext(FilesViewContext);
+}
+
+/** The files that a list may show and that pass `test`. */
+export function useListedFiles(test: (file: Attachment) => boolean = () => true): readonly Attachment[] {
+  const { hidden } = useFilesView();
+  return useMeeting(({ attachments }) =>
+    attachments.filter((file) => !hidden.includes(file.id) && test(file)),
+  );
 }

@@ -27,12 +27,13 @@ const IMAGES: TextImages = {
   },
   among: () => IMAGES,
   fetch: () => {},
+  has: () => true,
+  forCopy: () => [],
   open: () => {},
   keep: (files) =>
     Promise.all(
       files.map(async (file) => ({
         id: `file${stored.push([...new Uint8Array(await file.arrayBuffer())])}` as AttachmentId,
-        how: 'there' as const,
       })),
     ),
   warn: (warning) => warnings.push(warning),
