@@ -24,7 +24,7 @@ export const SCENARIO_TESTS: readonly string[] = [
   'test/convergence/{three-peers,follow-up/at-random,real-days/real-days}.test.ts',
   'test/convergence/{forgotten-next/at-random,leaks/files,sent-numbers}.test.ts',
   'test/renderer/editor/{comments,corrections,typed,typists}/*.test.ts',
-  'test/renderer/editor/merge/{conflicts,large-deletions,motions,purge,scenarios,undo}.test.ts',
+  'test/renderer/editor/merge/{beside,conflicts,large-deletions,motions,purge,scenarios,undo}.test.ts',
   'test/renderer/features/import/import-archive.test.ts',
   'test/renderer/session/{access/{released-series,stop-series,true-status,undelivered},markdown-folder/folder,past-meetings}.test.ts',
   'test/renderer/session/series/{adopt-meetings,event-meeting,language,old-copies,people,repeat-changes,series}.test.ts',
@@ -37,7 +37,7 @@ export const SCENARIO_TESTS: readonly string[] = [
 /** Runs in Node with many devices or random edits. `test:slow` runs them. */
 export const SIMULATION_TESTS: readonly string[] = [
   'test/convergence/leaks/leaks.test.ts',
-  'test/renderer/editor/merge/random.test.ts',
+  'test/renderer/editor/merge/{beside-random,random}.test.ts',
   'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward}.test.ts',
   'test/renderer/session/meeting/room/crowd.test.ts',

@@ -34,6 +34,7 @@ import { useBeside } from './meeting/beside.ts';
 import { useFollowUp } from './meeting/use-follow-up.ts';
 import { useOpenTimer } from './meeting/use-open-timer.ts';
 import { useLimitNotice } from './notices/use-limit-notice.ts';
+import { useUndoNotice } from './notices/use-undo-notice.ts';
 import { PrepareForOffline } from './offline/prepare-for-offline.tsx';
 import {
   dayPath,
@@ -118,6 +119,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   useEffect(() => (isJoining ? undefined : whenIdle(preload)), [isJoining]);
   useAutomaticBackups();
   useLimitNotice();
+  useUndoNotice();
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);
   const [pdfWished, setPdfWished] = useState(false);

@@ -4,10 +4,10 @@
 
 import * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
-import { registerUndo, undoInsertion } from '../text/crdt/write/undo.ts';
+import { registerUndo, type UndoStep, undoInsertion } from '../text/crdt/write/undo.ts';
 import { LOCAL } from './origins.ts';
 import { endUndoAtPurge } from './purge.ts';
-import { isEdited, markTakenBack, renewMark } from './removal.ts';
+import { isEdited, isRemoved, markTakenBack, renewMark } from './removal.ts';
 import {
   ENTITY_ROOTS,
   type Entity,
@@ -68,6 +68,14 @@ export function createUndoManager(
     destroy();
   };
   return undo;
+}
+
+/** Whether an item that an undone step had added is still shown, for what others put into it. */
+export function isItemKept(doc: Y.Doc, { insertions }: UndoStep): boolean {
+  return [...rootOf(doc, 'items').values()].some(
+    (item) =>
+      item instanceof Y.Map && item._item && Y.isDeleted(insertions, item._item.id) && !isRemoved(item),
+  );
 }
 
 /** Undoing a conversion gives the list back, and must not take away the notes that were written in its slots since. */

@@ -1,15 +1,20 @@
 // Keeps one editor view and one shared text in step, in both directions.
 
-import { type EditorState, NodeSelection, type Transaction } from '@tiptap/pm/state';
+import { GapCursor } from '@tiptap/pm/gapcursor';
+import { AllSelection, type EditorState, NodeSelection, type Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
 import type { Layout, SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { markAsTyping } from '../../../shared/text/crdt/write/context.ts';
-import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
+import { nextId } from '../../../shared/text/crdt/write/strands.ts';
+import { isKeptByOthers, takeStep } from '../../../shared/text/crdt/write/undo.ts';
+import { undoNotices } from '../../stores/undo-notices.ts';
 import { undoManagerOf } from '../undo.ts';
 import { DeletionTracker } from './deletion-tracker.ts';
 import { followMovedLine } from './follow-line.ts';
+import { describeLine, seekLine, wasMadePublic } from './lost-line.ts';
+import { lostLineOf, setLostLine } from './own-line.ts';
 import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
@@ -93,25 +98,29 @@ export class Binding {
       this.#show('undo', null, caret && caretAfter(caret));
   }
 
+  /** Takes exactly one step, even if a colleague's edits leave it no effect. Returns false if there is none. */
   take(way: 'undo' | 'redo'): boolean {
     this.#writer.endTyping();
     this.#deletions.end();
     const now = saveSelection(this.#shown, this.#view.state.selection);
     const last = (which: typeof way) => this.#undo[`${which}Stack`].at(-1);
+    const step = last(way);
+    if (!step) return false;
     // A conflict in a line without words shows only in the margin.
     const countConflicts = (): number =>
       layoutOf(this.#text).lines.reduce((sum, { segments }) => sum + (segments[0]?.conflicts.length ?? 0), 0);
     const conflicts = countConflicts();
-    for (let step = last(way); step; step = last(way)) {
-      const taken = step;
-      if (!this.#quietly(() => takeStep(this.#undo, way, taken))) continue;
+    const since = nextId(indexOf(this.#text));
+    let isChanged = false;
+    if (this.#quietly(() => takeStep(this.#undo, way, step))) {
       const reverse = last(way === 'undo' ? 'redo' : 'undo');
       reverse?.meta.set(SELECTION, now);
       this.#undo.stopCapturing();
-      const isChanged = this.#show('undo', this.#shown.layout, step.meta.get(SELECTION) ?? now);
-      if (isChanged || countConflicts() !== conflicts) return true;
+      isChanged = this.#show('undo', this.#shown.layout, step.meta.get(SELECTION) ?? now);
     }
-    return false;
+    if (isKeptByOthers(layoutOf(this.#text), since)) undoNotices.setState({ notice: 'kept' });
+    else if (!isChanged && countConflicts() === conflicts) undoNotices.setState({ notice: way });
+    return true;
   }
 
   readonly #onChange = (): void => {
@@ -123,8 +132,10 @@ export class Binding {
       // Moving the caret can edit the text, so it waits for the document's other observers.
       queueMicrotask(this.#selectUnread);
     }
-    if (document.activeElement === this.#field.dom)
-      followMovedLine(this.#text, this.#shown, (unread ?? this.#view.state.selection).head);
+    const { head } = unread ?? this.#view.state.selection;
+    const isInLine = document.activeElement === this.#field.dom && (unread || !lostLineOf(this.#view.state));
+    if (isInLine && !wasMadePublic(indexOf(this.#text), this.#shown, head))
+      followMovedLine(this.#text, this.#shown, head);
     // A merge may hide the typist's own letters for a moment. The caret returns to them.
     const { last } = this.#writer;
     this.#show(
@@ -151,10 +162,18 @@ export class Binding {
     render(tr, layout, before);
     const shown = { layout, doc: tr.doc };
     const selection = saved && restoreSelection(index, shown, saved);
+    const old = this.#shown;
     this.#shown = shown;
     if (!tr.docChanged) return false;
     if (selection) tr.setSelection(selection);
-    if (source === 'remote' && !this.#writer.last) stayOutOfWords(tr, state);
+    // Lines come and go only with a new tree.
+    if (source === 'remote' && old.layout.tree !== layout.tree) {
+      const isKept =
+        selection || tr.selection instanceof GapCursor || state.selection instanceof AllSelection;
+      const lost = lostLineOf(state) ?? (isKept ? null : describeLine(old, state.selection, saved));
+      if (lost) setLostLine(tr, seekLine(tr, index, lost) ? lost : null);
+    }
+    if (source === 'remote' && !this.#writer.last && !lostLineOf(state)) stayOutOfWords(tr, state);
     // Bold that was just switched on waits for one's own next letter.
     if (storedMarks) tr.setStoredMarks(storedMarks);
     if (source === 'undo') tr.scrollIntoView();

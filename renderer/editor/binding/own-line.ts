@@ -1,16 +1,18 @@
-// A writer's first word begins a line of their own: after the app has taken them into a text, and when a colleague has begun
-// to write in the empty line that they waited in.
+// A writer's first word begins a line of their own: after the app has taken them into a text, when a colleague has begun
+// to write in the empty line that they waited in, and when a colleague has removed their line.
 
-import type { Node } from '@tiptap/pm/model';
-import { type EditorState, Plugin, PluginKey, Selection } from '@tiptap/pm/state';
+import { Node } from '@tiptap/pm/model';
+import { type EditorState, Plugin, PluginKey, Selection, type Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { isFormatShortcut } from '../../ui/keyboard/replay-key.ts';
-import { isRemote, MERGED, movesCaret, PLACING } from './sync-state.ts';
+import { type LostLine, replaceLine } from './lost-line.ts';
+import { isRemote, MERGED, movesCaret, PLACING, sharedTextOf } from './sync-state.ts';
 
 const ARRIVED = 'arrived';
 
-/** The empty line that the user left the caret in, or `ARRIVED` while the caret is where the app put it. */
-type Waiting = Node | typeof ARRIVED | null;
+/** The empty line that the user left the caret in, the line that they lost, or `ARRIVED` while the caret is where the app put it. */
+type Waiting = Node | LostLine | typeof ARRIVED | null;
 
 const key = new PluginKey<Waiting>('ownLine');
 
@@ -20,10 +22,11 @@ export function ownLine(): Plugin<Waiting> {
     state: {
       init: () => null,
       apply: (tr, line, before) => {
-        if (tr.getMeta(key)) return ARRIVED;
+        const told: Waiting | undefined = tr.getMeta(key);
+        if (told !== undefined) return line === ARRIVED ? line : told;
         if (tr.getMeta(MERGED) && isRemote(tr)) return line ?? emptyLineOf(before);
         // Ticking an action item chooses no place to write.
-        const isEdit = line === ARRIVED ? tr.doc.nodeSize !== tr.before.nodeSize : tr.docChanged;
+        const isEdit = line instanceof Node ? tr.docChanged : tr.doc.nodeSize !== tr.before.nodeSize;
         return isEdit || movesCaret(tr) ? null : line;
       },
     },
@@ -31,11 +34,12 @@ export function ownLine(): Plugin<Waiting> {
       handleTextInput: (view, from, to, text) =>
         beginFreshLine(view, text) || (from === to && beginOwnLine(view, text)),
       handleKeyDown: (view, event) => {
+        if (lostLineOf(view.state) && needsLine(event)) return true;
         if (/^(?:Arrow|Home|End|Page)/.test(event.key)) placeCaret(view);
         if (isFormatShortcut(event)) beginFreshLine(view);
         return editsLine(event) && (beginFreshLine(view) || beginOwnLine(view));
       },
-      handlePaste: (view) => void beginOwnLine(view),
+      handlePaste: (view) => void (lostLineOf(view.state) ? beginFreshLine(view) : beginOwnLine(view)),
       handleDOMEvents: {
         // Where the caret is decides how a clipboard is read. A composition cannot be moved once it has begun.
         paste: (view) => void beginFreshLine(view),
@@ -48,30 +52,48 @@ export function ownLine(): Plugin<Waiting> {
 
 export function arrive({ state: { doc, tr }, dispatch }: EditorView): void {
   const end = Selection.findFrom(doc.resolve(doc.content.size), -1, true) ?? Selection.atEnd(doc);
-  dispatch(tr.setSelection(end).setMeta(key, true));
+  dispatch(tr.setSelection(end).setMeta(key, ARRIVED));
 }
 
 /** Whether the caret is not where the user's next word belongs. */
 export function needsOwnLine(state: EditorState): boolean {
   const line = key.getState(state);
-  return line === ARRIVED || Boolean(line && !emptyLineOf(state)?.eq(line));
+  return line instanceof Node ? !emptyLineOf(state)?.eq(line) : Boolean(line);
+}
+
+export function lostLineOf(state: EditorState): LostLine | null {
+  const line = key.getState(state);
+  return !line || line === ARRIVED || line instanceof Node ? null : line;
+}
+
+export function setLostLine(tr: Transaction, lost: LostLine | null): void {
+  tr.setMeta(key, lost);
 }
 
 function placeCaret({ state, dispatch }: EditorView): void {
-  if (key.getState(state) === ARRIVED) dispatch(state.tr.setMeta(PLACING, true));
+  if (key.getState(state) === ARRIVED || lostLineOf(state)) dispatch(state.tr.setMeta(PLACING, true));
 }
 
-/** Takes somebody who has just arrived to an empty line at the end. Returns false if the caret stays where it is. */
+/** Opens an empty line for somebody who has just arrived, or has lost theirs. Returns false if the caret stays where it is. */
 export function beginFreshLine({ state, dispatch }: EditorView, text = ''): boolean {
-  if (key.getState(state) !== ARRIVED) return false;
+  const [lost, shared] = [lostLineOf(state), sharedTextOf(state)];
+  if (!lost && key.getState(state) !== ARRIVED) return false;
   const { doc, schema, tr } = state;
-  const end = Selection.atEnd(doc);
-  const isFree = /^(?:paragraph|listItem)$/.test(emptyLineOf({ selection: end })?.type.name ?? '');
-  if (isFree && end.eq(state.selection)) return false;
-  if (!isFree) tr.insert(doc.content.size, schema.node('paragraph'));
-  tr.setSelection(Selection.atEnd(tr.doc));
+  if (lost && shared) replaceLine(tr, { layout: layoutOf(shared), doc }, lost);
+  else {
+    const end = Selection.atEnd(doc);
+    const isFree = /^(?:paragraph|listItem)$/.test(emptyLineOf({ selection: end })?.type.name ?? '');
+    if (isFree && end.eq(state.selection)) return false;
+    if (!isFree) tr.insert(doc.content.size, schema.node('paragraph'));
+    tr.setSelection(Selection.atEnd(tr.doc));
+  }
   dispatch((text ? tr.insertText(text) : tr).scrollIntoView());
   return true;
+}
+
+/** These keys delete from the caret's line, indent it or move it. */
+function needsLine({ key, altKey, shiftKey }: KeyboardEvent): boolean {
+  return /^(?:Backspace|Delete|Tab)$/.test(key) || (altKey && shiftKey && /^Arrow(?:Up|Down)$/.test(key));
 }
 
 /** Enter with a modifier is a command of the meeting. */
@@ -83,7 +105,7 @@ function editsLine({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
 function beginOwnLine({ state, dispatch }: EditorView, text = ''): boolean {
   const line = key.getState(state);
   const { $head, empty } = state.selection;
-  if (!line || line === ARRIVED || !empty || !needsOwnLine(state)) return false;
+  if (!(line instanceof Node) || !empty || !needsOwnLine(state)) return false;
   // A decision or an action that is still there is written together.
   if (line.attrs.id && $head.node(1)?.attrs.id === line.attrs.id) return false;
   const isItem = !line.attrs.id && $head.depth > 1 && $head.node(-1).type === line.type;

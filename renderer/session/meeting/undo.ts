@@ -6,9 +6,10 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { takeOversOf } from '../../../shared/doc/runners.ts';
 import { runOf } from '../../../shared/doc/schema.ts';
-import { createUndoManager } from '../../../shared/doc/undo.ts';
+import { createUndoManager, isItemKept } from '../../../shared/doc/undo.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import { isNextInText, takeStep } from '../../../shared/text/crdt/write/undo.ts';
+import { undoNotices } from '../../stores/undo-notices.ts';
 import { isLocked } from '../library/lock.ts';
 import { isOwnEdit } from '../library/rooms/unsent.ts';
 
@@ -129,13 +130,12 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
     if (outcome === 'done') step.meta.get(THEN)?.();
     return outcome;
   };
-  /** Passes over what others have written over since, but never over a press: what was done last is not something else. */
+  /** Takes one step, also if others have written over it since: what was done last is not something else. */
   const takeLast = (way: 'undo' | 'redo'): boolean => {
-    for (let step = manager[`${way}Stack`].at(-1); step; step = manager[`${way}Stack`].at(-1)) {
-      const outcome = take(way, step);
-      if (outcome !== 'nothing') return outcome === 'done';
-    }
-    return false;
+    const step = manager[`${way}Stack`].at(-1);
+    if (!step || take(way, step) !== 'done') return false;
+    if (way === 'undo' && isItemKept(doc, step)) undoNotices.setState({ notice: 'kept' });
+    return true;
   };
   let typed = 0;
   const onTyping = (_: Uint8Array, origin: unknown, __: Y.Doc, { local }: Y.Transaction) => {

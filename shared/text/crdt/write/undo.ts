@@ -2,8 +2,9 @@
 // back characters, splits and other records, and lines are blanked, so that what others wrote there keeps its place.
 
 import * as Y from 'yjs';
+import type { CharId } from '../char-ids.ts';
 import { isPartOfCopy, overlayOf } from '../legacy/overlay.ts';
-import { CONTEXT, charsOf, DELETION, RESTORATION, type SharedText } from '../model.ts';
+import { CONTEXT, charsOf, DELETION, type Layout, RESTORATION, type SharedText } from '../model.ts';
 import { findItem } from '../read/spans.ts';
 import { cachedIndexOf, isStrandText, strandIdOf } from '../read/text-index.ts';
 import { keepCopies } from './context.ts';
@@ -116,6 +117,15 @@ export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: Und
   if (other) back.at(-1)?.meta.set(OTHER_TEXT, other);
   manager[stack] = steps.filter((other) => other !== step);
   return isDone || Y.getState(doc.store, doc.clientID) > clock;
+}
+
+/** Whether a line that was taken back at or after the id `since` is still shown, because it holds somebody else's words. */
+export function isKeptByOthers({ lines }: Layout, since: CharId): boolean {
+  return lines.some(({ segments: [head], spans }) => {
+    const write = head?.fields.state === 'blank' && head.writers.state;
+    const isTakenBack = write && write.client === since.client && write.clock >= since.clock;
+    return isTakenBack && spans.some(({ client }) => client !== since.client);
+  });
 }
 
 /** Yjs brings back what a step erased without asking `undoInsertion`, also in a strand that the step is to leave alone. */

@@ -1,5 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
+import * as Y from 'yjs';
 import { openUndo } from '../../../../renderer/session/meeting/undo.ts';
+import { undoNotices } from '../../../../renderer/stores/undo-notices.ts';
 import { editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
 import { createScene, outline } from '../../../shared/doc/peers.ts';
 
@@ -57,4 +59,38 @@ test('what goes on with a step is taken back with it, unless something else was 
   expect(undo.goOn(first, rename('F'))).not.toBe(first);
   undo.undo();
   expect(said()).toBe('Morning: E');
+});
+
+describe('D31: one press beside a colleague', () => {
+  function edit(doc: Y.Doc, act: (theirs: Y.Doc) => unknown) {
+    const theirs = new Y.Doc();
+    Y.applyUpdate(theirs, Y.encodeStateAsUpdate(doc));
+    act(theirs);
+    Y.applyUpdate(doc, Y.encodeStateAsUpdate(theirs));
+  }
+
+  test('does not go on to the step before one that the colleague has written over', () => {
+    const { doc, item, undo, said } = scene();
+    const id = item({ title: 'A' });
+    item({ title: 'Other' });
+    editItem(doc, id, { title: 'B' });
+    edit(doc, (theirs) => editItem(theirs, id, { title: 'C' }));
+    expect(undo.undo()).toBe(false);
+    expect(said()).toBe('Morning: C, Other');
+    expect(undo.undo()).toBe(true);
+    expect(said()).toBe('Morning: C');
+  });
+
+  test('says that a new item stays for what the colleague put into it', () => {
+    const { doc, item, undo, said } = scene();
+    const notices: unknown[] = [];
+    onTestFinished(undoNotices.subscribe(({ notice }) => notices.push(notice)));
+    const id = item({ title: 'A' });
+    item({ title: 'B' });
+    edit(doc, (theirs) => editItem(theirs, id, { title: 'C' }));
+    undo.undo();
+    expect(notices).toEqual([]);
+    undo.undo();
+    expect([said(), notices]).toEqual(['Morning: C', ['kept']]);
+  });
 });
