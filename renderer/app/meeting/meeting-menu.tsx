@@ -44,7 +44,8 @@ export function MeetingMenu(props: {
   const hasComments = useHasComments();
   const [readOnly, isLocked, isDeleted] = [useReadOnly(), useLocked(), useIsDeleted()];
   const { canUndo, canRedo } = useUndoState();
-  const copyLink = useCopyLink(useToasts().show);
+  const { show } = useToasts();
+  const copyLink = useCopyLink(show);
   const [path, go] = useLocation();
   return (
     <MenuButton
@@ -56,14 +57,14 @@ export function MeetingMenu(props: {
           icon: <Undo2 />,
           shortcut: 'Ctrl Z',
           disabled: isLocked || !canUndo,
-          onAction: () => void undo.undo(),
+          onAction: () => void (undo.undo() || show({ text: t('common.cannotUndo') })),
         },
         {
           label: t('app.redo'),
           icon: <Redo2 />,
           shortcut: 'Ctrl Shift Z',
           disabled: isLocked || !canRedo,
-          onAction: () => void undo.redo(),
+          onAction: () => void (undo.redo() || show({ text: t('app.cannotRedo') })),
         },
         {
           label: t('common.view.history'),
