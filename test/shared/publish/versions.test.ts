@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import { readArguments } from '../../../electron/cli/arguments.ts';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
+import { attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { addJoinWay } from '../../../shared/doc/commands/join-ways.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
@@ -24,7 +25,13 @@ import {
 import type { Attachment, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
-import { freeze, MAX_FROZEN, passagesOnlyInVersions, thaw } from '../../../shared/domain/versions/frozen.ts';
+import {
+  freeze,
+  keptFiles,
+  MAX_FROZEN,
+  passagesOnlyInVersions,
+  thaw,
+} from '../../../shared/domain/versions/frozen.ts';
 import type { Approval } from '../../../shared/domain/versions/version-facts.ts';
 import { versionsOf } from '../../../shared/domain/versions/versions.ts';
 import { NO_RESULT } from '../../../shared/domain/voting/result.ts';
@@ -91,6 +98,29 @@ const stored = ({ publications }: Pick<MeetingRecord, 'publications'>): string =
   JSON.stringify(publications.map(thaw));
 
 describe('a published version', () => {
+  test('keeps a pasted picture that was deleted since', () => {
+    const doc = meeting();
+    const file = {
+      name: 'lamp.png',
+      type: 'image/png',
+      author: '',
+      date: null,
+      size: 3,
+      sha256: 'e'.repeat(64),
+    };
+    attachPasted(doc, () => 'lamp', [file], FIRST.id);
+    const picture = { type: 'image', attrs: { file: 'lamp', alt: '', width: null } } as RichBlock;
+    writeRichText(itemText(doc, FIRST.id, 'minutes') as Y.XmlFragment, { type: 'doc', content: [picture] });
+    publish(doc);
+    const then = exported(readRecord(doc));
+    write(doc, FIRST, 'No picture.');
+    purgeDeletedText(doc);
+    const today = readRecord(doc);
+    expect(today.attachments.map(({ name }) => name)).not.toContain('lamp.png');
+    expect(keptFiles(today).map(({ name }) => name)).toContain('lamp.png');
+    expect(exported(today)).toBe(then);
+  });
+
   test('keeps the heading that its other details were published under', () => {
     const doc = meeting();
     addJoinWay(doc, () => 'notes', { kind: 'other', label: 'Notes', value: 'Tea was served.' });

@@ -12,14 +12,18 @@ import {
   findExisting,
   mergeHistory,
 } from '../../../../renderer/session/library/file-sync/merge-bundle.ts';
+import { derive } from '../../../../renderer/storage/lists/derived.ts';
 import { ok } from '../../../../shared/base/result.ts';
+import { attachPasted } from '../../../../shared/doc/commands/attachments.ts';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem, editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
+import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { metaOf } from '../../../../shared/doc/schema.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
 import { type Bundle, readBundle } from '../../../../shared/import/bundle.ts';
 import { withoutConfidential } from '../../../../shared/publish/without-confidential.ts';
 import { writeBundle } from '../../../../shared/publish/write-bundle.ts';
@@ -84,6 +88,23 @@ test('a new meeting takes the history only if its id is free and it matches the 
   await library.purge(id);
   expect(await canAdopt(library, present(history), record)).toBe(true);
   expect(await canAdopt(library, present(history), { ...record, days: [] })).toBe(false);
+});
+
+test('the history of a file from 0.8.0, which lists a deleted picture, is taken, and keeps its bytes in use', async () => {
+  const { library, id, mine, theirs, item } = await start();
+  const sha256 = 'e'.repeat(64);
+  attachPasted(
+    theirs.doc,
+    newId,
+    [{ name: 'a.png', type: '', author: '', date: null, size: 3, sha256 }],
+    item,
+  );
+  const { record, history = null } = await bundleOf(theirs);
+  await mine.dispose();
+  await library.purge(id);
+  const { attachments } = readMeeting(theirs.doc);
+  expect(await canAdopt(library, present(history), { ...record, attachments })).toBe(true);
+  expect(derive(id, theirs.doc, 1 as Instant).files).toEqual([sha256]);
 });
 
 test('no history goes with a redacted copy, and none holds a deleted confidential item', async () => {
