@@ -21,7 +21,7 @@ import { dayOf } from './compaction.ts';
 import type { Compactor } from './compactor.ts';
 import { followErasures } from './follow-erasures.ts';
 import { type Damage, type LoadedMeeting, readNews } from './load-meeting.ts';
-import { withJournal } from './unload-journal.ts';
+import { openJournal } from './unload-journal.ts';
 import { createUpdateLog, type SaveStatus, type UpdateLog } from './update-log.ts';
 
 export interface StoredMeeting extends Omit<UpdateLog, 'append' | 'pending'> {
@@ -104,6 +104,7 @@ export function openStoredMeeting(
 ): StoredMeeting {
   const { doc } = loaded;
   const log = createUpdateLog({ write, now, ...(retryEvery === undefined ? {} : { retryEvery }) });
+  const journal = openJournal(log, db, id, doc.clientID);
   const channel = new BroadcastChannel(`quorum:log:${db.name}:${id}`);
   const storeBackup = backUpBeforeUpgrade(db, id, doc, now);
   const own = new Set<number>();
@@ -202,6 +203,7 @@ export function openStoredMeeting(
   function onUpdate(update: Uint8Array, origin: unknown, _: Y.Doc, transaction: Y.Transaction): void {
     if (origin === LOADED) return;
     log.append(update, !transaction.local, isMarkedAsTyping(transaction));
+    if (isMarkedAsTyping(transaction)) journal.typed();
     if (marksConfidential(transaction)) void log.whenDurable()?.then(onConfidential);
   }
 
@@ -230,7 +232,7 @@ export function openStoredMeeting(
     },
     onStatus: log.onStatus,
     retry: log.retry,
-    hurry: withJournal(log, db, id, doc.clientID),
+    hurry: journal.hurry,
     settled: log.settled,
     whenDurable: log.whenDurable,
     through: () => seen,

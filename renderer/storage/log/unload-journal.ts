@@ -1,4 +1,4 @@
-// A page that is closed or reloaded aborts its IndexedDB transactions. Updates that are not durable by then go to
+// A page that is closed or reloaded aborts its IndexedDB transactions, and an overloaded one starts none. Its updates go to
 // localStorage, which is synchronous, and the next start moves them to the log. Applying an update twice is harmless.
 
 import { fromBase64, toBase64 } from 'lib0/buffer';
@@ -13,18 +13,26 @@ import type { UpdateLog } from './update-log.ts';
 const prefixOf = (database: string, meeting?: MeetingId): string =>
   `quorum.unsaved:${database}:${meeting ? `${meeting}:` : ''}`;
 
-/** The log's `hurry`, with a journal entry that lasts until the log has caught up. */
-export function withJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, client: number): () => void {
+/** Typing that is still not durable after this long is on a page whose keys leave it no time to save. */
+const OVERDUE_MS = 1_000;
+/** Encoding more would hold up the keys. */
+const MOST_WHILE_TYPING = 64 * 1024;
+
+export interface Journal {
+  /** The log's `hurry`, with an entry that lasts until the log has caught up. */
+  hurry(): void;
+  /** To be called after each typed update. */
+  typed(): void;
+}
+
+export function openJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, client: number): Journal {
   const key = prefixOf(db.name, meeting) + client;
   let entries = 0;
-  return () => {
-    log.hurry();
-    // Not by the status, which says "saved" while only other people's updates wait.
-    const durable = log.whenDurable();
-    if (!durable) return;
+  let dueAt: number | null = null;
+
+  function write(update: Uint8Array, durable: Promise<void>): void {
     try {
       if (!globalThis.window?.localStorage) return;
-      const update = log.pending();
       localStorage.setItem(key, JSON.stringify([meeting, crc32(update), toBase64(update)]));
       const entry = ++entries;
       void durable.then(() => entry === entries && localStorage.removeItem(key));
@@ -32,6 +40,27 @@ export function withJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, c
       // Too large, or blocked. Closing asks about one's own changes, and other people still have theirs.
       console.warn('Unsaved changes could not be journalled', error);
     }
+  }
+
+  return {
+    hurry() {
+      log.hurry();
+      // Not by the status, which says "saved" while only other people's updates wait.
+      const durable = log.whenDurable();
+      if (durable) write(log.pending(), durable);
+    },
+    typed() {
+      const durable = performance.now() >= (dueAt ?? 0) && log.whenDurable();
+      if (!durable) return;
+      const update = dueAt === null ? null : log.pending();
+      const fits = update !== null && update.length <= MOST_WHILE_TYPING;
+      if (fits) write(update, durable);
+      if (!update)
+        void durable.then(() => {
+          dueAt = null;
+        });
+      dueAt = update && !fits ? Number.POSITIVE_INFINITY : performance.now() + OVERDUE_MS;
+    },
   };
 }
 

@@ -6,6 +6,7 @@ import { replayJournals } from '../../../../renderer/storage/log/unload-journal.
 import { drafts } from '../../../../renderer/stores/drafts.ts';
 import { createDraft } from '../../../../renderer/ui/editing/draft.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
+import { markAsTyping } from '../../../../shared/text/crdt/write/context.ts';
 import { refuseWrites } from '../../storage/test-db.ts';
 import { ME, newId, startTestSession, testPage } from '../test-session.ts';
 
@@ -113,6 +114,29 @@ test('what the database had not taken when the page went is there at the next st
   expect((await library.read(id)).meta.title).toBe('Planning');
   await replayJournals(db, now());
   expect((await library.read(id)).meta.title).toBe('Budget');
+  expect(Object.keys(entries)).toEqual([]);
+});
+
+test('typing that leaves the page no time to save goes to the journal each second, until it is stored', async () => {
+  const entries = stubLocalStorage();
+  const { doc, host } = await titleField(true);
+  await host.closing();
+  const clock = vi.spyOn(performance, 'now');
+  onTestFinished(() => clock.mockRestore());
+  const journalled = [0, 500, 1_000, 1_500, 2_000].map((ms) => {
+    clock.mockReturnValue(ms);
+    doc.transact((transaction) => {
+      markAsTyping(transaction);
+      editMeta(doc, { title: `After ${ms} ms` });
+    });
+    return Object.values(entries).map((entry) =>
+      atob(JSON.parse(entry)[2])
+        .match(/After \d+/g)
+        ?.at(-1),
+    )[0];
+  });
+  expect(journalled).toEqual([undefined, undefined, 'After 1000', 'After 1000', 'After 2000']);
+  await host.closing();
   expect(Object.keys(entries)).toEqual([]);
 });
 
