@@ -132,8 +132,10 @@ function createBuilder(all: readonly HtmlNode[], context: LineContext): BuildBlo
         return [{ type: 'horizontalRule' }];
       case 'pre':
         return codeBlocks(element);
-      case 'table':
-        return tableBlocks(element, depth, blocks, context, depth > DEEPEST);
+      case 'table': {
+        const plain = createBuilder(element.children, { ...context, isAgenda: true });
+        return tableBlocks(element, depth, [blocks, plain], context, depth > DEEPEST);
+      }
       case 'blockquote': {
         const quoted = context.isQuoted
           ? blocks

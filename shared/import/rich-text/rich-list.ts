@@ -57,13 +57,21 @@ function withProgress(action: ActionItemNode, below: readonly RichBlock[]): Rich
   return [{ ...action, attrs: { ...action.attrs, ...noted }, content }, ...others];
 }
 
-function plainLines(block: RichBlock): (readonly RichInline[])[] | null {
+/** Notes have no levels, so a point's sub-points are further lines of its note, with a dash for each level. */
+function plainLines(block: RichBlock, level = 0): (readonly RichInline[])[] | null {
   if (block.type === 'paragraph') return block.content ? [block.content] : [];
   if (block.type !== 'bulletList' && block.type !== 'orderedList') return null;
-  const lines = block.content.flatMap((item, index) =>
-    withLabel(block.type === 'orderedList' ? `${block.attrs.start + index}.` : '', item.content).map(
-      plainLines,
-    ),
-  );
-  return lines.some((line) => line === null) ? null : lines.flatMap((line) => line ?? []);
+  const lines: RichInline[][] = [];
+  for (const [index, item] of block.content.entries()) {
+    const number = block.type === 'orderedList' ? `${block.attrs.start + index}.` : '';
+    for (const part of withLabel(`${'– '.repeat(level)}${number}`.trim(), item.content)) {
+      const below = plainLines(part, level + 1);
+      if (!below) return null;
+      const above = part.type === 'paragraph' ? undefined : lines.at(-1);
+      for (const line of below)
+        if (above) above.push({ type: 'hardBreak' }, ...line);
+        else lines.push([...line]);
+    }
+  }
+  return lines;
 }

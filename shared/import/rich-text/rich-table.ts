@@ -9,11 +9,11 @@ import { inlineLines } from './rich-inline.ts';
 import { type LineContext, lineBlocks } from './rich-lines.ts';
 import type { BuildBlocks } from './rich-list.ts';
 
-/** `flat`: it is nested too deep to be a table. */
+/** `flat`: it is nested too deep to be a table. `buildPlain` reads no motions and decisions. */
 export function tableBlocks(
   table: HtmlElement,
   depth: number,
-  build: BuildBlocks,
+  [build, buildPlain]: readonly [BuildBlocks, BuildBlocks],
   context: LineContext,
   flat: boolean,
 ): RichBlock[] {
@@ -24,17 +24,23 @@ export function tableBlocks(
   const isFrame = rows.every(({ cells }) => cells.length === 1);
   if (flat || isFrame || rows.some(isTask))
     return [...above, ...rows.flatMap((row) => rowLines(row, depth, build, context))];
-  const content = rows.map(({ cells }) => ({
+  const header = rows[0]?.cells.every((cell) => cell.head || isBlank(cell.nodes)) ?? false;
+  const heads = rows[0]?.cells ?? [];
+  // "Moved by" over a column moves nothing, and the results below it are not those of an earlier motion.
+  const hasHeadings =
+    rows.length > 1 && (header || heads.length > 2) && heads.every(({ text }) => HEADING.test(text));
+  if (hasHeadings && heads.some(({ text }) => /motion|moved|second/i.test(text))) context.motions.close();
+  const content = rows.map(({ cells }, at) => ({
     type: 'tableRow' as const,
     content: cells.map(({ nodes, line }) => {
-      const blocks = build(nodes, line, depth + 3);
+      const blocks = (hasHeadings && at === 0 ? buildPlain : build)(nodes, line, depth + 3);
       return { type: 'tableCell' as const, content: blocks.length > 0 ? blocks : [EMPTY] };
     }),
   }));
-  const header = rows[0]?.cells.every((cell) => cell.head || isBlank(cell.nodes)) ?? false;
   return [...above, { type: 'table', attrs: { header }, content }];
 }
 
+const HEADING = /^(?:[^\s:]+ ){0,2}\S*$/;
 const EMPTY = { type: 'paragraph' } as const;
 
 function isTask({ cells }: PageRow): boolean {

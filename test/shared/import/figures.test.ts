@@ -200,3 +200,28 @@ describe('superscript and subscript without formatting', () => {
     expect(allItems(reopened).map(({ minutes }) => plainText(minutes))).toContain(plain);
   });
 });
+
+describe('structure within minutes', () => {
+  const minutes = async (body: string) =>
+    allItems(await imported('a.md', markdown(body))).flatMap(({ minutes }) => minutes.content);
+
+  test.each([
+    'Motion text | Moved by | Seconded by | Status',
+    'Motion | Mover | Seconder | Result',
+    'Moción | Propuesta por | Secundada por | Resultado',
+  ])('the headings “%s” are no motion', async (headings) => {
+    const blocks = await minutes(`| ${headings} |\n|-|-|-|-|\n| Mend it | Ann Lee | Bo Ek | Carried |`);
+    expect(JSON.stringify(blocks)).not.toContain('"motion"');
+    expect(plainText(blocks)).toContain(headings.split(' | ')[1]);
+  });
+
+  test('a third level below an action item stays below its point', async () => {
+    const blocks = await minutes(
+      'Next steps:\n\n- Call the bank\n  - fees\n    - monthly\n      - net\n  - loans',
+    );
+    const notes = blocks.flatMap((block) => (block.type === 'actionItem' ? block.content.slice(1) : []));
+    expect(
+      notes.map(({ content = [] }) => content.map((part) => ('text' in part ? part.text : '\n')).join('')),
+    ).toEqual(['fees\n– monthly\n– – net', 'loans']);
+  });
+});
