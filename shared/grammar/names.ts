@@ -82,6 +82,14 @@ export function isPersonal(name: string): boolean {
   return looksLikeName(name, true) && !COMMON_WORD.test(name) && !BODY.test(name);
 }
 
+const TOPIC_WORD =
+  /\b(?:\w{4,}(?:ing|tion|sion|ment)s?|(?:Update|Review|Plan|Step|Item|Issue|Proposal|Draft|Result|Note|Room|Vote|Chair)s?|Status|Business|Party|Overview|Only|Required|Needed)\b/;
+
+/** Whether a name on no list may be a presenter's: "Wanda Ferro", but not "Next Steps". */
+export function isFullName(name: string): boolean {
+  return name.includes(' ') && isPersonal(name) && !TOPIC_WORD.test(name);
+}
+
 /** Wikis show accounts that are gone as "Unknown User (jdoe)". */
 export function isUserName(text: string): boolean {
   return /^(?:unknown|former|deleted|deactivated) user \([^()]{1,40}\)$/i.test(text);

@@ -5,7 +5,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { Day, RecordItem } from '../domain/meeting.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { calendarDate } from '../grammar/dates.ts';
-import { isFullName } from './paste/entry-line.ts';
+import { isFullName } from '../grammar/names.ts';
 import { readOutlineAgenda } from './paste/outline-agenda.ts';
 import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
 import type { DayDraft } from './recognise/agenda/agenda-draft.ts';

@@ -4,8 +4,8 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RecordProposal } from '../domain/meeting.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
+import { isFullName } from '../grammar/names.ts';
 import { message } from '../i18n/message.ts';
-import { isFullName } from './paste/entry-line.ts';
 import { readOutlineAgenda } from './paste/outline-agenda.ts';
 import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
 import type { DayDraft } from './recognise/agenda/agenda-draft.ts';

@@ -1,12 +1,15 @@
 // Reads pasted text as a tree of points: Markdown, an indented list, or the plain text of a word processor's list.
 
 import createMarkdownIt from 'markdown-it';
+import { groupBy } from '../../base/group-by.ts';
+import { readAgendaLine } from '../../grammar/agenda-line.ts';
+import { type List, listOf, numberLength } from '../../grammar/numbering.ts';
+import { readTime } from '../../grammar/times.ts';
 import { LIST_LABEL, numberOfLabel } from '../../text/list-numbers.ts';
 import { keepFigures } from '../formats/markdown-figures.ts';
 import { paragraphNode, textNode } from '../recognise/agenda/agenda-draft.ts';
 import { readDayLabel } from '../recognise/dates/day-label.ts';
-import { readTime } from '../recognise/dates/times.ts';
-import { textOf } from '../tree/html-text.ts';
+import { oneLine, textOf } from '../tree/html-text.ts';
 import {
   element,
   type HtmlNode,
@@ -15,7 +18,6 @@ import {
   TooComplex,
   type TreeBudget,
 } from '../tree/html-tree.ts';
-import { readEntryLine, withoutMarker } from './entry-line.ts';
 import { keepLiterals } from './markdown-html.ts';
 
 interface SourceLine {
@@ -27,6 +29,8 @@ interface SourceLine {
   level: number;
   source: string;
   readonly block: 'code' | 'quote' | null;
+  /** The lines with the same indentation. */
+  readonly list: List;
 }
 
 export interface Point extends Readonly<SourceLine> {
@@ -45,7 +49,7 @@ const LONGEST_MARKDOWN = 10_000;
 const MARKER =
   /^(?:[•◦▪●○■‣\uf000-\uf0ff]|[-*+–·](?=\s|$)|[o§Ø](?=\t|\s\s)|(?:\(?(?:\d{1,3}|[a-zA-H]|[ivx]{2,4}|[IVX]{1,4})[.)]|\d\d?(?:\.[1-9])+\.?(?=\s+\p{Lu}))(?=\s))/u;
 /** At the same indentation, a later kind of marker makes a sub-point of an earlier one. */
-const RANKS = [/^$/, /[IVX]/, /[A-H]/, /^\(?\d+[.)]$/, /\d/, /[a-z][.)]/, /^[^o◦○§▪■\uf0a7]/, /[o◦○]/, /./];
+const RANKS = [/^$/, /[IVX]/, /[A-Z]/, /^\(?\d+[.)]$/, /\d/, /[a-z][.)]/, /^[^o◦○§▪■\uf0a7]/, /[o◦○]/, /./];
 const rankOf = ({ marker }: SourceLine): number => RANKS.findIndex((pattern) => pattern.test(marker));
 
 const markdown = createMarkdownIt({ linkify: true }).use(keepLiterals).use(keepFigures, false);
@@ -88,10 +92,10 @@ export function readOutline(pasted: string): readonly Point[] {
   });
   const [roots, open]: [Point[], Point[]] = [[], []];
   for (const each of sourceLines(body)) {
-    const { source, line, block } = each;
+    const { source, line, block, list } = each;
     const nodes = block === 'code' ? [textNode(source)] : inlineNodes(source, line, budget, env);
     const words = textOf(nodes);
-    const { time, duration } = readEntryLine(withoutMarker(words), () => false);
+    const { time, duration } = readAgendaLine(words, { list });
     const point = { ...each, nodes, text: words, isPlanned: time !== null || duration !== '', children: [] };
     open.length = open.findLastIndex((above) => isUnder(point, above)) + 1;
     (open.at(-1)?.children ?? roots).push(point);
@@ -121,13 +125,19 @@ function sourceLines(text: string): readonly SourceLine[] {
   const written = withNumberDots(given);
   // A mail may quote the whole agenda.
   const isQuoted = written.every((line) => /^(?:>|\s*$)/.test(line));
+  const raws = written.map((line) => (isQuoted ? line.replace(/^>+/, '') : line));
+  const lists = new Map(
+    [...groupBy(raws, indentOf)].map(([indent, all]) => [
+      indent,
+      listOf(() => all.map((line) => line.replace(/^\s*#+ |[*_]{2}/g, ''))),
+    ]),
+  );
   const lines: SourceLine[] = [];
   let fence: SourceLine | null = null;
-  for (const [index, whole] of written.entries()) {
-    const raw = isQuoted ? whole.replace(/^>+/, '') : whole;
+  for (const [index, raw] of raws.entries()) {
     const plain = raw.trim();
-    const indent = raw.slice(0, raw.length - raw.trimStart().length).replaceAll('\t', '    ').length;
-    const base = { line: index + 1, indent, marker: '', level: 0 };
+    const indent = indentOf(raw);
+    const base = { line: index + 1, indent, marker: '', level: 0, list: lists.get(indent) as List };
     const before = written[index - 1] ?? '';
     const last = before.trim() === '' ? undefined : lines.at(-1);
     if (/^```[\w+-]*$/.test(plain)) {
@@ -141,7 +151,7 @@ function sourceLines(text: string): readonly SourceLine[] {
     else {
       const level = /^#{1,6}(?=\s)/.exec(plain)?.[0].length ?? 0;
       const rest = level > 0 ? plain.slice(level).replace(/ #+$/, '').trim() : plain;
-      const marker = MARKER.exec(rest)?.[0] ?? '';
+      const marker = markerOf(rest, base.list);
       const source = rest
         .slice(marker.length)
         .trim()
@@ -153,6 +163,17 @@ function sourceLines(text: string): readonly SourceLine[] {
   const filled = lines.filter(({ source }) => source !== '');
   const [only] = filled;
   return filled.length === 1 && only?.block === 'code' ? sourceLines(only.source) : filled;
+}
+
+function indentOf(line: string): number {
+  return line.slice(0, line.length - line.trimStart().length).replaceAll('\t', '    ').length;
+}
+
+/** "A.", "2.10" and the "3." before a month are markers only where they number their list. */
+function markerOf(line: string, list: List): string {
+  const doubtful = /^(?:[A-Z]\.|\d\d?\.|\d\d?(?:\.\d\d?)+\.?)(?=\s+\S)/.exec(line)?.[0];
+  if (!doubtful) return MARKER.exec(line)?.[0] ?? '';
+  return numberLength(oneLine(line), list) > 0 ? doubtful : '';
 }
 
 /** In "1 Welcome", "2 Finance", the numbers are a list's because they count from one. */

@@ -1,6 +1,8 @@
 // An agenda as lines of text: days, blocks, moderators, items as a page would write them, and
 // under an item its preparation.
 
+import { listOf } from '../../grammar/numbering.ts';
+import { readTime, takeHours, type WrittenTime } from '../../grammar/times.ts';
 import { message } from '../../i18n/message.ts';
 import { createAgendaBuilder } from '../recognise/agenda/agenda-builder.ts';
 import {
@@ -12,8 +14,7 @@ import {
 } from '../recognise/agenda/agenda-draft.ts';
 import { readItemLine } from '../recognise/agenda/item-line.ts';
 import { type DayLabel, mergeLabels, readDayLabel } from '../recognise/dates/day-label.ts';
-import { readTime, takeHours, type WrittenTime } from '../recognise/dates/times.ts';
-import { itemKind, moderatorLabel } from '../recognise/vocabulary.ts';
+import { moderatorLabel } from '../recognise/vocabulary.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { idsOf } from '../tree/line-ids.ts';
 import type { TextLine } from './paste-rows.ts';
@@ -30,7 +31,8 @@ type HoursLine = WrittenTime & { readonly line: number };
 export type AgendaLine = TextLine & { readonly item?: ItemDraft; readonly isSection?: boolean };
 
 export function readAgendaLines(lines: readonly AgendaLine[], context: LineContext): DayDraft[] {
-  const { report } = context;
+  const { report, accepts } = context;
+  const list = listOf(() => lines.flatMap(({ text, isInner }) => (isInner ? [] : text)));
   const builder = createAgendaBuilder(report);
   const { days } = builder;
   /** `hours` stand over the items that follow; `isAlone`: so far one item is below them. */
@@ -60,8 +62,10 @@ export function readAgendaLines(lines: readonly AgendaLine[], context: LineConte
     ) {
       builder.startBlock(line, words.replace(/:$/, ''));
       startHours(begin);
-    } else if (/[\p{L}\p{N}]/u.test(text)) addItem({ ...readItem(text, line, context), ids: idsOf(nodes) });
-    else report.find('leftover', line, text, message('import.finding.noWords'));
+    } else if (/[\p{L}\p{N}]/u.test(text)) {
+      const { read: _, ...fields } = readItemLine(text, { accepts, list });
+      addItem({ ...plainItem('', line), ...fields, ids: idsOf(nodes) });
+    } else report.find('leftover', line, text, message('import.finding.noWords'));
   }
   startHours(null);
   for (const [day, text] of written)
@@ -104,19 +108,4 @@ export function readAgendaLines(lines: readonly AgendaLine[], context: LineConte
     builder.addItem(item);
     at.open = item;
   }
-}
-
-function readItem(text: string, line: number, { accepts }: LineContext): ItemDraft {
-  const { words, hours } = takeHours(text);
-  const after =
-    words !== '' && hours?.end != null
-      ? { start: hours.start, end: hours.end, halfless: hours.halfless }
-      : null;
-  const { read: _, ...item } = readItemLine(after ? words : text, accepts);
-  return {
-    ...plainItem('', line),
-    kind: itemKind(item.title),
-    ...item,
-    ...(item.start === null ? after : null),
-  };
 }

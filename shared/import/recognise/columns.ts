@@ -1,10 +1,10 @@
 // Which column of a table says what: by its heading, else by what its cells hold.
 
 import { parseEstimate } from '../../domain/plan/estimate.ts';
+import { readTime } from '../../grammar/times.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { leadOf } from '../tree/lead.ts';
 import { filledCells, type PageCell, type PageRow, type PageTable, rowWords } from '../tree/page.ts';
-import { readTime } from './dates/times.ts';
 import { areNames } from './people/linked-names.ts';
 import { type Column, columnOf, type Zone, zoneOf } from './vocabulary.ts';
 

@@ -43,7 +43,6 @@ const SYNONYMS: Readonly<Record<string, string>> = {
     'referent|referentin|wer|verantwortlich|zustandig|intervenant|qui|responsable|ponente|quien|speaker name|speaker names|presenter name|person responsible|who is responsible',
   due: 'frist|fallig|bis wann|echeance|plazo|fecha limite|target date',
   name: 'nom|nombre|vorname|full name',
-  break: 'kaffeepause|mittagspause|pause cafe|dejeuner|pausa|descanso|almuerzo',
 };
 
 const ENGLISH = new Map(

@@ -1,6 +1,5 @@
-// The words pages use for the parts of a meeting: headings, column heads, labels of breaks and closes. Other languages: label-key.ts.
+// The words pages use for the parts of a meeting: headings and column heads. Other languages: label-key.ts.
 
-import type { ItemKind } from '../../domain/meeting.ts';
 import { oneLine } from '../tree/html-text.ts';
 import { labelKey } from './label-key.ts';
 
@@ -146,19 +145,9 @@ export function columnOf(text: string): Column | null {
   return COLUMNS.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
 }
 
-const BREAK =
-  /^(?:(?:(?:coffee|tea|lunch|bio|short|long|comfort|health|morning|afternoon|mid-?morning|stretch)(?: ?(?:\/|&|and) ?(?:coffee|tea))? )?break|lunch|coffee|tea|dinner|recess|pause|intermission|lunch (?:hour|time))[.!]?$/i;
-const CLOSE =
-  /^(?:close(?:d| of (?:the )?(?:day|meeting|session)(?: \d)?)?|adjourn(?:ed|ment)?|end(?: of (?:the )?(?:day|meeting|session)(?: \d)?)?|finish|meeting (?:ends|closes|adjourned)|day \d (?:ends|close)|fin)[.!]?$/i;
-
 /** What ends the minutes: the adjournment, a signature or a line to sign on. */
 export const CLOSING: RegExp =
   /^(?:there being no|(?:the )?meeting (?:was )?(?:closed|adjourned|ended)|signed|attest(?:ed)?|respectfully submitted)\b|^\S+ \S+, (?:secretary|clerk)$|^[-_.]{5}/i;
-
-export function itemKind(title: string): ItemKind {
-  if (BREAK.test(oneLine(title)) || (labelKey(title) === 'break' && !title.includes('('))) return 'break';
-  return CLOSE.test(oneLine(title)) ? 'close' : 'topic';
-}
 
 const MODERATOR =
   /^(?:session |block |day )?(?:moderators?|chairs?|chaired by|facilitators?|moderated by)\s*(?::|–|—|-)\s*/i;

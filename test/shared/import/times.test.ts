@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
-import { readTime } from '../../../shared/import/recognise/dates/times.ts';
+import { readTime } from '../../../shared/grammar/times.ts';
 
 const read = (text: string) => {
   const time = readTime(text);

@@ -46,8 +46,8 @@ function optionsOf({ newId, people, aliases }: PasteContext): PasteOptions {
     newId,
     people,
     meant: (name) => aliases.get(name) ?? findByName(people, name)?.name ?? name,
-    readLine: (line, accepts) => {
-      const entry = parseQuickEntry(line, people, accepts);
+    readLine: (line, accepts, list) => {
+      const entry = parseQuickEntry(line, people, accepts, list);
       const named = entry.presenters.flatMap((id) => nameOf.get(id) ?? []);
       const unclear = entry.unclear.filter(({ typed }) => !aliases.has(typed));
       const chosen = entry.unclear.flatMap(({ typed }) => aliases.get(typed) ?? []);

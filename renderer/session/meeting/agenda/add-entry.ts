@@ -65,7 +65,9 @@ export function placeEntry(
   entry: QuickEntry,
 ): Placed {
   const { duration, kind } = entry;
-  const start = entry.start !== null && entry.isHalfless ? nearerHalf(day, times, entry.start) : entry.start;
+  const isHalfless =
+    entry.start !== null && entry.start < 10 * 60 && entry.time?.halfless?.includes(entry.start);
+  const start = entry.start !== null && isHalfless ? nearerHalf(day, times, entry.start) : entry.start;
   const below = indexBelow(meeting, field);
   const free =
     start === null &&
@@ -115,7 +117,7 @@ export function addEntry(
   const {
     newPeople,
     unclear: [doubt],
-    isHalfless: _,
+    time: _,
     ...fields
   } = entry;
   if (doubt)

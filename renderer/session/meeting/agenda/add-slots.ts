@@ -24,7 +24,7 @@ export function addSlots(
   return doc.transact(
     () =>
       lines.filter((line) => {
-        const { newPeople, unclear, presenters, isHalfless: _, ...entry } = parseQuickEntry(line, known);
+        const { newPeople, unclear, presenters, time: _, ...entry } = parseQuickEntry(line, known);
         if (unclear.length > 0) return true;
         const added = newPeople.map((name): Person => {
           const kind = 'attendee';

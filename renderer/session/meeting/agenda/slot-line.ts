@@ -3,7 +3,7 @@
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { findByName, foldName, goesBy } from '../../../../shared/domain/people/person-search.ts';
-import { splitLength } from './quick-entry.ts';
+import { readAgendaLine } from '../../../../shared/grammar/agenda-line.ts';
 
 export interface SlotLine extends Pick<AgendaItem, 'title' | 'presenters' | 'duration'> {
   /** It reads like the name of a team or a person, and not like a sentence. */
@@ -13,30 +13,19 @@ export interface SlotLine extends Pick<AgendaItem, 'title' | 'presenters' | 'dur
 const MOST_WORDS = 5;
 /** A longer line is prose, and a title as it stands. */
 const LONGEST_LINE = 200;
-const BEFORE_NAMES = /\(|:\s|\s[-–—]\s|\s@/g;
 const BETWEEN_NAMES = /\s*[,/&+]\s*|\s+(?:and|und|et|y)\s+/;
 
 /** Only people of the meeting become presenters; other words stay in the title. */
 export function readSlotLine(line: string, people: readonly Person[]): SlotLine {
   if (line.length > LONGEST_LINE) return { title: line, presenters: [], duration: '', isTeam: false };
-  const outer = splitLength(line.replace(/\s*:$/, ''));
-  const { rest, presenters } = splitPresenters(outer.title, people);
-  const { title, duration } = outer.duration ? { ...outer, title: rest } : splitLength(rest);
+  const slotNames = (text: string): PersonId[] | null => namedIn(text, people);
+  const { title, duration, ...read } = readAgendaLine(line, { only: ['duration', 'presenters'], slotNames });
+  if (title === '') return { title: line, presenters: [], duration: '', isTeam: false };
+  const presenters = slotNames(title) ?? (read.presenters as PersonId[]);
   const words = title.split(/\s+/).length;
   // "About ten minutes each:" introduces its sub-bullets, and "Platform:" is a team.
   const most = presenters.length > 0 ? 2 * MOST_WORDS : line.endsWith(':') ? 2 : MOST_WORDS;
   return { title, presenters, duration, isTeam: words <= most && !/[.!?;,。]$/.test(title) };
-}
-
-function splitPresenters(line: string, people: readonly Person[]): { rest: string; presenters: PersonId[] } {
-  const alone = namedIn(line, people);
-  if (alone) return { rest: line, presenters: alone };
-  for (const { 0: sign, index } of line.matchAll(BEFORE_NAMES)) {
-    const [rest, tail] = [line.slice(0, index).trim(), line.slice(index + sign.length)];
-    const presenters = namedIn(sign === '(' ? tail.replace(/\)$/, '') : tail, people);
-    if (presenters && rest !== '') return { rest, presenters };
-  }
-  return { rest: line, presenters: [] };
 }
 
 /** `null` unless the text is nothing but names. */

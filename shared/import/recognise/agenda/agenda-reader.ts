@@ -1,6 +1,7 @@
 // Reads the agenda and the minutes of a page as one stream of headings, rows and lines. A topic that repeats the title of a
 // listed item holds the minutes of that item.
 
+import { listOf } from '../../../grammar/numbering.ts';
 import { message } from '../../../i18n/message.ts';
 import { ENGLISH_TITLES } from '../../default-titles.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
@@ -22,7 +23,7 @@ import { type DayDraft, type ItemDraft, paragraphNode, textNode } from './agenda
 import { createTableReader } from './agenda-table.ts';
 import { isPlanned, topicKey } from './item-line.ts';
 import { rowText } from './item-row.ts';
-import { itemFromTitle } from './item-title.ts';
+import { itemFromTitle, listOfLines } from './item-title.ts';
 import { type AgendaLineKind, agendaLineKind } from './line-kind.ts';
 import { contentOf } from './part-content.ts';
 import { hasOutcome } from './split-notes.ts';
@@ -79,6 +80,15 @@ export function readAgenda(
         isElement(part.nodes[0], 'p') &&
         isPlanned(textOf(part.nodes)),
     ).length > 2;
+  const written = parts.flatMap(({ zone, part }) => (zone === 'agenda' ? part : []));
+  const headings = listOf(() => written.flatMap((part) => (part.kind === 'heading' ? part.text : [])));
+  const paragraphs = listOfLines(() =>
+    written.flatMap((part) =>
+      part.kind === 'text' ? linesWithin(part.nodes, part.line).filter((line) => !line.listed) : [],
+    ),
+  );
+  /** The list that the line at hand is in. */
+  let siblings = headings;
 
   for (const placed of parts) {
     // "Date: 8 May" below "Day 2".
@@ -168,6 +178,7 @@ export function readAgenda(
         builder.startBlock(line, '');
         blockLevel = 0;
       }
+      siblings = headings;
       open = topic(nodes, line, true, part.minute);
       return;
     }
@@ -191,7 +202,7 @@ export function readAgenda(
   }
 
   function itemOf(nodes: readonly HtmlNode[], line: number): ItemDraft {
-    return { ...itemFromTitle(nodes, line, report, accepts), isMinuted: inMinutes };
+    return { ...itemFromTitle(nodes, line, report, { accepts, list: siblings }), isMinuted: inMinutes };
   }
 
   function keep(nodes: readonly HtmlNode[], fallback: HtmlNode[] | null = null): void {
@@ -225,6 +236,7 @@ export function readAgenda(
         ((isNumbered || (isTimed && last)) && !isOrdered && !isTimeboxed([part]) && lines[0]?.listed) ||
         part.nodes.some((node) => isElement(node, 'blockquote'));
       isNumbered ||= isOrdered;
+      siblings = lines[0]?.listed ? listOfLines(() => lines) : paragraphs;
       if ((isNote && !holdsTopics) || lines.every((line) => kindOf(line) === 'prose')) keep(part.nodes);
       else for (const line of lines) if (!readLine(line)) keep(joinLines([line]));
     }

@@ -1,5 +1,7 @@
 // Agenda tables. Columns carry over from one table to the next, so that days may be tables of their own or rows of one.
 
+import { itemKind } from '../../../grammar/item-kind.ts';
+import { readTime } from '../../../grammar/times.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { idsOf } from '../../tree/line-ids.ts';
@@ -14,12 +16,11 @@ import {
   withNumbers,
 } from '../columns.ts';
 import { type DayLabel, readDayLabel } from '../dates/day-label.ts';
-import { readTime } from '../dates/times.ts';
 import { namesOf } from '../people/linked-names.ts';
-import { itemKind, moderatorLabel } from '../vocabulary.ts';
+import { moderatorLabel } from '../vocabulary.ts';
 import type { AgendaBuilder } from './agenda-builder.ts';
 import type { ItemDraft } from './agenda-draft.ts';
-import { readCellTime, readItemRow, rowText } from './item-row.ts';
+import { listOfRows, readCellTime, readItemRow, rowText } from './item-row.ts';
 
 const MODERATOR = /^(?:session |block )?(?:moderator|chair|facilitator)s?:?$/i;
 const TOTAL = /^(?:total|sum|summe|gesamt):? [\d:. hmin]+$/i;
@@ -33,10 +34,12 @@ export function createTableReader(
 ): (table: PageTable) => void {
   let columns: Columns = [];
   let heads: readonly string[] = [];
+  let list = listOfRows([]);
   return readTable;
 
   function readTable(piece: PageTable): void {
     const table = piece.written ?? piece;
+    list = listOfRows(table.rows);
     const isWider = ({ cells }: PageRow): boolean =>
       cells.slice(columns.length).some(({ text }) => text !== '');
     if (findHeader(table) === null && table.rows.some(isWider)) {
@@ -75,7 +78,7 @@ export function createTableReader(
     else if (!second && headsBlock(first, row.cells.indexOf(first), columns))
       builder.startBlock(line, first.text);
     else if (TOTAL.test(rowWords(row, ' '))) report.read(line, rowWords(row, ' '), 'total');
-    else return addItem(row, table);
+    else return addItem(row);
   }
 
   /** In the column of topics, "Chair" is one, unless people stand beside it. */
@@ -85,13 +88,13 @@ export function createTableReader(
     return row.cells[columns.indexOf('topic')] !== first || (rest.length === 0 && names.every(accepts));
   }
 
-  function addItem(row: PageRow, { rows }: PageTable): ItemDraft {
+  function addItem(row: PageRow): ItemDraft {
     const day = dayOfRow(row, columns);
     if (day) builder.startDay(day.label, row.line);
     const { item, moderators } = readItemRow(row, {
       columns,
       heads,
-      rows,
+      list,
       report,
       accepts,
       taken: day?.cell,

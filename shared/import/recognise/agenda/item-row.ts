@@ -2,7 +2,10 @@
 // untimed table has those, or else as preparation.
 
 import { parseEstimate } from '../../../domain/plan/estimate.ts';
+import { itemKind } from '../../../grammar/item-kind.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../../../grammar/markers.ts';
+import { type List, listOf } from '../../../grammar/numbering.ts';
+import { readTime, type WrittenTime } from '../../../grammar/times.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { isStruck, splitStruck } from '../../tree/first-line.ts';
@@ -13,19 +16,18 @@ import { idsOf, textFor } from '../../tree/line-ids.ts';
 import { filledCells, type PageCell, type PageRow } from '../../tree/page.ts';
 import type { Columns } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
-import { readTime, type WrittenTime } from '../dates/times.ts';
 import { cellEntries, withTasks } from '../outcomes/outcome-row.ts';
 import { namesInColumn } from '../people/linked-names.ts';
-import { type Column, itemKind } from '../vocabulary.ts';
+import type { Column } from '../vocabulary.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
-import { readItemLine, readTitle } from './item-line.ts';
+import { readItemLine } from './item-line.ts';
 
 export interface RowContext {
   readonly columns: Columns;
   /** Words of the column headings. */
   readonly heads: readonly string[];
-  /** All rows of the table. */
-  readonly rows: readonly PageRow[];
+  /** From `listOfRows`. */
+  readonly list: List;
   readonly report: ReportDraft;
   accepts(name: string): boolean;
   /** A cell that the caller has read: the day, or the state of a proposal. */
@@ -71,9 +73,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   const hasColumn = people.length > 0 && !isAlone;
   const struck = splitStruck(first.nodes);
   const written = struck?.struck ?? first.text;
-  const title = hasColumn
-    ? readTitle(written)
-    : readItemLine(written, context.accepts, isRanking(written, context.rows));
+  const title = readItemLine(written, hasColumn ? { only: ['cancelled'] } : context);
   for (const words of title.read) report.read(row.line, words, 'item');
   report.read(row.line, names.join(', '), 'presenter');
   const presenters = hasColumn ? names : title.presenters;
@@ -103,7 +103,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
       ids: first.text === '' ? idsOf(only?.nodes ?? []).slice(0, 1) : idsOf(first.nodes),
       number: cellOf('number')?.text.replace(/\.$/, ''),
       cell: first.nodes,
-      kind: label ? itemKind(label.text) : itemKind(title.title) === 'break' ? 'break' : 'topic',
+      kind: label ? itemKind(label.text) : title.kind === 'break' ? 'break' : 'topic',
       title: title.title,
       start: when.time?.start ?? title.start,
       halfless: [when.time, when.end, title].flatMap((time) => time?.halfless ?? []),
@@ -118,10 +118,8 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   };
 }
 
-/** "Top 10 Risks" is a title. German agendas number their items that way, but then in more than one row. */
-function isRanking(title: string, rows: readonly PageRow[]): boolean {
-  const hasTop = ({ cells }: PageRow): boolean => cells.some(({ text }) => /^top ?\d/i.test(text));
-  return /^Top \d+ \p{L}/u.test(title) && rows.findIndex(hasTop) === rows.findLastIndex(hasTop);
+export function listOfRows(rows: readonly PageRow[]): List {
+  return listOf(() => rows.flatMap(({ cells }) => cells.map(({ text }) => text)));
 }
 
 /** A row that is no item of its own. */

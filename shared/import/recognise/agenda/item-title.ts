@@ -1,10 +1,12 @@
+import type { LineOptions } from '../../../grammar/agenda-line.ts';
+import { type List, listOf } from '../../../grammar/numbering.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
-import { isStruck } from '../../tree/first-line.ts';
+import { firstLine, isStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { idsOf } from '../../tree/line-ids.ts';
-import { itemKind } from '../vocabulary.ts';
+import type { NodeLine } from '../../tree/lines.ts';
 import { type ItemDraft, paragraphNode } from './agenda-draft.ts';
 import { readItemLine } from './item-line.ts';
 
@@ -15,20 +17,19 @@ export function itemFromTitle(
   nodes: readonly HtmlNode[],
   line: number,
   report: ReportDraft,
-  accepts: (name: string) => boolean,
+  options: Pick<LineOptions, 'accepts' | 'list'>,
 ): ItemDraft {
   const text = textOf(nodes).replace(/^\[[ xX]\] /, '');
   const isLong = text.length > LONGEST_TITLE;
   const { read, ...item } = readItemLine(
     isLong ? `${text.slice(0, 100).replace(/ \S*$/, '')}…` : text,
-    accepts,
+    options,
   );
   for (const words of read) report.read(line, words, 'item');
   return {
     ...item,
     line,
     ids: idsOf(nodes),
-    kind: itemKind(item.title),
     cancelled: item.cancelled || isStruck(nodes),
 
     // A title is plain text, so its links move to the item's notes.
@@ -36,6 +37,10 @@ export function itemFromTitle(
     notes: isLong ? [paragraphNode(nodes, line)] : [],
     minutes: [],
   };
+}
+
+export function listOfLines(lines: () => readonly NodeLine[]): List {
+  return listOf(() => lines().map(({ nodes }) => firstLine(nodes).first.text));
 }
 
 /** The links in a table's title cell, as notes. In Quorum's own exports they are tickets, which the item has already. */

@@ -1,12 +1,12 @@
 // Quorum's own exports print facts beside a title and between items: moderators, presenters, tickets, a cancellation.
 // This takes them out of the words that they were read as. Times stay text in minutes, where they may be measured ones.
 
+import { itemKind } from '../../../grammar/item-kind.ts';
 import { isPersonal, splitNames } from '../../../grammar/names.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { contains, isElement, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { idsOf, textFor } from '../../tree/line-ids.ts';
-import { itemKind } from '../vocabulary.ts';
 import { type BlockDraft, type DayDraft, type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
 import { linksOf } from './item-title.ts';
 

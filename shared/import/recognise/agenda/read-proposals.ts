@@ -10,8 +10,8 @@ import { linesWithin } from '../../tree/lines.ts';
 import { type Columns, dataRows, findHeader, guessColumns, headerOf } from '../columns.ts';
 import type { Placed } from '../placed-part.ts';
 import { finishProposal, type KnownItems } from './finish-proposal.ts';
-import { readItemRow } from './item-row.ts';
-import { itemFromTitle } from './item-title.ts';
+import { listOfRows, readItemRow } from './item-row.ts';
+import { itemFromTitle, listOfLines } from './item-title.ts';
 
 export function readProposals(
   parts: readonly Placed[],
@@ -31,9 +31,10 @@ export function readProposals(
     columns = findHeader(part) ?? columns ?? guessColumns(part);
     heads = part.rows.find(headerOf)?.cells.map((cell) => cell.text) ?? heads;
     const reading = { columns: asItemColumns(columns), heads, report: context.report, accepts: isFullName };
+    const list = listOfRows(part.rows);
     for (const row of dataRows(part, context.report)) {
       const state = row.cells[columns.indexOf('state')];
-      const { item } = readItemRow(row, { ...reading, rows: part.rows, taken: state, isProposal: true });
+      const { item } = readItemRow(row, { ...reading, list, taken: state, isProposal: true });
       found.push(
         finishProposal({ ...item, notes: [...item.notes, ...item.prep] }, items, context, state?.text),
       );
@@ -62,7 +63,9 @@ function listed(
   items: KnownItems,
   context: TextContext,
 ): RecordProposal[] {
-  return linesWithin(nodes, line).flatMap((entry) => {
+  const entries = linesWithin(nodes, line);
+  const list = listOfLines(() => entries);
+  return entries.flatMap((entry) => {
     const { first, rest } = firstLine(entry.nodes);
     // The line above a table that says what the table is.
     if (/^(?:suggested|proposed|requested|possible)\b.{0,40}(?:topics|items)\b.{0,30}$/i.test(first.text)) {
@@ -74,7 +77,7 @@ function listed(
       context.report.find('leftover', at, text, message('import.finding.notAProposal'));
       return [];
     }
-    const draft = itemFromTitle(first.nodes, at, context.report, isFullName);
+    const draft = itemFromTitle(first.nodes, at, context.report, { accepts: isFullName, list });
     return [finishProposal({ ...draft, notes: [...draft.prep, ...rest] }, items, context)];
   });
 }

@@ -3,6 +3,7 @@
 import { daysBetween, isTimeZone } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate, TimeOfDay, TimeZone } from '../../../domain/time.ts';
 import { calendarDate, findDates, type ResolveDate, UNRESOLVED, WEEKDAY } from '../../../grammar/dates.ts';
+import { readTime, type WrittenTime } from '../../../grammar/times.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { oneLine } from '../../tree/html-text.ts';
@@ -10,7 +11,6 @@ import { numberedLines } from '../../tree/sections.ts';
 import { withAfternoons } from '../agenda/afternoon.ts';
 import type { Placed } from '../placed-part.ts';
 import type { Zone } from '../vocabulary.ts';
-import { readTime, type WrittenTime } from './times.ts';
 
 export interface PageDates {
   readonly first: CalendarDate | null;

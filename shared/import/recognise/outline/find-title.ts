@@ -2,6 +2,7 @@
 
 import { withoutDates } from '../../../grammar/dates.ts';
 import { markerOf } from '../../../grammar/markers.ts';
+import { readTime } from '../../../grammar/times.ts';
 import { isElement, isList, textOf } from '../../tree/html-text.ts';
 import { idsOf } from '../../tree/line-ids.ts';
 import { joinLines, linesWithin } from '../../tree/lines.ts';
@@ -10,7 +11,6 @@ import { numberedLines, partText } from '../../tree/sections.ts';
 import { isPlanned } from '../agenda/item-line.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { datesOf, isDateLine } from '../dates/read-dates.ts';
-import { readTime } from '../dates/times.ts';
 import { fold } from '../label-key.ts';
 import { titleKey } from '../title-key.ts';
 import { zoneOf } from '../vocabulary.ts';

@@ -1,5 +1,6 @@
 // Tables that only lay out a page, as in Word's templates, become the lines that they would be without their frame.
 
+import { readTime } from '../../../grammar/times.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { textFor } from '../../tree/line-ids.ts';
 import {
@@ -14,7 +15,6 @@ import { textPart } from '../../tree/sections.ts';
 import { paragraphNode } from '../agenda/agenda-draft.ts';
 import { headerOf, isNumberCell } from '../columns.ts';
 import { isDateLine } from '../dates/read-dates.ts';
-import { readTime } from '../dates/times.ts';
 import { columnOf, zoneOf } from '../vocabulary.ts';
 
 export const TOPIC: RegExp =

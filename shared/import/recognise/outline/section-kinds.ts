@@ -1,15 +1,16 @@
 // What a section is, judged by its heading and its content together: "Schedule" above prose is a topic, not an agenda.
 
 import { findDates } from '../../../grammar/dates.ts';
+import { itemKind } from '../../../grammar/item-kind.ts';
+import { readTime } from '../../../grammar/times.ts';
 import { isElement, textOf } from '../../tree/html-text.ts';
 import { type BodyPart, bodyLines, listEntries, partText, type Section } from '../../tree/sections.ts';
 import { isPlanned, topicKey } from '../agenda/item-line.ts';
 import { zoneOfTable } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
-import { readTime } from '../dates/times.ts';
 import { labelKey } from '../label-key.ts';
 import { listsPeople } from '../people/person-entries.ts';
-import { itemKind, moderatorLabel, textLabel, type Zone, zoneOf } from '../vocabulary.ts';
+import { moderatorLabel, textLabel, type Zone, zoneOf } from '../vocabulary.ts';
 import { labelOf, PEOPLE_ZONES } from './label-lines.ts';
 
 const LONGEST_FACT = 600;

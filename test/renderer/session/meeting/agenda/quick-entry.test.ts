@@ -21,6 +21,7 @@ describe('a quick entry', () => {
     expect(parseQuickEntry('10:30 45m Recovery rehearsals  @ruya @ben #DOC-118', people)).toEqual({
       kind: 'topic',
       start: 630,
+      time: expect.objectContaining({ text: '10:30' }),
       duration: '45m',
       title: 'Recovery rehearsals',
       presenters: [ruya.id, ben.id],

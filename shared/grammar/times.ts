@@ -1,8 +1,8 @@
 // Clock times at the head of a cell or heading: "09:00", "9.10 am", "09:00-09:30", "13:00 to 14:00 MST". Approximate ones
 // ("13:00ish", "~9:00") are not read: their words are kept and no start is set.
 
-import { parseClock } from '../../../domain/plan/plan-times.ts';
-import type { TimeOfDay } from '../../../domain/time.ts';
+import { parseClock } from '../domain/plan/plan-times.ts';
+import type { TimeOfDay } from '../domain/time.ts';
 
 export interface WrittenTime {
   readonly start: TimeOfDay;
@@ -20,9 +20,9 @@ const HALF = '(?:\\s?[ap]\\.?m\\b\\.?)';
 const CLOCK = `(?:(?:[01]?\\d|2[0-4])(?:[:h][0-5]\\d(?:${HALF})?|${HALF})|(?:[01]\\d|2[0-4])\\.[0-5]\\d(?:${HALF})?)`;
 const HOUR = `(?:[01]?\\d|2[0-4])(?:[:.h][0-5]\\d)?(?:${HALF})?`;
 const TO = '\\s*(?:-|–|—|−|→|\\bto\\b|\\buntil\\b|\\btill\\b)\\s*';
-// Either side of a range may be a bare hour ("9-10:30"), never both.
+// Either side of a range may be a bare hour ("9-10:30"), never both. "10:00 - 15 min" is a start and a length.
 const RANGE = new RegExp(
-  `^(?:(${CLOCK})${TO}(${HOUR})|(${HOUR})${TO}(${CLOCK}))(?![\\w:.]\\d|[\\p{L}\\d])`,
+  `^(?:(${CLOCK})${TO}(${HOUR})|(${HOUR})${TO}(${CLOCK}))(?![\\w:.]\\d|[\\p{L}\\d]|(?<![:.h]\\d\\d) (?:m|mins?|minutes?|h|hrs?|hours?)\\b)`,
   'iu',
 );
 const SINGLE = new RegExp(`^(${CLOCK})(?![\\p{L}\\d]|[:.]\\d)`, 'iu');
