@@ -58,6 +58,12 @@ export function marksOfCss(css: string): StyleMark[] {
   return isHighlighted(css) ? [...marks, 'highlight'] : marks;
 }
 
+/** Whether an element strikes out all the text within it: a word, a cell, a row or a list. */
+export function isStruck(tag: string, css: string): boolean {
+  const line = /(?:^|;)text-decoration:([^;]*)/.exec(css)?.[1];
+  return line === undefined ? markOfTag(tag) === 'strike' : /line-through/i.test(line);
+}
+
 /** Browsers copy the page's own background with the text, so only a bright, clear colour is a highlighter's. */
 function isHighlighted(css: string): boolean {
   if (/mso-highlight:\s*(?!white|none)\w/i.test(css)) return true;

@@ -524,6 +524,129 @@ describe('the meaning stays', () => {
   });
 });
 
+describe('what was copied arrives', () => {
+  const pasteText = (text: string) => paste('text/plain', text);
+  const lines = (...texts: string[]) => texts.map((text) => `paragraph: ${text}`).join('\n');
+  const bullets = (...items: string[]) => numbered(1, ...items).replace('orderedList start=1', 'bulletList');
+  const table = (...rows: string[][]) =>
+    [
+      'table',
+      ...rows.flatMap((cells) => [
+        '  tableRow',
+        ...cells.map((cell) => `    tableCell\n${lines(...cell.split('\n')).replace(/^/gm, '      ')}`),
+      ]),
+      lines(''),
+    ].join('\n');
+  const LETTERED = `${numbered(1, 'Roof')}\n    paragraph: a. Mend\n    paragraph: b. Replace\n  listItem\n    paragraph: Dues`;
+
+  test('from Word, with its changes accepted and its list whole', async () => {
+    const item = (label: string, words: string) =>
+      `<p style='mso-list:\nl0 level1'><span style='mso-list:\r\nIgnore'>${label}</span>${words}</p>`;
+    const change = (tag: string, words: string) => `<${tag} cite="mailto:Ann">${words}</${tag}>`;
+    await expectEach(pasteHtml, [
+      [item('1.', 'a') + item('2.', change('del', 'b')) + item('2.', 'c'), numbered(1, 'a', 'c')],
+      [`<p>Budget ${change('del', '2026')}${change('ins', '2027')}</p>`, lines('Budget 2027')],
+    ]);
+  });
+
+  test('from Confluence’s editor, as action items and decisions', async () => {
+    await pasteHtml(
+      `<div data-node-type="actionList" data-pm-slice="2 2 []"><div data-task-state="DONE"><span data-mention-id="7">@Mara Okafor</span> pays <span data-node-type="date" data-timestamp="1773619200000"></span></div></div><ol data-node-type="decisionList" style="list-style: none"><li data-decision-state="DECIDED">Keep it</li></ol>`,
+    );
+    expect(await shown()).toBe(
+      'actionItem assignees=p1 due=2026-03-16 status=done\n  paragraph: pays\ndecision: Keep it\n',
+    );
+  });
+
+  test('unread from our own editor, with its mark or from 0.8.0, and read from another', async () => {
+    const copy = (attributes: string) => `<p ${attributes} data-pm-slice="1 1 []">Decision: go</p>`;
+    await expectEach(pasteHtml, [
+      [copy('data-quorum-copy data-new'), lines('Decision: go')],
+      [copy(''), lines('Decision: go')],
+      [copy('data-local-id="1"'), 'decision: go'],
+    ]);
+  });
+
+  test('with a pointer in each place that a merged cell covers, and a notice', async () => {
+    await expectEach(pasteHtml, [
+      ['<table><tr><td colspan=2>Frame<tr><td colspan=2>only</table>', lines('Frame', 'only')],
+      ['<table><tr><td colspan=2><td>a<tr><td>b<td>c<td>d</table>', table(['', '', 'a'], ['b', 'c', 'd'])],
+    ]);
+    expect(await page.evaluate(() => window.peer.warnings)).toEqual([]);
+    await expectEach(pasteHtml, [
+      [
+        '<table><tr><td>a<td colspan=2>900<td rowspan=0>7<tr><td>b</table>',
+        table(['a', '900', '←', '7'], ['b', '', '', '↑']),
+      ],
+    ]);
+    expect(await page.evaluate(() => window.peer.warnings)).toEqual([expect.stringMatching(/^Merged cells/)]);
+  });
+
+  test('with the letters of its sub-points', async () => {
+    await expectEach(pasteHtml, [['<ol><li>Roof<ol type=a><li>Mend<li>Replace</ol><li>Dues</ol>', LETTERED]]);
+    await expectEach(pasteText, [
+      ['1. Roof\na. Mend\nb. Replace\n2. Dues', LETTERED],
+      ['## H\n1. Roof\n  a. Mend\n  b. Replace\n2. Dues', `heading level=2: H\n${LETTERED}`],
+    ]);
+  });
+
+  test.each([
+    ['typed', type],
+    ['pasted', pasteText],
+  ])('with the signs of a sum that is %s', async (_, act) => {
+    await expectEach(act, [
+      ...['1200\n- 500\n= 700', 'Income: € 90\n- 40 rent\n- € 5 tea', 'Balance\n- 500\nso far'].map(
+        (text) => [text, lines(...text.split('\n'))] as const,
+      ),
+      ['Budget 2027\n- 3 new hires', `${lines('Budget 2027')}\n${bullets('3 new hires')}`],
+      ['Rooms\n* 500', `${lines('Rooms')}\n${bullets('500')}`],
+    ]);
+  });
+
+  test('with the sign of a figure in a cell or in Markdown', async () => {
+    await expectEach(pasteText, [
+      ['- 500\tRent\n- 20\tTea', table(['- 500', 'Rent'], ['- 20', 'Tea'])],
+      ['## H\n1200\n- 500\n+ 20', `heading level=2: H\n${lines('1200', '- 500', '+ 20')}`],
+    ]);
+    await clear();
+    await type('/table\n- 500');
+    expect(await shown()).toContain('tableCell\n      paragraph: - 500\n');
+  });
+
+  test('as a table from a spreadsheet’s plain text', async () => {
+    await expectEach(pasteText, [
+      ['a\t1\r\nb\t\r\n\t3\r\n', table(['a', '1'], ['b', ''], ['', '3'])],
+      ['"two\nlines"\t"a ""b"""\n5" pipe\t4', table(['two\nlines', 'a "b"'], ['5" pipe', '4'])],
+      ['1.\ta\n2.\tb', numbered(1, 'a', 'b')],
+      ['\ta\n\tb', lines('\ta', '\tb')],
+    ]);
+  });
+
+  test('with the indents of code, and the address of a file as text', async () => {
+    await expectEach(pasteHtml, [
+      [
+        '<div style="font-family: Menlo, monospace; white-space: pre"><div><span>if a:</span></div><br><div><span>&nbsp; </span>b()</div></div>',
+        'codeBlock: if a:\n\n  b()',
+      ],
+      ['<p>x</p><p><span style="white-space:pre-wrap">  a  b</span></p>', lines('x', '\u00a0\u00a0a b')],
+      ['<a href="file:///S:/Plan.xlsx">the plan</a>', lines('the plan (file:///S:/Plan.xlsx)')],
+      ['<a href="file:///S:/Plan.xlsx">S:/Plan.xlsx</a>', lines('S:/Plan.xlsx')],
+      ['<a href="file:///C:/Temp/a.htm#_Toc1">Roof</a>', lines('Roof')],
+    ]);
+  });
+
+  test('or, past a limit, is refused and leaves the selected words', async () => {
+    await type('kept');
+    await page.keyboard.press('ControlOrMeta+a');
+    await pasteHtml('<p>a</p>'.repeat(100_000));
+    await pasteHtml(`<table>${'<tr><td colspan=1000>a<td>b'.repeat(51)}</table>`);
+    await pasteHtml(`<style>${'.a { display: block }'.repeat(100_000)}</style>a`);
+    await pasteText('a\tb\n'.repeat(25_001));
+    expect(await shown()).toBe('paragraph: kept\n');
+    expect(await page.evaluate(() => window.peer.refusal())).toBe('text');
+  });
+});
+
 /** The vectors of the design's page on documents, section 4, and relatives. */
 const VECTORS = [
   '<script>alert(1)</script>',
@@ -559,7 +682,7 @@ test('nothing that is pasted runs, loads or leads to where it may not', async ()
     await page.keyboard.press('Enter');
   }
   const text = await pasted();
-  expect(JSON.stringify(text)).not.toMatch(/remote\.example|javascript:|onerror/);
+  expect(JSON.stringify(text)).not.toMatch(/\/remote\.example|"href"|javascript:|onerror/);
   const words = plainText(text);
   for (let i = 1; i <= 12; i++) expect(words).toContain(`w${i}`);
 });

@@ -10,6 +10,9 @@ import { enteredNodes, labelOf } from './labels.ts';
 /** On words and pictures that are there for other apps only. */
 export const LABEL = 'data-quorum-label';
 
+/** On the first element of a copy. */
+export const OWN_COPY = 'data-quorum-copy';
+
 const LABELLED: readonly string[] = [...LINE_NODES.keys(), 'progressNote', 'image'];
 
 export class CopiedHtml extends DOMSerializer {
@@ -27,6 +30,7 @@ export class CopiedHtml extends DOMSerializer {
     const html = super.serializeFragment(content, options, within);
     // What stands in a line comes this way too.
     if (!within) this.writeLabels(content, html);
+    if (!within) html.firstElementChild?.setAttribute(OWN_COPY, '');
     return html;
   }
 

@@ -1,10 +1,11 @@
 // Lists and quotations, and what typed at the start of a line begins one. Typing never changes a number or drops a sign.
 
-import { type AnyExtension, InputRule, wrappingInputRule } from '@tiptap/core';
+import { type AnyExtension, Extension, getNodeType, InputRule, wrappingInputRule } from '@tiptap/core';
 import { Blockquote } from '@tiptap/extension-blockquote';
 import { BulletList, OrderedList } from '@tiptap/extension-list';
-import type { Node, NodeType } from '@tiptap/pm/model';
+import type { NodeType, ResolvedPos } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
+import { isFigures, isTerm } from '../../../shared/text/list-lines.ts';
 import { isDayBefore } from '../../../shared/text/list-numbers.ts';
 import { isList } from '../keyboard/take-out.ts';
 import { nextNumber, renumber } from './renumber.ts';
@@ -20,6 +21,35 @@ export const Bullets: AnyExtension = BulletList.extend({
     return [
       new InputRule({ find, handler: changeKind(this.type) }),
       wrappingInputRule({ find, type: this.type }),
+    ];
+  },
+  addExtensions: () => [Minus],
+});
+
+/** The dash of "- 500" is a sign: at once in a cell or below a term of a sum, and elsewhere if the line ends without a word. */
+const Minus = Extension.create({
+  name: 'minus',
+  // Before the Enter of a list.
+  priority: 150,
+  addInputRules() {
+    const type = getNodeType('bulletList', this.editor.schema);
+    /** Where the words begin after the last bullet, if that was typed as a dash. */
+    let afterDash = -1;
+    const note: InputRule['handler'] = ({ range, match }) => {
+      afterDash = match[0].startsWith('-') ? range.from + 2 : -1;
+      return null;
+    };
+    const sign = ($at: ResolvedPos, isSign: boolean) => (isSign && $at.start() === afterDash ? '- ' : null);
+    return [
+      new InputRule({ find: /^[-*•]\s$/, handler: note }),
+      unwrapRule(type, /^[\d\p{Sc}]$/u, ($at) => {
+        const above = $at.node(-3).maybeChild($at.index(-3) - 1);
+        return sign(
+          $at,
+          above ? above.isTextblock && isTerm(above.textContent) : $at.node(-3).type.name === 'tableCell',
+        );
+      }),
+      unwrapRule(type, /^.+\n$/, ($at, typed) => sign($at, isFigures(typed))),
     ];
   },
 });
@@ -59,7 +89,10 @@ export const Numbers: AnyExtension = OrderedList.extend({
       unwrapRule(
         this.type,
         /^\p{L}+\.? $/u,
-        ({ attrs: { start } }, typed) => (isDayBefore(start, typed) ? `${start}. ` : null),
+        ($at, typed) => {
+          const { start } = $at.node(-2).attrs;
+          return isDayBefore(start, typed) ? `${start}. ` : null;
+        },
         () => wasBullet,
       ),
     ];
@@ -87,11 +120,11 @@ function changeKind(type: NodeType): InputRule['handler'] {
   };
 }
 
-/** Takes back a list or quotation of one line when its first word shows that it was none: "1. März", "> 50". */
+/** Takes back a list or quotation of one line when its first word shows that it was none: "1. März", "> 50", "- 500". */
 function unwrapRule(
   type: NodeType,
   find: RegExp,
-  prefixOf: (node: Node, typed: string) => string | null,
+  prefixOf: ($at: ResolvedPos, typed: string) => string | null,
   wasBullet = () => false,
 ): InputRule {
   return new InputRule({
@@ -101,9 +134,9 @@ function unwrapRule(
       const depth = $at.depth - (type.name === 'blockquote' ? 1 : 2);
       const node = depth > 0 ? $at.node(depth) : null;
       const isOneLine = node?.nodeSize === range.to - range.from + 2 * ($at.depth - depth + 1);
-      const prefix = node?.type === type && isOneLine ? prefixOf(node, typed) : null;
+      const prefix = node?.type === type && isOneLine ? prefixOf($at, typed) : null;
       if (prefix === null) return null;
-      const [from, text] = [$at.before(depth), prefix + typed];
+      const [from, text] = [$at.before(depth), prefix + typed.replace('\n', '')];
       if (wasBullet()) {
         tr.insertText(text, range.from, range.to).setNodeMarkup(from, type.schema.nodes.bulletList);
         return undefined;
@@ -114,6 +147,7 @@ function unwrapRule(
         $at.parent.type.create($at.parent.attrs, type.schema.text(text)),
       );
       tr.setSelection(TextSelection.create(tr.doc, from + 1 + text.length));
+      if (typed.endsWith('\n')) tr.split(tr.selection.from);
       return undefined;
     },
   });

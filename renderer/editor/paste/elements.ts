@@ -18,3 +18,10 @@ export function rename(element: Element, tag: string): Element {
   element.replaceWith(made);
   return made;
 }
+
+export function wrap(node: ChildNode, tag: string): void {
+  const around = node.ownerDocument?.createElement(tag);
+  if (!around) return;
+  node.replaceWith(around);
+  around.append(node);
+}

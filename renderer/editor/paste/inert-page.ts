@@ -1,22 +1,35 @@
 // Parses a clipboard's HTML into a document that is never shown, and in which nothing runs, loads or styles anything.
+// It holds the text that the writer saw, for the minutes and for Plan.
 
-import { marksOfCss, STYLE_TAGS } from '../../../shared/text/marks.ts';
+import { LimitError } from '../../../shared/base/limit-error.ts';
+import { addressText, fieldText, formulaText } from '../../../shared/text/html-as-text.ts';
 import { scriptText } from '../../../shared/text/scripts.ts';
-import { styleOf } from './elements.ts';
+import { readStyles, sheetsOf } from '../../../shared/text/style-sheets.ts';
+import { applyStyles } from './apply-styles.ts';
+import { attributesOf } from './elements.ts';
 
 // i18n-ignore: a selector
-const GONE = 'script, style, template, noscript, source, br.Apple-interchange-newline';
+const GONE =
+  'script, style, title, template, noscript, source, datalist, rp, dialog:not([open]), br.Apple-interchange-newline';
 
-/** Hidden elements are removed, and styles that stand for marks become elements. */
+/** Embedded pictures count. */
+const LONGEST_HTML = 100_000_000;
+const MOST_TAGS = 200_000;
+const LONGEST_SHEETS = 2_000_000;
+
+/** Throws `LimitError` for too much, before it is parsed. */
 export function inertPage(html: string): Document {
+  if (html.length > LONGEST_HTML || html.split('<', MOST_TAGS).length === MOST_TAGS)
+    throw new LimitError('text');
+  const sheets = sheetsOf(html);
+  const styles = sheets.length > LONGEST_SHEETS ? null : readStyles(sheets);
+  if (!styles?.isWhole) throw new LimitError('text');
   const page = new DOMParser().parseFromString(disarmed(html), 'text/html');
   for (const element of page.querySelectorAll(GONE)) element.remove();
-  for (const element of [...page.getElementsByTagName('o:p')])
-    if (element.textContent?.trim() === '') element.remove();
   for (const element of page.querySelectorAll('[style]')) element.removeAttribute('style');
-  for (const element of page.querySelectorAll('[data-style]')) if (isHidden(element)) element.remove();
+  applyStyles(page, styles.styleOf);
   unmarkableScriptsAsText(page);
-  for (const styled of page.querySelectorAll('[data-style]')) marksOfStyle(page, styled);
+  writeOut(page);
   return page;
 }
 
@@ -36,25 +49,6 @@ function disarmed(html: string): string {
     );
 }
 
-function isHidden(element: Element): boolean {
-  return /(?:^|;)\s*(?:display:\s*none|mso-hide:\s*all)/i.test(styleOf(element));
-}
-
-/** Pages that write marks as styles (Google's, for one), and wrap all of it in a `b` that is not bold. */
-function marksOfStyle(page: Document, element: Element): void {
-  const style = styleOf(element);
-  if (element.tagName === 'B' && /font-weight:\s*(?:normal|400)/i.test(style)) {
-    element.replaceWith(...element.childNodes);
-    return;
-  }
-  if (element.tagName !== 'SPAN' && element.tagName !== 'FONT') return;
-  for (const name of marksOfCss(style)) {
-    const mark = page.createElement(STYLE_TAGS[name]);
-    mark.append(...element.childNodes);
-    element.append(mark);
-  }
-}
-
 /** Code has no marks, and a mark does not nest: 2 to the 3⁴ would be 2³⁴. */
 function unmarkableScriptsAsText(page: Document): void {
   for (const script of [...page.querySelectorAll('sup, sub')].reverse()) {
@@ -63,4 +57,33 @@ function unmarkableScriptsAsText(page: Document): void {
     if (around && (around.localName === 'pre' || around.textContent !== text))
       script.replaceWith(scriptText(text, script.localName === 'sup' ? 'superscript' : 'subscript'));
   }
+}
+
+/** Writes as text what only a tag or an attribute says. */
+function writeOut(page: Document): void {
+  for (const formula of page.querySelectorAll('math')) formula.replaceWith(formulaOf(formula));
+  for (const field of page.querySelectorAll('input')) field.before(fieldText(attributesOf(field)));
+  for (const menu of page.querySelectorAll('select'))
+    menu.replaceWith(
+      ` ${(menu.querySelector('[selected]') ?? menu.querySelector('option'))?.textContent ?? ''} `,
+    );
+  for (const link of page.querySelectorAll('a[href]')) {
+    const address = addressText(link.getAttribute('href') ?? '', link.textContent);
+    if (address !== null) link.replaceWith(...link.childNodes, address);
+  }
+  // Confluence's editor copies a date without its words.
+  for (const date of page.querySelectorAll('[data-node-type="date"][data-timestamp]')) {
+    const day = new Date(Number(date.getAttribute('data-timestamp'))).toJSON()?.slice(0, 10) ?? '';
+    date.setAttribute('datetime', day);
+    date.textContent ||= day;
+  }
+}
+
+function formulaOf(node: Node): string {
+  if (!(node instanceof Element)) return node.textContent?.trim() ?? '';
+  return formulaText(node.localName, [...node.childNodes].filter(isPart).map(formulaOf));
+}
+
+function isPart(node: Node): boolean {
+  return node instanceof Element || (node instanceof Text && node.data.trim() !== '');
 }

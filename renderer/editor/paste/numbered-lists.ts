@@ -1,5 +1,4 @@
 // Pasted lists keep the numbers that they showed: a list that skips is split, and letters or "2.1" stay in the text.
-// Only sub-points that count from "a." or "i." get numbers.
 
 import { LIST_LABEL, listLabels, numberOfLabel } from '../../../shared/text/list-numbers.ts';
 import { LINE_SELECTOR } from '../nodes/attributes.ts';
@@ -16,13 +15,9 @@ export function labelItems(page: Document): void {
 }
 
 export function listsByLabel(page: Document): void {
-  for (const list of [...page.querySelectorAll('ol, ul[data-word-list]')].reverse()) {
-    const items = [...list.children].filter(({ tagName }) => tagName === 'LI');
-    if (
-      list.parentElement?.closest('ol, ul') &&
-      /^\(?[ai][.)]$/i.test(items[0]?.getAttribute(LIST_LABEL) ?? '')
-    )
-      for (const [index, item] of items.entries()) item.setAttribute(LIST_LABEL, String(index + 1));
+  for (const list of [
+    ...page.querySelectorAll('ol, ul[data-word-list], ul:has(> [data-list-label])'),
+  ].reverse()) {
     const parts: Element[] = [];
     let item: Element | null = null;
     for (const child of [...list.childNodes]) {
@@ -50,7 +45,8 @@ function addItem(page: Document, parts: Element[], item: Element): Element {
   const continues =
     number === null
       ? list instanceof HTMLUListElement
-      : list instanceof HTMLOListElement && list.start + list.childElementCount === number;
+      : list instanceof HTMLOListElement &&
+        numberOfLabel(list.lastElementChild?.getAttribute(LIST_LABEL) ?? '') === number - 1;
   if (!list || !continues) {
     list = page.createElement(number === null ? 'ul' : 'ol');
     if (number !== null) list.setAttribute('start', String(number));

@@ -5,7 +5,10 @@ import { Extension, isMacOS } from '@tiptap/core';
 import { Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { LimitError } from '../../../shared/base/limit-error.ts';
 import type { AttachmentId, NewId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { refusals } from '../../stores/refusals.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
 import { CopiedHtml } from '../copy/copied-html.ts';
 import { copiedText } from '../copy/copied-text.ts';
@@ -20,11 +23,10 @@ import { cellAt } from '../table/place.ts';
 import type { PeopleHost } from '../typed/people-choices.ts';
 import { fresh } from './fresh.ts';
 import { asItems, complete, pasteIntoList, pasteOverEmptyItem } from './into-list.ts';
-import { pastedPlain } from './markdown-parser.ts';
+import { pastedAsTyped, pastedPlain } from './markdown-parser.ts';
 import { isMoved, noteCut, wholeLines } from './moved-lines.ts';
 import { storeThenPaste, warnOfMissing } from './paste-pictures.ts';
-import type { Pictures } from './pictures.ts';
-import { plainHtml } from './plain-html.ts';
+import { type PlainHtml, plainHtml } from './plain-html.ts';
 import { textBlocks } from './text-blocks.ts';
 
 interface PasteHost extends Omit<PeopleHost, 'here'> {
@@ -51,15 +53,28 @@ export const PasteAsText = Extension.create<PasteHost>({
     /** What is cut or moved gets no label for a dispute. */
     let [isCut, unlabelled] = [false, Fragment.empty];
     /** The HTML that is being pasted or dropped. */
-    let arriving: { readonly html: string; readonly pictures: Pictures } | null = null;
+    let arriving: (PlainHtml & { readonly html: string }) | null = null;
+    let isRefused = false;
+    /** Gives `null` for too much, and says so. */
+    const withinLimits = <Read>(read: () => Read): Read | null => {
+      try {
+        return read();
+      } catch (error) {
+        if (!(error instanceof LimitError)) throw error;
+        refusals.setState({ limit: error.limit });
+        isRefused = true;
+        return null;
+      }
+    };
     /** Set while a paste is repeated with its pictures stored. */
     let kept: ReadonlyMap<string, AttachmentId> | null = null;
     /** True where the paste has to wait. */
     const waitsForPictures = (mayWait: boolean): boolean => {
       if (!arriving || !images) return false;
-      const { html, pictures } = arriving;
+      const { html, pictures, hasPointers } = arriving;
       if (!mayWait || kept || pictures.embedded.size === 0) {
         warnOfMissing(images, pictures);
+        if (hasPointers) images.warn(t('editor.paste.merged'));
         return false;
       }
       storeThenPaste(this.editor, images, pictures, (stored) => {
@@ -74,26 +89,26 @@ export const PasteAsText = Extension.create<PasteHost>({
         props: {
           transformPastedHTML: (html, view) => {
             pastedPlain.delete(view);
-            isForeign = !html.includes('data-pm-slice');
+            isRefused = false;
             const isIntoTable = cellAt(view.state.selection.$from) !== null;
-            const { plain, pictures } = plainHtml(
-              html,
-              people(),
-              kept ?? new Map(),
-              isIntoTable,
-              images?.has,
+            const read = withinLimits(() =>
+              plainHtml(html, people(), kept ?? new Map(), isIntoTable, images?.has),
             );
-            arriving = { html, pictures };
-            return plain;
+            isForeign = read?.isForeign ?? false;
+            pastedAsTyped.set(view, isForeign);
+            arriving = read && { ...read, html };
+            return read?.plain ?? '';
           },
           transformPastedText: (text, isPlain, view) => {
             pastedPlain.set(view, isPlain);
-            arriving = null;
+            pastedAsTyped.set(view, !isPlain);
+            [arriving, isRefused] = [null, false];
             return text;
           },
           clipboardTextParser: (text, _context, isPlain, { state: { schema } }) => {
             isForeign = true;
-            const blocks = isPlain ? null : textBlocks(text);
+            const blocks = isPlain ? null : withinLimits(() => textBlocks(text));
+            if (isRefused) return Slice.empty;
             const nodes = blocks?.map((block) => schema.nodeFromJSON(block));
             // "Nothing" is what leaves it to the editor, though the type does not say so.
             return (nodes ? Slice.maxOpen(Fragment.from(nodes)) : null) as Slice;
@@ -123,6 +138,7 @@ export const PasteAsText = Extension.create<PasteHost>({
             return isForeign ? withWholeLines(pasted) : pasted;
           },
           handlePaste: (view, event, slice) => {
+            if (isRefused && slice.size === 0) return true;
             if (pastedImages(event.clipboardData).length === 0 && waitsForPictures(true)) return true;
             arriving = null;
             clearLines(view);

@@ -1,7 +1,7 @@
 // Whole lines that are pasted from another app are read as if they had been typed, in an undo step of their own.
 
 import { type Editor, Extension } from '@tiptap/core';
-import { Plugin, Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
+import { Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import { lineAt } from '../line-nodes.ts';
@@ -11,32 +11,20 @@ import { undoableByBackspace } from '../typed/auto-convert.ts';
 import { findPrefix } from '../typed/line-prefix.ts';
 import { applyReading } from '../typed/read-lines.ts';
 import { boxAsText, findNonTasks } from './checklists.ts';
+import { pastedAsTyped } from './markdown-parser.ts';
 
 interface Host extends VotingHost {
   readonly writing: () => Writing;
   readonly newId: NewId;
 }
 
-export const ReadPasted = Extension.create<{ readonly host: Host | null }, { isForeign: boolean }>({
+export const ReadPasted = Extension.create<{ readonly host: Host | null }>({
   name: 'readPasted',
-  // Sees the clipboard before it is cleaned.
   priority: 110,
   addOptions: () => ({ host: null }),
-  addStorage: () => ({ isForeign: false }),
-  addProseMirrorPlugins() {
-    const note = (pasted: string, isForeign: boolean): string => {
-      this.storage.isForeign = isForeign;
-      return pasted;
-    };
-    const props = {
-      transformPastedHTML: (html: string) => note(html, !html.includes('data-pm-slice')),
-      transformPastedText: (text: string, isPlain: boolean) => note(text, !isPlain),
-    };
-    return [new Plugin({ props })];
-  },
   onTransaction({ transaction, appendedTransactions }) {
     const { host } = this.options;
-    if (host && this.storage.isForeign && transaction.getMeta('paste'))
+    if (host && transaction.getMeta('paste') && pastedAsTyped.get(this.editor.view))
       readPasted(this.editor, host, [transaction, ...appendedTransactions]);
   },
 });

@@ -39,10 +39,10 @@ function stateOf(line: Element): boolean | null {
  * where these can do without: a name before them, a date behind them.
  */
 function takeFacts(line: Element, people: readonly Person[]): Readonly<Record<string, string>> {
-  if (!line.hasAttribute('data-inline-task-id')) return {};
+  if (!line.matches('[data-inline-task-id], [data-task-state]')) return {};
   const own = (selector: string) =>
-    [...line.querySelectorAll(selector)].find((part) => part.closest('li') === line);
-  const [who, when] = [own('a.confluence-userlink, a.user-mention'), own('time[datetime]')];
+    [...line.querySelectorAll(selector)].find((part) => part.closest('li, [data-task-state]') === line);
+  const [who, when] = [own('a.confluence-userlink, a.user-mention, [data-mention-id]'), own('[datetime]')];
   const person = who && findByName(people, (who.textContent ?? '').replace(/^@/, ''));
   const due = when?.getAttribute('datetime') ?? '';
   const words = ownWords(line);

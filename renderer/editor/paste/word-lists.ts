@@ -10,7 +10,7 @@ export function wordLists(page: Document): void {
 }
 
 function addItem(page: Document, line: Element, level: number): void {
-  const marks = [...line.querySelectorAll('[data-style*="mso-list:Ignore"]')];
+  const marks = [...line.querySelectorAll('[data-style*="mso-list:Ignore" i]')];
   const mark = marks
     .map((each) => each.textContent)
     .join('')

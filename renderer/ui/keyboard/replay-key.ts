@@ -65,8 +65,11 @@ export function replay(input: HeldKey | DataTransfer): void {
   const target = document.activeElement ?? document.body;
   const options = { bubbles: true, cancelable: true };
   if (input instanceof DataTransfer) {
-    if (target.dispatchEvent(new ClipboardEvent('paste', { ...options, clipboardData: input })))
-      insertText(input.getData('text/plain'));
+    // Firefox ignores `clipboardData` among the constructor's options.
+    const paste = Object.defineProperty(new ClipboardEvent('paste', options), 'clipboardData', {
+      value: input,
+    });
+    if (target.dispatchEvent(paste)) insertText(input.getData('text/plain'));
     return;
   }
   const isUnhandled = target.dispatchEvent(new KeyboardEvent('keydown', { ...options, ...input }));

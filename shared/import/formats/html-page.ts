@@ -1,10 +1,11 @@
+import { readStyles, sheetsOf } from '../../text/style-sheets.ts';
 import { contains, isElement, textOf } from '../tree/html-text.ts';
 import { charactersOf, parseHtmlDocument, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, partsOf } from '../tree/page.ts';
 import { fromStorage, isConfluenceStorage, storageAsHtml } from './confluence.ts';
 import { readFrontMatter } from './front-matter.ts';
 import { readMarkdownPage } from './markdown-page.ts';
-import { classStyles, withSemanticTags } from './styled-html.ts';
+import { withSemanticTags } from './styled-html.ts';
 
 /** An HTML file or a copied piece of one. */
 export function readHtmlPage(text: string, budget: TreeBudget): Page {
@@ -19,19 +20,20 @@ export function readHtmlPage(text: string, budget: TreeBudget): Page {
   return {
     title: front.title || title,
     parts: front.parts.concat(
-      partsOf(withSemanticTags(isStorage ? body.flatMap(fromStorage) : body, classStyles(html)), 1).flatMap(
-        (part) => {
-          // A page that is hardly more than one preformatted block is plain text.
-          const [block] = part.kind === 'text' ? part.nodes : [];
-          if (
-            !isElement(block, 'pre') ||
-            textOf([block]).length < most ||
-            contains(block, ({ tag }) => /^(?:a|code)$/.test(tag))
-          )
-            return part;
-          return readMarkdownPage('\n'.repeat(block.line - 1) + charactersOf(block), budget, true).parts;
-        },
-      ),
+      partsOf(
+        withSemanticTags(isStorage ? body.flatMap(fromStorage) : body, readStyles(sheetsOf(html)).styleOf),
+        1,
+      ).flatMap((part) => {
+        // A page that is hardly more than one preformatted block is plain text.
+        const [block] = part.kind === 'text' ? part.nodes : [];
+        if (
+          !isElement(block, 'pre') ||
+          textOf([block]).length < most ||
+          contains(block, ({ tag }) => /^(?:a|code)$/.test(tag))
+        )
+          return part;
+        return readMarkdownPage('\n'.repeat(block.line - 1) + charactersOf(block), budget, true).parts;
+      }),
     ),
   };
 }

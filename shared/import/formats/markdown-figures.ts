@@ -1,6 +1,7 @@
-// Where Markdown's own rules would change a figure: it renumbers lists, and reads "2*3*4" as emphasis.
+// Where Markdown's own rules would change a figure: it renumbers lists, takes the sign of "- 500" for a bullet, and reads "2*3*4" as emphasis.
 
 import type { MarkdownIt, Token } from 'markdown-it';
+import { findSigns } from '../../text/list-lines.ts';
 import { findDates, LIST_LABEL } from '../../text/list-numbers.ts';
 
 export function keepFigures(markdown: MarkdownIt, isPlain: boolean): void {
@@ -14,10 +15,13 @@ export function keepFigures(markdown: MarkdownIt, isPlain: boolean): void {
     state.pos += sign.length;
     return true;
   });
-  markdown.core.ruler.after('block', 'list-numbers', ({ tokens }) => {
+  markdown.core.ruler.after('block', 'list-numbers', ({ tokens, src }) => {
+    const signs = findSigns(src.split('\n'));
     const open: Entry[][] = [];
     tokens.forEach((token, index) => {
       if (/_list_open$/.test(token.type)) open.push([]);
+      else if (token.type === 'list_item_open' && signs.has(token.map?.[0] ?? -1))
+        token.attrSet(LIST_LABEL, token.markup);
       else if (token.type === 'list_item_open' && token.info !== '') {
         const text = tokens[index + 1]?.type === 'paragraph_open' ? tokens[index + 2] : undefined;
         open.at(-1)?.push({ item: token, text, number: Number(token.info), words: text?.content ?? '' });

@@ -1,6 +1,7 @@
 // Rows of a spreadsheet as a page: a title and facts above the column headings, then the table.
 
-import { MOST_COLUMNS, type Row, readCells, tableOf } from '../paste/paste-rows.ts';
+import { type Row, readCells } from '../../text/table-cells.ts';
+import { MOST_COLUMNS, tableOf } from '../paste/paste-rows.ts';
 import { findHeader, headerOf, zoneOfTable } from '../recognise/columns.ts';
 import { isDateLine } from '../recognise/dates/read-dates.ts';
 import { namesMeeting } from '../recognise/outline/find-title.ts';

@@ -1,7 +1,7 @@
 // Tells Markdown and CSV from plain text, for a file whose name does not. In doubt it is plain text, which keeps its lines,
 // its indentation and anything that looks like a tag.
 
-import { readCells } from '../paste/paste-rows.ts';
+import { readCells } from '../../text/table-cells.ts';
 import { CODE_SPAN, outsideFences } from './mentioned-tags.ts';
 import { isDelimiterRow } from './pipe-rows.ts';
 import { isOwnMarkdown } from './quorum/own-markdown.ts';

@@ -1,26 +1,27 @@
 // HTML from word processors, Google Docs above all: emphasis is CSS, nested lists are flat, and links are redirects.
 
-import { marksOfCss, STYLE_TAGS } from '../../text/marks.ts';
+import { isStruck, markOfTag, marksOfCss, STYLE_TAGS } from '../../text/marks.ts';
+import type { StyleOf } from '../../text/style-sheets.ts';
 import { isElement, isList } from '../tree/html-text.ts';
 import { element, type HtmlNode } from '../tree/html-tree.ts';
 
-/** The declarations of each plain class selector in a page's head. */
-export function classStyles(html: string): ReadonlyMap<string, string> {
-  const head = html.slice(0, Math.max(html.lastIndexOf('</style>'), 0));
-  const rules = head.matchAll(/(?<=[>}]\s{0,9})\.([\w-]{1,40}) ?\{([^{}]*)\}/g);
-  return new Map(Array.from(rules, ([, name = '', css = '']) => [name, css]));
-}
-
+/** `isInStruck`: an element around them is struck out. */
 export function withSemanticTags(
   nodes: readonly HtmlNode[],
-  styles: ReadonlyMap<string, string>,
+  styleOf: StyleOf,
+  isInStruck = false,
 ): HtmlNode[] {
   const converted = nodes.flatMap((node): HtmlNode[] => {
     if (node.type === 'text') return [node];
     const { tag, attrs, line } = node;
     const classes = (attrs.class ?? '').split(' ');
-    const css = [...classes.map((name) => styles.get(name)), attrs.style].join(';');
-    let children = withSemanticTags(node.children, styles);
+    const css = styleOf(tag, attrs);
+    const strikes = isInStruck || (isStruck(tag, css) && markOfTag(tag) !== 'strike');
+    let children = withSemanticTags(node.children, styleOf, strikes);
+    if (strikes)
+      children = children.map((child) =>
+        child.type === 'text' && /\S|^ $/.test(child.text) ? element('s', [child], line) : child,
+      );
     // Google Docs wraps what is copied in a <b> that is not bold.
     if (tag === 'b' && /font-weight: ?normal/.test(css)) return children;
     if (tag === 'p' && (classes.includes('title') || classes.includes('MsoTitle')))
@@ -28,7 +29,8 @@ export function withSemanticTags(
     if (tag === 'a')
       return [element(tag, children, line, { ...attrs, href: withoutRedirect(attrs.href ?? '') })];
     if (tag === 'span')
-      for (const mark of marksOfCss(css)) children = [element(STYLE_TAGS[mark], children, line)];
+      for (const mark of marksOfCss(css))
+        if (mark !== 'strike') children = [element(STYLE_TAGS[mark], children, line)];
     return [{ ...node, children }];
   });
   return nestLists(converted);

@@ -1,6 +1,7 @@
 // Pasted text taken apart: rows of cells where it is a table (tabs of a spreadsheet, pipes, separated values under column
 // headings), else lines with their depth. Linear in the length of the text. Knows no agendas beyond their column headings.
 
+import { type Row, readCells } from '../../text/table-cells.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from '../formats/pipe-rows.ts';
 import { headerOf } from '../recognise/columns.ts';
 import { element, type HtmlNode, TooComplex } from '../tree/html-tree.ts';
@@ -21,11 +22,6 @@ export interface TextLine {
 export type PastedParts =
   | { readonly kind: 'table'; readonly table: PageTable }
   | { readonly kind: 'lines'; readonly lines: readonly TextLine[] };
-
-export interface Row {
-  readonly line: number;
-  readonly cells: readonly string[];
-}
 
 export type ReadCell = (cell: string, line: number) => readonly HtmlNode[];
 
@@ -57,26 +53,6 @@ function pipeRows(text: string): readonly Row[] | null {
     if (line.trim() === '' || isDelimiterRow(line)) return [];
     return [{ line: i + 1, cells: isPipeRow(line) ? splitPipeRow(line) : [line.trim()] }];
   });
-}
-
-/** Longer cells than this are no cells: an open quote would take in the whole text. */
-const LONGEST_CELL = 20_000;
-
-/** A cell with line ends, quotes or separators in it comes in quotes; a quote that is not closed is one of the text. */
-export function readCells(text: string, separator: string): readonly Row[] {
-  const cell = new RegExp(
-    `(?:"((?:[^"]|""){0,${LONGEST_CELL}})"|([^${separator}\\n]*))([${separator}\\n]|$)`,
-    'g',
-  );
-  const rows: { line: number; cells: string[] }[] = [];
-  let [line, isFirst] = [1, true];
-  for (const [written, quoted, plain = '', end] of text.matchAll(cell)) {
-    if (isFirst) rows.push({ line, cells: [] });
-    rows.at(-1)?.cells.push((quoted?.replaceAll('""', '"') ?? plain).trim());
-    line += written.split('\n').length - 1;
-    isFirst = end !== separator;
-  }
-  return rows.filter(({ cells }) => cells.some(Boolean));
 }
 
 export const MOST_COLUMNS = 200;

@@ -5,6 +5,7 @@ import { type DefaultTreeAdapterTypes, defaultTreeAdapter, parse, parseFragment 
 import { fieldText, formulaText } from '../../text/html-as-text.ts';
 import { LIST_LABEL, listLabels } from '../../text/list-numbers.ts';
 import { scriptText } from '../../text/scripts.ts';
+import { isUnseen, trackedChange } from '../../text/unseen-html.ts';
 import type { Corrected } from './corrected.ts';
 
 export type HtmlNode = HtmlText | HtmlElement;
@@ -95,10 +96,13 @@ function convert(parent: DefaultTreeAdapterTypes.ParentNode, line: number, depth
       if (child.value !== '') nodes.push({ type: 'text', text: child.value.replaceAll('\0', '') });
     } else if (defaultTreeAdapter.isElementNode(child)) {
       const attrs = Object.fromEntries(child.attrs.map(({ name, value }) => [name, value]));
-      if (INVISIBLE.has(child.tagName) || isHidden(attrs)) continue;
+      if (INVISIBLE.has(child.tagName) || isUnseen(child.tagName, attrs)) continue;
       const own = (Number(attrs['data-line']) || child.sourceCodeLocation?.startLine) ?? line;
       const children = convert(child, own, depth + 1);
-      nodes.push(readable(element(child.tagName, children, own, attrs)));
+      const isInserted = trackedChange(child.tagName, attrs) === 'ins';
+      nodes.push(
+        isInserted ? element('span', children, own) : readable(element(child.tagName, children, own, attrs)),
+      );
     }
   }
   return nodes;
@@ -161,10 +165,6 @@ function labelled(children: readonly HtmlNode[], list: HtmlElement['attrs']): Ht
 
 export function spanOf(text = '1'): number {
   return Math.min(Math.max(Number.parseInt(text, 10) || 1, 1), 50);
-}
-
-function isHidden(attrs: Readonly<Record<string, string>>): boolean {
-  return 'hidden' in attrs || /display\s*:\s*none/i.test(attrs.style ?? '');
 }
 
 function titleOf(parent: DefaultTreeAdapterTypes.ParentNode): string | undefined {

@@ -2,6 +2,7 @@
 // text in reading order, each with its line. The readers are in ../formats. Knows no meetings.
 
 import type { AttachmentId } from '../../domain/ids.ts';
+import { placeCells } from '../../text/table-cells.ts';
 import type { Finding } from '../report/fidelity-report.ts';
 import type { Corrected } from './corrected.ts';
 import { runsOf } from './hoist.ts';
@@ -163,30 +164,17 @@ export function tableRows(table: HtmlElement): PageRow[] {
       : isElement(node, 'tr')
         ? node
         : [];
-  // Rows still covered by a cell from above, by column: a column has the same number in every row.
-  const covered: number[] = [];
-  return table.children.flatMap(rowsIn).map((row) => ({ line: row.line, cells: rowCells(row, covered) }));
-}
-
-function rowCells(row: HtmlElement, covered: number[]): PageCell[] {
-  const cells: PageCell[] = [];
-  const fill = (): void => {
-    for (let left = covered[cells.length] ?? 0; left > 0; left = covered[cells.length] ?? 0) {
-      covered[cells.length] = left - 1;
-      cells.push(pageCell([], row.line));
-    }
-  };
-  for (const cell of row.children) {
-    if (!isElement(cell, 'td', 'th')) continue;
-    fill();
-    const [columns, rows] = [spanOf(cell.attrs.colspan), spanOf(cell.attrs.rowspan)];
-    for (let i = 0; i < columns; i += 1) {
-      covered[cells.length] = rows - 1;
-      cells.push(
-        i === 0 ? pageCell(cell.children, cell.line, cell.tag === 'th', columns) : pageCell([], cell.line),
-      );
-    }
-  }
-  fill();
-  return cells;
+  const rows = table.children.flatMap(rowsIn);
+  const grid = placeCells(
+    rows.map(({ children }) => children.filter((cell) => isElement(cell, 'td', 'th'))),
+    ({ attrs }) => [spanOf(attrs.colspan), spanOf(attrs.rowspan)],
+  );
+  return rows.map(({ line }, index) => ({
+    line,
+    cells: (grid[index] ?? []).map((place) => {
+      if (place?.pointer !== '') return pageCell([], place?.pointer === '←' ? place.cell.line : line);
+      const { children, tag, attrs } = place.cell;
+      return pageCell(children, place.cell.line, tag === 'th', spanOf(attrs.colspan));
+    }),
+  }));
 }

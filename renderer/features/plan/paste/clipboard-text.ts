@@ -1,10 +1,14 @@
 // Turns a clipboard's HTML into indented Markdown, because its plain text has neither levels nor links.
 
-import { MOST_COLUMNS } from '../../../../shared/import/paste/paste-rows.ts';
-import { LIST_LABEL, listLabels } from '../../../../shared/text/list-numbers.ts';
-import { attributesOf, styleOf } from '../../../editor/paste/elements.ts';
+import { LimitError } from '../../../../shared/base/limit-error.ts';
+import { isTerm } from '../../../../shared/text/list-lines.ts';
+import { LIST_LABEL } from '../../../../shared/text/list-numbers.ts';
+import { scriptText } from '../../../../shared/text/scripts.ts';
+import { styleOf } from '../../../editor/paste/elements.ts';
+import { placesOf } from '../../../editor/paste/even-tables.ts';
 import { inertPage } from '../../../editor/paste/inert-page.ts';
 import { keepLinesApart } from '../../../editor/paste/line-breaks.ts';
+import { labelItems } from '../../../editor/paste/numbered-lists.ts';
 import { wordLists } from '../../../editor/paste/word-lists.ts';
 import type { Copied } from '../../../session/meeting/agenda/copied.ts';
 
@@ -19,8 +23,6 @@ const MARKS: Readonly<Record<string, string>> = {
   i: '*',
   em: '*',
   s: '~~',
-  del: '~~',
-  strike: '~~',
   code: '`',
 };
 
@@ -30,21 +32,31 @@ interface Run {
   readonly href: string;
 }
 
+/** What a clipboard's plain text gets wrong: it lacks the marks that change a meaning, and may have comments and deletions. */
+const CHANGES_MEANING =
+  /<(?:s|del|strike|su[pb]|math)[\s>]|line-through|vertical-align:\s*su|mso-?(?:com|del)|TrackChange|data-timestamp/i;
+
 /** Returns `null` if the HTML is too large to read. HTML that adds nothing gives the plain text. */
 export function clipboardText({ text, html }: Copied): string | null {
-  if (!/<(?:li|h[1-6]|a)[\s>]|mso-list|margin-left/i.test(html)) return text;
+  const isNeeded = CHANGES_MEANING.test(html);
+  if (!isNeeded && !/<(?:li|h[1-6]|a)[\s>]|mso-list|margin-left/i.test(html)) return text;
   if (html.length > LONGEST_HTML || html.split('<', MOST_TAGS).length === MOST_TAGS) return null;
-  const page = inertPage(html);
-  for (const list of page.querySelectorAll('ol')) {
-    const items = [...list.children].filter(({ localName }) => localName === 'li');
-    const labels = listLabels(attributesOf(list), items.map(attributesOf));
-    for (const [index, item] of items.entries()) item.setAttribute(LIST_LABEL, labels[index] ?? '');
+  try {
+    const page = inertPage(html);
+    for (const script of [...page.querySelectorAll('sup, sub')].reverse()) {
+      const words = scriptText(script.textContent, script.localName === 'sup' ? 'superscript' : 'subscript');
+      (script.querySelector('s, a') ?? script).textContent = words;
+    }
+    labelItems(page);
+    wordLists(page);
+    keepLinesApart(page);
+    if (!isTable(page)) return markdownOf(page.body) || text;
+    const hasMore = isNeeded || page.querySelector('table li') || /<a\s[^<>]*href/i.test(html);
+    return hasMore ? markdownOf(page.body, pipeRows) : text;
+  } catch (error) {
+    if (error instanceof LimitError) return null;
+    throw error;
   }
-  wordLists(page);
-  keepLinesApart(page);
-  if (!isTable(page)) return markdownOf(page.body) || text;
-  // i18n-ignore: a selector
-  return page.querySelector('table li, table a[href]') ? markdownOf(page.body, pipeRows) : text;
 }
 
 /** Whether more is written in rows of several cells than in the lists beside them. */
@@ -61,18 +73,11 @@ function isTable(page: Document): boolean {
 
 /** A Markdown table. Merged cells are followed by empty ones, so that the columns stay in line. */
 function pipeRows(table: HTMLTableElement): string[] {
-  const grid = [...table.rows].map((): string[] => []);
-  for (const [top, row] of [...table.rows].entries()) {
-    let left = 0;
-    for (const cell of row.cells) {
-      while (grid[top]?.[left] !== undefined) left += 1;
-      // One column more than the limit is enough for a refusal.
-      const end = Math.min(left + cell.colSpan, MOST_COLUMNS + 1);
-      for (const cells of grid.slice(top, top + (cell.rowSpan || 1)))
-        for (let column = left; column < end; column += 1) cells[column] = '';
-      grid[top]?.splice(left, 1, markdownOf(cell).replace(/\n+/g, '<br>').replaceAll('|', '\\|'));
-    }
-  }
+  const grid = placesOf([...table.rows]).map((places) =>
+    places.map((place) =>
+      place?.pointer === '' ? markdownOf(place.cell).replace(/\n+/g, '<br>').replaceAll('|', '\\|') : '',
+    ),
+  );
   return grid.map((cells) => `| ${cells.join(' | ')} |`).toSpliced(1, 0, '| --- |');
 }
 
@@ -92,7 +97,10 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
     }
     // A blank line keeps a paragraph from being read as the wrapped end of the point above it.
     if (!head && /^\s*(?:-|\w+[.)]) /.test(lines.at(-1) ?? '')) lines.push('');
-    lines.push((head || INDENT.repeat(depth) + ' '.repeat(typedIndent)) + words);
+    lines.push(
+      (head || INDENT.repeat(depth) + ' '.repeat(typedIndent)) +
+        (isTerm(words) ? words.replace(/^[-+]/, '\\$&') : words),
+    );
     head = '';
   };
   const visit = (node: Node, depth: number, marks: readonly string[], href: string): void => {
@@ -128,13 +136,16 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
       const level = Number(node.getAttribute('aria-level') ?? node.getAttribute('data-aria-level')) || 0;
       inner = Math.max(depth, 1, Math.min(level, 9));
       const label = node.getAttribute(LIST_LABEL) ?? '';
-      const isMarker = /^\(?(?:\d{1,3}|[a-z])[.)]$/.test(label);
-      head = `${INDENT.repeat(inner - 1)}${isMarker ? label : label ? '1.' : '-'} `;
+      const isMarker = /^(?:\(?(?:\d{1,3}|[a-zA-H]|[ivx]{2,4}|[IVX]{1,4})[.)]|\d\d?(?:\.[1-9])+\.?)$/.test(
+        label,
+      );
+      head = `${INDENT.repeat(inner - 1)}${isMarker ? label : `- ${label}`.trim()} `;
     } else if (tag === 'ul' || tag === 'ol') inner += 1;
     else if (depth === 0 && /^h\d$/.test(tag)) head = `${'#'.repeat(Number(tag[1]))} `;
     else if (depth === 0 && BLOCK.test(tag)) inner = tag === 'blockquote' ? 1 : indentOf(node);
     const mark = Object.hasOwn(MARKS, tag) ? MARKS[tag] : undefined;
-    const own = mark && !marks.includes(mark) ? [...marks, mark] : marks;
+    // Struck words have no other mark, so that neighbours join.
+    const own = mark === '~~' ? [mark] : mark && !marks.includes(mark) ? [...marks, mark] : marks;
     const target = tag === 'a' ? (node.getAttribute('href') ?? '') : href;
     for (const child of node.childNodes) visit(child, inner, own, target);
     if (BLOCK.test(tag)) flush(inner);
@@ -162,11 +173,17 @@ function inlineMarkdown(runs: readonly Run[], isListed: boolean): string {
     const isApart =
       (before || !/[\p{L}\p{N}*~`]/u.test(line.slice(-1))) &&
       (after || !/^[\p{L}\p{N}]/u.test(next?.text ?? ''));
-    const signs = marks.filter((mark) => words && isApart && (isListed || mark === '~~'));
+    const isStruck = words !== '' && marks.includes('~~');
+    const signs = isStruck ? ['~~'] : marks.filter(() => words && isApart && isListed);
+    // Tildes count inside a word too, but not between a letter and a sign.
+    const gap = (edge: RegExp): string => (isStruck && !isApart && edge.test(words) ? ' ' : '');
     const isCode = signs.includes('`') && !words.includes('`');
     if (runs[index - 1]?.href !== href) start = line.length + before.length;
     const inner = isCode ? `\`${words}\`` : escaped(words, href !== '');
-    line += before + signs.reduce((all, sign) => (sign === '`' ? all : sign + all + sign), inner);
+    line +=
+      before +
+      gap(/^[^\p{L}\p{N}]/u) +
+      signs.reduce((all, sign) => (sign === '`' ? all : sign + all + sign), inner);
     if (href && next?.href !== href) {
       // A heading's permalink has no words.
       const label = line.slice(start).replace(/^[¶#§\u200b]$/, '');
@@ -176,7 +193,7 @@ function inlineMarkdown(runs: readonly Run[], isListed: boolean): string {
         .replace(/[()\\<]|&(?=#?\w+;)/g, '\\$&');
       line = line.slice(0, start).replace(/!$/, '\\!') + (label.trim() && `[${label}](${address})`);
     }
-    line += after;
+    line += after + gap(/[^\p{L}\p{N}]$/u);
   }
   return line.replace(/ +/g, ' ').trim();
 }
@@ -185,7 +202,7 @@ function inlineMarkdown(runs: readonly Run[], isListed: boolean): string {
 function escaped(text: string, isLink: boolean): string {
   if (/^[_*]{5,}$/.test(text)) return text;
   const plain = text.replace(
-    /(https?:\/\/\S+)|`|\*(?! )|(?<=\S)\*|\\(?![\p{L}\d])|~(?=~)|(?<![\p{L}\d])_|_(?![\p{L}\d])|(?<=\])\(|&(?=#?\w+;)|<(?=!)/gu,
+    /(https?:\/\/\S+)|`|\*(?! )|(?<=\S)\*|\\(?![\p{L}\d])|~(?=~|$)|^~|(?<![\p{L}\d])_|_(?![\p{L}\d])|(?<=\])\(|&(?=#?\w+;)|<(?=!)/gu,
     (sign, address?: string) => address ?? `\\${sign}`,
   );
   return isLink ? plain.replace(/[[\]]/g, '\\$&') : plain;

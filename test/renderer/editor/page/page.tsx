@@ -7,6 +7,8 @@ import { createRoot } from 'react-dom/client';
 import * as Y from 'yjs';
 import { loadMarkdownParser } from '../../../../renderer/editor/paste/markdown-parser.ts';
 import { TextEditor } from '../../../../renderer/editor/text-editor.tsx';
+import { clipboardText } from '../../../../renderer/features/plan/paste/clipboard-text.ts';
+import { refusals } from '../../../../renderer/stores/refusals.ts';
 import { NO_IMAGE, type TextImages, TextImagesProvider } from '../../../../renderer/ui/text/text-images.tsx';
 import type { AttachmentId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
@@ -46,6 +48,9 @@ declare global {
       text: Y.XmlFragment;
       Y: typeof Y;
       toXml: typeof toXml;
+      /** What Plan makes of a clipboard. */
+      clipboardText: typeof clipboardText;
+      refusal: () => unknown;
       opened: string[];
       /** The bytes of the stored images, and what was said of the others. */
       stored: number[][];
@@ -64,10 +69,12 @@ const person = (id: string, name: string): Person => ({
 });
 const PEOPLE = [person('p1', 'Mara Okafor'), person('p2', 'Jonas Lindqvist')];
 
+const refusal = () => refusals.getState().limit;
+
 function Page() {
   const [shown, setShown] = useState<Shown>('minutes');
   const [people, setPeople] = useState(PEOPLE);
-  window.peer = { doc, text, Y, toXml, opened, stored, warnings, show: setShown };
+  window.peer = { doc, text, Y, toXml, clipboardText, refusal, opened, stored, warnings, show: setShown };
   if (shown === 'nothing') return null;
   return (
     <TextEditor

@@ -1,0 +1,89 @@
+// Gives each pasted element its whole style. What that hides is removed, and what it marks gets an element for the mark.
+
+import { isStruck, marksOfCss, STYLE_TAGS } from '../../../shared/text/marks.ts';
+import type { StyleOf } from '../../../shared/text/style-sheets.ts';
+import { isUnseen, trackedChange } from '../../../shared/text/unseen-html.ts';
+import { attributesOf, rename, styleOf, wrap } from './elements.ts';
+
+/** An imported page may rely on a script to show these, but a clipboard holds what was on screen. */
+const OUT_OF_SIGHT =
+  /(?:^|;)(?:mso-hide:all|opacity:0(?![.\d])|clip:rect\([01]px|clip:rect\(0[ ,])|^(?=.*overflow:hidden)(?=(?:.*;)?(?:max-)?height:0(?![.\d]))/i;
+
+interface Look {
+  readonly isStruck: boolean;
+  readonly isInvisible: boolean;
+  readonly hasNoSize: boolean;
+}
+
+export function applyStyles(page: Document, cascade: StyleOf): void {
+  // All are matched before any is moved, since a selector may count its siblings.
+  for (const element of [page.body, ...page.body.querySelectorAll('*')]) {
+    const style = cascade(element.localName, attributesOf(element), (selector) => matches(element, selector));
+    if (style !== '') element.setAttribute('data-style', style);
+  }
+  showChildren(page.body, { isStruck: false, isInvisible: false, hasNoSize: false });
+}
+
+function matches(element: Element, selector: string): boolean {
+  try {
+    // `:has` would search the page for each element.
+    return !selector.includes(':has(') && element.matches(selector);
+  } catch {
+    // A browser skips a selector that it does not know, too.
+    return false;
+  }
+}
+
+/** Returns whether a tracked deletion was taken out. */
+function showChildren(parent: Element, look: Look): boolean {
+  let hasDeletion = false;
+  for (const child of [...parent.childNodes]) {
+    if (child instanceof Element) hasDeletion = show(child, look) || hasDeletion;
+    else if (!(child instanceof Text) || (child.data.trim() === '' && !look.isStruck)) continue;
+    else if (look.isInvisible || look.hasNoSize) child.replaceWith(' ');
+    else if (look.isStruck && (child.data.trim() !== '' || child.data === ' ')) wrap(child, 's');
+  }
+  return hasDeletion;
+}
+
+function show(element: Element, around: Look): boolean {
+  const [tag, attrs, style] = [element.localName, attributesOf(element), styleOf(element)];
+  const change = trackedChange(tag, attrs);
+  if (
+    isUnseen(tag, attrs) ||
+    OUT_OF_SIGHT.test(style) ||
+    (tag === 'o:p' && element.textContent.trim() === '')
+  ) {
+    element.remove();
+    return change === 'del';
+  }
+  const [visibility, size] = [/(?:^|;)visibility:([vhc])/i, /(?:^|;)font-size:([\d.]+|\w)/i].map(
+    (pattern) => pattern.exec(style)?.[1],
+  );
+  const hasDeletion = showChildren(element, {
+    isStruck: around.isStruck || isStruck(tag, style),
+    isInvisible: visibility ? !/v/i.test(visibility) : around.isInvisible,
+    hasNoSize: size ? Number(size) === 0 : around.hasNoSize,
+  });
+  if (hasDeletion && /^(?:p|li|h\d)$/.test(tag) && isEmptied(element)) element.remove();
+  // Google Docs wraps what is copied in a `b` that is not bold. Struck text has its own element by now.
+  else if (
+    change ||
+    /^(?:s|del|strike)$/.test(tag) ||
+    (tag === 'b' && /font-weight:(?:normal|400)/i.test(style))
+  )
+    rename(element, 'span');
+  else if (tag === 'span' || tag === 'font')
+    for (const name of marksOfCss(style).filter((mark) => mark !== 'strike')) {
+      const mark = element.ownerDocument.createElement(STYLE_TAGS[name]);
+      mark.append(...element.childNodes);
+      element.append(mark);
+    }
+  return hasDeletion;
+}
+
+/** Whether nothing is left of a line but the number that Word wrote before it. */
+function isEmptied(line: Element): boolean {
+  const number = line.querySelector('[data-style*="mso-list:Ignore" i]')?.textContent ?? '';
+  return line.textContent.trim() === number.trim() && !line.querySelector('img');
+}
