@@ -43,6 +43,7 @@ afterAll(async () => {
 /** The words that Chromium shows, and those of a paste into the minutes and into Plan. */
 async function wordsIn(html: string, excepted: string) {
   const seen = await seenWords(judge, html, excepted);
+  // biome-ignore lint/performance/useDomNodeTextContent: a clipboard's plain text has the lines that show
   const text = await judge.locator('body').innerText();
   const [update, plan] = await page.evaluate(
     async (copied) => {
@@ -82,10 +83,6 @@ const CAPTURES = process.env.QUORUM_CAPTURES;
 test.for(CAPTURES ? readdirSync(CAPTURES) : [])(
   'the capture %s arrives as Chromium shows it',
   async (name) => {
-    await page.unrouteAll();
-    await page.reload();
-    await page.getByRole('textbox', { name: 'Minutes' }).click();
-    await page.route('**', (route) => route.abort());
     // What a picture is called arrives in its place, which the tests of pictures check.
     const html = readFileSync(join(CAPTURES ?? '', name), 'utf8').replace(
       /\salt=(?:"[^"]*"|'[^']*'|\w+)/g,

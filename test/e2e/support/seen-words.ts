@@ -7,7 +7,7 @@ import { pastedParts } from '../../../shared/import/paste/paste-rows.ts';
 import type { HtmlNode } from '../../../shared/import/tree/html-tree.ts';
 import { LIST_LABEL } from '../../../shared/text/list-numbers.ts';
 
-export type Run = readonly [text: string, isStruck?: boolean];
+export type Run = readonly [text: string, isStruck?: boolean | undefined];
 
 const GAP: Run = [' '];
 

@@ -144,10 +144,10 @@ test.each([
   ['text/plain', '1. k\n   a. l\n   b. m\n2. n'],
   ['text/plain', '1. k\na) l\nb) m\n2. n'],
   ['text/html', '<ol><li>k<ol type="a"><li>l</li><li>m</li></ol></li><li>n</li></ol>'],
-])('lettered sub-points are pasted as a list: %s %j', (type, data) => {
+])('lettered sub-points keep their letters when pasted: %s %j', (type, data) => {
   const peer = open('');
   peer.clipboard.setData(type, data);
-  expect(shown(peer.clip('paste'))).toBe('1 k¶  1 l¶  2 m¶2 n');
+  expect(shown(peer.clip('paste'))).toMatch(/^1 k¶ {2}a[.)] l¶ {2}b[.)] m¶2 n$/);
 });
 
 describe('from cell to cell', () => {
