@@ -115,6 +115,21 @@ test('the same indent, split, move and conversion made twice happen once', async
   await allRead('! go!', 'left ', 'right', '- six!', '- one', '  - two');
 });
 
+test('words get a line of their own when a colleague undoes theirs, and an undo says what they keep', async () => {
+  await partWith('Costs\nRoof', 'Costs', 'Roof');
+  await toggleOffline(ines);
+  await select(tomo, 'Roof', 'end');
+  await press(host, 'Roof', 'end', 'ControlOrMeta+z');
+  await allRead('Costs');
+  await tomo.keyboard.press('Backspace');
+  await tomo.keyboard.type('5');
+  await allRead('Costs', '5');
+  await type(host, '5', 'end', '00');
+  await allRead('Costs', '500');
+  await tomo.keyboard.press('ControlOrMeta+z');
+  await tomo.locator('[data-toasts]').getByText('Others have written there since').waitFor();
+});
+
 test('a conflict shows both versions by name, Publish warns of it, and one click resolves it for all', async () => {
   await partWith('Pay 40000 now', 'Pay 40000 now');
   for (const [page, sum] of [

@@ -68,6 +68,17 @@ describe.each([
     expect(await sync(ana, ben)).toEqual([word]);
   });
 
+  test('does not join the line above when a colleague removes its own', async () => {
+    const [ana, ben] = await pair(method, 'Notes: ');
+    await ana.press('Enter');
+    await sync(ana, ben);
+    await ana.begin(word);
+    await ben.press('Delete');
+    await sync(ana, ben);
+    await ana.finish(word);
+    expect(await sync(ana, ben)).toEqual(['Notes: ', word]);
+  });
+
   test('takes the formatting that is switched on, and is undone together with what it replaced', async () => {
     const ana = await seat(0, method, ['Pay 40 ']);
     await ana.press('ControlOrMeta+b');

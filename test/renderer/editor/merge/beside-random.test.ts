@@ -90,7 +90,8 @@ class Choice {
 
   allows(word: string) {
     const line = linesOf(this.#peer).find(({ words }) => words.includes(word));
-    if (!line) return false;
+    // Typing on in a conflict continues one's own version, which may be the one in the margin.
+    if (!line) return this.#peer.offered.some((version) => version?.includes(word));
     const company = line.words.filter((other) => other !== word);
     const isOwnLine = company.length === 0 && (!line.cell || line.cell === this.#line?.cell);
     return isOwnLine || this.#isChosen(line, company);
