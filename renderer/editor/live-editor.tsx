@@ -30,6 +30,7 @@ import { LineHandle } from './move/line-handle.tsx';
 import { watchFollowedLines } from './nodes/followed-lines.ts';
 import { oldNotes, type ReviewNoteEvent } from './nodes/old-notes.ts';
 import { noteExtensions } from './note-extensions.ts';
+import { registerEditor } from './open-minutes.ts';
 import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
@@ -73,7 +74,10 @@ export function LiveEditor(props: TextEditorProps) {
   const isNote = props.note !== undefined;
   const leaveNote = useEffectEvent((step: 1 | -1) => props.note?.onLeave(step) ?? false);
   const findNeighbour = useEffectEvent((step: 1 | -1) => props.findNeighbour?.(step));
-  const onReady = useEffectEvent(() => props.onReady?.());
+  const onReady = useEffectEvent((ready: Editor): void => {
+    if (props.minutesOf) ready.on('destroy', registerEditor(props.minutesOf, ready));
+    props.onReady?.();
+  });
 
   useEffect(() => source.set(people), [source, people]);
   useShownTickets(editor);
@@ -125,7 +129,7 @@ export function LiveEditor(props: TextEditorProps) {
       mounted.editor.chain().setTextSelection(mounted.editor.state.doc.content.size).scrollIntoView().run();
     };
     const cancelFocus = autoFocus && mayTakeFocus() ? whenComposed(takeFocus) : undefined;
-    onReady();
+    onReady(mounted.editor);
     return () => {
       cancelFocus?.();
       setEditor(null);

@@ -6,12 +6,3 @@ export const NextItemContext = createContext<((line: MinutesLine) => void) | nul
 
 /** The id of the view's command that adds an unplanned item, which `/` offers too. */
 export const NEW_ITEM = 'new-item';
-
-/** The window event by which an editor asks for an item to be shown at once. Its `detail` is the item's id. */
-export const SHOW_ITEM = 'quorum-show-item';
-
-declare global {
-  interface WindowEventMap {
-    [SHOW_ITEM]: CustomEvent<MinutesLine['item']>;
-  }
-}

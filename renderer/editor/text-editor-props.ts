@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type * as Y from 'yjs';
-import type { NewId } from '../../shared/domain/ids.ts';
+import type { ItemId, NewId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import type { CaretSource } from './carets/caret-source.ts';
 import type { FindNeighbour } from './keyboard/crossing.ts';
@@ -10,6 +10,8 @@ import type { TypedHost } from './typed/typed-choices.ts';
 
 export interface TextEditorProps {
   readonly text: Y.XmlFragment;
+  /** The text is this item's minutes in Run, where `requestCaret` finds it. */
+  readonly minutesOf?: ItemId | undefined;
   /** Name of the text for those who do not see where it stands: "Minutes of Search index trial". */
   readonly label: string;
   readonly placeholder: string;

@@ -1,21 +1,25 @@
 // One rich text of the meeting, edited in place or, where it may not be edited, shown as it is. The editor itself is its
 // own chunk, loaded with the first text that is edited.
 
+import { type ReactNode, useEffect } from 'react';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
+import { registerEditor } from './open-minutes.ts';
 import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
 
 const LIVE = lazyCode(async () => (await import('./live-editor.tsx')).LiveEditor);
 
-/** Fetches the editor before a text is shown. */
-export const preloadEditor = LIVE.preload;
+/** Fetch the editor before a text is shown. Only `loadEditor` tells how that went. */
+export const { preload: preloadEditor, fetch: loadEditor } = LIVE;
 
 export function TextEditor(props: TextEditorProps) {
-  const { text, people, label, heading } = props;
-  const still = <StaticText text={text} people={people} label={label} heading={heading} />;
-  return props.readOnly ? (
-    still
-  ) : (
-    <LazyView code={LIVE} props={props} waiting={still} expectsTyping={props.autoFocus} />
-  );
+  const still = <Still {...props} />;
+  if (props.readOnly) return still;
+  return <LazyView code={LIVE} props={props} waiting={still} expectsTyping={props.autoFocus} />;
+}
+
+function Still({ text, people, label, heading, minutesOf, readOnly }: TextEditorProps): ReactNode {
+  const awaited = readOnly ? undefined : minutesOf;
+  useEffect(() => awaited && registerEditor(awaited, null), [awaited]);
+  return <StaticText text={text} people={people} label={label} heading={heading} />;
 }

@@ -1,14 +1,13 @@
 // The caret follows a line that is moved to another item, so that the rest of its sentence is not typed into the old one.
 
 import type { Editor } from '@tiptap/core';
-import { type Destination, destinationOf } from '../../../shared/doc/moved-lines.ts';
+import { destinationOf } from '../../../shared/doc/moved-lines.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { textOf } from '../../../shared/text/runs.ts';
-import { SHOW_ITEM } from '../next-item-context.ts';
+import { requestCaret } from '../open-minutes.ts';
 import { type Shown, toPlace, toPosition } from './shown.ts';
-import { sharedTextOf } from './sync-state.ts';
 
 /** `caret` is a position in `before`. A line that a conflict keeps in `text` keeps the caret too. */
 export function followMovedLine(text: SharedText, before: Shown, caret: number): void {
@@ -20,25 +19,13 @@ export function followMovedLine(text: SharedText, before: Shown, caret: number):
   const to = destinationOf(doc, id);
   const target = to && itemText(doc, to.item, 'minutes');
   const offset = place.offset < textOf(line.spans).length ? place.offset : Number.POSITIVE_INFINITY;
+  if (!to || !target) return;
+  const placeCaret = (editor: Editor): void => {
+    const [layout, { doc }] = [layoutOf(target), editor.state];
+    const line = layout.lineOf.get(to.segment);
+    const pos = (line !== undefined && toPosition({ layout, doc }, { line, offset })) || doc.content.size;
+    editor.chain().setTextSelection(pos).scrollIntoView().run();
+  };
   // This runs after the document's other observers, and before the next key.
-  if (to && target) queueMicrotask(() => placeCaret(target, to, offset));
-}
-
-function placeCaret(text: SharedText, { item, segment }: Destination, offset: number): void {
-  window.dispatchEvent(new CustomEvent(SHOW_ITEM, { detail: item }));
-  const fields = document.querySelectorAll<Element & { readonly editor?: Editor }>(
-    '[contenteditable="true"]',
-  );
-  for (const { editor } of fields) {
-    if (!editor || sharedTextOf(editor.state) !== text) continue;
-    const [layout, { doc }] = [layoutOf(text), editor.state];
-    const line = layout.lineOf.get(segment);
-    const pos = line === undefined ? null : toPosition({ layout, doc }, { line, offset });
-    editor.view.focus();
-    editor
-      .chain()
-      .setTextSelection(pos ?? doc.content.size)
-      .scrollIntoView()
-      .run();
-  }
+  queueMicrotask(() => requestCaret('sent', { item: to.item, place: placeCaret }));
 }

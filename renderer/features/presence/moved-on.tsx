@@ -7,7 +7,7 @@ import { readRunSteps } from '../../../shared/doc/runners.ts';
 import type { EventId, ItemId } from '../../../shared/domain/ids.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { finishLine } from '../../editor/finish-line.ts';
+import { finishLine } from '../../editor/open-minutes.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useFollow } from '../../session/meeting/people/follow.ts';

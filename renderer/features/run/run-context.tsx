@@ -24,7 +24,7 @@ import { useRedirect } from '../../ui/use-redirect.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useSkippableLive } from './controls/use-live-skip.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
-import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
+import { useTypingFocus } from './controls/use-typing-focus.ts';
 import { useFollowLive } from './use-follow-live.ts';
 import { useShownAnnounced } from './use-shown-announced.ts';
 import { useStartWith } from './use-start-with.ts';
@@ -49,8 +49,6 @@ export interface Run extends RunFacts {
   readonly runners: Runners;
   /** This person runs the meeting and can edit it, so is offered the timer's controls. */
   readonly canControl: boolean;
-  /** The items in whose minutes this person has typed since opening the meeting. */
-  readonly typedIn: ReadonlySet<ItemId>;
   /** The meeting was opened on its notes. */
   readonly isReading: boolean;
   readonly stopReading: () => void;
@@ -58,7 +56,6 @@ export interface Run extends RunFacts {
   /** Preparation notes that this person folded or unfolded while the view is open. */
   readonly folds: Map<ItemId, boolean>;
   readonly show: (item: ItemId) => void;
-  readonly focusMinutes: FocusMinutes;
   /** The dialog that is open over the view. */
   readonly question: RunQuestion | null;
   readonly ask: (question: RunQuestion | null) => void;
@@ -114,10 +111,10 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   useFollowLive(state.item, shownId, show, withheld);
   useShownAnnounced(shown?.item, state.item, confidential);
   const canControl = !readOnly && runners.includesMe;
-  const focusMinutes = useTypingFocus(shownId, canControl);
+  useTypingFocus(shownId, canControl, show);
   const facts = useStartWith(inOrder, shownId, typedIn);
   const skippable = useSkippableLive(facts, canControl);
-  const controls = useRunControls({ facts, runners, previous, show, ask, focusMinutes });
+  const controls = useRunControls({ facts, runners, previous, show, ask });
   useEffect(() => {
     if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);
   }, [props.item, state.item, controls]);
@@ -134,7 +131,6 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     readOnly,
     runners,
     canControl,
-    typedIn,
     isReading,
     stopReading,
     controls,
@@ -142,7 +138,6 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     show,
     question,
     ask,
-    focusMinutes,
   });
   return (
     <TickerContext value={ticker}>

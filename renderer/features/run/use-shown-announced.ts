@@ -3,6 +3,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { editors } from '../../editor/open-minutes.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 
@@ -33,11 +34,7 @@ export function useShownAnnounced(
   // The mark is also said on arriving in Run.
   const last = useRef<Place>({ ...place, isSecret: false });
   useDebouncedEffect(`${place.shown} ${live} ${place.isSecret}`, SETTLED_AFTER, () => {
-    const words = placeWords(
-      last.current,
-      place,
-      Boolean(document.activeElement?.closest('[data-current-minutes]')),
-    );
+    const words = placeWords(last.current, place, editors.get(item?.id ?? null)?.view.hasFocus() === true);
     last.current = place;
     if (words !== '') announce(words);
   });

@@ -5,6 +5,7 @@ import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { leftOver } from '../../../../shared/domain/run/left-over.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
+import { requestCaret } from '../../../editor/open-minutes.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { moveLeftOver } from '../../../session/meeting/run/change-day.ts';
@@ -30,7 +31,7 @@ export function LeftOver(props: Props): ReactNode {
 }
 
 function Offer({ asNotice }: Props): ReactNode {
-  const { state, days, zone, times, focusMinutes } = useRun();
+  const { state, days, zone, times } = useRun();
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useUndoToast(open.undo);
@@ -47,7 +48,7 @@ function Offer({ asNotice }: Props): ReactNode {
   const move = (): void => {
     // A colleague's notes may have arrived since this was rendered.
     const items = find()?.items.map(({ id }) => id) ?? [];
-    focusMinutes(false);
+    requestCaret('press');
     if (items.length === 0) {
       tell(t('run.leftOver.hasNotes'), { step: null });
       return;

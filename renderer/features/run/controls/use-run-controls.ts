@@ -25,7 +25,7 @@ import type { Runners } from '../../../../shared/domain/run/runners.ts';
 import { dayOfTurn } from '../../../../shared/domain/run/running-day.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { finishLine } from '../../../editor/finish-line.ts';
+import { finishLine, requestCaret } from '../../../editor/open-minutes.ts';
 import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts';
@@ -46,7 +46,6 @@ import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
 import { useServices } from '../../../session/services.tsx';
 import { isSecondClick } from '../../../ui/controls/second-click.ts';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
-import type { FocusMinutes } from './use-typing-focus.ts';
 
 export interface RunControls {
   /** Starts `item`, or asks first where that may be a slip; with something live, moves on to it. */
@@ -92,18 +91,17 @@ export function useRunControls(deps: {
   readonly previous: RunItem | null;
   readonly show: (item: ItemId) => void;
   readonly ask: (question: RunQuestion) => void;
-  readonly focusMinutes: FocusMinutes;
 }): RunControls {
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useUndoToast(open.undo);
-  const { facts, runners, previous, show, ask, focusMinutes } = deps;
+  const { facts, runners, previous, show, ask } = deps;
 
   return useMemo(() => {
     const { state, live, next, days, zone } = facts;
     const { doc, meeting, access, sync, undo } = open;
     const append = (press: Press): EventId => {
-      focusMinutes(press.type === 'start');
+      requestCaret(press.type === 'start' ? 'change' : 'press');
       return appendPress(open, services, press);
     };
     const isReadOnly = () => access.getState().kind !== 'edit' || isLocked(doc);
@@ -128,7 +126,7 @@ export function useRunControls(deps: {
     const make = (move: Move, endedAt?: Instant) => {
       if (blocked() || state.item === null) return;
       if (move.type !== 'resume') finishBefore('to' in move ? move.to : null);
-      focusMinutes(move.type !== 'resume');
+      requestCaret(move.type !== 'resume' ? 'change' : 'press');
       const from = state.item;
       const press = () => makeMove(open, services, from, move, endedAt);
       if (move.type === 'next') takeUp(open, services, { item: move.to, zone, goesOn: !endedAt, press });
@@ -187,7 +185,7 @@ export function useRunControls(deps: {
         return;
       }
       finishBefore(shown);
-      focusMinutes(true);
+      requestCaret('change');
       tellMove(t('run.toast.skipped', { title: titleOf(item) }), { isSilent: false });
       show(shown);
     };
@@ -269,7 +267,7 @@ export function useRunControls(deps: {
         tell(handOverWords(role, name), { subject: role });
       },
     };
-  }, [open, services, tell, facts, runners, previous, show, ask, focusMinutes]);
+  }, [open, services, tell, facts, runners, previous, show, ask]);
 }
 
 export function handOverWords(role: RunRole, name: string): string {

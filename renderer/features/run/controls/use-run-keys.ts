@@ -3,7 +3,7 @@
 
 import { useEffect } from 'react';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
-import { finishLine } from '../../../editor/finish-line.ts';
+import { finishLine } from '../../../editor/open-minutes.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
 import { canSkip } from '../rail/rail-menu.tsx';

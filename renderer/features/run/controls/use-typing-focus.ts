@@ -1,58 +1,83 @@
-// In Run, what a note-taker types or pastes outside a field or an overlay goes to the minutes on screen. No control has to know
-// of this. People who reach a control by Tab, F6 or a screen reader keep their place and their keys.
+// The one home of the caret in Run. The *editors* of minutes register by item. A *request* asks for the caret in one, for a
+// *reason*: a control was used, an item is shown, or nothing else takes a key, paste or click. `grantCaret` says from the *facts*
+// to whom it is *granted*. A request that has to wait is *pending*, and replaces the one before. It is tried again when an editor
+// registers or an overlay closes, and ends when the user goes elsewhere. While the editor's code loads, keys wait in `holdTyping`.
 
-import { useCallback, useEffect, useEffectEvent, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
+import { flushSync } from 'react-dom';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { CURRENT_MINUTES, editorIn, MINUTES } from '../../../editor/focus-text.ts';
-import { isToPrepare } from '../../../session/meeting/run/to-prepare.ts';
-import { isToWrite } from '../../../session/meeting/run/to-write.ts';
+import { editors, type Reason, run, type Target } from '../../../editor/open-minutes.ts';
+import { loadEditor } from '../../../editor/text-editor.tsx';
+import { isOpenedTo } from '../../../session/meeting/run/to-write.ts';
 import { useListen } from '../../../stores/listen.ts';
-import { isHoldingTyping, whenComposed } from '../../../ui/hold-typing.ts';
+import { holdTyping, isHoldingTyping, whenComposed } from '../../../ui/hold-typing.ts';
 import { focusOrigin, OVERLAY } from '../../../ui/keyboard/focus-origin.ts';
 import { FIELD, FOCUSABLE, isWritingKey, replay } from '../../../ui/keyboard/replay-key.ts';
 import { useMayTakeFocus } from '../../../ui/late-focus.ts';
 import { useVisit, type Visit } from '../visit.ts';
+import { type CaretFacts, type Grant, grantCaret } from './caret-rules.ts';
 
-/** A menu has to close, or the editor to load, before the minutes can take the focus. */
-const MAX_FRAMES = 120;
 /** These keys begin no sentence, and a reader has other uses for them, such as scrolling. */
 // i18n-ignore: values of KeyboardEvent.key
-const READERS_KEYS = [' ', '?', 'Enter', 'Backspace'];
+const READING_KEYS = [' ', '?', 'Enter', 'Backspace'];
 
-/**
- * Gives the minutes the focus before the next key, which input methods and dictation need.
- * `changesItem`: another item comes on screen, so keyboard users are taken to its minutes too.
- */
-export type FocusMinutes = (changesItem: boolean) => void;
+type Request = Target & { readonly grant: Grant; endHold?: Dispose };
 
-export function useTypingFocus(shown: ItemId | null, canControl: boolean): FocusMinutes {
+export function useTypingFocus(shown: ItemId | null, canControl: boolean, show: (item: ItemId) => void) {
   const visit = useVisit();
   const mayTakeFocus = useMayTakeFocus();
-  /** The frame in which the minutes are next offered the focus, or 0. */
-  const frame = useRef(0);
-  const isNoteTaker = useRef(false);
-  isNoteTaker.current = canControl || visit.typedIn.getState().size > 0;
+  const pending = useRef<Request | null>(null);
 
-  const cancel = useCallback((): void => {
-    cancelAnimationFrame(frame.current);
-    frame.current = 0;
-  }, []);
-  const focusSoon = useCallback(
-    function attempt(isForAnybody: boolean, left = MAX_FRAMES): void {
-      cancel();
-      frame.current = requestAnimationFrame(() => {
-        frame.current = 0;
-        if ((isForAnybody || isNoteTaker.current) && !enter(visit) && left > 0)
-          attempt(isForAnybody, left - 1);
-      });
-    },
-    [visit, cancel],
-  );
-  useEffect(() => cancel, [cancel]);
+  /** Fulfils a request or gives it up, and returns `null`. Returns the request if it has to wait. */
+  const settle = useEffectEvent((request: Request | null): Request | null => {
+    if (!request || (request.endHold && !isHoldingTyping())) return null;
+    const item = request.item ?? shown;
+    const editor = editors.get(item);
+    const isGranted = request.grant === 'anybody' || canControl || visit.typedIn.getState().size > 0;
+    const isCovered = focused().closest(OVERLAY) || editor?.view.dom.closest('[inert]');
+    if (!isGranted || editor === undefined) request.endHold?.();
+    else if (isCovered || (!editor && request.endHold)) return request;
+    else if (editor) whenComposed(() => enter(visit, item, request.place));
+    else return { ...request, endHold: holdTyping({ work: loadEditor(), changesView: true }) };
+    return null;
+  });
+  // In the next frame, so that what a control or an overlay has done is drawn.
+  const retry = useEffectEvent((): void => {
+    if (pending.current) requestAnimationFrame(() => (pending.current = settle(pending.current)));
+  });
+  const request = useEffectEvent((reason: Reason, target: Target = {}): void => {
+    const isHolding = pending.current?.endHold !== undefined;
+    const grant = grantCaret(reason, readFacts(visit, shown, pending.current !== null && !isHolding));
+    if (grant === 'nobody' || (isHolding && isHoldingTyping())) return;
+    if (target.place) flushSync(() => target.item && show(target.item));
+    const asked = { ...target, grant };
+    // React's strict mode mounts a new editor twice, so an item that was opened to write in is entered again.
+    const next = reason === 'sent' && !target.item ? asked : pending.current;
+    pending.current = reason === 'press' || reason === 'change' ? asked : (settle(asked) ?? next);
+    retry();
+  });
+  const isSent = shown !== null && isOpenedTo('write', shown);
+  useEffect(() => {
+    run.current = { shown, request, retry };
+    if (visit.caretIn !== shown) visit.caretIn = null;
+    request(isSent && mayTakeFocus() ? 'sent' : 'shown');
+    const overlays = new MutationObserver(retry);
+    overlays.observe(document.body, { childList: true });
+    overlays.observe(document.documentElement, { subtree: true, attributeFilter: ['inert'] });
+    return () => {
+      overlays.disconnect();
+      retry();
+      run.current = null;
+    };
+  }, [shown, isSent, visit, mayTakeFocus]);
 
-  const isStray = (): boolean => {
-    if (!isNoteTaker.current || isInField() || isHoldingTyping()) return false;
-    return frame.current !== 0 || !focusOrigin.isNavigating || isOnPage();
+  /** Asks for the caret. If that takes the focus into a field, stops the event and returns true. */
+  const divert = (event: Event, reason: Reason): boolean => {
+    if (focusKind() === 'field') return false;
+    request(reason);
+    if (focusKind() === 'field') event.stopImmediatePropagation();
+    return focusKind() === 'field';
   };
   const noteTyping = ({ target }: Event): void => {
     const [item, items] = [itemOf(target), visit.typedIn.getState()];
@@ -62,129 +87,82 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean): Focus
     window,
     {
       keydown: (event) => {
-        if (!document.activeElement?.closest(OVERLAY) && (isInField() || /^(?:Tab|F6|Arrow)/.test(event.key)))
-          cancel();
-        if (!isStray() || !isWritingKey(event) || isPanelKey(event)) return;
-        const isWriting = frame.current !== 0 || (shown !== null && visit.typedIn.getState().has(shown));
-        // A clicked button or box would be pressed again.
-        const isReading = !isWriting && (isOnPage() || document.activeElement?.matches('a'));
-        if ((isReading && READERS_KEYS.includes(event.key)) || !enter(visit)) return;
-        event.stopImmediatePropagation();
+        const isMovingOn = focusKind() === 'field' || /^(?:Tab|F6|Arrow)/.test(event.key);
+        if (isMovingOn && !focused().closest(OVERLAY) && !isHoldingTyping()) pending.current = null;
+        const panelKeys = focused().closest<HTMLElement>('[data-beside]')?.dataset.beside;
+        const reason = READING_KEYS.includes(event.key) ? 'reading-key' : 'writing';
+        if (!isWritingKey(event) || panelKeys?.includes(event.key) || !divert(event, reason)) return;
         // Unless the editor handles the key, the browser applies it wherever the focus is after this event.
-        if (!document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', event)))
-          event.preventDefault();
+        if (!focused().dispatchEvent(new KeyboardEvent('keydown', event))) event.preventDefault();
       },
       paste: (event) => {
         noteTyping(event);
-        if (!event.clipboardData || !isStray() || !enter(visit)) return;
-        event.stopImmediatePropagation();
+        if (!event.clipboardData || !divert(event, 'writing')) return;
         event.preventDefault();
         replay(event.clipboardData);
       },
       input: noteTyping,
-      pointerdown: cancel,
+      pointerdown: () => (pending.current = null),
       focusin: ({ target }) => (visit.caretIn = itemOf(target) ?? visit.caretIn),
-      click: (event) => isOnBlankPage(event) && enter(visit, minutesNear(event)),
+      click: (event) => isOnBlankPage(event) && request('sent', { item: itemNear(event, shown) }),
     },
     { capture: true },
   );
-
-  const onShown = useEffectEvent((item: ItemId | null, isAsked: boolean) => {
-    if (visit.caretIn !== item) visit.caretIn = null;
-    if (isAsked && mayTakeFocus())
-      return whenComposed(() => {
-        enter(visit);
-        // The editor may be yet to come, or be mounted again, as React's strict mode does.
-        focusSoon(true);
-      });
-    if (item && isToPrepare(item)) return;
-    const { element, input, isNavigating } = focusOrigin;
-    // In All notes, it was the focus that chose this item.
-    if (
-      !item ||
-      document.activeElement?.closest<HTMLElement>('main [data-files-of]')?.dataset.filesOf === item
-    )
-      return;
-    const hadCaret = element?.matches('[data-findable][contenteditable="true"]') && input !== 'touch';
-    const isBack = visit.caretIn !== null && input !== 'touch';
-    const hasTyped = visit.typedIn.getState().size > 0;
-    // A dialog that led here would return the focus to the old item's minutes, which All notes still shows.
-    const isSent =
-      input !== 'touch' &&
-      (frame.current !== 0 || (element?.isConnected === false && element.closest(OVERLAY)));
-    if (
-      hadCaret ||
-      (isSent && isStray()) ||
-      (hasTyped && (input === 'mouse' || isBack) && !isNavigating && isStray())
-    )
-      enter(visit) || focusSoon(true);
-    return undefined;
-  });
-  const isAsked = shown !== null && isToWrite(shown);
-  useEffect(() => onShown(shown, isAsked), [shown, isAsked]);
-
-  return useCallback(
-    (changesItem) => {
-      const { input } = focusOrigin;
-      // On a phone the on-screen keyboard would cover the meeting.
-      if (input !== 'touch' && (input !== 'keyboard' || changesItem)) focusSoon(input === 'keyboard');
-    },
-    [focusSoon],
-  );
 }
 
-/** Focuses the minutes: at the caret that they keep, or ready to begin a new line. Nothing scrolls until a key is typed. */
-function enter(visit: Visit, minutes = document.querySelector(CURRENT_MINUTES)): boolean {
-  const editor = editorIn(minutes);
-  if (!editor || document.activeElement?.closest(OVERLAY)) return false;
-  const { view, commands } = editor;
-  if (document.activeElement === view.dom) return true;
-  if (visit.caretIn === itemOf(view.dom)) commands.restoreCaret();
-  else commands.arrive();
-  view.focus();
-  return document.activeElement === view.dom;
+/** Focuses minutes: at `place`, at the caret that they keep, or ready to begin a new line. */
+function enter(visit: Visit, item: ItemId | null, place: Target['place']): void {
+  const editor = editors.get(item);
+  if (!editor || (editor.view.hasFocus() && !place)) return;
+  if (!place) editor.commands[visit.caretIn === item ? 'restoreCaret' : 'arrive']();
+  editor.view.focus();
+  place?.(editor);
+}
+
+function readFacts(visit: Visit, shown: ItemId | null, isPending: boolean): CaretFacts {
+  const [{ element }, typedIn] = [focusOrigin, visit.typedIn.getState()];
+  const other = element?.isConnected === false && element.closest(OVERLAY) ? 'closed-overlay' : 'other';
+  return {
+    ...focusOrigin,
+    focus: focusKind(),
+    lastFocus: element?.matches('[data-findable][contenteditable="true"]') ? 'text' : other,
+    isPending,
+    isInItem: shown !== null && (isOpenedTo('prepare', shown) || itemAround(focused()) === shown),
+    hasTyped: shown && typedIn.has(shown) ? 'here' : typedIn.size > 0 ? 'elsewhere' : 'nowhere',
+    isBack: visit.caretIn !== null,
+  };
+}
+
+const focused = (): Element => document.activeElement ?? document.body;
+const itemAround = (part: Element): ItemId | undefined =>
+  part.closest<HTMLElement>('main [data-files-of]')?.dataset.filesOf as ItemId | undefined;
+
+function focusKind(): CaretFacts['focus'] {
+  const part = focused();
+  if (part.matches(`${FIELD}, select`) || part.closest(OVERLAY) || isHoldingTyping()) return 'field';
+  return part.matches('body, main') ? 'page' : part.matches('a') ? 'link' : 'control';
 }
 
 /** The item whose minutes `target` is the editor of. */
-function itemOf(target: EventTarget | null): ItemId | undefined {
-  const minutes =
-    target instanceof HTMLElement && target.isContentEditable ? target.closest<HTMLElement>(MINUTES) : null;
-  return minutes?.dataset.minutesOf as ItemId | undefined;
-}
-
-function isInField(): boolean {
-  const focused = document.activeElement;
-  return Boolean(focused?.matches(`${FIELD}, select`) || focused?.closest(OVERLAY));
-}
-
-/** Whether the key is a shortcut of the side panel that has the focus. */
-function isPanelKey({ key }: KeyboardEvent): boolean {
-  return (
-    document.activeElement?.closest<HTMLElement>('[data-beside]')?.dataset.beside?.includes(key) ?? false
-  );
-}
-
-/** Whether no control has the focus. */
-function isOnPage(): boolean {
-  return document.activeElement?.matches('body, main') ?? true;
+function itemOf(target: EventTarget | null): ItemId | null | undefined {
+  if (!(target instanceof HTMLElement && target.isContentEditable)) return null;
+  return [...editors.keys()].find((item) => editors.get(item)?.view.dom.contains(target));
 }
 
 function isOnBlankPage({ target, detail }: MouseEvent): boolean {
   if (!(target instanceof Element) || detail === 0 || focusOrigin.input !== 'mouse') return false;
   // Safari gives a clicked button no focus.
   const isBlank = target.closest('[data-run] > main') && !target.closest(`${FOCUSABLE}, label, summary`);
-  return Boolean(isBlank) && isOnPage() && getSelection()?.isCollapsed !== false;
+  return Boolean(isBlank) && focusKind() === 'page' && getSelection()?.isCollapsed !== false;
 }
 
-/** The minutes of the item that was clicked. Beside the items, the current ones while they are in sight, else the nearest. */
-function minutesNear({ target, clientY }: MouseEvent): Element | null {
-  const item = (target as Element).closest('[data-files-of]');
-  if (item) return item.querySelector(MINUTES);
+/** The item that was clicked. Beside the items, the one on screen while its minutes are in sight, else the nearest. */
+function itemNear({ target, clientY }: MouseEvent, shown: ItemId | null): ItemId | null | undefined {
   const page = (target as Element).closest('main')?.getBoundingClientRect();
-  const distance = (minutes: Element): number => {
-    const { top, bottom } = minutes.getBoundingClientRect();
+  const distance = (item: ItemId | null): number => {
+    const { top, bottom } = editors.get(item)?.view.dom.getBoundingClientRect() ?? new DOMRect();
     const isInSight = page && bottom > page.top && top < page.bottom;
-    return isInSight && minutes.matches(CURRENT_MINUTES) ? -1 : Math.max(0, top - clientY, clientY - bottom);
+    return isInSight && item === shown ? -1 : Math.max(0, top - clientY, clientY - bottom);
   };
-  return [...document.querySelectorAll(MINUTES)].sort((a, b) => distance(a) - distance(b))[0] ?? null;
+  return itemAround(target as Element) ?? [...editors.keys()].sort((a, b) => distance(a) - distance(b))[0];
 }

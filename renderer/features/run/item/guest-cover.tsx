@@ -5,18 +5,17 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { requestCaret } from '../../../editor/open-minutes.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { guestStateOf } from '../../../session/meeting/people/guests.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
-import type { FocusMinutes } from '../controls/use-typing-focus.ts';
 
 export function GuestCover(props: {
   readonly item: ItemId;
   readonly isWithheld: boolean;
   /** The cover is all that the page shows, so it carries the page's heading. */
   readonly isPage?: boolean;
-  readonly focusMinutes: FocusMinutes;
   readonly children: ReactNode;
 }): ReactNode {
   const { item } = props;
@@ -25,7 +24,7 @@ export function GuestCover(props: {
   if (!props.isWithheld || isOpened) return props.children;
   const open = (): void => {
     store.setState(({ opened }) => ({ opened: [...opened, item] }));
-    props.focusMinutes(true);
+    requestCaret('change');
   };
   return (
     <>

@@ -8,7 +8,7 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../../editor/use-is-empty.ts';
-import { isToPrepare } from '../../../session/meeting/run/to-prepare.ts';
+import { isOpenedTo } from '../../../session/meeting/run/to-write.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
 import { useWidth } from '../use-columns.ts';
@@ -28,7 +28,7 @@ export function ItemDetails(props: {
   readonly children: ReactNode;
 }): ReactNode {
   const { item, prep } = props;
-  const [isOpen, setOpen] = useState(() => isToPrepare(item.id));
+  const [isOpen, setOpen] = useState(() => isOpenedTo('prepare', item.id));
   const { confidential, state } = useRun();
   const people = usePeople();
   const isAtHand = useAtHand(item.id);

@@ -39,7 +39,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const { item } = found;
   const { doc } = useOpenMeeting();
   const services = useTextServices(item.id);
-  const { readOnly, focusMinutes, confidential } = useRun();
+  const { readOnly, confidential } = useRun();
   const people = usePeople();
   const prep = itemText(doc, item.id, 'prep');
   const minutes = itemText(doc, item.id, 'minutes');
@@ -50,7 +50,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   return (
     <article ref={page} className={styles.sheet} data-files-of={item.id}>
       <ItemDetails item={item} prep={prep} start={<StartThis found={found} />}>
-        <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
+        <ItemTitle key={item.id} item={item} />
         <Facts found={found} people={people} />
         {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
       </ItemDetails>
@@ -68,6 +68,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
           <TextEditor
             key={item.id}
             text={minutes}
+            minutesOf={item.id}
             carets={carets}
             label={t('run.minutesOf', { title })}
             heading={<h2 className={styles.heading}>{t('common.minutes')}</h2>}

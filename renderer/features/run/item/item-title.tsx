@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { requestCaret } from '../../../editor/open-minutes.ts';
 import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useChangeDuration } from '../../../session/meeting/run/use-change-duration.ts';
@@ -11,11 +12,7 @@ import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { useIsFinding } from './find-in-run.tsx';
 
 /** The heading of an item, renamed in place. */
-export function ItemTitle(props: {
-  readonly item: AgendaItem;
-  readonly as?: 'h1' | 'h2';
-  readonly onRenamed: () => void;
-}): ReactNode {
+export function ItemTitle(props: { readonly item: AgendaItem; readonly as?: 'h1' | 'h2' }): ReactNode {
   const { item, as: Heading = 'h1' } = props;
   const { doc } = useOpenMeeting();
   const services = useServices();
@@ -39,7 +36,7 @@ export function ItemTitle(props: {
         const problem = nameItem(doc, services.newId, item, text, services, services.me, changeDuration);
         if (problem !== null) toasts.show({ text: t('plan.notSaved', { problem }), tone: 'warn' });
       }}
-      onKeyExit={props.onRenamed}
+      onKeyExit={() => requestCaret('change')}
     />
   );
 }

@@ -8,7 +8,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../../editor/use-is-empty.ts';
-import { isToPrepare } from '../../../session/meeting/run/to-prepare.ts';
+import { isOpenedTo } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
@@ -26,7 +26,7 @@ export function Preparation(props: {
   const { item, text, people } = props;
   const services = useTextServices(item.id);
   const { state, readOnly } = useRun();
-  const [writing, setWriting] = useState(() => !readOnly && isToPrepare(item.id));
+  const [writing, setWriting] = useState(() => !readOnly && isOpenedTo('prepare', item.id));
   const isAtHand = useAtHand(item.id);
   const [folded, setFolded] = useFolded(item.id, state.done.has(item.id) && !isAtHand);
   const empty = useIsEmpty(text);

@@ -15,7 +15,7 @@ import { NotesSection } from './notes-section.tsx';
 
 export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }): ReactNode {
   const { id } = useOpenMeeting();
-  const { days, shown, state, times, confidential, withheld, focusMinutes } = useRun();
+  const { days, shown, state, times, confidential, withheld } = useRun();
   const title = useMeeting(({ meta }) => meta.title);
   const [, navigate] = useLocation();
   const select = useCallback(
@@ -38,7 +38,6 @@ export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElemen
               isWithheld={withheld.includes(item.id)}
               scroller={scroller}
               onSelect={select}
-              focusMinutes={focusMinutes}
             />
           ))}
         </Fragment>

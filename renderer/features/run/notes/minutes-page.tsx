@@ -3,10 +3,10 @@ import { flushSync } from 'react-dom';
 import type { MinutesLine } from '../../../../shared/doc/commands/move-minutes.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { NextItemContext, SHOW_ITEM } from '../../../editor/next-item-context.ts';
+import { NextItemContext } from '../../../editor/next-item-context.ts';
+import { requestCaret } from '../../../editor/open-minutes.ts';
 import { ToolbarSlot } from '../../../editor/toolbar-slot.ts';
 import { useServices } from '../../../session/services.tsx';
-import { useListen } from '../../../stores/listen.ts';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
@@ -30,11 +30,10 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { focusMinutes, isReading, stopReading, readOnly, show, withheld } = useRun();
+  const { isReading, stopReading, readOnly, withheld } = useRun();
   const { id } = props.found.item;
   const itemCommands = useItemCommands(id);
   useOffered(withheld.includes(id) ? [] : itemCommands);
-  useListen(window, { [SHOW_ITEM]: ({ detail }) => flushSync(() => show(detail)) });
   const [splitAt, setSplitAt] = useState<MinutesLine | null>(null);
   if (splitAt && readOnly) setSplitAt(null);
   const [chosen, setLayout] = useState<Layout>('item');
@@ -44,13 +43,13 @@ export function MinutesPage(props: {
   const onStored = useEffectEvent((kept: Layout): void => {
     const field = document.activeElement?.closest('[data-current-minutes]');
     flushSync(() => setLayout(kept));
-    if (field && !field.isConnected) focusMinutes(true);
+    if (field && !field.isConnected) requestCaret('change');
   });
   useEffect(() => settings.watch('run.layout', onStored), [settings]);
   const choose = (next: Layout): void => {
     setLayout(next);
     stopReading();
-    focusMinutes(false);
+    requestCaret('press');
     settings.put('run.layout', next).catch(console.error);
   };
   const other = layout === 'all' ? 'item' : 'all';
@@ -76,7 +75,7 @@ export function MinutesPage(props: {
         {isAll ? (
           <AllNotes scroller={props.scroller} />
         ) : (
-          <GuestCover item={id} isWithheld={withheld.includes(id)} isPage focusMinutes={focusMinutes}>
+          <GuestCover item={id} isWithheld={withheld.includes(id)} isPage>
             <ItemPage found={props.found} />
           </GuestCover>
         )}

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { type FoundItem, findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { finishLine } from '../../../editor/finish-line.ts';
+import { finishLine, requestCaret } from '../../../editor/open-minutes.ts';
 import { addAfter } from '../../../session/meeting/agenda/add-after.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -25,7 +25,7 @@ export function NewItemDialog({
   const { doc, meeting, undo, sync } = useOpenMeeting();
   const services = useServices();
   const tell = useUndoToast(undo);
-  const { days, state, times, confidential, withheld, canControl, controls, show, focusMinutes } = useRun();
+  const { days, state, times, confidential, withheld, canControl, controls, show } = useRun();
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState('');
   const { item: current } = findItem(days, state.item) ?? shown;
@@ -48,7 +48,7 @@ export function NewItemDialog({
     undo.whenUndone(() => show(shown.item.id));
     tell(t('run.agenda.added', { title: itemTitle(meeting.getState().days, item) ?? '' }));
     show(item);
-    focusMinutes(true);
+    requestCaret('change');
   };
 
   return (

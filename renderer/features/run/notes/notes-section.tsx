@@ -9,8 +9,8 @@ import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
-import { editorIn, MINUTES } from '../../../editor/focus-text.ts';
 import type { FindNeighbour } from '../../../editor/keyboard/crossing.ts';
+import { editors } from '../../../editor/open-minutes.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -18,7 +18,6 @@ import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
-import type { FocusMinutes } from '../controls/use-typing-focus.ts';
 import { GuestCover } from '../item/guest-cover.tsx';
 import { ItemTitle } from '../item/item-title.tsx';
 import { Preparation } from '../item/preparation.tsx';
@@ -34,13 +33,12 @@ interface SectionProps {
   readonly isWithheld: boolean;
   readonly scroller: RefObject<HTMLElement | null>;
   readonly onSelect: (item: ItemId) => void;
-  readonly focusMinutes: FocusMinutes;
 }
 
 const ESTIMATED_HEIGHT = 180;
 
 export const NotesSection = memo(function NotesSection(props: SectionProps): ReactNode {
-  const { item, isSelected, scroller, onSelect, focusMinutes } = props;
+  const { item, isSelected, scroller, onSelect } = props;
   const box = useRef<HTMLDivElement>(null);
   const [isNear, setNear] = useState(false);
   const height = useRef(ESTIMATED_HEIGHT);
@@ -71,7 +69,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
     for (let next = box.current?.[sibling]; next; next = next[sibling]) {
       const id = next.getAttribute('data-files-of') as ItemId;
       if (next.querySelector('[data-unmounted]')) flushSync(() => onSelect(id));
-      const editor = editorIn(next.querySelector(MINUTES));
+      const editor = editors.get(id);
       if (editor) return editor;
     }
     return undefined;
@@ -87,7 +85,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       style={isMounted ? undefined : { height: height.current }}
       onFocusCapture={() => !isSelected && onSelect(item.id)}
     >
-      <GuestCover item={item.id} isWithheld={props.isWithheld} focusMinutes={focusMinutes}>
+      <GuestCover item={item.id} isWithheld={props.isWithheld}>
         {isMounted ? (
           <SectionBody {...props} findNeighbour={findNeighbour} />
         ) : (
@@ -103,7 +101,6 @@ function SectionBody({
   isSelected,
   isLive,
   isConfidential,
-  focusMinutes,
   findNeighbour,
 }: SectionProps & { readonly findNeighbour: FindNeighbour }): ReactNode {
   const { doc } = useOpenMeeting();
@@ -118,7 +115,7 @@ function SectionBody({
   return (
     <>
       <div className={styles.head}>
-        <ItemTitle as="h2" item={item} onRenamed={() => focusMinutes(true)} />
+        <ItemTitle as="h2" item={item} />
         {presenters && <span className={styles.presenters}>{presenters}</span>}
         {isLive && <Chip tone="accent">{t('run.now')}</Chip>}
         {isConfidential && <Chip>{t('run.confidential')}</Chip>}
@@ -136,6 +133,7 @@ function SectionBody({
         >
           <TextEditor
             text={minutes}
+            minutesOf={item.id}
             carets={carets}
             label={t('run.minutesOf', { title: shownTitle(item) })}
             placeholder={t('run.addNotes')}

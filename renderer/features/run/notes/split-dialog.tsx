@@ -20,6 +20,7 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { lineId } from '../../../../shared/text/flatten.ts';
 import { textOf } from '../../../../shared/text/runs.ts';
+import { requestCaret } from '../../../editor/open-minutes.ts';
 import { addAfter } from '../../../session/meeting/agenda/add-after.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
@@ -41,7 +42,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   const { doc, undo, sync } = open;
   const services = useServices();
   const tell = useUndoToast(undo);
-  const { days, state, times, canControl, confidential, show, focusMinutes } = useRun();
+  const { days, state, times, canControl, confidential, show } = useRun();
   const from = line.item;
   const [lines] = useState(() => linesFrom(doc, line));
   const [seen] = useState(() => snapshotLines(doc, line));
@@ -105,7 +106,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
       tell(t('editor.split.done', { title: itemTitle(open.meeting.getState().days, to) ?? '' }));
     }
     show(to);
-    focusMinutes(true);
+    requestCaret('change');
   };
 
   return (

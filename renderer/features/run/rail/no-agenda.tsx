@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { use } from 'react';
 import { startWithoutAgenda } from '../../../../shared/doc/commands/quick-start.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { requestCaret } from '../../../editor/open-minutes.ts';
 import { PasteAgendaContext, takeAgenda } from '../../../session/meeting/agenda/copied.ts';
 import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -19,7 +20,7 @@ export function NoAgenda(): ReactNode {
   const open = useOpenMeeting();
   const { doc, sync } = open;
   const { newId, me } = useServices();
-  const { days, times, zone, readOnly, canControl, ask, focusMinutes } = useRun();
+  const { days, times, zone, readOnly, canControl, ask } = useRun();
   const toasts = useToasts();
   const paste = use(PasteAgendaContext);
   useListen(readOnly ? null : document, {
@@ -41,7 +42,7 @@ export function NoAgenda(): ReactNode {
         user: me.user,
         zone,
       });
-    focusMinutes(true);
+    requestCaret('change');
   };
   return (
     <main className={styles.nothing} aria-label={t('common.minutes')}>

@@ -13,7 +13,7 @@ import { wasDiscussed } from '../../../../shared/domain/run/left-for-later.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { finishLine } from '../../../editor/finish-line.ts';
+import { finishLine } from '../../../editor/open-minutes.ts';
 import { isRoughTime, roughly } from '../../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';

@@ -22,7 +22,3 @@ export function toPrepare(doc: Y.Doc, item: ItemId, now: Instant): { readonly pr
     : day.date >= wallTime(now, zone).date;
   return isBefore ? { prepare: item } : null;
 }
-
-export function isToPrepare(item: ItemId): boolean {
-  return history.state?.prepare === item;
-}

@@ -8,9 +8,8 @@ export function toWrite(item: ItemId): { readonly write: ItemId } {
   return { write: item };
 }
 
-export function isToWrite(item: ItemId): boolean {
-  const state: unknown = history.state;
-  return typeof state === 'object' && state !== null && 'write' in state && state.write === item;
+export function isOpenedTo(purpose: 'write' | 'prepare', item: ItemId): boolean {
+  return history.state?.[purpose] === item;
 }
 
 /** Opens an item to be started by Run, which can ask first. */
