@@ -66,6 +66,12 @@ test.for(BROWSERS)(
     await guest.click('//*[@role = "textbox"]//*[text()[contains(., "written by the host")]]');
     await guest.type('typed by a guest');
     await minutesOf(host).getByText('typed by a guest').waitFor();
+    // Run passes a paste outside any field on to the minutes.
+    await guest.evaluate(`document.activeElement.blur(), document.body.dispatchEvent(Object.assign(
+      new Event('paste', { bubbles: true, cancelable: true }),
+      { clipboardData: ((data) => (data.setData('text/plain', 'plain'), data.setData('text/html', '<b>passed on</b>'), data))(new DataTransfer()) },
+    ))`);
+    await minutesOf(host).getByText('passed on').waitFor();
     await guest.evaluate(pastePicture(30));
     await expect.poll(() => host.evaluate(PICTURE_WIDTHS)).toEqual([20, 30]);
     await expectShown('Saved on this device');

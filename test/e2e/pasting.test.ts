@@ -582,6 +582,10 @@ describe('what was copied arrives', () => {
     expect(await page.evaluate(() => window.peer.warnings)).toEqual([expect.stringMatching(/^Merged cells/)]);
   });
 
+  test('with a tick that is a cell’s value', async () => {
+    await expectEach(pasteHtml, [['<table><tr><td>Paid<td><p>✓</p></table>', table(['Paid', '✓'])]]);
+  });
+
   test('with the letters of its sub-points', async () => {
     await expectEach(pasteHtml, [['<ol><li>Roof<ol type=a><li>Mend<li>Replace</ol><li>Dues</ol>', LETTERED]]);
     await expectEach(pasteText, [

@@ -29,7 +29,8 @@ function stateOf(line: Element): boolean | null {
   if (box && (box.closest('li') ?? box.closest('p')) === line) return box.hasAttribute('checked');
   const first = firstText(line);
   const typed = first && tickOf(first.data);
-  if (!first || !typed) return null;
+  // A tick without words is a value, as in a cell.
+  if (!first || !typed || line.textContent.trim().length <= typed.length) return null;
   first.data = first.data.slice(typed.length);
   return typed.done;
 }

@@ -4,7 +4,8 @@
 import type { Node, Slice } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { addColumn, addRow } from './change-table.ts';
+import { complete } from '../paste/into-list.ts';
+import { addColumn } from './change-table.ts';
 import { cellAt, cellPos, widthOf } from './place.ts';
 
 export function pasteCells(view: EditorView, { content }: Slice): boolean {
@@ -16,11 +17,21 @@ export function pasteCells(view: EditorView, { content }: Slice): boolean {
   if (pasted.childCount === 1 && widthOf(pasted) === 1) return false;
   const { pos, row, column } = place;
   const tableNow = (): Node => tr.doc.nodeAt(pos) ?? place.table;
-  while (tableNow().childCount < row + pasted.childCount)
-    addRow(tr, { ...place, table: tableNow() }, tableNow().childCount);
   while (widthOf(tableNow()) < column + widthOf(pasted))
     addColumn(tr, { ...place, table: tableNow() }, widthOf(tableNow()));
-  for (const [i, line] of pasted.children.entries()) {
+  const overwritten = place.table.childCount - row;
+  // New rows arrive filled, in one step: a step for each cell would take quadratic time.
+  const width = widthOf(tableNow());
+  const { schema } = pasted.type;
+  const blank = () => schema.node('tableCell', null, schema.node('paragraph'));
+  const added = pasted.children.slice(overwritten).map((line) =>
+    line.type.create(
+      null,
+      Array.from({ length: width }, (_, at) => complete(line.maybeChild(at - column) ?? blank())),
+    ),
+  );
+  tr.insert(pos + tableNow().nodeSize - 1, added);
+  for (const [i, line] of pasted.children.slice(0, overwritten).entries()) {
     for (const [j, cell] of line.children.entries()) {
       const at = cellPos({ table: tableNow(), pos }, row + i, column + j);
       const target = tr.doc.nodeAt(at);

@@ -15,6 +15,7 @@ import type { Copied } from '../../../session/meeting/agenda/copied.ts';
 /** Browsers copy a kilobyte of styles with each element, and word processors embed pictures. */
 export const LONGEST_HTML = 10_000_000;
 const MOST_TAGS = 40_000;
+const WORD = /[\p{L}\p{N}]+/gu;
 const INDENT = '    ';
 const BLOCK = /^(?:p|div|h[1-6]|li|ul|ol|blockquote|pre|tr|table|hr)$/;
 const MARKS: Readonly<Record<string, string>> = {
@@ -39,8 +40,9 @@ const CHANGES_MEANING =
 /** Returns `null` if the HTML is too large to read. HTML that adds nothing gives the plain text. */
 export function clipboardText({ text, html }: Copied): string | null {
   const isNeeded = CHANGES_MEANING.test(html);
-  if (!isNeeded && !/<(?:li|h[1-6]|a)[\s>]|mso-list|margin-left/i.test(html)) return text;
-  if (html.length > LONGEST_HTML || html.split('<', MOST_TAGS).length === MOST_TAGS) return null;
+  const hasOutline = /<(?:li|h[1-6]|a)[\s>]|mso-list|margin-left/i.test(html);
+  const isLarge = html.length > LONGEST_HTML || html.split('<', MOST_TAGS).length === MOST_TAGS;
+  if (isLarge || html === '') return isNeeded || hasOutline ? null : text;
   try {
     const page = inertPage(html);
     for (const script of [...page.querySelectorAll('sup, sub')].reverse()) {
@@ -50,9 +52,14 @@ export function clipboardText({ text, html }: Copied): string | null {
     labelItems(page);
     wordLists(page);
     keepLinesApart(page);
-    if (!isTable(page)) return markdownOf(page.body) || text;
-    const hasMore = isNeeded || page.querySelector('table li') || /<a\s[^<>]*href/i.test(html);
-    return hasMore ? markdownOf(page.body, pipeRows) : text;
+    const isRows = isTable(page);
+    const markdown = markdownOf(page.body, isRows ? pipeRows : undefined);
+    // i18n-ignore: a selector
+    const addsMore = isRows ? page.querySelector('table li') || /<a\s[^<>]*href/i.test(html) : hasOutline;
+    // LibreOffice's plain text has hidden rows and words too.
+    const shown = new Set(markdown.match(WORD));
+    const hasUnseen = text.match(WORD)?.some((word) => !shown.has(word));
+    return ((isNeeded || addsMore || hasUnseen) && markdown) || text;
   } catch (error) {
     if (error instanceof LimitError) return null;
     throw error;
@@ -141,7 +148,8 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
       );
       head = `${INDENT.repeat(inner - 1)}${isMarker ? label : `- ${label}`.trim()} `;
     } else if (tag === 'ul' || tag === 'ol') inner += 1;
-    else if (depth === 0 && /^h\d$/.test(tag)) head = `${'#'.repeat(Number(tag[1]))} `;
+    else if (depth === 0 && /^h\d$/.test(tag) && !/^t[dh]$/.test(body.localName))
+      head = `${'#'.repeat(Number(tag[1]))} `;
     else if (depth === 0 && BLOCK.test(tag)) inner = tag === 'blockquote' ? 1 : indentOf(node);
     const mark = Object.hasOwn(MARKS, tag) ? MARKS[tag] : undefined;
     // Struck words have no other mark, so that neighbours join.

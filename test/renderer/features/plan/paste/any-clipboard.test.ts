@@ -281,3 +281,18 @@ test.each([
   for (const rows of [agendaOf(text).items, read.ok ? read.value.proposals : []])
     expect(rows.map(({ title }) => title).join(', ')).toBe(meant);
 });
+
+test.each([
+  ['a hidden row', 'a\t1\nsecret\t2', '<table><tr><td>a<td>1</table>', '| a | 1 |\n| --- |'],
+  ['a hidden word', 'a secret', '<p>a <span style="display: none">secret</span></p>', 'a'],
+  [
+    'a struck cell',
+    'a\t1',
+    '<style>.x{text-decoration:line-through}</style><table><tr><td class=x>a<td>1</table>',
+    '| ~~a~~ | 1 |\n| --- |',
+  ],
+  ['a raised figure', '106 t', '<p>10<sup>6</sup> t</p>', '10⁶ t'],
+  ['a heading in a cell', '', '<table><tr><td><h2>a</h2><td><ul><li>b</ul></table>', '| a | - b |\n| --- |'],
+])('a clipboard whose plain text misleads is read from its HTML: %s', (_, text, html, read) => {
+  expect(clipboardText({ text, html })).toBe(read);
+});
