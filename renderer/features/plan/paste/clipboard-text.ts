@@ -90,6 +90,8 @@ function pipeRows(table: HTMLTableElement): string[] {
 
 function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
   const lines: string[] = [];
+  // In and beside a table, a heading's mark would be read as text.
+  const hasHeadings = !rowsOf && body.localName === 'body';
   let runs: Run[] = [];
   /** The bullet or heading mark of the next line, with its indentation. */
   let head = '';
@@ -148,8 +150,7 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
       );
       head = `${INDENT.repeat(inner - 1)}${isMarker ? label : `- ${label}`.trim()} `;
     } else if (tag === 'ul' || tag === 'ol') inner += 1;
-    else if (depth === 0 && /^h\d$/.test(tag) && !/^t[dh]$/.test(body.localName))
-      head = `${'#'.repeat(Number(tag[1]))} `;
+    else if (depth === 0 && /^h\d$/.test(tag) && hasHeadings) head = `${'#'.repeat(Number(tag[1]))} `;
     else if (depth === 0 && BLOCK.test(tag)) inner = tag === 'blockquote' ? 1 : indentOf(node);
     const mark = Object.hasOwn(MARKS, tag) ? MARKS[tag] : undefined;
     // Struck words have no other mark, so that neighbours join.
