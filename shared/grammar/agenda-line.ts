@@ -62,7 +62,7 @@ const DATED_MINUTES =
 const CANCELLED =
   /^(?:cancell?ed|dropped|withdrawn) ?[:–—-] ?| ?[([] ?(?:cancell?ed|dropped|withdrawn) ?[)\]]$/i;
 const LENGTH_WITH_REMARK =
-  /(?<=[([])~?\d[\d.+-]* ?(?:m|mins?|minutes|h|hours?) (?!of )\p{Ll}[^()[\]]*?(?=, \p{Lu}|[)\]])/u;
+  /(?<=[([])~?\d[\d.+-]* ?(?:m|mins?|minutes|h|hours?) (?!of |per )\p{Ll}[^()[\]]*?(?=, \p{Lu}|[)\]])/u;
 const TICKET = /(?:^| )#([\p{L}\p{N}][\p{L}\p{N}_-]*)/gu;
 const ROUND = /^(?:round|runde|tour de table|ronda) ?: ?(?=\S)/i;
 const NAMES_IN_BRACKETS = / ?[([]([^()[\]]{1,120})[)\]]$/;
@@ -145,7 +145,8 @@ function takeStart(rest: Rest, list: List): WrittenTime | null {
   const lead = /^(?:at|from) (?=\d)/i.exec(rest.text)?.[0].length ?? 0;
   const text = halfWidth(rest.text.slice(lead));
   // "Noon meeting" has no time, and neither has a section numbered "10.10".
-  if (/^\p{L}+ \p{Ll}/u.test(text) || (/^\d\d\.\d\d /.test(text) && !isDottedTime(text, list))) return null;
+  if (/^\p{L}+ \p{Ll}/u.test(text) || (/^\d\d\.\d\d(?![ap])/i.test(text) && !isDottedTime(text, list)))
+    return null;
   const time = readTime(isDottedTime(text, list) ? text.replace('.', ':') : text);
   if (!time) return null;
   rest.cut(0, lead + time.text.length, 'time');
@@ -164,7 +165,7 @@ function takeInnerTime(rest: Rest): WrittenTime | null {
   });
   if (inner) return readTime(inner);
   const { words, hours } = takeHours(rest.text);
-  if (!/\p{L}/u.test(words) || hours?.end == null) return null;
+  if (!/\p{L}/u.test(words) || /\([^)]*$/.test(words) || hours?.end == null) return null;
   cutField(rest, words.length, rest.text.length - words.length, 'time');
   return hours;
 }
@@ -207,6 +208,8 @@ function takeDuration(rest: Rest): string {
     for (let count = MOST_LENGTH_WORDS; count > 0; count -= 1) {
       const from = end === null ? 0 : end - count;
       const duration = halfWidth(words.slice(from, from + count).join(' ')).replace(/^\((.*)\)$/, '$1');
+      // "3M contract" and "24 hour relay" are titles.
+      if (/^\d+M$|^[1-9]\d ?hour$/.test(duration) && end === null) continue;
       if (from < 0 || !isLength(duration) || IN_SENTENCE.test(words[from - 1] ?? '')) continue;
       if (DATED_MINUTES.test(words.slice(Math.max(0, from - 1), from + count + 1).join(' '))) continue;
       cutWords(rest, words, from, count);

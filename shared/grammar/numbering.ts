@@ -30,9 +30,10 @@ export const ANY_NUMBERING: List = () => ({
 
 export const BULLET: RegExp = /^(?:[-*+•◦▪●·–] |(?:-|\d\d?[.)])(?=\p{Lu}\p{Ll}))?(?:\[[ xX]?\] )?/u;
 const NUMBER =
-  /^(?:\d{3}[.)]|\(?(?:\d\d?|[a-h]|[IVX]{2,4})(?:\.| ?\))|\(?[A-HIVX] ?\)|\d{1,3}(?= M(?:inutes|INUTES) (?:of |OF |from |[–-] \d))|(?:TOP|Top|Item|Point|Punto) ?\d\d?(?:\.\d)?(?: ?[.:)–-]|(?<!Top.*)(?= \p{Lu})|(?<=TOP.*))|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:) /u;
+  /^(?:\d{3}[.)]|\d\d?\.?[ºª°]\.?(?! \p{Ll})|\(?(?:\d\d?|[a-h]|[IVX]{2,4})(?:\.| ?\))|\(?[A-HIVX] ?\)|\d{1,3}(?= M(?:inutes|INUTES) (?:of |OF |from |[–-] \d))|(?:TOP|Top|Item|Point|Punto) ?\d\d?(?:\.\d)?(?: ?[.:)–-]|(?<!Top.*)(?= \p{Lu})|(?<=TOP.*))|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:) /u;
 const DOUBTFUL = /^(?:(Top|Item|Point|Punto) ?(\d\d?)(?:\.\d)?|([A-Z])\.|((?:\d\d?\.)+)(\d\d?)\.?) /;
 const PLAIN = /^(\d\d?)\. (.*)/;
+const DATE_OR_AMOUNT = /^\d\d?\.(?:(?:0[1-9]|1[0-2])\. |\d\d ?(?:[€$£%]|(?:Euros?|EUR|USD|CHF|GBP)\b))/;
 const CLOCK = /^(?:[01]?\d|2[0-3])\.[0-5]\d(?![.\d])/;
 /** Times that a section is unlikely to have as its number. */
 const USUAL_TIME = /^(?:(?:[7-9]|[012]\d)\.[0-5]\d|\d\.(?:[2-5][05]|15|00))(?![.\d])/;
@@ -66,7 +67,10 @@ function numberingOf(lines: readonly string[]): Numbering {
   const isMinuteApart = places.some(({ line, head, number }) => CLOCK.test(line) && has(head, number - 1));
   return {
     words: counts('word'),
-    letters: counts('letter') || lines.some((line) => /^[IVX]{2,4}\. /.test(line)),
+    // Roman numbers that are typed one by one have no siblings.
+    letters:
+      counts('letter') ||
+      lines.some((line) => (lines.length > 1 ? /^[IVX]{2,4}\. / : /^[IVX]\. /).test(line)),
     sections: counts('section'),
     entries: new Set(
       lines.flatMap((line) => {
@@ -80,7 +84,7 @@ function numberingOf(lines: readonly string[]): Numbering {
 
 /** Whether `text` begins with a time that is written with a dot. */
 export function isDottedTime(text: string, list: List): boolean {
-  if (!CLOCK.test(text)) return false;
+  if (!CLOCK.test(text) || DATE_OR_AMOUNT.test(text)) return false;
   return SURE_TIME.test(text) || (list().dotted ? list().dotted === 'time' : USUAL_TIME.test(text));
 }
 
@@ -95,9 +99,13 @@ export function numberLength(text: string, list: List, hadBullet = false): numbe
   const sure = NUMBER.exec(text)?.[0];
   const [doubtful, word, , letter] = DOUBTFUL.exec(text) ?? [];
   if (sure || !doubtful) return sure?.length ?? 0;
-  if (word || letter) return list()[word ? 'words' : 'letters'] ? doubtful.length : 0;
+  if (word || letter)
+    return list()[word ? 'words' : 'letters'] || /^\S+ \d\d?:\d\d/.test(text) ? doubtful.length : 0;
   // After a bullet, a lone "3.1" is a version, and so is "2.0" anywhere.
-  const isSection = !hadBullet && (doubtful.endsWith('. ') || /^\S+(?<!\.0) \p{Lu}/u.test(text));
+  const isSection =
+    !hadBullet &&
+    !DATE_OR_AMOUNT.test(text) &&
+    (doubtful.endsWith('. ') || /^\S+(?<!\.0) \p{Lu}/u.test(text));
   const isNumber = isSection || list().sections || list().dotted === 'number';
   return isNumber && !isDottedTime(text, list) ? doubtful.length : 0;
 }

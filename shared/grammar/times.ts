@@ -19,7 +19,7 @@ const HALF = '(?:\\s?[ap]\\.?m\\b\\.?)';
 // "1.10" numbers a section; with a dot the hour has two digits.
 const CLOCK = `(?:(?:[01]?\\d|2[0-4])(?:[:h][0-5]\\d(?:${HALF})?|${HALF})|(?:[01]\\d|2[0-4])\\.[0-5]\\d(?:${HALF})?)`;
 const HOUR = `(?:[01]?\\d|2[0-4])(?:[:.h][0-5]\\d)?(?:${HALF})?`;
-const TO = '\\s*(?:-|–|—|−|→|\\bto\\b|\\buntil\\b|\\btill\\b)\\s*';
+const TO = '\\s*(?:-|–|—|−|→|\\bto\\b|\\buntil\\b|\\btill\\b|\\bbis\\b|à)\\s*';
 // Either side of a range may be a bare hour ("9-10:30"), never both. "10:00 - 15 min" is a start and a length.
 const RANGE = new RegExp(
   `^(?:(${CLOCK})${TO}(${HOUR})|(${HOUR})${TO}(${CLOCK}))(?![\\w:.]\\d|[\\p{L}\\d]|(?<![:.h]\\d\\d) (?:m|mins?|minutes?|h|hrs?|hours?)\\b)`,
@@ -36,7 +36,9 @@ export function readTime(text: string): WrittenTime | null {
   const trimmed = text
     .trim()
     .replace(/^(\d\d?:\d\d):00(?!\d)/, '$1')
-    .replace(/^(0\d|1[0-8])([0-5][05]) ?[-–] ?([0-2]\d)([0-5][05])\b/, '$1:$2-$3:$4');
+    .replace(/^(0\d|1[0-8])([0-5][05]) ?[-–] ?([0-2]\d)([0-5][05])\b/, '$1:$2-$3:$4')
+    // "9h" and "18 Uhr". Fewer hours are a length.
+    .replace(/^([7-9]|[01]\d|2[0-3])(?:h| Uhr)(?![\p{L}\d]| \d| \p{Ll})/u, '$1:00');
   const word = /^(?:noon|midday|midnight)(?!\p{L})/iu.exec(trimmed)?.[0];
   const named = word === undefined ? null : parseClock(word);
   if (word !== undefined && named !== null) {
@@ -54,7 +56,10 @@ export function readTime(text: string): WrittenTime | null {
   const shared = half !== undefined && !/[ap]\.?m/i.test(first) ? readClock(`${first} ${half}`) : null;
   const start = shared !== null && end !== null && shared <= end ? shared : own;
   if (start === null || (last !== undefined && end === null)) return null;
-  const rest = trimmed.slice(match[0].length).trim();
+  const rest = trimmed
+    .slice(match[0].length)
+    .replace(/^ Uhr\b/, '')
+    .trim();
   const written = text.trim();
   const halfless = [
     HALFLESS.test(first) && !half ? start : null,

@@ -24,7 +24,7 @@ export function addSlots(
   return doc.transact(
     () =>
       lines.filter((line) => {
-        const { newPeople, unclear, presenters, time: _, ...entry } = parseQuickEntry(line, known);
+        const { newPeople, unclear, presenters, time, ...entry } = parseQuickEntry(line, known);
         if (unclear.length > 0) return true;
         const added = newPeople.map((name): Person => {
           const kind = 'attendee';
@@ -32,7 +32,15 @@ export function addSlots(
         });
         known.push(...added);
         const all = [...presenters, ...added.map(({ id }) => id)];
-        addSlot(doc, newId, round, { ...entry, start: null, presenters: all }, at === undefined ? at : at++);
+        // A slot has no start of its own.
+        const title = time?.end === null ? `${time.text} ${entry.title}`.trim() : entry.title;
+        addSlot(
+          doc,
+          newId,
+          round,
+          { ...entry, title, start: null, presenters: all },
+          at === undefined ? at : at++,
+        );
         return false;
       }),
     LOCAL,

@@ -50,7 +50,12 @@ export function readAgenda(
   const builder = createAgendaBuilder(report);
   /** The roles of the lines still to come. What runs on after a topic's name is its text. */
   const roles = given && new Map(given);
-  const readTable = createTableReader({ ...builder, addItem: list }, report, accepts, roles && keepRow);
+  const readTable = createTableReader(
+    { ...builder, addItem: list },
+    report,
+    { accepts, isOwn },
+    roles && keepRow,
+  );
   /** Listed items that have no minutes yet, by `topicKey`. */
   const listed = new Map<string, ItemDraft>();
   /** The rows of Quorum's own agenda, by number or, without one, by title. Their notes follow the table. */
@@ -247,7 +252,8 @@ export function readAgenda(
     if (isText(nodes)) return 'prose';
     if (roles && hasRole(roles, nodes, ['topic'])) return 'item';
     if (isOwn) return 'prose';
-    return agendaLineKind(line, section?.role === 'listing' && !isNumbered && last === null);
+    const isListing = section?.role === 'listing' && !isNumbered;
+    return agendaLineKind(line, isListing && last === null, isListing ? paragraphs : null);
   }
 
   function isSubstantial(nodes: readonly HtmlNode[]): boolean {

@@ -20,7 +20,7 @@ import { namesOf } from '../people/linked-names.ts';
 import { moderatorLabel } from '../vocabulary.ts';
 import type { AgendaBuilder } from './agenda-builder.ts';
 import type { ItemDraft } from './agenda-draft.ts';
-import { listOfRows, readCellTime, readItemRow, rowText } from './item-row.ts';
+import { listOfRows, type RowContext, readCellTime, readItemRow, rowText } from './item-row.ts';
 
 const MODERATOR = /^(?:session |block )?(?:moderator|chair|facilitator)s?:?$/i;
 const TOTAL = /^(?:total|sum|summe|gesamt):? [\d:. hmin]+$/i;
@@ -28,7 +28,7 @@ const TOTAL = /^(?:total|sum|summe|gesamt):? [\d:. hmin]+$/i;
 export function createTableReader(
   builder: AgendaBuilder,
   report: ReportDraft,
-  accepts: (name: string) => boolean,
+  { accepts, isOwn }: Pick<RowContext, 'accepts' | 'isOwn'>,
   /** Once lines have their roles: takes a row that is text, and says whether it is. */
   keepText?: (row: PageRow, columns: Columns) => boolean,
 ): (table: PageTable) => void {
@@ -97,6 +97,7 @@ export function createTableReader(
       list,
       report,
       accepts,
+      isOwn,
       taken: day?.cell,
     });
     if (item.title === '')

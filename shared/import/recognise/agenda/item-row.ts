@@ -33,6 +33,8 @@ export interface RowContext {
   /** A cell that the caller has read: the day, or the state of a proposal. */
   readonly taken: PageCell | undefined;
   readonly isProposal?: boolean;
+  /** Quorum prints nothing but the title in its cell. */
+  readonly isOwn?: boolean | undefined;
 }
 
 const OUTCOMES = new Set<Column | null>(['minutes', 'action', 'actions', 'decisions']);
@@ -73,7 +75,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   const hasColumn = people.length > 0 && !isAlone;
   const struck = splitStruck(first.nodes);
   const written = struck?.struck ?? first.text;
-  const title = readItemLine(written, hasColumn ? { only: ['cancelled'] } : context);
+  const title = readItemLine(written, hasColumn || context.isOwn ? { only: ['cancelled'] } : context);
   for (const words of title.read) report.read(row.line, words, 'item');
   report.read(row.line, names.join(', '), 'presenter');
   const presenters = hasColumn ? names : title.presenters;

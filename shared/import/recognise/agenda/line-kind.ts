@@ -1,4 +1,6 @@
+import { readAgendaLine } from '../../../grammar/agenda-line.ts';
 import { markerOf } from '../../../grammar/markers.ts';
+import type { List } from '../../../grammar/numbering.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { isElement } from '../../tree/html-text.ts';
 import { type NodeLine, withoutHead } from '../../tree/lines.ts';
@@ -9,10 +11,14 @@ import { isPlanned } from './item-line.ts';
 
 export type AgendaLineKind = 'moderators' | 'day' | 'item' | 'prose';
 
-/** What a line of an agenda is. `takesBareTitle`: a few words without a number, a bullet or a time are an item here. */
+/**
+ * What a line of an agenda is. `takesBareTitle`: a few words without a number, a bullet or a time are an item here.
+ * `list` is given below the heading "Agenda", where a short line with any field is one.
+ */
 export function agendaLineKind(
   { nodes, listed: isEntry }: NodeLine,
   takesBareTitle: boolean,
+  list: List | null,
 ): AgendaLineKind {
   const { first, rest } = firstLine(nodes);
   const { text } = first;
@@ -26,5 +32,8 @@ export function agendaLineKind(
   // A line in italics is a remark on the session: its hours and its room.
   if (nodes.every((node) => isElement(node, 'em', 'i'))) return 'prose';
   const isBareTitle = takesBareTitle && /^\p{Lu}[^.:!]{2,60}$/u.test(text);
-  return isPlanned(text) || /^\d{1,2}[.)] /.test(text) || isBareTitle ? 'item' : 'prose';
+  const read = list && /^.{0,79}[^.]$/.test(text) ? readAgendaLine(text, { list }) : null;
+  const hasFields =
+    read?.title && (read.duration || read.kind !== 'topic' || read.spans[0]?.field === 'number');
+  return isPlanned(text) || /^\d{1,2}[.)] /.test(text) || isBareTitle || hasFields ? 'item' : 'prose';
 }

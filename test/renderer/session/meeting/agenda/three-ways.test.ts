@@ -98,6 +98,16 @@ test.each([
   ['Roof (30+ min)', '30|Roof'],
   ['(408) 555 lines', '(408) 555 lines'],
   ['3. März Abgabe', '3. März Abgabe'],
+  ['TOP 8: 15.03. Sommerfest', '15.03. Sommerfest'],
+  ['TOP 9: 12.50 Euro Beitrag', '12.50 Euro Beitrag'],
+  ['3M contract renewal', '3M contract renewal'],
+  ['24 hour relay', '24 hour relay'],
+  ['Comments (3 minutes per speaker)', 'Comments (3 minutes per speaker)'],
+  ['18:30 Uhr Begrüßung', '18:30|Begrüßung'],
+  ['20 Uhr Ende', 'close|20:00|Ende'],
+  ['9h Accueil', '9:00|Accueil'],
+  ['2h Atelier', '120|Atelier'],
+  ['1º Saludo', 'Saludo'],
   ['Bio break', 'break|Bio break'],
   ['Mittagessen', 'break|Mittagessen'],
   ['Break 15', 'break|15|Break'],
@@ -125,6 +135,22 @@ describe.each([
   test.each(['headings', 'table', 'bullets'] as const)('is imported alike from %s', async (layout) => {
     expect((await imported(lines, layout)).join('; ')).toBe(items);
   });
+});
+
+test('a typed line has no siblings, and yet a Roman number is one and a date is none', () => {
+  expect(['I. 7:00 p.m. Call to order', 'V. Other business', '15.03. Sommerfest'].map(typed)).toEqual([
+    '19:00|Call to order',
+    'Other business',
+    '15.03. Sommerfest',
+  ]);
+});
+
+test('each numbered or timed line below “Agenda” in a text is an item', async () => {
+  const lines = ['I. Call to order', 'II. Budget (20 min)', 'III. Roof (10 min)', 'Wrap-up 5m', 'End'];
+  const file = new TextEncoder().encode(['Club', 'Date: 2026-05-06', '', 'Agenda', ...lines].join('\n'));
+  const read = await importFile('club.txt', file, { newId, now: 0 as Instant, timeZone: null });
+  const items = read.ok ? agendaItems(read.value.record.days).map((item) => brief(item, [])) : [];
+  expect(items).toEqual(['Call to order', '20|Budget', '10|Roof', '5|Wrap-up', 'close|End']);
 });
 
 test('a line that is put together at random gives the fields that went into it', async () => {
