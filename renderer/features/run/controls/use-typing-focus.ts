@@ -39,7 +39,8 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean, show: 
     if (!isGranted || editor === undefined) request.endHold?.();
     else if (isCovered || (!editor && request.endHold)) return request;
     else if (editor) whenComposed(() => enter(visit, item, request.place));
-    else return { ...request, endHold: holdTyping({ work: loadEditor(), changesView: true }) };
+    // The keys stay with their item, which may be confidential.
+    else return { ...request, item, endHold: holdTyping({ work: loadEditor(), changesView: true }) };
     return null;
   });
   // In the next frame, so that what a control or an overlay has done is drawn.
