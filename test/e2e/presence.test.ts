@@ -226,6 +226,16 @@ describe('an item that is removed', () => {
     await expect.poll(hasFocus).toBe(true);
   });
 
+  test('comes back with the next words of somebody who was typing in it', async () => {
+    await minutes().getByText('Queries return').click();
+    await page.keyboard.type('x');
+    await page.evaluate(() => window.others.remove('Leila Sato', 'search'));
+    await page.getByRole('button', { name: 'Restore item' }).waitFor();
+    await page.keyboard.type('Still talking');
+    await minutes().getByText('Still talking').waitFor();
+    expect(await title('Search index trial').count()).toBe(1);
+  });
+
   test('and stays because somebody wrote in it meanwhile, is told of to who removed it', async () => {
     await page.evaluate(() => window.others.removeWhileWritten('Leila Sato', 'archive'));
     await page

@@ -1,5 +1,5 @@
 // In place of an item that somebody removed while one was in it. Nothing else is shown by itself: the next words would be
-// written there.
+// written there. They bring the item back instead, as they would if the removal had arrived a moment later.
 
 import { CalendarX2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -10,10 +10,14 @@ import { shownName, shownTitle } from '../../../../shared/i18n/display-names.ts'
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { toWrite } from '../../../session/meeting/run/to-write.ts';
+import { useListen } from '../../../stores/listen.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
+import { holdTyping } from '../../../ui/hold-typing.ts';
+import { isWritingKey } from '../../../ui/keyboard/replay-key.ts';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
+import { useVisit } from '../visit.ts';
 
 export function GoneItem({ fate }: { readonly fate: ItemFate }) {
   const { item, own } = fate;
@@ -32,6 +36,15 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
     navigate(`/m/${id}/run/${item}`, { replace: true, state: toWrite(item) });
     bringBackItem(doc, item);
   };
+  const { typedIn } = useVisit();
+  useListen(readOnly || own ? null : window, {
+    keydown: (event) => {
+      const isFree = document.activeElement?.matches('body, main') && typedIn.getState().has(item);
+      if (!isFree || !isWritingKey(event) || !/^(?:[\p{L}\p{N}]|Process|Dead)$/u.test(event.key)) return;
+      holdTyping({ changesView: true });
+      bringBack();
+    },
+  });
   return (
     <Empty
       icon={<CalendarX2 size={20} />}
