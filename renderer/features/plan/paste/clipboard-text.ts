@@ -133,7 +133,10 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
       return;
     }
     if (tag === 'pre') {
-      const code = ['```', ...node.textContent.trimEnd().split('\n'), '```'];
+      const rows = node.textContent.trimEnd().split('\n');
+      // A cell has no fences.
+      const code =
+        body.localName === 'body' ? ['```', ...rows, '```'] : rows.map((row) => escaped(row, false));
       lines.push(code.map((line) => INDENT.repeat(depth) + line).join('\n'));
       return;
     }

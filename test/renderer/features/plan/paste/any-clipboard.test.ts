@@ -291,6 +291,7 @@ test.each([
     '<style>.x{text-decoration:line-through}</style><table><tr><td class=x>a<td>1</table>',
     '| ~~a~~ | 1 |\n| --- |',
   ],
+  ['code in a cell', 'x', '<table><tr><td><pre>a\nb</pre><td>1</table>', '| a<br>b | 1 |\n| --- |'],
   ['a raised figure', '106 t', '<p>10<sup>6</sup> t</p>', '10⁶ t'],
   ['a heading in a cell', '', '<table><tr><td><h2>a</h2><td><ul><li>b</ul></table>', '| a | - b |\n| --- |'],
 ])('a clipboard whose plain text misleads is read from its HTML: %s', (_, text, html, read) => {
