@@ -68,7 +68,8 @@ const ROUND = /^(?:round|runde|tour de table|ronda) ?: ?(?=\S)/i;
 const NAMES_IN_BRACKETS = / ?[([]([^()[\]]{1,120})[)\]]$/;
 const NAMES_BEHIND =
   /(?: (?:[–—]|--?) |,? (presented by|led by|presenter:|speaker:|lead:) )((?:(?! - )[^–—]){2,120})$/i;
-const NAMES_OF_SLOT = /(?:: | (?=@))(.+)$/;
+/** A wiki's "Unknown User (jdoe)" has brackets of its own. */
+const NAMES_OF_SLOT = [/(?:: | (?=@))(.+)$/, / ?\(([^()]*\([^()]*\))\)$/];
 const LOOSE_ENDS = [
   /^ /,
   /^(?:[,|–—]|[.:-]+(?= |$)) ?/,
@@ -253,7 +254,7 @@ function takePresenters(
   { accepts = () => false, slotNames }: LineOptions,
   isTimed: boolean,
 ): { readonly names: readonly string[]; readonly notes: readonly string[] } | null {
-  for (const pattern of [NAMES_IN_BRACKETS, NAMES_BEHIND, ...(slotNames ? [NAMES_OF_SLOT] : [])]) {
+  for (const pattern of [NAMES_IN_BRACKETS, NAMES_BEHIND, ...(slotNames ? NAMES_OF_SLOT : [])]) {
     const match = pattern.exec(rest.text);
     if (!match?.index) continue;
     const text = match.at(-1) ?? '';
