@@ -32,10 +32,11 @@ export function openJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, c
 
   function write(update: Uint8Array, durable: Promise<void>): void {
     try {
-      if (!globalThis.window?.localStorage) return;
-      localStorage.setItem(key, JSON.stringify([meeting, crc32(update), toBase64(update)]));
+      const storage = globalThis.window?.localStorage;
+      if (!storage) return;
+      storage.setItem(key, JSON.stringify([meeting, crc32(update), toBase64(update)]));
       const entry = ++entries;
-      void durable.then(() => entry === entries && localStorage.removeItem(key));
+      void durable.then(() => entry === entries && storage.removeItem(key));
     } catch (error) {
       // Too large, or blocked. Closing asks about one's own changes, and other people still have theirs.
       console.warn('Unsaved changes could not be journalled', error);
