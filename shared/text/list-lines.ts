@@ -6,7 +6,7 @@ export const BULLET = /^([ \t]*)(?:([-*•◦▪‣·–])|(0|[1-9]\d{0,3})[.)])
 export const LETTERED = /^([ \t]*)\(?(?:[a-z]|[ivx]{2,4})[.)][ \t]+(?=\S)/;
 
 /** For Markdown, which has no lettered lists: such lines below a point become paragraphs of it, and keep their letters. */
-export function withoutLetters(lines: readonly string[]): readonly string[] {
+export function nestLetters(lines: readonly string[]): readonly string[] {
   let indent = 0;
   return lines.map((line) => {
     if (indent > 0 && LETTERED.test(line)) return `\n${' '.repeat(indent)}${line.trimStart()}`;

@@ -1,5 +1,6 @@
 // Reads a cell of a pasted Markdown table, where `<br>` stands for the end of a line.
 
+import { findSigns } from '../../text/list-lines.ts';
 import { element, type HtmlNode, MAX_NODES } from '../tree/html-tree.ts';
 import { inlineNodes, notesOf, readOutline } from './outline.ts';
 import type { ReadCell } from './paste-rows.ts';
@@ -12,7 +13,8 @@ export function markdownCells(): ReadCell {
   const budget = { nodes: MAX_NODES };
   return (cell, line) => {
     const text = cell.replace(/<br ?\/?>/gi, '\n');
-    if (HAS_LIST.test(text)) return onLine(notesOf(readOutline(text)), line);
+    if (HAS_LIST.test(text) && findSigns(text.split('\n')).size === 0)
+      return onLine(notesOf(readOutline(text)), line);
     return text
       .split('\n')
       .flatMap((source) => [element('br', [], line), ...inlineNodes(source, line, budget)])

@@ -1,7 +1,7 @@
 // Pasted Markdown as HTML, through the importer's parser.
 
 import type { MarkdownIt } from 'markdown-it';
-import { withoutLetters } from '../../text/list-lines.ts';
+import { nestLetters } from '../../text/list-lines.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { createMarkdown } from '../formats/markdown-page.ts';
 import { isDelimiterRow } from '../formats/pipe-rows.ts';
@@ -29,7 +29,7 @@ export function keepLiterals(markdown: MarkdownIt): void {
 /** Rewrites habits of plain text that Markdown would misread. */
 function strictMarkdown(text: string): string {
   return (
-    withoutLetters(text.split('\n'))
+    nestLetters(text.split('\n'))
       .join('\n')
       .replace(/^([ \t]*)[•◦▪‣·–][ \t]+/gm, '$1- ')
       // A list under a number needs three spaces.

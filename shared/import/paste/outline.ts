@@ -5,6 +5,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { readAgendaLine } from '../../grammar/agenda-line.ts';
 import { type List, listOf, numberLength } from '../../grammar/numbering.ts';
 import { readTime } from '../../grammar/times.ts';
+import { findSigns } from '../../text/list-lines.ts';
 import { LIST_LABEL, numberOfLabel } from '../../text/list-numbers.ts';
 import { keepFigures } from '../formats/markdown-figures.ts';
 import { paragraphNode, textNode } from '../recognise/agenda/agenda-draft.ts';
@@ -132,6 +133,7 @@ function sourceLines(text: string): readonly SourceLine[] {
       listOf(() => all.map((line) => line.replace(/^\s*#+ |[*_]{2}/g, ''))),
     ]),
   );
+  const signs = findSigns(raws);
   const lines: SourceLine[] = [];
   let fence: SourceLine | null = null;
   for (const [index, raw] of raws.entries()) {
@@ -151,7 +153,7 @@ function sourceLines(text: string): readonly SourceLine[] {
     else {
       const level = /^#{1,6}(?=\s)/.exec(plain)?.[0].length ?? 0;
       const rest = level > 0 ? plain.slice(level).replace(/ #+$/, '').trim() : plain;
-      const marker = markerOf(rest, base.list);
+      const marker = signs.has(index) ? '' : markerOf(rest, base.list);
       const source = rest
         .slice(marker.length)
         .trim()
@@ -217,10 +219,11 @@ export function notesOf(points: readonly Point[], isNested = false): HtmlNode[] 
       entries = [];
       notes.push(element('ul', entries, line));
     }
-    // Markdown may number every entry "1.", and the notes have no lettered lists.
-    number = /^\(?\w+[.)]$/.test(marker) ? Math.max(number + 1, numberOfLabel(marker) ?? 0) : 0;
+    // Markdown may number every entry "1.". A letter stays in the text, where others may refer to it.
+    number = /^\(?\d+[.)]$/.test(marker) ? Math.max(number + 1, numberOfLabel(marker) ?? 0) : 0;
     const content = [paragraphNode(words, line), ...notesOf(children, marker === '')];
-    entries.push(element('li', content, line, number > 0 ? { [LIST_LABEL]: `${number}.` } : {}));
+    const label = number > 0 ? `${number}.` : /^\(?[a-z]+[.)]$/i.test(marker) && marker;
+    entries.push(element('li', content, line, label ? { [LIST_LABEL]: label } : {}));
   }
   return notes;
 }

@@ -111,7 +111,8 @@ test.each([
 
 test.each([
   ['•\tBudget\no\tQuotes\n•\tRoof\t5 min', 'Budget{Quotes} Roof'],
-  ['1.\tBudget\na.\tQuotes\n2.\tRoof', 'Budget{Quotes} Roof'],
+  ['1.\tBudget\na.\tQuotes\n2.\tRoof', 'Budget{a. Quotes} Roof'],
+  ['1. Budget\n   - 500\n2. Roof', 'Budget{- 500} Roof'],
   ['1. Budget\n- Quotes\n2. Roof\n2.1 Tiles', 'Budget{Quotes} Roof{2.1 Tiles}'],
   ['**Budget**\n- Quotes\n\n**Roof**\n- Tiles', 'Budget{Quotes} Roof{Tiles}'],
   ['- Budget:\n  - Chair: Ola Berg\n- 12 May: party', 'Budget{Chair: Ola Berg} 12 May: party'],
