@@ -14,8 +14,14 @@ const DRAIN_MS = 500;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** What Chromium prints where it may neither create user namespaces nor use its setuid helper. */
 const NO_SANDBOX = /SUID sandbox helper|No usable sandbox|Failed to move to new namespace/;
+/** What Chromium prints when its GPU process keeps crashing, as on Windows when its sandbox may not read Electron's files. */
+const NO_GPU_PROCESS = /GPU process isn't usable/;
 
-export async function runElectron(path: string, args: readonly string[]): Promise<ElectronEnd> {
+export async function runElectron(
+  path: string,
+  args: readonly string[],
+  platform: NodeJS.Platform = process.platform,
+): Promise<ElectronEnd> {
   // VS Code sets this variable for its extensions, and Electron would then run the app as a Node script.
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: undefined, [LAUNCHER.variable]: '1' };
   const child = spawn(path, args, { env, stdio: ['inherit', 'pipe', 'pipe'] });
@@ -54,7 +60,9 @@ export async function runElectron(path: string, args: readonly string[]): Promis
   clearTimeout(overdue);
 
   if (outcome === null && end !== 0 && NO_SANDBOX.test(errors)) return { failure: sandboxAdvice(path) };
+  const lacksPermission = outcome === null && platform === 'win32' && NO_GPU_PROCESS.test(errors);
   printErrors();
+  if (lacksPermission) return { failure: permissionAdvice(path) };
   if (end instanceof Error) return { failure: `Electron could not start: ${end.message}` };
   if (outcome === 'overdue')
     return { failure: `Electron did not show the app within ${WINDOW_WITHIN_MS / 1000} s` };
@@ -77,6 +85,11 @@ function ended(child: ChildProcess): Promise<number | Error> {
       }, DRAIN_MS).unref(),
     );
   });
+}
+
+/** S-1-15-2-2 is the group "All restricted application packages", which gets to read and run. See electron/electron#51761. */
+function permissionAdvice(electron: string): string {
+  return `Electron's sandbox probably cannot read its own files, which happens when another program leaves permissions behind on a folder above them; to let it read them, run: icacls "${dirname(electron)}" /grant "*S-1-15-2-2:(OI)(CI)(RX)"`;
 }
 
 function sandboxAdvice(electron: string): string {

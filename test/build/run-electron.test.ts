@@ -1,14 +1,18 @@
 // Node stands in for Electron: each script does what the app, or Chromium, does in that situation.
+import { dirname } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { runElectron, WINDOW_WITHIN_MS } from '../../build/scripts/run-electron.ts';
 import { LAUNCHER } from '../../shared/ipc/launcher.ts';
 
 const SHOW = `if (process.env.${LAUNCHER.variable}) console.log('${LAUNCHER.line}');`;
 
-function run(script: string): { end: ReturnType<typeof runElectron>; printed: () => string } {
+function run(
+  script: string,
+  platform?: NodeJS.Platform,
+): { end: ReturnType<typeof runElectron>; printed: () => string } {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   return {
-    end: runElectron(process.execPath, ['-e', script]),
+    end: runElectron(process.execPath, ['-e', script], platform),
     printed: () => write.mock.calls.map(([text]) => text).join(''),
   };
 }
@@ -28,6 +32,24 @@ test.each([
   });
   expect(JSON.stringify(await end)).not.toContain('no-sandbox');
   expect(printed()).toBe('');
+});
+
+const GPU_CRASH = `console.error("FATAL:gpu_data_manager_impl_private.cc:417] GPU process isn't usable. Goodbye."); process.exitCode = 3`;
+
+test('on Windows, an unusable GPU process is told with its likely cause and the cure', async () => {
+  const { end, printed } = run(GPU_CRASH, 'win32');
+  expect(await end).toEqual({ failure: expect.stringMatching(/^[^\n]*leaves permissions behind[^\n]*$/) });
+  expect(await end).toEqual({
+    failure: expect.stringContaining(
+      `run: icacls "${dirname(process.execPath)}" /grant "*S-1-15-2-2:(OI)(CI)(RX)"`,
+    ),
+  });
+  expect(printed()).toContain("GPU process isn't usable");
+});
+
+test('that advice is not given on other systems, nor once the app has run', async () => {
+  expect(await run(GPU_CRASH, 'linux').end).toEqual({ failure: 'Electron could not start here, see above' });
+  expect(await run(`${SHOW} ${GPU_CRASH}`, 'win32').end).toEqual({ exitCode: 3 });
 });
 
 test('another failure before the window is passed on in its own words', async () => {
