@@ -65,16 +65,68 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await press('ControlOrMeta+f');
   await bar().getByRole('textbox', { name: 'Find' }).fill('the');
   await bar()
-    .getByRole('button', { name: /^\d+ in \d+ items$/ })
+    .getByRole('button', { name: /^In \d+ items$/ })
     .waitFor();
   const before = page.url();
   for (let step = 0; page.url() === before && step < 200; step += 1) await press('Enter');
   expect(new URL(page.url()).hash).not.toBe(hash);
-  await expect.poll(count).toMatch(/^1 of [1-9]/);
+  await expect.poll(count).toMatch(/^[1-9]\d* of [1-9]/);
   await press('Escape');
   await page.waitForURL((url) => url.hash === hash);
   await expect.poll(() => minutes().evaluate((field) => field === document.activeElement)).toBe(true);
   await page.keyboard.type('!');
   await minutes().getByText('three zebras. Zebr!').waitFor();
+  expect(app.problems).toEqual([]);
+});
+
+test('in All notes, Find stays on the page, and one count runs through the whole meeting', async () => {
+  await page.goto('about:blank');
+  await page.goto(app.url);
+  await page.getByRole('button', { name: /^Start now/ }).click();
+  await minutes().and(page.locator(':focus')).waitFor();
+  await page.getByLabel('New agenda item').pressSequentially('Dues\nRoof\nGate\n');
+  await page.getByRole('radio', { name: 'All notes' }).click();
+  const long = 'x\n'.repeat(40);
+  for (const [title, text] of [
+    ['Gate', `${long}yak 5`],
+    ['Roof', `yak 3\n${long}yak 4`],
+    ['Dues', 'yak 2'],
+    ['Discussion', 'yak 1'],
+  ] as const) {
+    await page.locator('nav li[data-files-of]').getByText(title).click();
+    await page.getByRole('textbox', { name: `Minutes of ${title}` }).click();
+    await page.keyboard.type(text);
+  }
+  /** The count, and the line of the current match if nothing hides it. */
+  const seen = async () => [
+    await count(),
+    await page.evaluate(() => {
+      const [hit] = CSS.highlights.get('found-current') ?? [];
+      if (!(hit instanceof Range)) return null;
+      const { x, y, height } = hit.getBoundingClientRect();
+      return document.elementFromPoint(x + 2, y + height / 2)?.closest('[data-all-notes] p')?.textContent;
+    }),
+  ];
+  await press('ControlOrMeta+f');
+  await bar().getByRole('textbox', { name: 'Find' }).fill('yak');
+  await expect.poll(seen).toEqual(['1 of 5', 'yak 1']);
+  await bar().getByRole('button', { name: 'In 4 items' }).waitFor();
+  // The neighbours' matches are marked too.
+  expect(await page.evaluate(() => CSS.highlights.get('found')?.size)).toBeGreaterThan(2);
+  for (const [key, places] of [
+    ['Enter', [2, 3, 4, 5, 1]],
+    ['Shift+Enter', [5, 4, 3, 2]],
+  ] as const)
+    for (const place of places) {
+      await press(key);
+      await expect.poll(seen).toEqual([`${place} of 5`, `yak ${place}`]);
+    }
+
+  await press(shortcut('replace'));
+  await bar().getByRole('textbox', { name: 'Replace with' }).fill('ox');
+  await bar().getByRole('button', { name: 'Replace all in this item' }).click();
+  await expect.poll(count).toBe('0 of 4');
+  await bar().getByRole('button', { name: 'Replace everywhere' }).click();
+  await expect.poll(count).toBe('0 of 0');
   expect(app.problems).toEqual([]);
 });

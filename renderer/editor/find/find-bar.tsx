@@ -32,7 +32,7 @@ import { goBack, selectHit, type Whereabouts } from './where-one-was.ts';
 export interface FindBarProps {
   /** Holds the bar and, marked `data-findable`, the texts. */
   readonly scroller: RefObject<HTMLElement | null>;
-  /** The agenda item on screen. */
+  /** The selected agenda item. In All notes, others are on screen too. */
   readonly item: string;
   /** How often the words stand in each item of the agenda, in its order. */
   readonly count: (find: Finder) => readonly FoundItem[];
@@ -54,21 +54,30 @@ const OPTIONS = [
   { id: 'matchAccents', label: 'editor.find.matchAccents', sign: 'é' },
 ] as const;
 
+const sum = (items: readonly FoundItem[]): number => items.reduce((all, { count }) => all + count, 0);
+
 export function FindBar(props: FindBarProps) {
   const { scroller, item, count, show, query, asked, replacing, replaceEverywhere, onEnd } = props;
   const bar = useRef<HTMLDivElement>(null);
   const wayBack = useWayBack(scroller, bar, item);
   const setQuery = props.onQuery;
   const find = useMemo(() => createFinder(query), [query]);
-  const hits = useHits(scroller, find);
+  const { hits, onScreen } = useHits(scroller, find, item);
+  const [replacements, setReplacements] = useState(0);
   // The whole meeting is counted once the field has shown what was typed, and again when the texts here have changed.
   const counted = useDeferredValue(find);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
-  const items = useMemo(() => (counted ? count(counted) : []), [counted, count, hits.length]);
+  const known = useMemo(
+    () => (counted ? count(counted) : []),
+    [counted, count, onScreen.length, replacements],
+  );
+  const items = known.map((each) => (each.id === item ? { ...each, count: hits.length } : each));
+  const place = items.findIndex(({ id }) => id === item);
   const countNow = () => (find ? count(find) : []);
-  const { at, step, goTo } = useSteps({ scroller, bar, hits, query, item, count: countNow, show });
+  const { at, step, goTo } = useSteps({ scroller, bar, hits, onScreen, query, item, count: countNow, show });
   const mayTakeFocus = useMayTakeFocus();
   const current = hits[at];
+  const part = current ? sum(items.slice(0, place)) + at + 1 : 0;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: each time one asks for it
   useEffect(() => {
@@ -87,7 +96,7 @@ export function FindBar(props: FindBarProps) {
     // Without the bar the texts stand where they stood.
     flushSync(onEnd);
     if (!where) return;
-    if (where.item !== item) show(where.item);
+    if (where.item !== item) flushSync(() => show(where.item));
     if (scroller.current) goBack(where, scroller.current);
   };
   const close = (): void => leaveFor(wayBack());
@@ -139,9 +148,7 @@ export function FindBar(props: FindBarProps) {
               step(event.shiftKey ? -1 : 1);
             }}
           />
-          <output className={styles.count}>
-            {find && t('common.partOf', { part: at + 1, total: hits.length })}
-          </output>
+          <output className={styles.count}>{find && t('common.partOf', { part, total: sum(items) })}</output>
         </div>
         {replacing && (
           <ReplaceRow
@@ -152,6 +159,7 @@ export function FindBar(props: FindBarProps) {
               replaceEverywhere &&
               ((words) => {
                 if (find) replaceEverywhere(find, words);
+                setReplacements(replacements + 1);
               })
             }
           />
@@ -187,7 +195,7 @@ export function FindBar(props: FindBarProps) {
             {sign}
           </button>
         ))}
-        {find && <Elsewhere items={items} item={item} here={hits.length} goTo={goTo} />}
+        {find && <Elsewhere found={items.filter((each) => each.count > 0)} goTo={goTo} />}
         <IconButton
           size="sm"
           className={styles.close}
@@ -201,24 +209,15 @@ export function FindBar(props: FindBarProps) {
   );
 }
 
-/** How much the whole meeting has, and where. */
-function Elsewhere(props: {
-  readonly items: readonly FoundItem[];
-  readonly item: string;
-  readonly here: number;
-  readonly goTo: (item: string) => void;
-}) {
-  const { items, item, here, goTo } = props;
-  const found = items
-    .map((each) => (each.id === item ? { ...each, count: here } : each))
-    .filter((each) => each.count > 0);
-  const all = found.reduce((sum, each) => sum + each.count, 0);
-  if (all === 0) return <span className={styles.none}>{t('editor.find.none')}</span>;
+/** The items that have matches. */
+function Elsewhere(props: { readonly found: readonly FoundItem[]; readonly goTo: (item: string) => void }) {
+  const { found, goTo } = props;
+  if (found.length === 0) return <span className={styles.none}>{t('editor.find.none')}</span>;
   return (
     <MenuButton
       size="sm"
       variant="quiet"
-      label={t('editor.find.total', { matches: all, items: found.length })}
+      label={t('editor.find.inItems', { items: found.length })}
       items={found.map(({ id, title, count }) => ({
         id,
         label: title,

@@ -7,7 +7,7 @@ const CURRENT = 'found-current';
 
 export function paintHits(hits: readonly Range[], current: Range | null): void {
   if (typeof Highlight === 'undefined') return;
-  CSS.highlights.set(ALL, new Highlight(...hits.filter((hit) => hit !== current)));
+  CSS.highlights.set(ALL, new Highlight(...hits));
   const one = current ? new Highlight(current) : new Highlight();
   one.priority = 1;
   CSS.highlights.set(CURRENT, one);

@@ -2,20 +2,33 @@ import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { Finder } from './find-words.ts';
 import { findHits } from './hits.ts';
 
+interface Hits {
+  /** The hits in the selected item. The array stays the same while only other items change. */
+  readonly hits: readonly Range[];
+  /** In All notes, these include the hits in the items around it. */
+  readonly onScreen: readonly Range[];
+}
+
+const NONE: Hits = { hits: [], onScreen: [] };
+
 /** What is found in the texts on screen. Follows what is written meanwhile, at most once a frame. */
-export function useHits(root: RefObject<HTMLElement | null>, find: Finder | null): readonly Range[] {
-  const [hits, setHits] = useState<readonly Range[]>([]);
+export function useHits(root: RefObject<HTMLElement | null>, find: Finder | null, item: string): Hits {
+  const [found, setFound] = useState(NONE);
   // After a passive effect, the next key could still act on the hits of fewer letters.
   useLayoutEffect(() => {
     const text = root.current;
     if (!text || !find) {
-      setHits([]);
+      setFound(NONE);
       return;
     }
     let frame = 0;
+    let hits: readonly Range[] = [];
     const look = () => {
       frame = 0;
-      setHits(findHits(text, find));
+      const all = findHits(text, find);
+      const own = all.filter((hit) => (sectionOf(hit) ?? item) === item);
+      if (own.length !== hits.length || own.some((hit, at) => !isSame(hit, hits[at]))) hits = own;
+      setFound({ hits, onScreen: all });
     };
     const changed = new MutationObserver(() => {
       frame ||= requestAnimationFrame(look);
@@ -26,6 +39,12 @@ export function useHits(root: RefObject<HTMLElement | null>, find: Finder | null
       changed.disconnect();
       cancelAnimationFrame(frame);
     };
-  }, [root, find]);
-  return hits;
+  }, [root, find, item]);
+  return found;
 }
+
+const sectionOf = ({ startContainer }: Range): string | undefined =>
+  startContainer.parentElement?.closest<HTMLElement>('[data-all-notes] > *')?.dataset.filesOf;
+
+const isSame = (a: Range, b: Range | undefined): boolean =>
+  a.startContainer === b?.startContainer && a.startOffset === b.startOffset && `${a}` === `${b}`;

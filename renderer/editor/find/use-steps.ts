@@ -1,4 +1,4 @@
-// Goes through what was found, one after the other: through the texts on screen, then on to the next item that has some.
+// Goes through what was found, one after the other: through the selected item's texts, then on to the next item that has some.
 
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { announce } from '../../ui/overlays/live-region.tsx';
@@ -12,7 +12,7 @@ export interface FoundItem {
 }
 
 export interface Steps {
-  /** Place of the current hit among those on screen; -1 without any. */
+  /** Place of the current hit among those of the item; -1 without any. */
   readonly at: number;
   readonly step: (by: 1 | -1) => void;
   readonly goTo: (item: string) => void;
@@ -23,6 +23,7 @@ export function useSteps(props: {
   /** What lies over the top of the scroller. */
   readonly bar: RefObject<HTMLElement | null>;
   readonly hits: readonly Range[];
+  readonly onScreen: readonly Range[];
   /** What is looked for. */
   readonly query: unknown;
   readonly item: string;
@@ -30,7 +31,7 @@ export function useSteps(props: {
   readonly count: () => readonly FoundItem[];
   readonly show: (item: string) => void;
 }): Steps {
-  const { scroller, bar, hits, query, item, count, show } = props;
+  const { scroller, bar, hits, onScreen, query, item, count, show } = props;
   const [current, setCurrent] = useState<Range | null>(null);
   /** Which hit is wanted of an item whose texts are still to come. */
   const coming = useRef<1 | -1 | null>(null);
@@ -69,8 +70,8 @@ export function useSteps(props: {
   };
 
   useEffect(() => {
-    paintHits(hits, hit);
-  }, [hits, hit]);
+    paintHits(onScreen, hit);
+  }, [onScreen, hit]);
   useEffect(() => clearHits, []);
   // A passive effect could run after the next Enter, and take its step back.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts of the next item come one after the other

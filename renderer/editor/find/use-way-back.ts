@@ -13,7 +13,7 @@ export function useWayBack(
 ): () => Whereabouts | null {
   const note = (focus: Element | null): Whereabouts | null =>
     scroller.current && noteWhere(item, scroller.current, focus);
-  // All notes replaces its editors when the bar opens, so the first place is noted before that.
+  // The first place is noted before the bar takes the focus and moves the texts.
   const [first] = useState(() => note(document.activeElement));
   const back = useRef(first);
   const isOutside = useRef(false);

@@ -82,7 +82,7 @@ test('the editor: line kinds, menus, links and find', async () => {
   await page.getByText(t('editor.find.none')).waitFor();
   await checkScreen(page, 'editor-find-nothing');
   await find.fill(own('roof'));
-  await byRole(page, 'button', 'editor.find.total', { matches: 1, items: 1 }).waitFor();
+  await byRole(page, 'button', 'editor.find.inItems', { items: 1 }).waitFor();
   await checkWideAndNarrow(page, 'editor-find');
 });
 

@@ -54,9 +54,9 @@ export function MinutesPage(props: {
   };
   const other = layout === 'all' ? 'item' : 'all';
   useOffered([{ id: 'run-layout', label: t(`run.layout.${other}`), isRare: true, run: () => choose(other) }]);
-  // Find steps through the meeting item by item.
+  // The find bar takes the place of the row with the layouts.
   const isFinding = useIsFinding();
-  const isAll = layout === 'all' && !isFinding;
+  const isAll = layout === 'all';
   return (
     <ToolbarSlot value={slot}>
       {!isFinding && (
