@@ -51,7 +51,7 @@ import { reportWindow } from './services/report-window.ts';
 import { saveFile as writeFile } from './services/save-file.ts';
 import { createSaveForeign } from './services/save-foreign.ts';
 import { openSettings, readSettings } from './services/settings-file.ts';
-import { createOpenMail, createShowFile } from './services/show-file.ts';
+import { createOpenMail, createShowFile, removeCopies } from './services/show-file.ts';
 import { tellStartFailure } from './services/start-failure.ts';
 import { startHosting } from './services/start-hosting.ts';
 import { dictionarySource } from './spelling/dictionary-source.ts';
@@ -59,6 +59,7 @@ import { type Integration, integrate } from './system/integration.ts';
 import { setShellLanguage } from './system/language.ts';
 import { listingAsRecent } from './system/recent-documents.ts';
 import { onSessionEnd } from './system/session-end.ts';
+import { registerWithWindows } from './system/windows-identity.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
 import { darkenGtk, keepTheme } from './windows/theme.ts';
 import { createOpenTimer } from './windows/timer-window.ts';
@@ -83,10 +84,7 @@ function defaultBackupFolder(): string {
 async function boot(): Promise<void> {
   setSwitches(app.commandLine);
   app.enableSandbox();
-  // Windows shows notifications only for the appId of build/electron-builder.yml.
-  if (process.platform === 'win32') app.setAppUserModelId('app.quorum.desktop');
-  // On Linux and macOS the package declares the scheme.
-  if (process.platform === 'win32' && app.isPackaged) app.setAsDefaultProtocolClient('quorum');
+  registerWithWindows(app, process.platform);
   registerAppScheme(protocol);
 
   let main: OneWindow | null = null;
@@ -173,6 +171,7 @@ async function boot(): Promise<void> {
     saveForeign: createSaveForeign(saveFile, markOrigin, (path) => shell.showItemInFolder(path)),
     showFile: createShowFile(join(userData, 'opened'), markOrigin, (path) => shell.openPath(path)),
     openMail: createOpenMail(join(userData, 'mail'), (path) => shell.openPath(path)),
+    removeCopies: (folder) => removeCopies(join(userData, folder)),
     large: createLargeSaves(),
     handed,
   };

@@ -88,6 +88,7 @@ async function start(root: Root): Promise<void> {
     now,
     backups: host.backupFolder,
     freeBytes: host.shell?.freeBytes,
+    removeHandedOut: host.removeCopies,
     onStoreAgain: () => name !== DATABASE_NAME && setLibraryName(name),
   });
   guardWindow(host, library.failures);

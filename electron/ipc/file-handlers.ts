@@ -24,6 +24,7 @@ export interface FileHost {
   readonly saveForeign: SaveFile;
   readonly showFile: ShowFile;
   readonly openMail: ShowFile;
+  readonly removeCopies: Handlers['file:remove-copies'];
   readonly large: LargeSaves;
   readonly handed: HandedFiles;
 }
@@ -54,6 +55,7 @@ export function fileHandlers(host: FileHost): Pick<Handlers, FileChannels> {
     'file:end': (whole, sender) => host.large.end(sender, whole),
     'file:show': (file) => host.showFile(file),
     'file:mail': (file) => host.openMail(file),
+    'file:remove-copies': host.removeCopies,
   };
 }
 

@@ -34,6 +34,14 @@ export function createOpenMail(folder: string, openPath: OpenPath): ShowFile {
   );
 }
 
+/** Fails on Windows while another program holds one of the copies open. */
+export function removeCopies(folder: string): Promise<Result<null, IpcError>> {
+  return rm(folder, { recursive: true, force: true, maxRetries: 2 }).then(
+    () => ok(null),
+    (error: unknown) => fail(fileProblem(error, folder, 'removed')),
+  );
+}
+
 /** `folder` is for copies only: it is emptied here. */
 function createOpener(
   folder: string,
@@ -41,9 +49,8 @@ function createOpener(
   markOrigin: MarkOrigin,
   openPath: OpenPath,
 ): ShowFile {
-  const emptied = rm(folder, { recursive: true, force: true, maxRetries: 2 }).catch(() => {
-    // A program still shows one of them; it goes at the next start.
-  });
+  // A copy that a program still holds open goes at the next start.
+  const emptied = removeCopies(folder);
   return async ({ name, bytes }) => {
     // The system goes by the name that it gets: of ".pdf" no ending is left.
     const given = fileName(name, 'file');

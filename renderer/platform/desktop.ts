@@ -36,6 +36,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       const whole = bytes instanceof Blob ? new Uint8Array(await bytes.arrayBuffer()) : bytes;
       unwrap(await desktop.openMail({ ...file, bytes: whole }));
     },
+    removeCopies: async (folder) => unwrap(await desktop.removeCopies(folder)),
     openExternal: (url) => void desktop.openLink(url),
     readTitle: async (url) => unwrap(await desktop.readTitle(url)),
     onCommand: (listener) => desktop.onMenuChosen(listener),

@@ -42,6 +42,8 @@ export interface Host {
   readonly showFile: ((file: FileToSave) => Promise<void>) | null;
   /** Opens an `.eml` file in the mail app. Only the desktop app can. Rejects with a HostError. */
   readonly openMail?: (file: SavedFile) => Promise<void>;
+  /** Deletes the copies that `openMail` or `showFile` made. Only the desktop app has any. Rejects with a HostError. */
+  readonly removeCopies?: (folder: 'mail' | 'opened') => Promise<unknown>;
   /** Opens an http, https, mailto or tel address outside the app; any other is ignored. */
   openExternal(url: string): void;
   /** What a page of the web calls itself; `null`: a browser does not let one look. Rejects with a HostError. */

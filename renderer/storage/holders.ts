@@ -23,6 +23,8 @@ export interface Purge {
   readonly id: MeetingId;
   readonly copies: SafetyCopies;
   readonly abandoned: AbandonedLibraries;
+  /** Empties a folder of copies that the desktop app made for other apps. It does not know which meeting a copy is from. */
+  readonly removeHandedOut?: ((folder: 'mail' | 'opened') => Promise<unknown>) | undefined;
 }
 
 export interface Erasure extends Purge {
@@ -100,13 +102,21 @@ const HOLDERS = {
     },
     purge: { reason: 'It is only ever deleted as a whole, when the user asks.' },
   },
+  emails: {
+    erase: ({ removeHandedOut }) => removeHandedOut?.('mail'),
+    purge: ({ removeHandedOut }) => removeHandedOut?.('mail'),
+  },
+  openedFiles: {
+    erase: { reason: 'They are copies of attached files, which are never changed.' },
+    purge: ({ removeHandedOut }) => removeHandedOut?.('opened'),
+  },
   backups: {
     erase: { reason: 'They restore an earlier state, as the dialog says.' },
     purge: { reason: 'They restore a meeting that was deleted by mistake. The user can delete them.' },
   },
   markdownFolder: {
     erase: { reason: 'It is rewritten after each change, and has its own notice for a file that was not.' },
-    purge: { reason: 'It holds exports, which are the user’s files.' },
+    purge: { reason: 'It deletes the files of a deleted or purged meeting itself, unless they were edited.' },
   },
 } as const satisfies Record<string, Holder>;
 

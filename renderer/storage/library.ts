@@ -12,7 +12,7 @@ import type { Instant } from '../../shared/domain/time.ts';
 import { cleanUp } from './clean-up.ts';
 import { type Deletions, deletionsIn } from './deletions.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './files/meeting-files.ts';
-import { eraseEverywhere, purgeEverywhere } from './holders.ts';
+import { eraseEverywhere, type Purge, purgeEverywhere } from './holders.ts';
 import { adoptSigningKeys, readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { derive, derivedTables, putDerived } from './lists/derived.ts';
@@ -116,6 +116,7 @@ export interface LibraryOptions extends DatabaseOptions {
   readonly storage?: StorageManager;
   readonly backups?: BackupReader | undefined;
   readonly freeBytes?: FreeBytes | undefined;
+  readonly removeHandedOut?: Purge['removeHandedOut'];
   /** Puts back what else was cleared with the database. */
   readonly onStoreAgain?: () => void;
   readonly compactor?: Compactor;
@@ -131,6 +132,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     preload,
     backups,
     freeBytes,
+    removeHandedOut,
     onStoreAgain,
     scheduleCopies,
     storage = globalThis.navigator?.storage,
@@ -165,6 +167,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     return runCompaction(id, how);
   };
   const abandoned = findAbandoned(db.name, place, storage);
+  const places = { db, copies, abandoned, removeHandedOut };
   const deletions = deletionsIn(db, now);
   const settings = createSettings(db);
   const search = createSearch(db);
@@ -236,7 +239,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
         now,
         compactor,
         erase: (erased: Y.Doc, isNew: boolean) =>
-          eraseEverywhere({ db, id, copies, abandoned, doc: erased, isNew, compactor, now: now() }),
+          eraseEverywhere({ ...places, id, doc: erased, isNew, compactor, now: now() }),
         part,
         onClosed,
         onUnsaved: keepUnsaved,
@@ -252,7 +255,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   }
 
   async function purge(id: MeetingId): Promise<void> {
-    await purgeEverywhere({ db, id, copies, abandoned }).catch(async (error: unknown) => {
+    await purgeEverywhere({ ...places, id }).catch(async (error: unknown) => {
       if (!(await deletions.isDeleted(id))) await deletions.remove(id);
       throw error;
     });

@@ -32,6 +32,7 @@ export function createDesktopApi(
     endFile: send('file:end'),
     showFile: send('file:show'),
     openMail: send('file:mail'),
+    removeCopies: send('file:remove-copies'),
     openLink: send('link:open'),
     readTitle: send('link:read-title'),
     setUnsaved: send('window:set-unsaved'),

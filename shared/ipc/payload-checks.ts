@@ -52,6 +52,8 @@ export const PAYLOAD_CHECKS = {
   'file:show': fileToSave,
   /** Opens an email that the page has written in the system's mail app; refuses all but `.eml`. */
   'file:mail': fileToSave,
+  /** Deletes the copies that were made for `file:mail`, or those for `file:show`. */
+  'file:remove-copies': v.picklist(['mail', 'opened']),
   /** Opens an http, https, mailto or tel address outside the app. */
   'link:open': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'link:read-title': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),

@@ -108,8 +108,6 @@ class FakeApp extends EventEmitter implements Implemented {
     return join(process.argv[1] ?? '', '..', '..', '..');
   }
 
-  setAppUserModelId(): void {}
-
   setAboutPanelOptions(): void {}
 
   addRecentDocument(): void {}

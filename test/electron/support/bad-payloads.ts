@@ -45,6 +45,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'file:add': bytes,
   'file:end': true,
   'file:mail': { ...file, bytes },
+  'file:remove-copies': 'mail',
   'file:show': { ...file, bytes },
   'shell:free-bytes': null,
   'key:create': null,

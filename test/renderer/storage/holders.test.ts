@@ -33,9 +33,22 @@ async function plant() {
     copy = run;
     return { changed() {}, added() {}, stop() {} };
   };
+  /** The desktop app's folders that hold a copy, and those in which another program holds one open. */
+  const [handedOut, locked] = [new Set(['mail', 'opened']), new Set<string>()];
+  const removeHandedOut = async (folder: string): Promise<void> => {
+    if (locked.has(folder)) throw new Error('The file is in use');
+    handedOut.delete(folder);
+  };
   const start = async (name = RECOVERED): Promise<Library> => {
     library?.close();
-    library = await openLibrary({ ...origin.place, name, newId, now: clock.now, scheduleCopies });
+    library = await openLibrary({
+      ...origin.place,
+      name,
+      newId,
+      now: clock.now,
+      scheduleCopies,
+      removeHandedOut,
+    });
     return library;
   };
   onTestFinished(() => library?.close());
@@ -77,7 +90,7 @@ async function plant() {
   await copy();
 
   return {
-    ...{ ...origin, id, start, open },
+    ...{ ...origin, id, start, open, handedOut, locked },
     /** A crash sets localStorage back. */
     bringJournalBack: () => void Object.assign(origin.entries, journal),
     /** The old database keeps its words until the user deletes it. */
@@ -105,6 +118,29 @@ test('the word is planted in every kind of place', async () => {
     ]),
   );
 });
+
+test('erasing deletes the emails that the mail app got, and is not confirmed while one is held open', async () => {
+  const device = await plant();
+  device.locked.add('mail');
+  expect(await device.erase()).toBe(false);
+  device.locked.clear();
+  expect(await device.erase()).toBe(true);
+  expect([...device.handedOut]).toEqual(['opened']);
+});
+
+test.each(['mail', 'opened'])(
+  'a purge empties %s/, and fails while a copy there is held open',
+  async (folder) => {
+    const device = await plant();
+    const library = await device.start();
+    device.locked.add(folder);
+    await expect(library.purge(device.id)).rejects.toThrow('in use');
+    expect(await library.isDeleted(device.id)).toBe(true);
+    device.locked.clear();
+    await library.purge(device.id);
+    expect([...device.handedOut]).toEqual([]);
+  },
+);
 
 describe.each(FAULTS)('while %s fails', (fault) => {
   async function startFailing() {
