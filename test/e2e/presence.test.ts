@@ -226,7 +226,7 @@ describe('an item that is removed', () => {
     await expect.poll(hasFocus).toBe(true);
   });
 
-  test('comes back with the next words of somebody who was typing in it', async () => {
+  test('comes back with the next words of somebody who takes notes', async () => {
     await minutes().getByText('Queries return').click();
     await page.keyboard.type('x');
     await page.evaluate(() => window.others.remove('Leila Sato', 'search'));

@@ -39,8 +39,8 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
   const { typedIn } = useVisit();
   useListen(readOnly || own ? null : window, {
     keydown: (event) => {
-      const isFree = document.activeElement?.matches('body, main') && typedIn.getState().has(item);
-      if (!isFree || !isWritingKey(event) || !/^(?:[\p{L}\p{N}]|Process|Dead)$/u.test(event.key)) return;
+      const isNoteTaker = document.activeElement?.matches('body, main') && typedIn.getState().size > 0;
+      if (!isNoteTaker || !isWritingKey(event) || !/^(?:[\p{L}\p{N}]|Process|Dead)$/u.test(event.key)) return;
       holdTyping({ changesView: true });
       bringBack();
     },
