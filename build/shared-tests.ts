@@ -8,7 +8,7 @@ const ALWAYS = 'test/{shared,convergence}/**/*.test.ts';
 const CANDIDATES = 'test/{architecture,build,electron/*,relay,renderer}/**/*.test.ts';
 /** What test/setup.ts cannot put back: a DOM, a mocked module, and the app's own stores and language. */
 const GLOBAL_STATE =
-  /@vitest-environment|\bvi\.(?:mock|doMock|resetModules)|process\.env\.\w+ = |setState|setTranslator|setRegion/;
+  /@vitest-environment|\bvi\.(?:mock|doMock|resetModules|hoisted)|process\.env\.\w+ = |setState|setTranslator|setRegion/;
 /** A helper is loaded once a worker, so its hooks would serve only the first file. */
 const HOOK = /^(?:before|after)(?:Each|All)\(/m;
 

@@ -13,7 +13,7 @@ export const SYSTEM_TESTS: readonly string[] = [
  */
 export const CORE_TESTS: readonly string[] = [
   'test/cli/import.test.ts',
-  'test/e2e/{actions,journey}.test.ts',
+  'test/e2e/{blind-start,journey}.test.ts',
   'test/electron/window.test.ts',
   'test/electron/relay/server.test.ts',
 ];

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { findPureTests } from './pure-tests.ts';
 import { ROOT } from './scripts/project.ts';
 import { findHeadlessShell } from './scripts/tools.ts';
+import { findSharedTests } from './shared-tests.ts';
 import {
   CORE_TESTS,
   EXTENDED_TESTS,
@@ -49,7 +49,7 @@ const PROJECTS = [
   { ...unit, name: 'long', include: LONG_TESTS },
   { ...unit, name: 'scenario', include: SCENARIO_TESTS },
   { ...unit, name: 'simulation', include: SIMULATION_TESTS },
-  { ...unit, name: 'pure', include: findPureTests(), isolate: false },
+  { ...unit, name: 'shared', include: findSharedTests(), isolate: false },
   { ...unit, name: 'fast', include: ['test/**/*.test.{ts,tsx}'] },
 ];
 

@@ -1,9 +1,14 @@
 // Runs before each test file.
 import fc from 'fast-check';
-import { vi } from 'vitest';
+import { afterAll, vi } from 'vitest';
 
 // The same commit gives the same result. QUORUM_SEED tries other cases.
 fc.configureGlobal({ seed: Number(process.env.QUORUM_SEED ?? 1) });
+
+// The next file may run in the same worker.
+afterAll(() => {
+  vi.useRealTimers().restoreAllMocks().unstubAllGlobals().unstubAllEnvs();
+});
 
 // Vitest's waits give up after one second, which a busy machine exceeds, and have no setting for that.
 const patient = (options = {}) => (typeof options === 'number' ? options : { timeout: 20_000, ...options });

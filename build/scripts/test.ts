@@ -15,14 +15,14 @@ import { installSlowTools, optionalTool, reportMissing } from './tools.ts';
 
 /** Tier -> its vitest projects. */
 const TIERS: Readonly<Record<string, readonly string[]>> = {
-  fast: ['pure', 'fast'],
-  default: ['pure', 'fast', 'core'],
+  fast: ['shared', 'fast'],
+  default: ['shared', 'fast', 'core'],
   slow: ['scenario', 'simulation', 'shell', 'full-browser', 'slow', 'serial'],
   release: ['long', 'extended', 'release'],
 };
 /** Where a filter finds more than its tier. An empty list means every project. */
 const FILTERED: Readonly<Record<string, readonly string[]>> = {
-  fast: ['pure', 'fast', 'scenario', 'simulation', 'long'],
+  fast: ['shared', 'fast', 'scenario', 'simulation', 'long'],
   default: [],
   slow: [...(TIERS.slow ?? []), 'long', 'extended'],
 };
@@ -45,10 +45,10 @@ try {
 }
 
 const steps = tier === 'default' && isWholeTier ? CHECK_STEPS : [];
-const failedSteps = await runSteps(steps);
-const reports = [...(await runTier())];
+const [failedSteps, tierReports] = await Promise.all([runSteps(steps), runTier()]);
+const reports = [...tierReports];
 if (tier === 'release' && isWholeTier)
-  reports.push(...(await runOnOtherPlatforms(select(['pure', 'fast', 'scenario']))));
+  reports.push(...(await runOnOtherPlatforms(select(['shared', 'fast', 'scenario']))));
 if (isWholeTier) printSlowestFiles(reports);
 printFailures(reports);
 for (const name of failedSteps) console.log(`FAILED ${name}`);

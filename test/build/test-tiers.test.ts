@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { isPure } from '../../build/pure-tests.ts';
 import { ROOT } from '../../build/scripts/project.ts';
+import { canShare } from '../../build/shared-tests.ts';
 import * as tiers from '../../build/test-tiers.ts';
 
 test('every pattern of a tier finds tests', () => {
@@ -12,7 +12,8 @@ test('every pattern of a tier finds tests', () => {
 test.for([
   ['test/electron/security/csp.test.ts', true],
   ['test/renderer/editor/motions.test.ts', false],
-  ['test/renderer/storage/backups.test.ts', false],
+  ['test/renderer/storage/backups.test.ts', true],
+  ['test/renderer/sync/relay/strained.test.ts', false],
 ] as const)('%s shares a worker: %s', ([file, shares]) => {
-  expect(isPure(file)).toBe(shares);
+  expect(canShare(file)).toBe(shares);
 });
