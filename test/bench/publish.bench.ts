@@ -12,8 +12,8 @@ import { pagesOf } from '../cli/pdf-reading.ts';
 import { REPORT_MEMORY } from './peak-memory.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = 'b22b09d0';
-const GOAL = 1.1;
+const RELEASE = 'e2220fb7';
+const GOAL = 1.05;
 export const BENCH_MEETING =
   process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json');
 

@@ -6,7 +6,7 @@ import { buildOf, TODAY } from '../renderer/sync/relay/builds.ts';
 
 describe.each([
   ['0.6.0', buildOf(releaseCheckout('2e3fbcd7'))],
-  ['0.7.0', buildOf(releaseCheckout('b22b09d0'))],
+  ['0.8.0', buildOf(releaseCheckout('e2220fb7'))],
 ])('beside %s', (_, released) => {
   describe.each([
     ['a relay', [TODAY, TODAY, TODAY], released],

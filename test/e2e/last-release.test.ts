@@ -33,7 +33,12 @@ const FIRST_MINUTES = [
 ];
 const NEXT_MINUTES = ['Prepared offline', 'Prepared after the update'];
 
-const RELEASES = { '0.5.0': 'd4c33b5c', '0.6.0': '2e3fbcd7', '0.7.0': 'b22b09d0' } as const;
+const RELEASES = {
+  '0.5.0': 'd4c33b5c',
+  '0.6.0': '2e3fbcd7',
+  '0.7.0': 'b22b09d0',
+  '0.8.0': 'e2220fb7',
+} as const;
 
 test.for([
   ['0.5.0', 'returns', 'old'],
@@ -43,8 +48,9 @@ test.for([
   ['0.6.0', 'returns', 'new'],
   ['0.6.0', 'is updated', 'old'],
   ['0.7.0', 'returns', 'old'],
-  ['0.7.0', 'returns', 'new'],
-  ['0.7.0', 'is updated', 'new'],
+  ['0.8.0', 'returns', 'old'],
+  ['0.8.0', 'returns', 'new'],
+  ['0.8.0', 'is updated', 'new'],
 ] as const)(
   '%s edits offline and first %s, on the %s relay',
   { timeout: 600_000 },
