@@ -16,6 +16,9 @@ interface Declaration {
 /** What a sheet may set: the properties that hide text, mark it or lay out its lines. */
 const READ =
   /^(?:display|visibility|opacity|text-decoration|font-(?:weight|style|size)|vertical-align|background(?:-color)?|white-space|list-style-type)$/;
+/** Nearly every rule sets a font or a color, so these are read only from sheets in which they can change the words. */
+const RARELY_READ = /^(?:font-family|color|text-shadow|(?:-webkit-)?background-clip)$/;
+const RARE_VALUE = /family:[\s"']*(?:Symbol|Wingdings)|(?<!-)color:\s*(?:transparent|rgba\([\d\s,]*,\s*0\))/i;
 /** A sheet inside a comment is for another program. */
 const SHEET = /<!--[\s\S]*?(?:-->|$)|<style\b([^>]*)>?([\s\S]*?)(?:<\/style\s*>|$)/gi;
 const [INLINE, IMPORTANT] = [1e13, 1e14];
@@ -34,8 +37,11 @@ export function readStyles(sheets: string): { readonly styleOf: StyleOf; readonl
   /** Declarations by selector, by the class, id or tag that the selector ends with. */
   const index = new Map<string, Map<string, Map<string, Declaration>>>();
   let [order, isWhole] = [0, true];
+  const isRare = RARE_VALUE.test(sheets);
   for (const [selectors, css] of rulesOf(sheets)) {
-    const read = declarations(css, 0).filter(({ name }) => READ.test(name));
+    const read = declarations(css, 0).filter(
+      ({ name }) => READ.test(name) || (isRare && RARELY_READ.test(name)),
+    );
     const last = [...winners(read).values()];
     for (const selector of last.length > 0 ? selectors.split(',').map((each) => each.trim()) : []) {
       const subject =

@@ -109,3 +109,15 @@ test('Run takes a pasted agenda and a list of names, and keeps the running item�
   await paste(page, 'Keys\nBins');
   await button(page, 'Add 2 items').waitFor();
 });
+
+test('one pasted line keeps its struck and raised figures, in an empty field and after typed words', async () => {
+  const page = await newMeeting();
+  const copied = ['Fee 500 600 for 103 units', 'Fee <s>500</s> 600 for 10<sup>3</sup> units'] as const;
+  await paste(page, ...copied);
+  await button(page, 'Add 1 item').click();
+  await titles(page).toBe('Fee 600 for 10³ units');
+  const field = page.getByRole('textbox', { name: 'Add an item' });
+  await field.fill('New: ');
+  await paste(page, ...copied);
+  await expect.poll(() => field.inputValue()).toBe('New: Fee ~~500~~ 600 for 10³ units');
+});

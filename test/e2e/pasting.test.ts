@@ -472,7 +472,7 @@ describe('the meaning stays', () => {
         'paragraph: 10\nparagraph: 20',
       ],
       [
-        '1<div>2</div>3<dl><dt>4</dt><dt>5</dt></dl><details><summary>6</summary>7</details>',
+        '1<div>2</div>3<dl><dt>4</dt><dt>5</dt></dl><details open><summary>6</summary>7</details>',
         [1, 2, 3, 4, 5, 6, 7].map((n) => `paragraph: ${n}`).join('\n'),
       ],
       [

@@ -2,6 +2,7 @@
 
 import { isStruck, marksOfCss, STYLE_TAGS } from '../../../shared/text/marks.ts';
 import type { StyleOf } from '../../../shared/text/style-sheets.ts';
+import { fontOf, inFont } from '../../../shared/text/symbol-fonts.ts';
 import { isUnseen, trackedChange } from '../../../shared/text/unseen-html.ts';
 import { attributesOf, rename, styleOf, wrap } from './elements.ts';
 
@@ -9,7 +10,16 @@ import { attributesOf, rename, styleOf, wrap } from './elements.ts';
 const OUT_OF_SIGHT =
   /(?:^|;)(?:mso-hide:all|opacity:0(?![.\d])|clip:rect\([01]px|clip:rect\(0[ ,])|^(?=.*overflow:hidden)(?=(?:.*;)?(?:max-)?height:0(?![.\d]))/i;
 
+const NO_COLOR = /^(?:transparent|#(?:\w{3}0|\w{6}00)|(?:rgb|hsl)a?\((?:(?:[^,]*,){3}|[^/]*\/) ?0%?\))$/i;
+/** These draw letters that have no color of their own. */
+const PAINTED = /background-clip:text|background:[^;]* text\b|text-(?:shadow|stroke|fill-color):(?!none)/i;
+
 interface Look {
+  readonly font: string;
+  readonly isClear: boolean;
+  readonly isPainted: boolean;
+  /** Collects the text that has no color. */
+  readonly clear: Text[];
   readonly isStruck: boolean;
   readonly isInvisible: boolean;
   readonly hasNoSize: boolean;
@@ -21,7 +31,16 @@ export function applyStyles(page: Document, cascade: StyleOf): void {
     const style = cascade(element.localName, attributesOf(element), (selector) => matches(element, selector));
     if (style !== '') element.setAttribute('data-style', style);
   }
-  showChildren(page.body, { isStruck: false, isInvisible: false, hasNoSize: false });
+  const clear: Text[] = [];
+  const plain = { isStruck: false, isInvisible: false, hasNoSize: false, isClear: false, isPainted: false };
+  showChildren(page.body, { ...plain, font: '', clear });
+  // Where all of it is clear, it lay over a picture of the same words, as in a PDF viewer.
+  const size = (nodes: readonly Node[]): number =>
+    nodes
+      .map((node) => node.textContent)
+      .join('')
+      .replace(/\s/g, '').length;
+  if (clear.length > 0 && size(clear) < size([page.body])) for (const text of clear) text.data = ' ';
 }
 
 function matches(element: Element, selector: string): boolean {
@@ -41,7 +60,11 @@ function showChildren(parent: Element, look: Look): boolean {
     if (child instanceof Element) hasDeletion = show(child, look) || hasDeletion;
     else if (!(child instanceof Text) || (child.data.trim() === '' && !look.isStruck)) continue;
     else if (look.isInvisible || look.hasNoSize) child.replaceWith(' ');
-    else if (look.isStruck && (child.data.trim() !== '' || child.data === ' ')) wrap(child, 's');
+    else {
+      child.data = inFont(child.data, look.font);
+      if (look.isClear && !look.isPainted) look.clear.push(child);
+      else if (look.isStruck && (child.data.trim() !== '' || child.data === ' ')) wrap(child, 's');
+    }
   }
   return hasDeletion;
 }
@@ -60,7 +83,14 @@ function show(element: Element, around: Look): boolean {
   const [visibility, size] = [/(?:^|;)visibility:([vhc])/i, /(?:^|;)font-size:([\d.]+|\w)/i].map(
     (pattern) => pattern.exec(style)?.[1],
   );
+  if (tag === 'details' && attrs.open === undefined)
+    element.replaceChildren([...element.children].find((child) => child.localName === 'summary') ?? '');
+  const color = /(?:^|;)color:(?!inherit)([^;]*)/i.exec(style)?.[1] ?? attrs.color;
   const hasDeletion = showChildren(element, {
+    font: fontOf(style, attrs.face) ?? around.font,
+    isClear: color ? NO_COLOR.test(color) : around.isClear && tag !== 'a',
+    isPainted: around.isPainted || PAINTED.test(style),
+    clear: around.clear,
     isStruck: around.isStruck || isStruck(tag, style),
     isInvisible: visibility ? !/v/i.test(visibility) : around.isInvisible,
     hasNoSize: size ? Number(size) === 0 : around.hasNoSize,

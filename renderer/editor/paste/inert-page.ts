@@ -68,7 +68,11 @@ function writeOut(page: Document): void {
       ` ${(menu.querySelector('[selected]') ?? menu.querySelector('option'))?.textContent ?? ''} `,
     );
   for (const link of page.querySelectorAll('a[href]')) {
-    const address = addressText(link.getAttribute('href') ?? '', link.textContent);
+    const href = link.getAttribute('href') ?? '';
+    // Word's footnotes and bookmarks lead nowhere outside it. A browser may have put this page's address before them.
+    const isBookmark =
+      href.startsWith('#_') || (href.startsWith(`${location.origin}/`) && href.includes('#_'));
+    const address = isBookmark ? '' : addressText(href, link.textContent);
     if (address !== null) link.replaceWith(...link.childNodes, address);
   }
   // Confluence's editor copies a date without its words.

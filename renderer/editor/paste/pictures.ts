@@ -61,7 +61,8 @@ export function placePictures(
     } else {
       const file = isImage && size > 1 ? fileOf(src) : null;
       if (file) embedded.set(src, file);
-      if (file || size > LARGEST_ICON)
+      // Word's picture of an equation can be as small as a letter.
+      if (file || size > (/^file:/i.test(src) ? 1 : LARGEST_ICON))
         missing.push(nameOf(alt || (attrs['aria-label'] ?? attrs.title ?? ''), src));
       // What it says stays, and the words on either side stay apart.
       element.replaceWith(alt.trim() === '' ? ' ' : ` [${alt.trim()}] `);

@@ -2,6 +2,7 @@
 
 import { isStruck, markOfTag, marksOfCss, STYLE_TAGS } from '../../text/marks.ts';
 import type { StyleOf } from '../../text/style-sheets.ts';
+import { fontOf, inFont } from '../../text/symbol-fonts.ts';
 import { isElement, isList } from '../tree/html-text.ts';
 import { element, type HtmlNode } from '../tree/html-tree.ts';
 
@@ -10,14 +11,15 @@ export function withSemanticTags(
   nodes: readonly HtmlNode[],
   styleOf: StyleOf,
   isInStruck = false,
+  font = '',
 ): HtmlNode[] {
   const converted = nodes.flatMap((node): HtmlNode[] => {
-    if (node.type === 'text') return [node];
+    if (node.type === 'text') return [{ ...node, text: inFont(node.text, font) }];
     const { tag, attrs, line } = node;
     const classes = (attrs.class ?? '').split(' ');
     const css = styleOf(tag, attrs);
     const strikes = isInStruck || (isStruck(tag, css) && markOfTag(tag) !== 'strike');
-    let children = withSemanticTags(node.children, styleOf, strikes);
+    let children = withSemanticTags(node.children, styleOf, strikes, fontOf(css, attrs.face) ?? font);
     if (strikes)
       children = children.map((child) =>
         child.type === 'text' && /\S|^ $/.test(child.text) ? element('s', [child], line) : child,

@@ -12,7 +12,7 @@ import {
   textNode,
 } from '../recognise/agenda/agenda-draft.ts';
 import { type ItemLine, readItemLine } from '../recognise/agenda/item-line.ts';
-import { isStruck } from '../tree/first-line.ts';
+import { isStruck, standingNodes } from '../tree/first-line.ts';
 import { textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
 import { notesOf, type Point } from './outline.ts';
@@ -90,11 +90,7 @@ export function readOutlineAgenda(outline: readonly Point[], context: OutlineCon
 
 /** Returns `null` if no title stands. */
 function withoutStruck(point: Point): Point | null {
-  const strip = (nodes: readonly HtmlNode[]): HtmlNode[] =>
-    nodes.flatMap((node): HtmlNode[] =>
-      node.type === 'text' ? [node] : node.tag === 's' ? [] : [{ ...node, children: strip(node.children) }],
-    );
-  const nodes = strip(point.nodes);
+  const nodes = standingNodes(point.nodes);
   const text = textOf(nodes);
   if (text === point.text) return point;
   const { title } = readAgendaLine(text, { accepts: () => true });

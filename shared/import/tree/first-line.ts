@@ -35,7 +35,21 @@ export function splitStruck(nodes: readonly HtmlNode[]): { struck: string; rest:
   const end = filled.findIndex((node) => !isStruck([node]));
   if (end <= 0) return null;
   const rest = textOf(filled.slice(end));
-  return rest.length <= LONGEST_REASON ? { struck: textOf(filled.slice(0, end)), rest } : null;
+  const struck = textOf(filled.slice(0, end));
+  return rest.length <= LONGEST_REASON && /\p{L}/u.test(struck) ? { struck, rest } : null;
+}
+
+export function standingNodes(nodes: readonly HtmlNode[]): HtmlNode[] {
+  return nodes.flatMap((node): HtmlNode[] => {
+    if (node.type === 'text') return [node];
+    return /^(?:s|del|strike)$/.test(node.tag) ? [] : [{ ...node, children: standingNodes(node.children) }];
+  });
+}
+
+/** The nodes without their struck words; `null` if none or all of them are struck. */
+export function partlyStruck(nodes: readonly HtmlNode[]): HtmlNode[] | null {
+  const standing = standingNodes(nodes);
+  return isStruck(nodes) || textOf(standing) === textOf(nodes) ? null : standing;
 }
 
 /** True when every visible word is struck through. */

@@ -4,6 +4,8 @@ import { placePictures } from '../../../renderer/editor/paste/pictures.ts';
 
 test.for([
   ['<svg><text>42</text></svg>', ['Image']],
+  ['<img width=10 height=20 src="file:///C:/Temp/clip_image002.png">', ['clip_image002.png']],
+  ['<img width=10 height=20 src="https://a.example/icon.png">', []],
   ['<svg viewBox="0 0 600 400" aria-label="Sales"><path/></svg>', ['Sales']],
   ['<svg viewBox="0 0 24 24"><path/></svg>', []],
   ['<svg viewBox="0 0 512 512" aria-hidden="true"><path/></svg>', []],

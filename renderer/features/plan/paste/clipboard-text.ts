@@ -1,16 +1,19 @@
 // Turns a clipboard's HTML into indented Markdown, because its plain text has neither levels nor links.
 
 import { LimitError } from '../../../../shared/base/limit-error.ts';
+import { MOST_COLUMNS, tableOf } from '../../../../shared/import/paste/paste-rows.ts';
+import { findHeader, guessColumns } from '../../../../shared/import/recognise/columns.ts';
+import { emojiOfImage } from '../../../../shared/text/emoji-image.ts';
 import { isTerm } from '../../../../shared/text/list-lines.ts';
 import { LIST_LABEL } from '../../../../shared/text/list-numbers.ts';
 import { scriptText } from '../../../../shared/text/scripts.ts';
-import { styleOf } from '../../../editor/paste/elements.ts';
+import { attributesOf, styleOf } from '../../../editor/paste/elements.ts';
 import { placesOf } from '../../../editor/paste/even-tables.ts';
 import { inertPage } from '../../../editor/paste/inert-page.ts';
 import { keepLinesApart } from '../../../editor/paste/line-breaks.ts';
 import { labelItems } from '../../../editor/paste/numbered-lists.ts';
 import { wordLists } from '../../../editor/paste/word-lists.ts';
-import type { Copied } from '../../../session/meeting/agenda/copied.ts';
+import { CHANGES_MEANING, type Copied } from '../../../session/meeting/agenda/copied.ts';
 
 /** Browsers copy a kilobyte of styles with each element, and word processors embed pictures. */
 export const LONGEST_HTML = 10_000_000;
@@ -33,10 +36,6 @@ interface Run {
   readonly href: string;
 }
 
-/** What a clipboard's plain text gets wrong: it lacks the marks that change a meaning, and may have comments and deletions. */
-const CHANGES_MEANING =
-  /<(?:s|del|strike|su[pb]|math)[\s>]|line-through|vertical-align:\s*su|mso-?(?:com|del)|TrackChange|data-timestamp/i;
-
 /** Returns `null` if the HTML is too large to read. HTML that adds nothing gives the plain text. */
 export function clipboardText({ text, html }: Copied): string | null {
   const isNeeded = CHANGES_MEANING.test(html);
@@ -55,7 +54,7 @@ export function clipboardText({ text, html }: Copied): string | null {
     const isRows = isTable(page);
     const markdown = markdownOf(page.body, isRows ? pipeRows : undefined);
     // i18n-ignore: a selector
-    const addsMore = isRows ? page.querySelector('table li') || /<a\s[^<>]*href/i.test(html) : hasOutline;
+    const addsMore = isRows ? page.querySelector('table li, [rowspan], img[alt], a[href]') : hasOutline;
     // LibreOffice's plain text has hidden rows and words too.
     const shown = new Set(markdown.match(WORD));
     const hasUnseen = text.match(WORD)?.some((word) => !shown.has(word));
@@ -78,13 +77,20 @@ function isTable(page: Document): boolean {
   return hasColumns && size('table', 'li, table') >= size('li', 'li, table');
 }
 
-/** A Markdown table. Merged cells are followed by empty ones, so that the columns stay in line. */
+/** A Markdown table. Merged cells are followed by empty ones, so that the columns stay in line, but a presenter has each row. */
 function pipeRows(table: HTMLTableElement): string[] {
-  const grid = placesOf([...table.rows]).map((places) =>
+  const all = placesOf([...table.rows]);
+  const grid = all.map((places) =>
     places.map((place) =>
       place?.pointer === '' ? markdownOf(place.cell).replace(/\n+/g, '<br>').replaceAll('|', '\\|') : '',
     ),
   );
+  if (all.some((places) => places.some((place) => place?.pointer === '↑'))) {
+    const read = tableOf(grid.map((cells) => ({ line: 1, cells: cells.slice(0, MOST_COLUMNS) })));
+    for (const [at, role] of (findHeader(read) ?? guessColumns(read)).entries())
+      for (const [row, cells] of role === 'presenter' || role === 'requester' ? grid.entries() : [])
+        if (all[row]?.[at]?.pointer === '↑') cells[at] = grid[row - 1]?.[at] ?? '';
+  }
   return grid.map((cells) => `| ${cells.join(' | ')} |`).toSpliced(1, 0, '| --- |');
 }
 
@@ -95,8 +101,11 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
   let runs: Run[] = [];
   /** The bullet or heading mark of the next line, with its indentation. */
   let head = '';
+  /** What the line's pictures are called. They follow it as notes, unless it has nothing else. */
+  const pictures: Run[] = [];
   const flush = (depth: number): void => {
     const isListed = depth > 0;
+    if (pictures.length > 0 && runs.every(({ text }) => text.trim() === '')) runs = pictures.splice(0);
     const words = inlineMarkdown(runs, isListed);
     const typedIndent = /^(?:[ \t]*\u00a0)+ ?/.exec(runs.map(({ text }) => text).join(''))?.[0].length ?? 0;
     runs = [];
@@ -110,6 +119,8 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
       (head || INDENT.repeat(depth) + ' '.repeat(typedIndent)) +
         (isTerm(words) ? words.replace(/^[-+]/, '\\$&') : words),
     );
+    for (const picture of pictures.splice(0))
+      lines.push(`${INDENT.repeat(Math.max(depth, 1))}- ${inlineMarkdown([picture], false)}`);
     head = '';
   };
   const visit = (node: Node, depth: number, marks: readonly string[], href: string): void => {
@@ -140,7 +151,11 @@ function markdownOf(body: Element, rowsOf?: typeof pipeRows): string {
       lines.push(code.map((line) => INDENT.repeat(depth) + line).join('\n'));
       return;
     }
-    if (tag === 'img' && !node.closest('[role=checkbox]')) add(node.getAttribute('alt') ?? '');
+    if (tag === 'img' && !node.closest('[role=checkbox]')) {
+      const [emoji, alt] = [emojiOfImage(attributesOf(node)), node.getAttribute('alt')?.trim()];
+      if (emoji === null && alt) pictures.push({ text: `[${alt}]`, marks: [], href });
+      add(emoji ?? ' ');
+    }
     if (/^t[dh]$/.test(tag) && runs.some(({ text }) => text.trim())) add(' | ');
     let inner = depth;
     if (tag === 'li') {

@@ -3,7 +3,13 @@
 
 import { type ReactNode, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
-import { type AgendaPaste, PasteAgendaContext, readCopied } from '../../../session/meeting/agenda/copied.ts';
+import {
+  type AgendaPaste,
+  CHANGES_MEANING,
+  type Copied,
+  PasteAgendaContext,
+  readCopied,
+} from '../../../session/meeting/agenda/copied.ts';
 import { useListen } from '../../../stores/listen.ts';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
@@ -24,9 +30,13 @@ export function PasteHost(props: {
   useListen(isFree ? document : null, {
     paste: (event) => {
       const copied = readCopied(event.clipboardData);
-      if (event.defaultPrevented || takesText(event.target) || !copied.text.trim().includes('\n')) return;
+      const { target, defaultPrevented } = event;
+      if (defaultPrevented) return;
+      if (!takesText(target) && copied.text.trim().includes('\n')) setPasted({ day, copied });
+      else if (target instanceof HTMLInputElement && CHANGES_MEANING.test(copied.html))
+        void insertAsSeen(target, copied);
+      else return;
       event.preventDefault();
-      setPasted({ day, copied });
     },
   });
   return (
@@ -41,6 +51,15 @@ export function PasteHost(props: {
       )}
     </PasteAgendaContext>
   );
+}
+
+/** A field has no marks, so struck words come between tildes. */
+async function insertAsSeen(field: HTMLInputElement, copied: Copied): Promise<void> {
+  const seen = await import('./clipboard-text.ts')
+    .then((code) => code.clipboardText(copied))
+    .catch(() => null);
+  field.focus();
+  document.execCommand('insertText', false, (seen ?? copied.text).replace(/\s*\n\s*/g, ' '));
 }
 
 /** A text field, or a dialog over the page. An empty title is neither: a list would become one long title. */

@@ -30,7 +30,11 @@ export function readCopied(data: DataTransfer | null): Copied {
   return { text: data?.getData('text/plain') ?? '', html: data?.getData('text/html') ?? '' };
 }
 
-/** Takes over a paste that a one-line field would damage: several lines, or a whole title with a link or Markdown. */
+/** What a clipboard's plain text gets wrong: it lacks the marks and fonts that change a meaning, and may have comments and deletions. */
+export const CHANGES_MEANING: RegExp =
+  /<(?:s|del|strike|su[pb]|math)[\s>]|line-through|vertical-align:\s*su|mso-?(?:com|del)|TrackChange|data-timestamp|(?:font-family:|face=)(?:[\s"']|&quot;)*(?:Symbol|Wingdings)|(?<!-)color:\s*transparent/i;
+
+/** Takes over a paste that a one-line field would damage: several lines, or a whole title with a link or marks. */
 export function takeAgenda(
   event: Pick<ClipboardEvent, 'clipboardData' | 'target' | 'preventDefault'>,
 ): Copied | null {
@@ -39,7 +43,7 @@ export function takeAgenda(
   const isWhole = event.target instanceof HTMLInputElement && event.target.value === '';
   const hasMarkup =
     /\]\(http|\shttps?:\/\/|\*\*\p{L}/u.test(text) || (/<a\s/i.test(copied.html) && !/^http/.test(text));
-  if (!/[\r\n]/.test(text) && !(isWhole && hasMarkup)) return null;
+  if (!/[\r\n]/.test(text) && !(isWhole && (hasMarkup || CHANGES_MEANING.test(copied.html)))) return null;
   event.preventDefault();
   return copied;
 }

@@ -8,12 +8,12 @@ import { type List, listOf } from '../../../grammar/numbering.ts';
 import { readTime, type WrittenTime } from '../../../grammar/times.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
-import { isStruck, splitStruck } from '../../tree/first-line.ts';
+import { isStruck, partlyStruck, splitStruck } from '../../tree/first-line.ts';
 import { hasBlock, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { leadOf, splitTitle } from '../../tree/lead.ts';
 import { idsOf, textFor } from '../../tree/line-ids.ts';
-import { filledCells, type PageCell, type PageRow } from '../../tree/page.ts';
+import { filledCells, type PageCell, type PageRow, pageCell } from '../../tree/page.ts';
 import type { Columns } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { cellEntries, withTasks } from '../outcomes/outcome-row.ts';
@@ -21,6 +21,7 @@ import { namesInColumn } from '../people/linked-names.ts';
 import type { Column } from '../vocabulary.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
 import { readItemLine } from './item-line.ts';
+import { standingTitle } from './item-title.ts';
 
 export interface RowContext {
   readonly columns: Columns;
@@ -38,6 +39,7 @@ export interface RowContext {
 }
 
 const OUTCOMES = new Set<Column | null>(['minutes', 'action', 'actions', 'decisions']);
+const FACTS = new Set<Column | null>(['presenter', 'requester', 'moderator', 'time', 'end', 'duration']);
 
 export interface ItemRow {
   readonly item: ItemDraft;
@@ -47,7 +49,7 @@ export interface ItemRow {
 
 export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   const { report } = context;
-  const row = withTasks(given, context.columns, report);
+  const { row, struckCells } = withoutStruckFacts(withTasks(given, context.columns, report), context);
   const cellOf = (column: Column): PageCell | undefined => row.cells[context.columns.indexOf(column)];
   const texts: Pick<ItemDraft, 'notes' | 'prep' | 'minutes'> = { notes: [], prep: [], minutes: [] };
   // "Closed" as a state or an outcome does not close the meeting.
@@ -74,7 +76,10 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   // With a column for presenters, dashes and parentheses of the title are its own.
   const hasColumn = people.length > 0 && !isAlone;
   const struck = splitStruck(first.nodes);
-  const written = struck?.struck ?? first.text;
+  const standing = standingTitle(first.nodes);
+  // A title cannot show what was struck, so the notes have the whole line.
+  texts.prep.push(...(standing ? [paragraphNode(first.nodes, row.line)] : []), ...struckCells);
+  const written = struck?.struck ?? (standing ? textOf(standing) : first.text);
   const title = readItemLine(written, hasColumn || context.isOwn ? { only: ['cancelled'] } : context);
   for (const words of title.read) report.read(row.line, words, 'item');
   report.read(row.line, names.join(', '), 'presenter');
@@ -104,7 +109,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
       line: row.line,
       ids: first.text === '' ? idsOf(only?.nodes ?? []).slice(0, 1) : idsOf(first.nodes),
       number: cellOf('number')?.text.replace(/\.$/, ''),
-      cell: first.nodes,
+      cell: standing ? [] : first.nodes,
       kind: label ? itemKind(label.text) : title.kind === 'break' ? 'break' : 'topic',
       title: title.title,
       start: when.time?.start ?? title.start,
@@ -118,6 +123,21 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
     },
     moderators: moderators.names,
   };
+}
+
+/** A struck name, time or length no longer holds, unless the whole item is struck. `struckCells` keeps them as notes. */
+function withoutStruckFacts(row: PageRow, context: RowContext): { row: PageRow; struckCells: HtmlNode[] } {
+  const { columns, heads } = context;
+  const topic = row.cells[columns.indexOf('topic')];
+  const stands = !!topic?.text && !isStruck(topic.nodes) && !splitStruck(topic.nodes);
+  const struckCells: HtmlNode[] = [];
+  const cells = row.cells.map((cell, i) => {
+    if (!FACTS.has(columns[i] ?? null) || cell === context.taken) return cell;
+    const standing = stands && isStruck(cell.nodes) ? [] : partlyStruck(cell.nodes);
+    if (standing) struckCells.push(underHeading(cell, heads[i]));
+    return standing ? pageCell(standing, cell.line) : cell;
+  });
+  return { row: { ...row, cells }, struckCells };
 }
 
 export function listOfRows(rows: readonly PageRow[]): List {

@@ -1,8 +1,8 @@
-import type { LineOptions } from '../../../grammar/agenda-line.ts';
+import { type LineOptions, readAgendaLine } from '../../../grammar/agenda-line.ts';
 import { type List, listOf } from '../../../grammar/numbering.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
-import { firstLine, isStruck } from '../../tree/first-line.ts';
+import { firstLine, isStruck, partlyStruck, splitStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { idsOf } from '../../tree/line-ids.ts';
@@ -19,24 +19,33 @@ export function itemFromTitle(
   report: ReportDraft,
   options: Pick<LineOptions, 'accepts' | 'list'>,
 ): ItemDraft {
-  const text = textOf(nodes).replace(/^\[[ xX]\] /, '');
+  const standing = standingTitle(nodes);
+  const text = textOf(standing ?? nodes).replace(/^\[[ xX]\] /, '');
   const isLong = text.length > LONGEST_TITLE;
   const { read, ...item } = readItemLine(
     isLong ? `${text.slice(0, 100).replace(/ \S*$/, '')}…` : text,
     options,
   );
   for (const words of read) report.read(line, words, 'item');
+  const kept = standing ? [nodes] : nodes.flatMap(linksOf).map((link) => [link]);
   return {
     ...item,
     line,
     ids: idsOf(nodes),
     cancelled: item.cancelled || isStruck(nodes),
 
-    // A title is plain text, so its links move to the item's notes.
-    prep: isLong ? [] : nodes.flatMap(linksOf).map((link) => paragraphNode([link], line)),
+    // A title is plain text, so its links move to the item's notes, as does a line with struck words.
+    prep: isLong ? [] : kept.map((words) => paragraphNode(words, line)),
     notes: isLong ? [paragraphNode(nodes, line)] : [],
     minutes: [],
   };
+}
+
+/** A title without its struck words; `null` if it has none, or if what stands is only a number, a time or a reason. */
+export function standingTitle(nodes: readonly HtmlNode[]): HtmlNode[] | null {
+  const standing = splitStruck(nodes) ? null : partlyStruck(nodes);
+  const title = standing ? readAgendaLine(textOf(standing), { accepts: () => true }).title : '';
+  return /\p{L}/u.test(title) ? standing : null;
 }
 
 export function listOfLines(lines: () => readonly NodeLine[]): List {
