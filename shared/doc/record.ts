@@ -16,7 +16,7 @@ import { readFollowUp, writeFollowUp } from './follow-up/review.ts';
 import { requireEntries, requireFields } from './limits.ts';
 import { keysFor } from './order-key.ts';
 import { IMPORTED } from './origins.ts';
-import { withoutHiddenFiles } from './pasted-files.ts';
+import { withListedFiles } from './pasted-files.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readMinutes } from './read-minutes.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
@@ -25,7 +25,7 @@ import { proposalNotes, writeRichText } from './texts.ts';
 import { withSettledVersions } from './versions/later-changes.ts';
 
 export function readRecord(doc: Y.Doc): MeetingRecord {
-  const meeting = withoutHiddenFiles(doc, readMeeting(doc));
+  const meeting = withListedFiles(doc, readMeeting(doc));
   const { prepOf, minutesOf, attachments } = readMinutes(doc, meeting);
   const textOf = (text: Y.XmlFragment | null): RichDoc =>
     text?.length ? readRichText(text).doc : EMPTY_RICH_DOC;

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { editAttachment, freeName } from '../../../shared/doc/commands/attachments.ts';
+import { isPasted } from '../../../shared/doc/pasted-files.ts';
 import { renameFile } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -31,13 +32,14 @@ export function DetailsDialog({
   const [label, setLabel] = useState(shownLabel(file.label));
   const [place, setPlace] = useState<string>(file.item ?? MEETING);
   const [confidential, setConfidential] = useState(true);
+  const followsText = isPasted(doc, file.id);
   const save = () => {
     const item = items.find(({ id }) => id === place)?.id ?? null;
     const stored = label.trim() === shownLabel(file.label) ? file.label : label.trim();
     editAttachment(doc, file.id, {
       name: freeName(doc, { id: file.id, name: renameFile(file.name, name), item }),
       label: stored,
-      item,
+      ...(!followsText && { item }),
       ...(file.confidential && { confidential }),
     });
     onClose();
@@ -52,15 +54,17 @@ export function DetailsDialog({
           onChange={setLabel}
           placeholder={t('attachments.labelExample')}
         />
-        <Select
-          label={t('attachments.attachedTo')}
-          items={[
-            { id: MEETING, label: t('attachments.wholeMeeting') },
-            ...items.map((item) => ({ id: item.id as string, label: shownTitle(item) })),
-          ]}
-          value={place}
-          onChange={setPlace}
-        />
+        {!followsText && (
+          <Select
+            label={t('attachments.attachedTo')}
+            items={[
+              { id: MEETING, label: t('attachments.wholeMeeting') },
+              ...items.map((item) => ({ id: item.id as string, label: shownTitle(item) })),
+            ]}
+            value={place}
+            onChange={setPlace}
+          />
+        )}
         {file.confidential && (
           <Switch label={t('plan.item.confidential')} checked={confidential} onChange={setConfidential} />
         )}

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { throttle } from '../../../shared/base/debounce.ts';
-import { hiddenFiles } from '../../../shared/doc/pasted-files.ts';
+import { hiddenFiles, placedFiles } from '../../../shared/doc/pasted-files.ts';
 import { coversMeeting } from '../../../shared/domain/files/import-source.ts';
 import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
@@ -11,6 +11,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { type FilesView, FilesViewProvider } from '../../session/meeting/files/files-context.tsx';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useListen } from '../../stores/listen.ts';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
@@ -52,7 +53,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const [shown, setShown] = useState<AttachmentId | null>(null);
   const [saving, setSaving] = useState<Attachment | null>(null);
   const [[question], setQuestions] = useState<readonly ReplaceQuestion[]>([]);
-  const hidden = useHiddenFiles();
+  const pasted = usePastedFiles();
   const filesView = useMemo<FilesView>(() => {
     const save = (file: Attachment): void => {
       if (coversMeeting(file) && countConfidential(open.meeting.getState()) > 0) setSaving(file);
@@ -60,7 +61,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
     };
     return {
       save,
-      hidden,
+      ...pasted,
       askToReplace: (names) =>
         new Promise((resolve) => {
           const answer: ReplaceQuestion['answer'] = (choice) => {
@@ -86,7 +87,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
         else save(file);
       },
     };
-  }, [open, acts, hidden]);
+  }, [open, acts, pasted]);
   // Texts keep what they were given: it must not change with the name that somebody gives themselves.
   const attach = useRef(forText);
   attach.current = forText;
@@ -136,22 +137,28 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
 /** Milliseconds between two looks at the texts while somebody types. */
 const SETTLE = 150;
 
-function useHiddenFiles(): readonly string[] {
-  const { doc, meeting } = useOpenMeeting();
-  const [hidden, setHidden] = useState(() => hiddenFiles(doc, meeting.getState()));
+function readPasted({ doc, meeting }: OpenMeeting): Pick<FilesView, 'hidden' | 'moved'> {
+  const now = meeting.getState();
+  const moved = placedFiles(doc, now).filter((file) => !now.attachments.includes(file));
+  return { hidden: hiddenFiles(doc, now), moved };
+}
+
+function usePastedFiles(): Pick<FilesView, 'hidden' | 'moved'> {
+  const open = useOpenMeeting();
+  const [pasted, setPasted] = useState(() => readPasted(open));
   useEffect(() => {
     let last: string | undefined;
     const look = throttle(() => {
-      const now = hiddenFiles(doc, meeting.getState());
-      if (now.join() !== last) setHidden(now);
-      last = now.join();
+      const now = readPasted(open);
+      if (JSON.stringify(now) !== last) setPasted(now);
+      last = JSON.stringify(now);
     }, SETTLE);
     look();
-    doc.on('update', look);
+    open.doc.on('update', look);
     return () => {
-      doc.off('update', look);
+      open.doc.off('update', look);
       look.cancel();
     };
-  }, [doc, meeting]);
-  return hidden;
+  }, [open]);
+  return pasted;
 }

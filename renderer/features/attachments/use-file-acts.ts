@@ -63,7 +63,7 @@ export function useFileActs(): FileActs {
         ),
       remove: (file) => {
         const now = meeting.getState();
-        const place = placesOfPictures(doc, now).get(file.id);
+        const place = placesOfPictures(doc, now).get(file.id)?.[0];
         const item = agendaItems(now.days).find(({ id }) => id === place);
         const title = item ? shownTitle(item) : now.proposals.find(({ id }) => id === place)?.title;
         if (place && isLocked(doc)) toasts.show({ text: t('app.edit.locked'), subject: 'meeting' });

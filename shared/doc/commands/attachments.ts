@@ -8,7 +8,7 @@ import { addListed, editEntity, removeEntity } from '../change.ts';
 import { keepingConfidential } from '../confidential.ts';
 import { command } from '../entity.ts';
 import { PASTED } from '../origins.ts';
-import { isPasted, placesOfPictures, withoutHiddenFiles } from '../pasted-files.ts';
+import { isPasted, placedFiles, placesOfPictures, withListedFiles } from '../pasted-files.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { isRemoved } from '../removal.ts';
 import { entityOf, REMOVED } from '../schema.ts';
@@ -47,7 +47,7 @@ export function attachFiles(
 ): readonly AttachedFile[] {
   return command(doc, () =>
     files.map((file): AttachedFile => {
-      const { attachments } = readMeeting(doc);
+      const attachments = placedFiles(doc, readMeeting(doc));
       const same = attachments.find((other) => isSame(other, file, item));
       if (same && !isPasted(doc, same.id)) return { id: same.id, how: 'there' };
       const listed = !same && attachments.find((other) => isWaitingFor(other, file, item));
@@ -58,7 +58,7 @@ export function attachFiles(
       const old = replaced.find((other) => hasName(other, file) && removeAttachment(doc, other.id));
       const name = freeName(doc, { id: same?.id, name: file.name, item });
       const id = same?.id ?? addAttachment(doc, newId, { ...file, name, item });
-      if (same) editEntity(doc, 'attachments', id, { name, pasted: false });
+      if (same) editEntity(doc, 'attachments', id, { name, item, pasted: false });
       if (old) {
         const order = entityOf(doc, 'attachments', old.id)?.get('order');
         editEntity(doc, 'attachments', id, { order, label: old.label, confidential: old.confidential });
@@ -76,7 +76,7 @@ export function attachPasted(
   item: ItemId | null,
 ): readonly AttachedFile[] {
   const attach = (file: KeptFile): AttachedFile => {
-    const { attachments } = readMeeting(doc);
+    const attachments = placedFiles(doc, readMeeting(doc));
     const same = attachments.find((other) => isSame(other, file, item));
     if (same) return { id: same.id, how: 'there' };
     const fields = { ...file, name: uniqueName(file.name, namesAt(attachments, item)), item, pasted: true };
@@ -99,7 +99,7 @@ export function freeName(
   doc: Y.Doc,
   { id, name, item }: Pick<Attachment, 'name' | 'item'> & { readonly id: AttachmentId | undefined },
 ): string {
-  const others = withoutHiddenFiles(doc, readMeeting(doc)).attachments.filter((other) => other.id !== id);
+  const others = withListedFiles(doc, readMeeting(doc)).attachments.filter((other) => other.id !== id);
   return uniqueName(name, namesAt(others, item));
 }
 

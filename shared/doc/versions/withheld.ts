@@ -9,7 +9,7 @@ import { createFinder, movedPassages } from '../../domain/versions/moved.ts';
 import { passagesIn } from '../../domain/versions/passages.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import { findSecrets } from '../confidential.ts';
-import { withoutHiddenFiles } from '../pasted-files.ts';
+import { withListedFiles } from '../pasted-files.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { readRows } from '../rows.ts';
 import { allTexts } from '../texts.ts';
@@ -17,7 +17,7 @@ import { allTexts } from '../texts.ts';
 const ROOTS = ['items', 'proposals', 'attachments'] as const;
 
 function shownIds(doc: Y.Doc): ReadonlySet<string> {
-  const { days, proposals, attachments } = withoutHiddenFiles(doc, readMeeting(doc));
+  const { days, proposals, attachments } = withListedFiles(doc, readMeeting(doc));
   return new Set([...agendaItems(days), ...proposals, ...attachments].map(({ id }) => id));
 }
 
@@ -31,7 +31,7 @@ function passagesWith(doc: Y.Doc, fields: unknown, ids: ReadonlySet<string>): re
 }
 
 export function shownPassages(doc: Y.Doc): ReadonlySet<string> {
-  return new Set(passagesWith(doc, withoutHiddenFiles(doc, readMeeting(doc)), shownIds(doc)));
+  return new Set(passagesWith(doc, withListedFiles(doc, readMeeting(doc)), shownIds(doc)));
 }
 
 /** Deleted ones included. */

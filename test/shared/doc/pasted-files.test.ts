@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { removeEntity } from '../../../shared/doc/change.ts';
+import { editEntity, removeEntity } from '../../../shared/doc/change.ts';
 import {
   attachFiles,
   attachPasted,
@@ -19,6 +19,7 @@ import { filesInTexts } from '../../../shared/domain/files/text-files.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import { passagesOf } from '../../../shared/domain/search/passages.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { para } from '../publish/sample-record.ts';
 import { createScene, fork, meet, newId, present } from './peers.ts';
@@ -51,6 +52,49 @@ test('D172: a deleted picture is in no record, JSON or search, and the mark is i
   show(doc, item);
   expect(said()).not.toContain('payroll');
   expect(readMeeting(doc).attachments).toHaveLength(1);
+});
+
+const published = (doc: Y.Doc) => withoutConfidential(readRecord(doc)).attachments.map(({ item }) => item);
+
+test.each([
+  { secret: [], shown: [1], listed: 1, isPublic: true },
+  { secret: [], shown: [0, 1], listed: 0, isPublic: true },
+  { secret: [0], shown: [1], listed: 1, isPublic: true },
+  { secret: [0], shown: [0, 1], listed: 1, isPublic: true },
+  { secret: [1], shown: [1, 2], listed: 2, isPublic: true },
+  { secret: [1], shown: [1], listed: 1, isPublic: false },
+  { secret: [0, 1], shown: [1], listed: 1, isPublic: false },
+])('D172: a picture pasted into item 0 belongs to a text that shows it: %j', (row) => {
+  const scene = createScene();
+  const items = [scene.item(), scene.item(), scene.item()];
+  const { id } = present(attachPasted(scene.doc, newId, [file('a.png')], present(items[0]))[0]);
+  for (const at of row.secret) editEntity(scene.doc, 'items', present(items[at]), { confidential: true });
+  for (const at of row.shown) show(scene.doc, present(items[at]), id);
+  expect(readRecord(scene.doc).attachments).toMatchObject([{ item: items[row.listed] }]);
+  expect(published(scene.doc)).toEqual(row.isPublic ? [items[row.listed]] : []);
+});
+
+test.each([{ confidential: true }, { pasted: false }])(
+  'a file of a confidential item with %j stays withheld when a public text shows it',
+  (mark) => {
+    const { doc, item, other, id } = pasted();
+    editEntity(doc, 'items', item, { confidential: true });
+    editEntity(doc, 'attachments', id, mark);
+    show(doc, item);
+    show(doc, other, id);
+    expect(published(doc)).toEqual([]);
+  },
+);
+
+test('a moved picture takes its name along, and attaching its bytes keeps it in its new item', () => {
+  const { doc, item, other, id } = pasted();
+  show(doc, item);
+  show(doc, other, id);
+  attachPasted(doc, newId, [file('payroll.png', 'b')], other);
+  expect(readMeeting(doc).attachments.at(-1)?.name).toBe('payroll (2).png');
+  expect(attachFiles(doc, newId, [file('Chart.png')], other)).toEqual([{ id, how: 'added' }]);
+  show(doc, other);
+  expect(readRecord(doc).attachments).toMatchObject([{ name: 'Chart.png', item: other }]);
 });
 
 test('a pasted picture goes with its deleted item', () => {

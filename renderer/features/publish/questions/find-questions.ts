@@ -135,11 +135,13 @@ function ofMinutes(
 }
 
 function missingPictures(
-  { attachments }: MeetingRecord,
+  record: MeetingRecord,
   items: readonly RecordItem[],
-  { what }: Scope,
+  { what, confidential }: Scope,
   { lacking = [] }: Facts,
 ): readonly Question[] {
+  const withheld = confidentialItems(confidential ? [] : record.days);
+  const attachments = record.attachments.filter(({ item }) => !(item && withheld.has(item)));
   const here = attachments.flatMap(({ id, sha256 }) => (sha256 && !lacking.includes(sha256) ? id : []));
   const places: Place[] = [];
   for (const { id, prep, minutes } of items)

@@ -2,8 +2,7 @@
 
 import * as Y from 'yjs';
 import { fail, ok, type Result } from '../../../../shared/base/result.ts';
-import { hiddenFiles } from '../../../../shared/doc/pasted-files.ts';
-import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import { withListedFiles } from '../../../../shared/doc/pasted-files.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { checkVersion } from '../../../../shared/doc/upgrade.ts';
 import type { BundleHistory } from '../../../../shared/domain/files/bundle-history.ts';
@@ -61,9 +60,8 @@ export async function canAdopt(
   try {
     if (applyHistory(doc, history.state) !== 'changed') return false;
     Y.applyUpdate(original, history.state);
-    // Version 0.8.0 lists the files of deleted pictures too.
-    const hidden = hiddenFiles(doc, readMeeting(doc));
-    const attachments = record.attachments.filter(({ id }) => !hidden.includes(id));
+    // Version 0.8.0 lists the files of deleted pictures too, and a moved one under its first item.
+    const { attachments } = withListedFiles(doc, record);
     const [read, previewed] = [readRecord(doc), { ...record, attachments }].map((one) => {
       // What the file has of its series is in no history.
       const {

@@ -18,6 +18,8 @@ export interface FilesView {
   readonly askToReplace: AskToReplace;
   /** The files of deleted pictures, which no list shows. */
   readonly hidden: readonly string[];
+  /** The pasted files whose pictures have gone to another item, with that item. */
+  readonly moved: readonly Attachment[];
 }
 
 const NO_FILES: FilesView = {
@@ -27,6 +29,7 @@ const NO_FILES: FilesView = {
   save: () => {},
   askToReplace: async () => 'keep',
   hidden: [],
+  moved: [],
 };
 
 const FilesViewContext = createContext(NO_FILES);
@@ -41,8 +44,10 @@ export function useFilesView(): FilesView {
 
 /** The files that a list may show and that pass `test`. */
 export function useListedFiles(test: (file: Attachment) => boolean = () => true): readonly Attachment[] {
-  const { hidden } = useFilesView();
+  const { hidden, moved } = useFilesView();
   return useMeeting(({ attachments }) =>
-    attachments.filter((file) => !hidden.includes(file.id) && test(file)),
+    attachments
+      .map((file) => moved.find(({ id }) => id === file.id) ?? file)
+      .filter((file) => !hidden.includes(file.id) && test(file)),
   );
 }

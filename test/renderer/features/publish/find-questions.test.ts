@@ -82,6 +82,16 @@ describe('what the minutes lack', () => {
     ]);
   });
 
+  test('a picture whose file is withheld is missing, unless the export includes confidential items', () => {
+    const minutes = doc({ type: 'image', attrs: { file: 'pay' as never, alt: '', width: null } });
+    const record = {
+      ...meeting(item('a', { confidential: true }), item('b', { minutes })),
+      attachments: [{ id: 'pay', name: 'pay.png', label: '', sha256: 'hash', item: 'a' }] as never,
+    };
+    expect(words(record, 'minutes')).toEqual(['1 picture is missing']);
+    expect(findQuestions(record, { what: 'minutes', confidential: true })).toEqual([]);
+  });
+
   test.each([
     ['Agreed that we mend the roof', true],
     ['Ann to call the roofer', true],
