@@ -7,6 +7,7 @@ import { isSimpleLine, lineLabel, type SimpleLine } from './line-nodes.ts';
 import type {
   ActionItemNode,
   DecisionNode,
+  ImageNode,
   MotionNode,
   RichBlock,
   RichDoc,
@@ -25,6 +26,7 @@ export interface TextLine {
   readonly source?: object | undefined;
   /** Of an action item. */
   readonly status?: ActionItemNode['attrs']['status'];
+  readonly picture?: ImageNode['attrs'];
 }
 
 export type NameOf = (person: PersonId) => string;
@@ -68,7 +70,7 @@ export function textLines(
       case 'image': {
         const { alt, file } = block.attrs;
         const words = alt ? t('editor.image.name', { text: alt }) : t('common.image');
-        return [{ words, id: `image ${file}`, source: block.attrs }];
+        return [{ words, id: `image ${file}`, source: block.attrs, picture: block.attrs }];
       }
       case 'horizontalRule':
         return [];

@@ -173,3 +173,31 @@ test('a copy of minutes that are only read holds the picture too', async () => {
   await paste(page, html);
   await expectDrawn(picture(page).nth(1));
 });
+
+test('a deleted picture is copied from History, and the item that it is pasted into lists its file', async () => {
+  await page.keyboard.press(shortcut('history'));
+  await page.getByRole('button', { name: 'Save version' }).click();
+  await page.keyboard.type('With the photo');
+  await page.keyboard.press('Enter');
+  await page.getByRole('option', { name: /With the photo/ }).waitFor();
+  await openView(page, 'Run');
+  await minutesOf(page).getByText('The whiteboard:').first().click();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('Gone');
+  await page.keyboard.press(shortcut('history'));
+  const line = page.getByRole('listitem').filter({ hasText: 'Image' }).first();
+  await line.getByRole('button', { name: 'Copy this line' }).click();
+  await toast(/copied/i).waitFor();
+  await openView(page, 'Run');
+  await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link').nth(2).click();
+  await row('Slides.txt').waitFor({ state: 'detached' });
+  await minutesOf(page).click();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.press('ControlOrMeta+v');
+  expect(await minutesOf(page).locator('figure').count()).toBe(1);
+  await expectDrawn(picture(page));
+  await expect
+    .poll(() => files().getByRole('listitem').allInnerTexts())
+    .toEqual([expect.stringMatching(/\.jpe?g/)]);
+});

@@ -3,7 +3,7 @@
 
 import type { AuthoredChanges, AuthoredLine } from '../../../shared/doc/changes-between.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import type { ActionStatus } from '../../../shared/text/rich-text.ts';
+import type { ActionStatus, ImageNode } from '../../../shared/text/rich-text.ts';
 
 /** Something that changed; `step` counts them through the page. */
 export interface ChangeEntry {
@@ -14,6 +14,8 @@ export interface ChangeEntry {
   readonly step: number;
   /** Of an action item whose state is another now. */
   readonly state: readonly [ActionStatus, ActionStatus] | null;
+  /** What the line showed before, if it was a picture. */
+  readonly picture?: ImageNode['attrs'] | undefined;
 }
 
 export type Entry =
@@ -87,5 +89,13 @@ function changeOf({ before, after, by }: AuthoredLine): ChangeEntry {
   const kind = before === null ? 'added' : after === null ? 'removed' : 'changed';
   const [was, is] = [before?.status, after?.status];
   const state = was && is && was !== is ? ([was, is] as const) : null;
-  return { kind, before: before?.words ?? '', after: after?.words ?? '', by, step: 0, state };
+  return {
+    kind,
+    before: before?.words ?? '',
+    after: after?.words ?? '',
+    by,
+    step: 0,
+    state,
+    picture: before?.picture,
+  };
 }

@@ -7,7 +7,7 @@ import type { AuthoredChanges } from '../../../shared/doc/changes-between.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { copyText } from '../../platform/copy-text.ts';
+import { copyRichText, copyText } from '../../platform/copy-text.ts';
 import { nameList } from '../../session/meeting/people/people-words.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { cx } from '../../ui/cx.ts';
@@ -152,7 +152,7 @@ function ChangeLine({ change, isCurrent }: { readonly change: ChangeEntry; reado
         )}
         <ChangedWords before={before} after={after} />
       </span>
-      {kind === 'removed' && <CopyLine text={before} />}
+      {kind === 'removed' && <CopyLine change={change} />}
       {by.length > 0 && (
         <span className={styles.by}>
           {rich('history.changedBy', {
@@ -165,11 +165,18 @@ function ChangeLine({ change, isCurrent }: { readonly change: ChangeEntry; reado
   );
 }
 
+/** Marks a picture as the editor's own copy does. The slice is open at its end, where the caret goes. */
+const OWN_PICTURE = { image: '', quorumCopy: '', pmSlice: '0 1 []' };
+
 /** Brings one line back by way of the clipboard. */
-function CopyLine({ text }: { readonly text: string }) {
+function CopyLine({ change: { before, picture } }: { readonly change: ChangeEntry }) {
   const { show } = useToasts();
   const copy = async () => {
-    if (await copyText(text)) show({ text: t('history.lineCopied') });
+    const figure = Object.assign(document.createElement('figure'), { textContent: before });
+    for (const [name, value] of Object.entries({ ...OWN_PICTURE, ...picture }))
+      figure.dataset[name] = `${value ?? ''}`;
+    if (await (picture ? copyRichText(`${figure.outerHTML}<p></p>`, before) : copyText(before)))
+      show({ text: t('history.lineCopied') });
     else show({ text: t('history.copyBlocked'), tone: 'warn' });
   };
   return (
