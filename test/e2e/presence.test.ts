@@ -228,10 +228,10 @@ describe('an item that is removed', () => {
 
   test('comes back with the next words of somebody who takes notes', async () => {
     await minutes().getByText('Queries return').click();
-    await page.keyboard.type('x');
+    await page.keyboard.type('Still');
     await page.evaluate(() => window.others.remove('Leila Sato', 'search'));
     await page.getByRole('button', { name: 'Restore item' }).waitFor();
-    await page.keyboard.type('Still talking');
+    await page.keyboard.type(' talking');
     await minutes().getByText('Still talking').waitFor();
     expect(await title('Search index trial').count()).toBe(1);
   });

@@ -119,7 +119,8 @@ function titleOf({ nodes, text }: Point): string {
 function itemOf(point: Point, { report, accepts, readLine }: OutlineContext): ItemDraft {
   const { list, line, marker } = point;
   const { title: text, cancelled } = readItemLine(titleOf(point), { only: ['cancelled'] });
-  const written = marker ? `- ${text}` : text;
+  // After its number, the "1." of "1. Lesung" is a word.
+  const written = marker ? `${/\w/.test(marker) && /^\d+\. /.test(text) ? '1.' : '-'} ${text}` : text;
   const typed = readLine(written, accepts, list);
   const {
     unclear = [],

@@ -14,7 +14,7 @@ import { useListen } from '../../../stores/listen.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { holdTyping } from '../../../ui/hold-typing.ts';
-import { isWritingKey } from '../../../ui/keyboard/replay-key.ts';
+import { isShortcut } from '../../../ui/keyboard/replay-key.ts';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
 import { useVisit } from '../visit.ts';
@@ -36,11 +36,15 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
     navigate(`/m/${id}/run/${item}`, { replace: true, state: toWrite(item) });
     bringBackItem(doc, item);
   };
-  const { typedIn } = useVisit();
+  const visit = useVisit();
   useListen(readOnly || own ? null : window, {
     keydown: (event) => {
-      const isNoteTaker = document.activeElement?.matches('body, main') && typedIn.getState().size > 0;
-      if (!isNoteTaker || !isWritingKey(event) || !/^(?:[\p{L}\p{N}]|Process|Dead)$/u.test(event.key)) return;
+      const typedIn = visit.typedIn.getState();
+      // A sentence goes on with any sign. Elsewhere, Space may be meant to scroll.
+      const keys = typedIn.has(item) ? /^(?:.|Process|Dead)$/u : /^(?:[\p{L}\p{N}]|Process|Dead)$/u;
+      const isFree = typedIn.size > 0 && document.activeElement?.matches('body, main');
+      if (!isFree || isShortcut(event) || !keys.test(event.key)) return;
+      if (typedIn.has(item)) visit.caretIn = item;
       holdTyping({ changesView: true });
       bringBack();
     },

@@ -108,6 +108,7 @@ test.each([
   ['9h Accueil', '9:00|Accueil'],
   ['2h Atelier', '120|Atelier'],
   ['1º Saludo', 'Saludo'],
+  ['24h support rota 10m', '10|24h support rota'],
   ['Bio break', 'break|Bio break'],
   ['Mittagessen', 'break|Mittagessen'],
   ['Break 15', 'break|15|Break'],
@@ -142,6 +143,14 @@ test('a typed line has no siblings, and yet a Roman number is one and a date is 
     '19:00|Call to order',
     'Other business',
     '15.03. Sommerfest',
+  ]);
+});
+
+test('a title loses one number, not two', () => {
+  const lines = ['1. Begrüßung', '2. 1. Lesung'];
+  expect([pasted(lines.join('\n')), lines.map(typed)]).toEqual([
+    ['Begrüßung', '1. Lesung'],
+    ['Begrüßung', '1. Lesung'],
   ]);
 });
 
