@@ -194,6 +194,23 @@ test('pasted HTML brings its embedded picture, and a linked one is named', async
   expect(app.problems).toEqual([]);
 });
 
+test('a file that is pasted in a dialog about something else is not attached behind it', async () => {
+  const isTaken = (): Promise<boolean> =>
+    page.evaluate(() => {
+      const clipboardData = new DataTransfer();
+      clipboardData.items.add(new File(['%PDF'], 'Salaries.pdf', { type: 'application/pdf' }));
+      const paste = new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true });
+      return !document.activeElement?.dispatchEvent(paste);
+    });
+  await page.getByRole('link', { name: 'Run', exact: true }).press('ControlOrMeta+k');
+  await page.getByRole('dialog').locator(':focus').waitFor();
+  expect(await isTaken()).toBe(false);
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  expect(await isTaken()).toBe(true);
+  await files().getByRole('button', { name: 'Salaries.pdf', exact: true }).waitFor();
+});
+
 async function expectWidth(slider: Locator, words: string): Promise<void> {
   await expect.poll(() => slider.getAttribute('aria-valuetext')).toBe(words);
 }

@@ -57,7 +57,10 @@ export function DropFiles() {
       const isText =
         data?.types.includes('text/plain') && files.every(({ type }) => type.startsWith('image/'));
       if (event.defaultPrevented || isText) return;
-      const goal = goalOf(event, data, document.querySelector('article[data-files-of]'));
+      // A dialog may be about a confidential item, whose file must not go to the meeting or to the item behind it.
+      const dialog = document.activeElement?.closest('[role$=dialog]');
+      const shown = (dialog ?? document).querySelector(dialog ? '[data-files-of]' : 'article[data-files-of]');
+      const goal = dialog && !shown ? null : goalOf(event, data, shown);
       if (!goal) return;
       event.preventDefault();
       void attach.files(files, goal.item);
