@@ -15,7 +15,7 @@ interface Declaration {
 
 /** What a sheet may set: the properties that hide text, mark it or lay out its lines. */
 const READ =
-  /^(?:display|visibility|opacity|text-decoration|font-(?:weight|style|size)|vertical-align|background(?:-color)?|white-space|list-style-type)$/;
+  /^(?:display|visibility|opacity|text-(?:decoration|transform)|font-(?:weight|style|size)|vertical-align|background(?:-color)?|white-space|list-style-type)$/;
 /** Nearly every rule sets a font or a color, so these are read only from sheets in which they can change the words. */
 const RARELY_READ = /^(?:font-family|color|text-shadow|(?:-webkit-)?background-clip)$/;
 const RARE_VALUE = /family:[\s"']*(?:Symbol|Wingdings)|(?<!-)color:\s*(?:transparent|rgba\([\d\s,]*,\s*0\))/i;

@@ -16,6 +16,8 @@ const SIGNS: ReadonlyMap<string, readonly string[]> = new Map([
       ...'🄋➀➁➂➃➄➅➆➇➈➉🄌➊➋➌➍➎➏➐➑➒➓🙢🙠🙡🙣🙞🙜🙝🙟∙•⬝○🞆🞈🞊🞋🔿▪☐🟁🟅★🟋🟏🟓🟑⯐⌖⯎⯏⯑✪✰🕐🕑🕒🕓🕔🕕🕖🕗🕘🕙🕚🕛⮰⮱⮲⮳⮴⮵⮶⮷🙪🙫🙕🙔🙗🙖🙐🙑🙒🙓⌫⌦⮘⮚⮙⮛⮈⮊⮉⮋←→↑↓↖↗↙↘⬅➔⬆⬇🡼🡽🡿🡾⇦⇨⇧⇩⬄⇳⬁⬀⬃⬂🢬🢭✗✓☒☑_',
     ],
   ],
+  // Its ticks, crosses and boxes, which Word's own menus offer.
+  ['wingdings 2', Object.assign([], { 47: '✗', 48: '✓', 49: '☒', 50: '☑', 51: '☒', 52: '☒', 131: '☐' })],
 ]);
 
 /** The font that an element's style or its `face` names first; `undefined` if it inherits one. */

@@ -16,6 +16,7 @@ const PAINTED = /background-clip:text|background:[^;]* text\b|text-(?:shadow|str
 
 interface Look {
   readonly font: string;
+  readonly isUpperCase: boolean;
   readonly isClear: boolean;
   readonly isPainted: boolean;
   /** Collects the text that has no color. */
@@ -33,7 +34,7 @@ export function applyStyles(page: Document, cascade: StyleOf): void {
   }
   const clear: Text[] = [];
   const plain = { isStruck: false, isInvisible: false, hasNoSize: false, isClear: false, isPainted: false };
-  showChildren(page.body, { ...plain, font: '', clear });
+  showChildren(page.body, { ...plain, font: '', isUpperCase: false, clear });
   // Where all of it is clear, it lay over a picture of the same words, as in a PDF viewer.
   const size = (nodes: readonly Node[]): number =>
     nodes
@@ -61,7 +62,8 @@ function showChildren(parent: Element, look: Look): boolean {
     else if (!(child instanceof Text) || (child.data.trim() === '' && !look.isStruck)) continue;
     else if (look.isInvisible || look.hasNoSize) child.replaceWith(' ');
     else {
-      child.data = inFont(child.data, look.font);
+      const text = inFont(child.data, look.font);
+      child.data = look.isUpperCase ? text.toUpperCase() : text;
       if (look.isClear && !look.isPainted) look.clear.push(child);
       else if (look.isStruck && (child.data.trim() !== '' || child.data === ' ')) wrap(child, 's');
     }
@@ -88,6 +90,7 @@ function show(element: Element, around: Look): boolean {
   const color = /(?:^|;)color:(?!inherit)([^;]*)/i.exec(style)?.[1] ?? attrs.color;
   const hasDeletion = showChildren(element, {
     font: fontOf(style, attrs.face) ?? around.font,
+    isUpperCase: /text-transform:/i.test(style) ? /text-transform:upper/i.test(style) : around.isUpperCase,
     isClear: color ? NO_COLOR.test(color) : around.isClear && tag !== 'a',
     isPainted: around.isPainted || PAINTED.test(style),
     clear: around.clear,

@@ -61,6 +61,8 @@ test.each([
 test.each([
   ['<span style="font-family:Symbol">£</span> 5 <span style="font-family:\n Symbol">m</span>g', '≤ 5 μg'],
   [`<span style='font-family:"Wingdings"'><span>à ü û</span></span>`, '→ ✓ ✗'],
+  [`<span style='font-family:"Wingdings 2"'>P O R</span>`, '✓ ✗ ☑'],
+  ['5 <span style="text-transform:uppercase">mw</span>', '5 MW'],
   ['<font face="Symbol, serif">\uf0b3 \uf057 ≤</font> <font face=Wingdings>\uf0fc</font>', '≥ Ω ≤ ✓'],
   ['<style>.font5 {font-family:Symbol}</style><font class=font5>D</font>T', 'ΔT'],
   [`<span style="font-family:Symbol">a<span style='font:7pt "Arial"'>b</span></span>`, 'αb'],
