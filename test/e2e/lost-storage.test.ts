@@ -10,8 +10,7 @@ import { removeFolder } from '../support/remove-folder.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { selectWords } from './support/comments.ts';
-import { shortcut } from './support/keys.ts';
-import { appendToMinutes, inviteLink, minutesOf } from './support/meeting.ts';
+import { appendToMinutes, inviteLink, minutesOf, openView } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 /** Bytes of the safety copies. */
@@ -68,7 +67,7 @@ test.each([
     await notice.getByRole('button', { name: 'Close' }).click();
     await notice.waitFor({ state: 'detached' });
     await home.getByRole('link', { name: /spring review/ }).click();
-    await home.keyboard.press(shortcut('plan'));
+    await openView(home, 'Plan');
     await home.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
     expect(after.problems).toEqual([]);
   },

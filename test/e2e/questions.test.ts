@@ -7,11 +7,13 @@ import { axeViolations } from './support/axe.ts';
 import { appendToMinutes, minutesOf, openView } from './support/meeting.ts';
 import { pdfText } from './support/publish.ts';
 import { button } from './support/team.ts';
+import { pressTimer } from './support/weekly-team.ts';
 
 const app = await startApp();
 afterAll(() => app.close());
 
 test('after End, the questions are answered in Run and in Send, and the PDF says what was answered', async () => {
+  await app.context.clock.install();
   const page = await app.open();
   const question = (name: RegExp) => page.getByRole('group', { name });
   await button(page, /New meeting/)
@@ -30,7 +32,7 @@ test('after End, the questions are answered in Run and in Send, and the PDF says
     page,
     'Agreed that we mend the roof\nDina will talk about it some day\na: @me send the notes\n',
   );
-  await button(page, /^End meeting/).click();
+  await pressTimer(page, /^End meeting/);
 
   await question(/Who came/)
     .getByText('Emil Voss')

@@ -246,6 +246,7 @@ test('"@me" in a meeting that has ended gets the name that is given afterwards',
   await button(/^Start now/, own).click();
   await minutesOf(own).and(own.locator(':focus')).waitFor();
   await own.keyboard.type('a: @me call the roofer\n');
+  await own.clock.fastForward('01:00');
   await button(/^End meeting/, own).click();
   await own.getByText('Saved on this device').waitFor();
   const meeting = own.url();
