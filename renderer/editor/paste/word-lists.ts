@@ -5,7 +5,8 @@ import { LIST_LABEL } from '../../../shared/text/list-numbers.ts';
 export function wordLists(page: Document): void {
   for (const line of page.querySelectorAll('[data-style*="mso-list:"]')) {
     const level = /mso-list:[^;]*\blevel(\d)/.exec(line.getAttribute('data-style') ?? '')?.[1];
-    if (level !== undefined && /^(?:P|H[1-6]|DIV|PRE)$/.test(line.tagName)) addItem(page, line, Number(level));
+    if (level !== undefined && /^(?:P|H[1-6]|DIV|PRE)$/.test(line.tagName))
+      addItem(page, line, Number(level));
   }
 }
 
