@@ -18,19 +18,27 @@ export const CORE_TESTS: readonly string[] = [
   'test/electron/relay/server.test.ts',
 ];
 
-/** Large tables of typed examples, and stories of whole sessions, in Node. `test:slow` runs them. */
+/** Large tables of examples, the slower property tests, and stories of whole sessions, in Node. `test:slow` runs them. */
 export const SCENARIO_TESTS: readonly string[] = [
   'test/build/ready.test.ts',
   'test/convergence/{three-peers,follow-up/at-random,real-days/real-days}.test.ts',
   'test/convergence/{forgotten-next/at-random,leaks/files,sent-numbers}.test.ts',
   'test/renderer/editor/{comments,corrections,typed,typists}/*.test.ts',
-  'test/renderer/editor/merge/{beside,conflicts,large-deletions,motions,purge,scenarios,undo}.test.ts',
-  'test/renderer/features/import/import-archive.test.ts',
+  'test/renderer/editor/{amendments,arrival,find/replace-everywhere,keyboard/habits,links/addresses,old-notes,typed-votes}.test.ts',
+  'test/renderer/editor/merge/{beside,conflicts,large-deletions,motions,purge,scenarios,size-limits,undo}.test.ts',
+  'test/renderer/features/{import/import-archive,plan/paste/any-clipboard,publish/untidy-meetings,run/read-earlier}.test.ts',
+  'test/renderer/features/{actions/review,comments/unsent,plan/proposals-column,publish/approval-panel,publish/lock,tickets/screens}.test.tsx',
+  'test/renderer/session/{access/new-token,library/files,meeting/room/clock-core,meeting/room/meeting-sync}.test.ts',
+  'test/renderer/session/series/{choose-meeting,follow-up,guests,secret-notes,stale-device}.test.ts',
   'test/renderer/session/{access/{released-series,stop-series,true-status,undelivered},markdown-folder/folder,past-meetings}.test.ts',
   'test/renderer/session/series/{adopt-meetings,event-meeting,language,old-copies,people,repeat-changes,series}.test.ts',
   'test/renderer/sync/direct/{confirmation,convergence,hostile}.test.ts',
   'test/shared/{import/corrections-at-random,import/over-limit,publish/series-review}.test.ts',
-  'test/shared/doc/{duplicates,record,repair-document}.test.ts',
+  'test/renderer/sync/{blobs/exchange,relay/log-writer}.test.ts',
+  'test/shared/doc/{check-document,commands/make-round,duplicates,malformed-strands,merge-slots,rearrange,record,repair-document}.test.ts',
+  'test/shared/import/{confidential-copy,figures,motion-lines,other-lines,text-files,wrapped-text}.test.ts',
+  'test/shared/{domain/compare/compare-records,publish/versions}.test.ts',
+  'test/shared/publish/votes.test.tsx',
   'test/shared/{import/own-export,import/own-facts,import/own-round-trip,publish/any-document}.test.ts',
 ];
 
