@@ -205,7 +205,9 @@ function takeDuration(rest: Rest): string {
   const words = rest.text.split(' ');
   const last = words.findLastIndex((word) => !/^[@#]/.test(word)) + 1;
   const remark = words.findIndex((word, i) => i > 1 && /^[([]|^[-–—]$/.test(word));
-  for (const end of [null, last, remark])
+  // In "30 minute parking rule 5m", the singular describes the rule.
+  const isDescribed = /^\d+[ -](?:minute|hour) /i.test(rest.text);
+  for (const end of isDescribed ? [last, remark, null] : [null, last, remark])
     for (let count = MOST_LENGTH_WORDS; count > 0; count -= 1) {
       const from = end === null ? 0 : end - count;
       const duration = halfWidth(words.slice(from, from + count).join(' ')).replace(/^\((.*)\)$/, '$1');
