@@ -5,6 +5,7 @@ import { plainText, type RichNode } from '../registers/registers.ts';
 import type { CallSecrets } from '../series/from-series.ts';
 import { findCalls, mayHaveCall } from './call-block.ts';
 import { joinLinkIn } from './call-links.ts';
+import { labelledNumbers } from './dial-in.ts';
 import { agendaItems } from './find-item.ts';
 
 export type { CallSecrets };
@@ -40,14 +41,17 @@ export function mergeCallSecrets(all: readonly (CallSecrets | undefined)[]): Cal
 
 /** Searches every string and rich text in `words`. */
 export function invitationLines(words: unknown): CallSecrets['lines'] {
-  return textsIn(words, [])
-    .filter(mayHaveCall)
-    .flatMap((text) => {
-      const lines = text.split('\n');
-      return findCalls(lines, () => false).flatMap(({ codes }) =>
-        [...codes].map(([at, found]) => [lines[at]?.replace(TARGET, '') ?? '', found] as const),
-      );
-    });
+  const texts = textsIn(words, []);
+  const invitations = texts.filter(mayHaveCall).flatMap((text) => {
+    const lines = text.split('\n');
+    return findCalls(lines, () => false).flatMap(({ codes }) =>
+      [...codes].map(([at, found]) => [lines[at]?.replace(TARGET, '') ?? '', found] as const),
+    );
+  });
+  const byLine = new Map(invitations);
+  for (const [line, numbers] of texts.flatMap((text) => labelledNumbers(text.replace(TARGET, ''))))
+    byLine.set(line, [...new Set([...(byLine.get(line) ?? []), ...numbers])]);
+  return [...byLine];
 }
 
 /** A link's target, which `textsIn` puts after its words between invisible separators. */

@@ -195,6 +195,18 @@ test.each([
   expect(printed(text)).toBe(text);
 });
 
+test.each([
+  [
+    'Dial-in numbers:\n• +1 408 555 0177\n+1 888 555 0177 (toll free)\nThe plumber is on +44 20 5550 1234',
+    'Dial-in numbers:\n• …\n… (toll free)\nThe plumber is on +44 20 5550 1234',
+  ],
+  ['Dial in: +1 (408) 555-0177 or +44 20 5550 1277', 'Dial in: … or …'],
+  ['Einwahlnummern:\nBerlin: +49 30 5550 177', 'Einwahlnummern:\nBerlin: …'],
+  ['Dial-in: broken today\nAnn: +44 20 5550 1234', 'Dial-in: broken today\nAnn: +44 20 5550 1234'],
+])('numbers that are labelled for dialling in are cut without an invitation: %j', (text, expected) => {
+  expect(printed(text)).toBe(expected);
+});
+
 test('an item keeps a call that it is about', async () => {
   const text = `# Minutes\n\n## Training\n\n${CALLS[2][2]}\n\n## Grants\n\nWe met on ${TEAMS} twice.`;
   const { record } = await importDocument('a.md', text);
