@@ -586,6 +586,11 @@ describe('what was copied arrives', () => {
     await expectEach(pasteHtml, [['<table><tr><td>Paid<td><p>✓</p></table>', table(['Paid', '✓'])]]);
   });
 
+  test('with a third level below a lettered one', async () => {
+    await pasteHtml('<ol><li>Roof<ol type=a><li>Mend<ol type=i><li>Tiles</ol><li>Replace</ol></ol>');
+    expect(await page.locator('li li').allTextContents()).toEqual(['i. Tiles']);
+  });
+
   test('with the letters of its sub-points', async () => {
     await expectEach(pasteHtml, [['<ol><li>Roof<ol type=a><li>Mend<li>Replace</ol><li>Dues</ol>', LETTERED]]);
     await expectEach(pasteText, [

@@ -30,13 +30,23 @@ export function listsByLabel(page: Document): void {
   }
 }
 
+function isWritten(label: string): boolean {
+  return label !== '' && numberOfLabel(label) === null;
+}
+
+function labelAbove({ parentElement: list }: Element): string {
+  const above = list?.parentElement?.matches('ol, ul') ? list.previousElementSibling : list?.closest('li');
+  return above?.getAttribute(LIST_LABEL) ?? '';
+}
+
 /** Gives the element that holds the item's content. */
 function addItem(page: Document, parts: Element[], item: Element): Element {
   const label = item.getAttribute(LIST_LABEL) ?? '';
   const number = numberOfLabel(label);
   const line = firstLine(page, item);
-  if (label !== '' && number === null) {
-    line.prepend(`${label} `);
+  if (isWritten(label)) line.prepend(`${label} `);
+  // A line that keeps its label has no indent, so the level below it needs a list. "2.1.1" shows its level by itself.
+  if (isWritten(label) && (/\d\.\d/.test(label) || !isWritten(labelAbove(item)))) {
     const block = rename(item, 'div');
     parts.push(block);
     return block;
