@@ -6,6 +6,7 @@ import type { ResolvedPos } from '@tiptap/pm/model';
 import { Plugin, type PluginView } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { debounce } from '../../shared/base/debounce.ts';
+import { findPerson } from '../../shared/domain/people/aliases.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { lineLabel } from '../../shared/text/line-nodes.ts';
 import type { MotionNode } from '../../shared/text/rich-text.ts';
@@ -33,17 +34,20 @@ function watchLine(editor: EditorView, host: Host): PluginView {
   /** What was last said of the caret's line. */
   let said = '';
   /** A change is said even if the caret has moved on, as it has after Enter. A line that was only passed is not. */
-  let due: { readonly words: string; readonly isChange: boolean } | null = null;
+  let due: { readonly line: Line | null; readonly isChange: boolean } | null = null;
+  /** A changed line that the caret has left. It waits for the name of a person who has just been added. */
+  let left: Line | null = null;
   const say = (): void => {
-    if (due && due.words !== said) announce(`${due.words}.`);
-    said = due?.words ?? said;
-    due = null;
+    if (left) announce(`${nameOf(left, host)}.`);
+    const words = due ? nameOf(due.line, host) : said;
+    if (words !== said) announce(`${words}.`);
+    [said, due, left] = [words, null, null];
   };
   const sayLater = debounce(say, SETTLED_AFTER);
   // The caret also enters a line without moving, as in a text whose only line is an action item.
   const onFocus = (): void => {
     const line = editor.hasFocus() ? lineAt(editor.state.selection.$head) : null;
-    due ??= line && { words: nameOf(line, host), isChange: false };
+    due ??= line && { line, isChange: false };
     sayLater();
   };
   const stop = listen(editor.dom, { focus: onFocus });
@@ -55,14 +59,14 @@ function watchLine(editor: EditorView, host: Host): PluginView {
       const isSameLine = line !== null && line.node.attrs.id === was?.node.attrs.id;
       const isConverted =
         view.state.doc !== before.doc && (line?.pos ?? $head.start() - 1) === (was?.pos ?? $was.start() - 1);
-      const words = nameOf(line, host);
       if (isSameLine || isConverted) {
-        if (words === nameOf(was, host)) return;
-        due = { words, isChange: true };
+        if (nameOf(line, host) === nameOf(was, host)) return;
+        due = { line, isChange: true };
       } else {
-        if (due?.isChange) say();
+        if (due?.isChange && !left && lacksPerson(due.line, host)) left = due.line;
+        else if (due?.isChange) say();
         said = '';
-        due = line && { words, isChange: false };
+        due = line && { line, isChange: false };
       }
       sayLater();
     },
@@ -76,6 +80,12 @@ function watchLine(editor: EditorView, host: Host): PluginView {
 /** True for every letter that is typed, since ProseMirror keeps a node's `attrs` object when only its content changes. */
 function hasSameMarkup($a: ResolvedPos, $b: ResolvedPos): boolean {
   return $a.parent.attrs === $b.parent.attrs && $a.node(-1)?.attrs === $b.node(-1)?.attrs;
+}
+
+function lacksPerson(line: Line | null, { people }: Host): boolean {
+  if (line?.kind !== 'actionItem') return false;
+  const { assignees, helpers } = readAction(line.node);
+  return [...assignees, ...helpers].some((id) => !findPerson(people(), id));
 }
 
 function nameOf(line: Line | null, { people, now }: Host): string {

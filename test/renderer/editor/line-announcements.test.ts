@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createPeopleSource } from '../../../renderer/editor/people-source.ts';
 import { announce } from '../../../renderer/ui/overlays/live-region.tsx';
 import { Peer, startWith, sync } from './merge/peer.ts';
 
@@ -44,6 +45,16 @@ test.each([
     peer.after('van').before('Plain');
     expect(heard()).toEqual([]);
   }
+});
+
+test('a new assignee is named, though the editor learns the name a moment later', () => {
+  const people = createPeopleSource([]);
+  const peer = new Peer(startWith([]), 1);
+  peer.host = { people, addPerson: () => 'walt' as never };
+  peer.editor.view.focus();
+  peer.type('a: @Walt call the tug').press('Enter');
+  people.set([{ id: 'walt', name: 'Walt', aliases: [] } as never]);
+  expect(heard()).toEqual(['Action item, Walt, open.']);
 });
 
 test('a line that the caret only passes is not named', () => {
