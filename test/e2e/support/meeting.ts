@@ -35,7 +35,7 @@ export async function appendToMinutes(page: Page, text: string): Promise<void> {
 }
 
 export async function inviteLink(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const invite = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.keyboard.press('Escape');
   return invite;
