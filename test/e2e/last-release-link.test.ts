@@ -30,6 +30,7 @@ test.for(['0.8.0', 'today'] as const)(
     const guest = await joining.open(link);
     await join(guest, 'Ben');
     await minutesOf(guest).getByText('Week one').waitFor();
+    const first = meetingOf(guest);
     await openView(host, 'Run');
     await pressTimer(host, /^End meeting/);
     await guest.evaluate(() => location.assign('#/'));
@@ -37,6 +38,8 @@ test.for(['0.8.0', 'today'] as const)(
 
     await skipTo(WEEKS[1], [old.context, current.context]);
     const led = await current.open(link);
+    // A guest who left before the series had arrived sees the first meeting until it does, and a key would keep him there.
+    await expect.poll(() => meetingOf(led) ?? first).not.toBe(first);
     await appendToMinutes(led, 'Week two');
     const fromHome = await old.open();
     await fromHome
