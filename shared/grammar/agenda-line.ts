@@ -211,8 +211,8 @@ function takeDuration(rest: Rest): string {
     for (let count = MOST_LENGTH_WORDS; count > 0; count -= 1) {
       const from = end === null ? 0 : end - count;
       const duration = halfWidth(words.slice(from, from + count).join(' ')).replace(/^\((.*)\)$/, '$1');
-      // "3M contract" and "24 hour relay" are titles.
-      if (/^\d+M$|^[1-9]\d ?h(?:our)?$/.test(duration) && end === null) continue;
+      // "3M contract", "100m sprint" and "24 hour relay" are titles.
+      if (/^\d+(?:M|00m)$|^[1-9]\d ?h(?:our)?$/.test(duration) && end === null) continue;
       if (from < 0 || !isLength(duration) || IN_SENTENCE.test(words[from - 1] ?? '')) continue;
       if (DATED_MINUTES.test(words.slice(Math.max(0, from - 1), from + count + 1).join(' '))) continue;
       cutWords(rest, words, from, count);
