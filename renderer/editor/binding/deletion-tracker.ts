@@ -11,6 +11,7 @@ import {
 } from '../../../shared/doc/large-deletions/note.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { isPaste } from './drafts.ts';
+import { REWORDING } from './sync-state.ts';
 
 /** Deletions that follow each other within this many milliseconds count as one. */
 const PAUSE = 2_000;
@@ -28,6 +29,10 @@ export class DeletionTracker {
 
   /** Calls `write`, which writes `edits` into the text. To be called in a transaction. */
   track<T>(edits: readonly Transaction[], write: () => T): T {
+    if (edits.some((tr) => tr.getMeta(REWORDING))) {
+      this.end();
+      return write();
+    }
     let size = 0;
     let isTyped = false;
     for (const { steps } of edits) {

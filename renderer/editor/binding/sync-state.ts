@@ -55,6 +55,9 @@ export const PLACING = 'placing';
 /** Meta of a transaction that returns the caret to the line that the user last typed in the text's previous editor. */
 export const JUST_TYPED = 'justTyped';
 
+/** Meta of a transaction that changes words in many lines and keeps the lines, so that it is not reported as a deletion. */
+export const REWORDING = 'rewording';
+
 export function movesCaret(tr: Transaction): boolean {
   return tr.selectionSet || tr.getMeta(PLACING) === true;
 }

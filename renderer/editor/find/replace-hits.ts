@@ -1,4 +1,5 @@
 import type { Editor, TiptapEditorHTMLElement } from '@tiptap/core';
+import { REWORDING } from '../binding/sync-state.ts';
 import { asOneStep } from '../undo.ts';
 
 /** The editor a hit stands in, if its words can be changed there: names beside an action item cannot. */
@@ -26,7 +27,7 @@ export function replaceHits(hits: readonly Range[], words: string): number {
       if (words === '') tr.delete(from, to);
       else tr.replaceWith(from, to, schema.text(words, tr.doc.resolve(from + 1).marks()));
     }
-    asOneStep(state, () => view.dispatch(tr));
+    asOneStep(state, () => view.dispatch(tr.setMeta(REWORDING, true)));
   }
   return [...editors.values()].reduce((sum, places) => sum + places.length, 0);
 }

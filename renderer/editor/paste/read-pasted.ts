@@ -4,6 +4,7 @@ import { type Editor, Extension } from '@tiptap/core';
 import { Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
+import { REWORDING } from '../binding/sync-state.ts';
 import { lineAt } from '../line-nodes.ts';
 import type { VotingHost } from '../motions/motions.ts';
 import { applyVote } from '../motions/typed-votes.ts';
@@ -66,7 +67,7 @@ function readPasted(editor: Editor, host: Host, pasted: readonly Transaction[]):
     applyReading(tr, reader);
     applyVote(tr, host, reader.writing, true);
   }
-  if (tr.docChanged) undoableByBackspace(editor, () => editor.view.dispatch(tr));
+  if (tr.docChanged) undoableByBackspace(editor, () => editor.view.dispatch(tr.setMeta(REWORDING, true)));
 }
 
 /** "Amendment: …" below a motion. Typing converts it at the colon. */

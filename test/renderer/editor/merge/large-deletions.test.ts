@@ -1,6 +1,9 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
+import { createFinder } from '../../../../renderer/editor/find/find-words.ts';
+import { findHits } from '../../../../renderer/editor/find/hits.ts';
+import { replaceHits } from '../../../../renderer/editor/find/replace-hits.ts';
 import { motionsOf, recordResult } from '../../../../renderer/editor/motions/motions.ts';
 import { removeBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addItem, editItem } from '../../../../shared/doc/commands/items.ts';
@@ -99,6 +102,34 @@ describe('D170: a large deletion', () => {
     const [peer] = meeting();
     act(peer);
     expect(readLargeDeletions(peer.doc)).toEqual([]);
+  });
+
+  const TASKS = ['bank', 'roofer', 'tenants', 'insurer', 'council', 'lawyer', 'painter', 'plumber'].map(
+    (whom, at) => `Action: call the ${whom} by ${at + 10} May`,
+  );
+  const replaceAll = ({ editor }: Peer, words: string, by: string) => {
+    const find = present(createFinder({ words, matchCase: true, wholeWord: false, matchAccents: false }));
+    return replaceHits(findHits(present(editor.view.dom.parentElement), find), by);
+  };
+
+  test('is not reported when pasted lines become action items', () => {
+    const [peer] = meeting(['']);
+    peer.clipboard.setData('text/plain', TASKS.join('\n'));
+    expect(peer.clip('paste').outline.filter((line) => line.startsWith('@'))).toHaveLength(8);
+    expect(readDeletions(peer.doc)).toEqual([]);
+  });
+
+  test.each(['ring', ''])('is not reported when a word is replaced by "%s" in many lines', (by) => {
+    const [peer] = meeting(TASKS);
+    expect(replaceAll(peer, 'call', by)).toBe(8);
+    expect(readDeletions(peer.doc)).toEqual([]);
+  });
+
+  test('is reported when pasted action items replace other lines, and counts only those', () => {
+    const [peer] = meeting();
+    peer.clipboard.setData('text/plain', TASKS.join('\n'));
+    peer.press('Ctrl-a').clip('paste');
+    expect(readLargeDeletions(peer.doc)).toMatchObject([{ lines: 10 }]);
   });
 
   test('with a malformed note is passed over', () => {
