@@ -7,6 +7,8 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 export interface Visit {
   /** The items in whose minutes this person has typed. */
   readonly typedIn: StoreApi<ReadonlySet<ItemId>>;
+  /** This person has typed in minutes, preparation notes or a note of the review. */
+  hasWritten: boolean;
   /** The item whose minutes keep this person's caret. Showing another item clears it. */
   caretIn: ItemId | null;
   /** The item that was running when Run was last on screen. */
@@ -19,6 +21,7 @@ export function useVisit(): Visit {
   const open = useOpenMeeting();
   const visit = visits.get(open) ?? {
     typedIn: createStore<ReadonlySet<ItemId>>(() => new Set()),
+    hasWritten: false,
     caretIn: null,
     live: null,
   };

@@ -21,6 +21,8 @@ import { type CaretFacts, type Grant, grantCaret } from './caret-rules.ts';
 /** These keys begin no sentence, and a reader has other uses for them, such as scrolling. */
 // i18n-ignore: values of KeyboardEvent.key
 const READING_KEYS = [' ', '?', 'Enter', 'Backspace'];
+// i18n-ignore: a selector for the editor of a shared text
+const TEXT = '[data-findable][contenteditable="true"]';
 
 type Request = Target & { readonly grant: Grant; endHold?: Dispose };
 
@@ -34,7 +36,7 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean, show: 
     if (!request || (request.endHold && !isHoldingTyping())) return null;
     const item = request.item ?? shown;
     const editor = editors.get(item);
-    const isGranted = request.grant === 'anybody' || canControl || visit.typedIn.getState().size > 0;
+    const isGranted = request.grant === 'anybody' || canControl || visit.hasWritten;
     const isCovered = focused().closest(OVERLAY) || editor?.view.dom.closest('[inert]');
     if (!isGranted || editor === undefined) request.endHold?.();
     else if (isCovered || (!editor && request.endHold)) return request;
@@ -82,6 +84,7 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean, show: 
   };
   const noteTyping = ({ target }: Event): void => {
     const [item, items] = [itemOf(target), visit.typedIn.getState()];
+    if (item || (target instanceof Element && target.closest(TEXT))) visit.hasWritten = true;
     if (item && !items.has(item)) visit.typedIn.setState(new Set(items).add(item), true);
   };
   useListen(
@@ -126,10 +129,10 @@ function readFacts(visit: Visit, shown: ItemId | null, isPending: boolean): Care
   return {
     ...focusOrigin,
     focus: focusKind(),
-    lastFocus: element?.matches('[data-findable][contenteditable="true"]') ? 'text' : other,
+    lastFocus: element?.matches(TEXT) ? 'text' : other,
     isPending,
     isInItem: shown !== null && (isOpenedTo('prepare', shown) || itemAround(focused()) === shown),
-    hasTyped: shown && typedIn.has(shown) ? 'here' : typedIn.size > 0 ? 'elsewhere' : 'nowhere',
+    hasTyped: shown && typedIn.has(shown) ? 'here' : visit.hasWritten ? 'elsewhere' : 'nowhere',
     isBack: visit.caretIn !== null,
   };
 }

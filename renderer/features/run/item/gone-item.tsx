@@ -42,7 +42,7 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
       const typedIn = visit.typedIn.getState();
       // A sentence goes on with any sign. Elsewhere, Space may be meant to scroll.
       const keys = typedIn.has(item) ? /^(?:.|Process|Dead)$/u : /^(?:[\p{L}\p{N}]|Process|Dead)$/u;
-      const isFree = typedIn.size > 0 && document.activeElement?.matches('body, main');
+      const isFree = visit.hasWritten && document.activeElement?.matches('body, main');
       if (!isFree || isShortcut(event) || !keys.test(event.key)) return;
       if (typedIn.has(item)) visit.caretIn = item;
       holdTyping({ changesView: true });
