@@ -549,6 +549,16 @@ describe('what was copied arrives', () => {
     ]);
   });
 
+  test('from a list whose bullets are typed, with one bullet for each item', async () => {
+    const bullet = (words: string) => `bulletList\n  listItem\n    paragraph: ${words}`;
+    const list = (item: string) => `<ul style="list-style-type: none"><li>${item}</li></ul>`;
+    await expectEach(pasteHtml, [
+      [list('• Roof'), bullet('Roof')],
+      [list('<p> <span>◦</span>&nbsp;Roof • Gutters</p>'), bullet('Roof • Gutters')],
+      [list('- 500 euros'), bullet('- 500 euros')],
+    ]);
+  });
+
   test('from Confluence’s editor, as action items and decisions', async () => {
     await pasteHtml(
       `<div data-node-type="actionList" data-pm-slice="2 2 []"><div data-task-state="DONE"><span data-mention-id="7">@Mara Okafor</span> pays <span data-node-type="date" data-timestamp="1773619200000"></span></div></div><ol data-node-type="decisionList" style="list-style: none"><li data-decision-state="DECIDED">Keep it</li></ol>`,

@@ -11,6 +11,7 @@ import { labelItems, listsByLabel } from './numbered-lists.ts';
 import { isOwnCopy } from './own-copy.ts';
 import { type Pictures, placePictures } from './pictures.ts';
 import { tasksAsActions } from './tasks.ts';
+import { dropTypedBullets } from './typed-bullets.ts';
 import { wordLists } from './word-lists.ts';
 
 export interface PlainHtml {
@@ -38,6 +39,7 @@ export function plainHtml(
     // Word processors underline every link.
     for (const line of page.querySelectorAll('a[href] u')) line.replaceWith(...line.childNodes);
     labelItems(page);
+    dropTypedBullets(page);
     wordLists(page);
     keepLinesApart(page);
   }
