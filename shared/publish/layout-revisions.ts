@@ -87,6 +87,10 @@ const REVISIONS = [
       waitApart: null,
       /** The quorum is not lost by somebody who leaves in the last minute. */
       quorumToEnd: null,
+      /** The count of confidential action items says that it covers only the review. */
+      reviewedCount: null,
+      /** An item's number has a full stop before a title that begins with a digit. */
+      numberApart: null,
     },
   },
 ] as const satisfies readonly Revision[];

@@ -173,7 +173,9 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     status: isConfidential ? `${t('confidential')} · ${status}` : status,
     leftOut: [
       ...leftOut,
-      ...(withheld > 0 ? [t('omitTasks', withheld)] : []),
+      ...(withheld > 0
+        ? [t(predates('reviewedCount', options) ? 'omitTasks' : 'omitReviewed', withheld)]
+        : []),
       ...(whole === labelled ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],

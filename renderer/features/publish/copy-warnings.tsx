@@ -5,7 +5,7 @@ import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
-import { itemNumbers } from '../../../shared/domain/registers/registers.ts';
+import { itemNumbers, numberBefore } from '../../../shared/domain/registers/registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type FormatId, isRedacted } from '../../../shared/publish/export-formats.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -81,7 +81,9 @@ function leftOutWords(record: MeetingRecord, { days }: PublishOptions): string {
   const numbers = itemNumbers(record);
   const items = agendaItems(record.days.filter(({ id }) => days?.includes(id) ?? true))
     .filter(({ confidential }) => confidential)
-    .map(({ id, title }) => `${numbers.get(id) ?? ''} ${title || t('common.untitledItem')}`.trim());
+    .map(({ id, title }) =>
+      `${numberBefore(title, numbers.get(id) ?? '')} ${title || t('common.untitledItem')}`.trim(),
+    );
   return items.length > 0
     ? t('publish.leftOut.items', { items: items.join(', ') })
     : t('publish.leftOut.parts');

@@ -214,3 +214,8 @@ function childrenOf(node: RichNode): readonly RichNode[] {
 function isList(nodes: RichNode | readonly RichNode[]): nodes is readonly RichNode[] {
   return Array.isArray(nodes);
 }
+
+/** The number as it stands before `title`. Without the full stop, item 4 "3 new hires" would read "4 3 new hires". */
+export function numberBefore(title: string, number: string): string {
+  return number !== '' && /^\s*\d/.test(title) ? `${number}.` : number;
+}

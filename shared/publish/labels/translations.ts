@@ -82,6 +82,12 @@ export const TRANSLATIONS = {
     'actions confidentielles ({0})',
     'tareas confidenciales ({0})',
   ],
+  omitReviewed: [
+    'confidential action items in the review ({0})',
+    'besprochene vertrauliche Aufgaben ({0})',
+    'actions confidentielles revues ({0})',
+    'tareas confidenciales revisadas ({0})',
+  ],
   unlistedTasks: [
     'Reviewed action items that are not listed: {0}',
     'Besprochene Aufgaben, die hier fehlen: {0}',

@@ -15,6 +15,7 @@ import type { Attachment, Person, RecordItem } from '../../domain/meeting.ts';
 import { namesakeHint } from '../../domain/people/namesakes.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
+import { numberBefore } from '../../domain/registers/registers.ts';
 import { datesOfItems } from '../../domain/run/held-dates.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import type { DecisionNode } from '../../text/rich-text.ts';
@@ -25,6 +26,8 @@ import { isFullRoll, rollCall, withUntimedDays } from '../roll-call.ts';
 
 export interface ItemReference {
   readonly number: string;
+  /** The number as it is printed before the title. */
+  readonly label: string;
   readonly title: string;
   readonly anchor: string;
 }
@@ -131,9 +134,9 @@ export function createContext(copy: Copy): Context {
     referTo: (id) => {
       const item = items.get(id);
       const number = item && copy.itemNumbers.get(item.id);
-      return number
-        ? { number, title: item.title.trim() || t('untitledItem'), anchor: `item-${number}` }
-        : null;
+      if (!number) return null;
+      const label = predates('numberApart', copy.options) ? number : numberBefore(item.title, number);
+      return { number, label, title: item.title.trim() || t('untitledItem'), anchor: `item-${number}` };
     },
     attendanceOf: (person) => {
       if (isAwaited(person))

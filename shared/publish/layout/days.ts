@@ -86,7 +86,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
         type: 'heading',
         level,
         anchor: reference.anchor,
-        spans: spans(`${reference.number} `, titleOf(item, context)),
+        spans: spans(`${reference.label} `, titleOf(item, context)),
         aside,
       },
       ...textsOf(item, level, context, lines),
@@ -156,7 +156,7 @@ export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Bl
     ...register(columns, [...withheld(day.id), ...rows]),
     ...[...notes].flatMap(([item, blocks]): readonly Block[] => {
       const reference = context.referTo(item.id);
-      const title = joined(' ', [reference?.number ?? '', titleOf(item, context)]);
+      const title = joined(' ', [reference?.label ?? '', titleOf(item, context)]);
       return blocks.length === 0
         ? []
         : [

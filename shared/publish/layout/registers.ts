@@ -48,7 +48,7 @@ export function registerTable({ id, title, lines }: Register, context: Context):
     const number = { text: line.number, ...(!alone && { to: line.anchor }) };
     const place = item
       ? {
-          ...dim(rest < TITLE_FROM ? item.number : `${item.number} ${item.title}`),
+          ...dim(rest < TITLE_FROM ? item.number : `${item.label} ${item.title}`),
           ...(!alone && { webTo: item.anchor }),
         }
       : '';

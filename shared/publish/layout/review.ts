@@ -54,10 +54,11 @@ export function missingWords(context: Context): string {
 
 /** For the formats that do not end with all that was left out. */
 export function unlistedWords(context: Context): readonly string[] {
-  const { withheldTasks, t } = context;
+  const { withheldTasks, options, t } = context;
+  const label = predates('reviewedCount', options) ? 'omitTasks' : 'omitReviewed';
   return [
     missingWords(context),
-    withheldTasks > 0 ? t('leftOut', inItsTerms(t('omitTasks', withheldTasks), context)) : '',
+    withheldTasks > 0 ? t('leftOut', inItsTerms(t(label, withheldTasks), context)) : '',
   ].filter(Boolean);
 }
 

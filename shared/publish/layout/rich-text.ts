@@ -164,5 +164,6 @@ function withLinkNotes(spans: readonly Span[], links: string[]): readonly Span[]
 /** A break has no number and no heading, so tables name it by its title and lead to the line itself. */
 function placeOf(item: RecordItem, anchor: string, context: Context): ItemReference | null {
   if (item.kind !== 'break' || predates('tidyRecord', context.options)) return context.referTo(item.id);
-  return { number: item.title.trim() || context.t('break'), title: '', anchor };
+  const number = item.title.trim() || context.t('break');
+  return { number, label: number, title: '', anchor };
 }

@@ -8,7 +8,7 @@ import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import { ended, tasks } from '../publish/ended-meeting.ts';
 import { exported, minuted, reopen, withMeta } from '../publish/export-samples.ts';
-import { action, para, remark } from '../publish/sample-record.ts';
+import { action, day, doc, item, para, remark } from '../publish/sample-record.ts';
 import { importDocument } from './documents.ts';
 
 const PAGE = new URL('../../fixtures/pages/spring-review.md', import.meta.url);
@@ -106,6 +106,13 @@ describe.each([
       expect(today.record).toEqual(old.record);
     },
   );
+
+  test('titles that begin with a number come back whole', async () => {
+    const titles = ['2027 budget', '3 new cranes', 'Berths', '1:1 talks', '24h rota'];
+    const items = titles.map((title) => item(title, { title, minutes: doc(para('It was discussed.')) }));
+    const { record } = await again({ ...minuted(), days: [day('d', '2026-03-10', items)] });
+    expect(agendaItems(record.days).map(({ title }) => title)).toEqual(titles);
+  });
 
   test('a sentence that goes on over the page, and a link, come back as they were written', async () => {
     const long = `We talked ${'about the roof and then '.repeat(400)}about nothing.`;

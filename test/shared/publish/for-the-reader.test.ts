@@ -165,3 +165,20 @@ test.each([
 test('a caller who names a version by its format gets the layout of 0.8.0', () => {
   expect(rowsUnder('actions', ended(...tasks(1)), { versionFormat: 4 })[0]).toContain('Due, state');
 });
+
+test('an item’s number does not run into a title that begins with a digit', () => {
+  const items = [
+    item('one', { title: '3 new cranes', minutes: doc(decision('d', 'Buy them')) }),
+    item('two', { title: 'Berths', minutes: doc(para('All are let')) }),
+  ];
+  const record = { ...ended(), run: [], days: [day('d', '2026-03-10', items)] };
+  const headings = (options: Partial<PublishOptions>) =>
+    laidOut(record, options).blocks.flatMap((block) =>
+      block.type === 'heading' && block.anchor?.startsWith('item-')
+        ? block.spans.map(({ text }) => text).join('')
+        : [],
+    );
+  expect(headings({})).toEqual(['1. 3 new cranes', '2 Berths']);
+  expect(rowsUnder('decisions', record).at(-1)?.at(-1)).toBe('1. 3 new cranes');
+  expect(headings({ layoutRevision: 6 })).toEqual(['1 3 new cranes', '2 Berths']);
+});

@@ -140,9 +140,12 @@ test('the summary lists what was still open then, and a copy says what it lacks'
   const { text } = summarize(redact(record(), minutes));
   expect(text).toContain('2 Feb A2 Marco: Pay the rent');
   expect(text).not.toContain('Call the bank');
-  expect(redact(record(), minutes).leftOut).toEqual(['confidential action items (1)']);
+  expect(redact(record(), minutes).leftOut).toEqual(['confidential action items in the review (1)']);
   for (const copy of [text, renderMarkdown(record(), minutes)])
-    expect(copy).toContain('confidential action items (1)');
+    expect(copy).toContain('confidential action items in the review (1)');
+  expect(redact(record(), { ...minutes, layoutRevision: 6 }).leftOut).toEqual([
+    'confidential action items (1)',
+  ]);
   const nextYear = { ...minutes, now: instant('2027-01-04T12:00Z') };
   expect(summarize(redact(record(), nextYear)).text).toBe(text);
   expect(summarize(redact(record(), { ...nextYear, what: 'actions' })).text).toContain('2 Feb 2026 A2');

@@ -5,7 +5,7 @@ import { command } from '../../../../shared/doc/entity.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { itemNumbers } from '../../../../shared/domain/registers/registers.ts';
+import { itemNumbers, numberBefore } from '../../../../shared/domain/registers/registers.ts';
 import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -61,9 +61,13 @@ export function QuestionList(props: {
   const leave = useLeave();
   if (questions.length === 0) return null;
   const numbers = itemNumbers(record);
+  const nameOf = (item: Place['item']): string => {
+    const title = findItem(record.days, item)?.item.title || t('common.untitledItem');
+    return `${numberBefore(title, numbers.get(item) ?? '')} ${title}`.trim();
+  };
   const link = ({ item, part }: Place, index: number): ReactNode => (
     <a key={index} href={itemPath(item) + (part ? `/${part}` : '')} translate="no">
-      {`${numbers.get(item) ?? ''} ${findItem(record.days, item)?.item.title || t('common.untitledItem')}`.trim()}
+      {nameOf(item)}
     </a>
   );
   const lines = questions.flatMap(({ offer }) => (offer && 'words' in offer ? offer : []));
