@@ -8,6 +8,7 @@ import {
   restoreAction,
 } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useIsFinding } from '../../../editor/find/is-finding.ts';
 import { useIsAmending } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Tick } from '../../../ui/controls/tick.tsx';
@@ -44,6 +45,8 @@ export function TaskTick({ entry }: Props): ReactNode {
 export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactNode {
   const { edit, readOnly } = useRegister(entry);
   const isAmending = useIsAmending(entry.of.meeting);
+  const isFinding = useIsFinding();
+  if (isFinding && !as && entry.text !== '') return <span data-findable>{entry.text}</span>;
   return (
     <InlineText
       as={as}

@@ -1,24 +1,19 @@
 // Finding words in the item on screen and in all others: the keys, and the bar above the texts.
 
-import { createContext, type ReactNode, type RefObject, useContext, useEffect, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useState } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { FindQuery } from '../../../editor/find/find-words.ts';
+import { IsFinding } from '../../../editor/find/is-finding.ts';
 import { whenIdle } from '../../../session/when-idle.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
 import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
-import { useCountWords } from '../clock/use-count-words.ts';
 import { useRun } from '../run-context.tsx';
 import { useReplaceEverywhere } from './use-replace-everywhere.ts';
 
-const BAR = lazyCode(async () => (await import('../../../editor/find/find-bar.tsx')).FindBar);
-
-const IsFinding = createContext(false);
-
-/** Whether texts that are folded away are to be seen, because something is looked for in them. */
-export const useIsFinding = (): boolean => useContext(IsFinding);
+const BAR = lazyCode(async () => (await import('./run-find-bar.tsx')).RunFindBar);
 
 /** In `scroller`, above the texts that it scrolls. */
 export function FindInRun(props: {
@@ -28,7 +23,6 @@ export function FindInRun(props: {
 }) {
   const { scroller, item } = props;
   const { show } = useRun();
-  const count = useCountWords();
   const replaceEverywhere = useReplaceEverywhere();
   const [finding, setFinding] = useState<{ readonly asked: number; readonly replacing: boolean } | null>(
     null,
@@ -66,7 +60,6 @@ export function FindInRun(props: {
   const bar = finding && {
     scroller,
     item,
-    count,
     replaceEverywhere,
     show: (found: string) => show(found as ItemId),
     ...finding,

@@ -6,6 +6,7 @@ import { type ReactNode, useState } from 'react';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useIsFinding } from '../../../editor/find/is-finding.ts';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../../editor/use-is-empty.ts';
 import { isOpenedTo } from '../../../session/meeting/run/to-write.ts';
@@ -13,7 +14,6 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
 import { useWidth } from '../use-columns.ts';
 import { usePeople } from '../use-names.ts';
-import { useIsFinding } from './find-in-run.tsx';
 import styles from './item-page.module.css';
 import { Preparation, useAtHand } from './preparation.tsx';
 

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useIsFinding } from '../../../editor/find/is-finding.ts';
 import { requestCaret } from '../../../editor/open-minutes.ts';
 import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
 import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -9,7 +10,6 @@ import { useChangeDuration } from '../../../session/meeting/run/use-change-durat
 import { useServices } from '../../../session/services.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
-import { useIsFinding } from './find-in-run.tsx';
 
 /** The heading of an item, renamed in place. */
 export function ItemTitle(props: { readonly item: AgendaItem; readonly as?: 'h1' | 'h2' }): ReactNode {

@@ -5,6 +5,7 @@ import { useId, useState } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useIsFinding } from '../../../editor/find/is-finding.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../../editor/use-is-empty.ts';
@@ -12,7 +13,6 @@ import { isOpenedTo } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
-import { useIsFinding } from './find-in-run.tsx';
 import styles from './item-page.module.css';
 import { useCaretSource } from './use-caret-source.ts';
 

@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useMemo } from 'react';
+import { reviewNoteText } from '../../../../shared/doc/follow-up/review.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { idsOf } from '../../../../shared/domain/people/aliases.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -7,15 +8,17 @@ import type { Finder } from '../../../editor/find/find-words.ts';
 import { knownLines } from '../../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../../editor/find/use-steps.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useReview } from '../../../session/meeting/use-review.ts';
 
 /**
- * Counts in the titles and texts of all items. A text is read once, and again after it has changed: while one types the
- * words to look for, nothing is read.
+ * Counts in the titles and texts of all items, and in the review's action items and notes. A text is read once, and again
+ * after it has changed: while one types the words to look for, nothing is read.
  */
 export function useCountWords(): (find: Finder) => readonly FoundItem[] {
   const { doc } = useOpenMeeting();
   const days = useMeeting((meeting) => meeting.days);
   const people = useMeeting((meeting) => meeting.people);
+  const review = useReview();
   const known = useMemo(
     () =>
       knownLines(new Map(people.flatMap((person) => idsOf(person).map((id) => [id, person.name] as const)))),
@@ -25,11 +28,17 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
   return useCallback(
     (find) =>
       agendaItems(days).map((item) => {
-        const texts = [itemText(doc, item.id, 'prep'), itemText(doc, item.id, 'minutes')];
-        const lines = [shownTitle(item), ...texts.flatMap((text) => (text ? known.read(text) : []))];
+        const tasks = review?.own.reviewItem === item.id ? review.tasks : [];
+        const notes = tasks.map(({ id }) => reviewNoteText(doc, item.id, id));
+        const texts = [itemText(doc, item.id, 'prep'), itemText(doc, item.id, 'minutes'), ...notes];
+        const lines = [
+          shownTitle(item),
+          ...tasks.map(({ text }) => text),
+          ...texts.flatMap((text) => (text ? known.read(text) : [])),
+        ];
         const count = lines.reduce((sum, line) => sum + find(line).length, 0);
         return { id: item.id, title: shownTitle(item), count };
       }),
-    [doc, days, known],
+    [doc, days, known, review],
   );
 }
