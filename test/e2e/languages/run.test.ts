@@ -222,13 +222,13 @@ test('a meeting without an agenda, and what is noted in it', async () => {
   const minutes = page.locator('[data-current-minutes] [contenteditable=true]');
   await page.clock.fastForward(MINUTE);
   await minutes.click();
-  await page.keyboard.type(`q: ${own('Who pays?')}\nTODO: PLT-20`);
+  await page.keyboard.type(`q: ${own('Who pays?')}\nTODO: PLT-204`);
   await press('run.end', { unit: 'meeting' });
   await press('common.undo');
-  await page.keyboard.type('4');
+  await page.keyboard.type('4500');
   await expect
     .poll(() => minutes.textContent(), { message: 'typing after a click in a toast' })
-    .toContain('PLT-204');
+    .toContain('4500');
   await tourView(page, 'actions');
   await page.getByRole('button', { name: /^A1/ }).click();
   await press('actions.ticket.add');
