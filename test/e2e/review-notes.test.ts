@@ -86,3 +86,13 @@ test.for([
     .toEqual([words]);
   await ann.keyboard.press('Escape');
 });
+
+test('opening Find keeps the rewording of an action item that was being typed', async () => {
+  await agenda(ann).getByRole('link', { name: 'Review of action items' }).click();
+  await button(ann, 'Action item: renew the lease').click();
+  await ann.getByRole('textbox', { name: 'Action item', exact: true }).fill('renew both leases');
+  await ann.keyboard.press('ControlOrMeta+f');
+  await ann.getByRole('search').getByRole('textbox').and(ann.locator(':focus')).waitFor();
+  await ann.keyboard.press('Escape');
+  await expect.poll(() => button(ann, /^Action item: /).textContent()).toBe('renew both leases');
+});
