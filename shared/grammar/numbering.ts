@@ -11,7 +11,7 @@ export interface Numbering {
   readonly letters: boolean;
   /** "2.1" */
   readonly sections: boolean;
-  /** Its plain numbers that cannot be the day of a date. */
+  /** The plain numbers that begin lines of the list, except those that could be the day of a date. */
   readonly entries: ReadonlySet<number>;
   /** What "9.10" is, if the list shows it. */
   readonly dotted: 'number' | 'time' | null;

@@ -22,7 +22,7 @@ const RARE_VALUE = /family:[\s"']*(?:Symbol|Wingdings)|(?<!-)color:\s*(?:transpa
 /** A sheet inside a comment is for another program. */
 const SHEET = /<!--[\s\S]*?(?:-->|$)|<style\b([^>]*)>?([\s\S]*?)(?:<\/style\s*>|$)/gi;
 const [INLINE, IMPORTANT] = [1e13, 1e14];
-/** So that the time for an element does not grow with the sheet. */
+/** Limits the selectors that an element is tested against, so that a huge style sheet cannot slow a paste down. */
 const MOST_SELECTORS_PER_NAME = 200;
 
 /** The CSS of a page's style elements that applies on screen. */

@@ -16,7 +16,7 @@ import { findLine, type Shown, toPlace } from './shown.ts';
 export interface LostLine {
   readonly saved: SavedSelection | null;
   readonly line: Line;
-  /** Its node, if it was an empty heading, action item or the like, which the user was about to fill. */
+  /** The lost line, if it was an empty heading, action item or the like that the user was about to fill. */
   readonly empty: Node | null;
   /** The lines that stood below it. */
   readonly below: readonly Line[];

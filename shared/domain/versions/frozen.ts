@@ -20,7 +20,7 @@ export interface Frozen {
   readonly record: MeetingRecord;
   /** Paper, footer and switches (publish/versions/layout-options.ts). */
   readonly layout: unknown;
-  /** With `format`, these markers give the revision of its layout (publish/layout-revisions.ts). */
+  /** These markers and `format` say which layout revision a version was published with (publish/layout-revisions.ts). */
   readonly hasDetailsApart?: boolean;
   readonly hasDayEnds?: boolean;
   readonly hasTidyRecord?: boolean;
