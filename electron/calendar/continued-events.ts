@@ -1,6 +1,5 @@
 // For "this and following", calendars end a repeating event and begin another. This finds the events that are one series.
 
-import { groupBy } from '../../shared/base/group-by.ts';
 import { addDays, daysBetween } from '../../shared/domain/calendar/zones.ts';
 import { WEEKDAYS, weekdayOf } from '../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../shared/domain/time.ts';
@@ -36,7 +35,7 @@ export function continuationsIn(all: EventBlock[], lastIn: LastDate, known: Cont
   const keyed = ruled
     .sort((a, b) => Number(a.dates[0]) - Number(b.dates[0]))
     .flatMap((block) => keysOf(block).map((key) => ({ block, key, uid: plainUid(block.uid) })));
-  const pairs = [...groupBy(keyed, ({ key }) => key)].flatMap(([key, alike]) =>
+  const pairs = [...Map.groupBy(keyed, ({ key }) => key)].flatMap(([key, alike]) =>
     alike.flatMap((next, at) =>
       alike.slice(Math.max(0, at - MOST_COMPARED), at).flatMap((old) => {
         const doubt = doubtOf(old.block, next.block, key.startsWith('uid'), lastIn);
@@ -46,7 +45,7 @@ export function continuationsIn(all: EventBlock[], lastIn: LastDate, known: Cont
   );
   // Meetings were made on the strength of what is known, so that stands.
   const found = new Map(Object.entries(known));
-  const onwards = groupBy(pairs, ({ old }) => old.block);
+  const onwards = Map.groupBy(pairs, ({ old }) => old.block);
   const after = (block: EventBlock): EventBlock[] => onwards.get(block)?.map(({ next }) => next.block) ?? [];
   // An event is continued once: two that run side by side stay apart.
   const ended = new Set<EventBlock>();

@@ -1,7 +1,6 @@
 // Cuts a feed into its events without parsing them: most are years old, and a broken one must not cost the others.
 
 import ICAL from 'ical.js';
-import { groupBy } from '../../shared/base/group-by.ts';
 import { INVALID_LINE, parseLines } from '../../shared/import/formats/calendar-events.ts';
 import type { DateRange } from '../../shared/import/formats/calendar-occurrences.ts';
 
@@ -37,7 +36,7 @@ export function eventBlocks(feed: string): EventBlock[] {
 /** By UID. Some generators give one UID to different events, whereas versions of one event differ in their SEQUENCE. */
 export function byEvent(blocks: readonly EventBlock[]): ReadonlyMap<string, EventBlock[]> {
   const singles = blocks.filter(({ repeats }) => !repeats);
-  const versions = groupBy(singles, ({ uid, text }) => `${uid}\n${propertyIn(text, 'SEQUENCE')}`);
+  const versions = Map.groupBy(singles, ({ uid, text }) => `${uid}\n${propertyIn(text, 'SEQUENCE')}`);
   const nameOf = ({ uid, dates, text }: EventBlock): string =>
     `${uid}\n${dates[0]} ${propertyIn(text, 'SUMMARY')}`;
   const shared = new Set(
@@ -45,7 +44,7 @@ export function byEvent(blocks: readonly EventBlock[]): ReadonlyMap<string, Even
       new Set(same.map(nameOf)).size > 1 ? (same[0]?.uid ?? []) : [],
     ),
   );
-  return groupBy(blocks, (block) => (shared.has(block.uid) ? nameOf(block) : block.uid));
+  return Map.groupBy(blocks, (block) => (shared.has(block.uid) ? nameOf(block) : block.uid));
 }
 
 export function mayTouch({ text, dates }: EventBlock, { from, to }: DateRange): boolean {

@@ -2,8 +2,6 @@
 // inserts before one, and its updates would go to a node that is off the page. So an element gets its own children back just
 // before React changes them, and the browser translates it again. Editors are not translated: ProseMirror opts out.
 
-import { groupBy } from '../../shared/base/group-by.ts';
-
 /** For each translated element, the function that puts its own children back. */
 const restorers = new WeakMap<Node, () => void>();
 const { appendChild, insertBefore, removeChild } = Node.prototype;
@@ -39,7 +37,7 @@ export function tolerateTranslation(): void {
   new MutationObserver((records) => {
     const translated = records.filter(hasLostText);
     if (translated.length === 0) return;
-    const changes = groupBy(records, ({ target }) => target);
+    const changes = Map.groupBy(records, ({ target }) => target);
     for (const { target } of translated) if (!restorers.has(target)) remember(target, changes);
   }).observe(document.body, { subtree: true, childList: true, characterDataOldValue: true });
 }

@@ -1,6 +1,5 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: ids are new after each correction, and the focus has to stay
 
-import { groupBy } from '../../../shared/base/group-by.ts';
 import { formatClock, formatClockRange, formatDate } from '../../../shared/domain/calendar/display.ts';
 import { instantOf, zoneLabel } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
@@ -194,5 +193,5 @@ function outcomesByItem(record: MeetingRecord, namesOf: NamesOf): ReadonlyMap<st
     })),
   ];
   const detailed = all.map((one) => ({ detail: results.get(one.id) ?? '', ...one }));
-  return groupBy(detailed, ({ item }) => item);
+  return Map.groupBy(detailed, ({ item }) => item);
 }

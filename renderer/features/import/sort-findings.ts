@@ -1,6 +1,5 @@
 // Puts what the import doubted into the groups a person works through. Pure.
 
-import { groupBy } from '../../../shared/base/group-by.ts';
 import {
   type Finding,
   type FindingKind,
@@ -48,5 +47,5 @@ export function sortFindings(findings: readonly Finding[]): SortedFindings {
 export function sameMessage(
   findings: readonly Finding[],
 ): readonly { readonly message: string; readonly findings: readonly Finding[] }[] {
-  return [...groupBy(findings, findingText)].map(([message, list]) => ({ message, findings: list }));
+  return [...Map.groupBy(findings, findingText)].map(([message, list]) => ({ message, findings: list }));
 }

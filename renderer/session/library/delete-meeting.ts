@@ -1,4 +1,3 @@
-import { groupBy } from '../../../shared/base/group-by.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { resolveMembership } from '../../../shared/domain/series/membership.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
@@ -35,7 +34,7 @@ export function restorable(
   all: readonly MeetingSummary[],
 ): ReadonlyMap<MeetingId, readonly MeetingSummary[]> {
   const series = deletedWith(all);
-  return groupBy(
+  return Map.groupBy(
     all.filter(({ deletedAt }) => deletedAt !== null),
     ({ id }) => series.get(id) ?? id,
   );

@@ -1,6 +1,5 @@
 // Which meetings of the library look like the same meeting as another. Pure.
 
-import { groupBy } from '../../../shared/base/group-by.ts';
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 
@@ -44,7 +43,7 @@ export function countDuplicates(all: Meetings, deleted: Meetings): number {
 
 /** Those that share their day and original file with another, however that came: by Undo, a backup or a colleague. */
 export function importedTwice(meetings: Meetings): ReadonlySet<MeetingSummary> {
-  const copies = groupBy(
+  const copies = Map.groupBy(
     meetings.filter(({ original }) => original),
     ({ firstDay, original }) => `${firstDay}/${original}`,
   );

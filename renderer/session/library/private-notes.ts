@@ -1,6 +1,5 @@
 // A series' list has the notes from between its meetings. Those on a meeting that stays private must not be shared with it.
 
-import { groupBy } from '../../../shared/base/group-by.ts';
 import { writeUpdates } from '../../../shared/doc/follow-up/updates.ts';
 import { upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -23,7 +22,7 @@ export async function movePrivateNotes(
   const tasks = agreedTasks(registers.filter(({ seriesId }) => seriesId === meta.seriesId));
   const homes = new Map(tasks.map(({ id, of }) => [id, of.meeting]));
   const typed = updates.filter(({ field }) => field === 'note' || field === 'deferredTo');
-  for (const [home, notes] of groupBy(typed, ({ task, meeting }) => homes.get(task) ?? meeting)) {
+  for (const [home, notes] of Map.groupBy(typed, ({ task, meeting }) => homes.get(task) ?? meeting)) {
     if (shared.has(home)) continue;
     await seedStored(services, home, (doc) => {
       upgrade(doc);

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { groupBy } from '../../../shared/base/group-by.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
@@ -36,7 +35,7 @@ export function useUpdatedTasks(meeting: MeetingId): readonly Task[] {
   if (!all) return [];
   const byMeeting =
     updated.get(all) ??
-    groupBy(
+    Map.groupBy(
       tasksOf(all.registers).filter(({ history }) => history),
       ({ of }) => of.meeting,
     );

@@ -2,7 +2,6 @@
 
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { groupBy } from '../../../shared/base/group-by.ts';
 import type { Signer } from '../../../shared/relay/signing.ts';
 import type { Payload } from './payloads.ts';
 
@@ -17,7 +16,7 @@ export function signHandover(owner: Signer, next: Uint8Array): Handover {
 
 /** The valid hand-overs that lead to `owner`, by the former owner's key in hexadecimal. */
 export function formerOwners(owner: Uint8Array, all: readonly Handover[]): ReadonlyMap<string, Handover> {
-  const byNext = groupBy(all, ({ next }) => bytesToHex(next));
+  const byNext = Map.groupBy(all, ({ next }) => bytesToHex(next));
   const chain = new Map<string, Handover>();
   const reached = new Set([bytesToHex(owner)]);
   for (const later of reached)

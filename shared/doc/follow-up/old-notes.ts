@@ -7,7 +7,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type * as Y from 'yjs';
-import { groupBy } from '../../base/group-by.ts';
 import type { Details, LaterNote } from '../../domain/follow-up/updates.ts';
 import type { MeetingId, PersonId } from '../../domain/ids.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
@@ -61,11 +60,11 @@ export function matchMarks(
   notes: readonly KeyedText[],
   kind: 'review' | 'change',
 ): ReadonlyMap<string, NoteMark> {
-  const marks = groupBy(
+  const marks = Map.groupBy(
     all.filter(({ isReview }) => isReview === (kind === 'review')),
     ({ day }) => day,
   );
-  const days = groupBy(notes, ({ key }) => key.slice(0, key.lastIndexOf('/')));
+  const days = Map.groupBy(notes, ({ key }) => key.slice(0, key.lastIndexOf('/')));
   return new Map(
     [...marks].flatMap(([day, own]) => [...matchDay(own, days.get(day) ?? [], kind === 'review')]),
   );

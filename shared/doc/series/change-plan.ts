@@ -1,7 +1,6 @@
 // Makes a change of the plan in another document of the series, with the fewest writes.
 
 import * as Y from 'yjs';
-import { groupBy } from '../../base/group-by.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
 import { change, removeEntity } from '../change.ts';
 import { removePerson } from '../commands/people.ts';
@@ -67,8 +66,8 @@ function writeRow(doc: Y.Doc, row: Row, was: Row | undefined): void {
 function writeOrder(doc: Y.Doc, was: readonly Row[], now: readonly Row[]): void {
   const listOf = ({ root, fields }: Row): string => [root, fields.day, fields.block, fields.parent].join();
   const remaining = was.filter((row) => rowIn(now, row));
-  const before = groupBy(remaining, listOf);
-  for (const [list, rows] of groupBy(now, listOf)) {
+  const before = Map.groupBy(remaining, listOf);
+  for (const [list, rows] of Map.groupBy(now, listOf)) {
     if (rows.every(({ id }, at) => before.get(list)?.[at]?.id === id)) continue;
     const keys = keysFor(rows.map(({ id }) => id));
     for (const [at, { root, id, fields }] of rows.entries()) {

@@ -1,7 +1,6 @@
 // Puts the updates of an action item in the order of their meetings, and folds them into its state. A later meeting wins,
 // and so does an update over those that its writer had seen.
 
-import { groupBy } from '../../base/group-by.ts';
 import { compare } from '../../base/sorted.ts';
 import { computerZone, wallTime } from '../calendar/zones.ts';
 import type { PersonId } from '../ids.ts';
@@ -71,7 +70,7 @@ export function historiesIn(
   registers: readonly MeetingRegister[],
   open?: MeetingRegister,
 ): (id: string, home: MeetingRegister, origin: MeetingRegister) => readonly PlacedUpdate[] {
-  const byTask = groupBy(
+  const byTask = Map.groupBy(
     registers.flatMap((of) => of.updates?.map((update) => ({ update, of })) ?? []),
     ({ update }): string => update.task,
   );
@@ -168,7 +167,7 @@ export function changesFrom(before: Details, after: Details): readonly FieldChan
 
 /** The groups of updates that give one field different values in one review, or between the same two meetings. */
 export function conflictsIn(history: readonly PlacedUpdate[]): readonly (readonly PlacedUpdate[])[] {
-  return [...groupBy(standing(history), ({ update }) => keyOf(update)).values()].flatMap((all) => {
+  return [...Map.groupBy(standing(history), ({ update }) => keyOf(update)).values()].flatMap((all) => {
     const last = all.at(-1);
     const rivals = all.filter(
       ({ rank, update }) => rank === last?.rank && update.inReview === last.update.inReview,

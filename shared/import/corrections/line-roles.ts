@@ -1,6 +1,5 @@
 // What each line of a document was read as, and what was made of it, as the recognisers have said (`ReportDraft.assign`).
 
-import { groupBy } from '../../base/group-by.ts';
 import { type Finding, isLeftOut, type Origin } from '../report/fidelity-report.ts';
 import type { LineKind } from '../tree/corrected.ts';
 import type { LineRoles } from '../tree/line-ids.ts';
@@ -19,7 +18,7 @@ export interface CorrectedLine extends MarkedLine {
 const NEAR = 200;
 
 const byLine = (origins: readonly Origin[]) =>
-  groupBy(
+  Map.groupBy(
     origins.flatMap(({ lines, kind, made }) => lines.map((id) => ({ id, kind, made }))),
     ({ id }) => id,
   );

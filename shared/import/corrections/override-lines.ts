@@ -1,7 +1,6 @@
 // The second step: what the user's corrections make of each line that they reach, as marked nodes. Actions, decisions and text
 // stay where they are if they can, so that their list or table is read as before. Other lines are taken out (lift-lines.ts).
 
-import { groupBy } from '../../base/group-by.ts';
 import { NO_OUTCOME } from '../../grammar/markers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
@@ -63,7 +62,7 @@ export function overrideLines(
 ): Overrides {
   const { held, parts, dates, typedDate } = correctionsByLine(corrections, all, guessed);
   const lines: MarkedLine[] = [];
-  const rows = groupBy(all, ({ cell }) => cell?.row);
+  const rows = Map.groupBy(all, ({ cell }) => cell?.row);
   const commonWords = new Set(all.flatMap(({ text }) => text.match(/(?<= )\p{Ll}+(?=[.,]? )/gu) ?? []));
   const names = corrections.flatMap(({ role, by, values }) =>
     by === 'typed' && (isPeople(role) || role === 'action') ? values : [],

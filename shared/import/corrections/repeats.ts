@@ -1,6 +1,5 @@
 // An action or a decision that a list repeats is one with the line that it repeats: either can be corrected, for both.
 
-import { groupBy } from '../../base/group-by.ts';
 import type { Origin } from '../report/fidelity-report.ts';
 import { type Correction, isOutcome } from './corrections.ts';
 import type { SourceLine } from './source-lines.ts';
@@ -9,9 +8,9 @@ import type { SourceLine } from './source-lines.ts';
 export type Repeats = ReadonlyMap<string, readonly string[]>;
 
 export function repeatsIn(origins: readonly Origin[], lines: readonly SourceLine[]): Repeats {
-  const byMade = groupBy(origins, ({ made }) => made);
+  const byMade = Map.groupBy(origins, ({ made }) => made);
   const linesOf = (made?: string): string[] => byMade.get(made)?.flatMap((one) => one.lines) ?? [];
-  const rows = groupBy(lines, ({ cell }) => cell?.row);
+  const rows = Map.groupBy(lines, ({ cell }) => cell?.row);
   const withRow = (id: string): string[] => {
     const cell = lines[Number(id) - 1]?.cell;
     return cell ? (rows.get(cell.row) ?? []).map((one) => one.id) : [id];

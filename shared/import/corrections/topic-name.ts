@@ -1,6 +1,5 @@
 // Where the name of a marked topic ends, and what becomes of the text that runs on.
 
-import { groupBy } from '../../base/group-by.ts';
 import { unreadOutcomes } from '../recognise/doubt-words.ts';
 import type { Corrected } from '../tree/corrected.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
@@ -29,7 +28,7 @@ const LABEL_WORD =
 
 /** A label that most of the lines begin with tells none of them apart. */
 export function sharedLabel(lines: readonly SourceLine[]): string | undefined {
-  const byLabel = groupBy(lines, ({ text }) => LABEL.exec(text.replace(NUMBER, ''))?.[0]);
+  const byLabel = Map.groupBy(lines, ({ text }) => LABEL.exec(text.replace(NUMBER, ''))?.[0]);
   return [...byLabel].find(([, { length }]) => length > Math.max(lines.length / 2, 1))?.[0];
 }
 

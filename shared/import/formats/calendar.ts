@@ -2,7 +2,6 @@
 
 import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
-import { groupBy } from '../../base/group-by.ts';
 import { joinLinkIn } from '../../domain/plan/call-links.ts';
 import type { TimeZone } from '../../domain/time.ts';
 import { message } from '../../i18n/message.ts';
@@ -40,7 +39,7 @@ export async function readPages(bytes: Uint8Array, options: ImportOptions): Prom
   const events = readEvents(bytes);
   if (events.length === 0) throw new Refusal('no-meeting', message('import.error.noEvents'));
   const budget = { nodes: MAX_NODES, steps: MOST_STEPS };
-  const changes = groupBy(
+  const changes = Map.groupBy(
     events.filter((event) => event.hasProperty('recurrence-id')),
     (event) => text(event, 'uid'),
   );

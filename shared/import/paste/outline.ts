@@ -1,7 +1,6 @@
 // Reads pasted text as a tree of points: Markdown, an indented list, or the plain text of a word processor's list.
 
 import createMarkdownIt from 'markdown-it';
-import { groupBy } from '../../base/group-by.ts';
 import { readAgendaLine } from '../../grammar/agenda-line.ts';
 import { type List, listOf, numberLength } from '../../grammar/numbering.ts';
 import { readTime } from '../../grammar/times.ts';
@@ -128,7 +127,7 @@ function sourceLines(text: string): readonly SourceLine[] {
   const isQuoted = written.every((line) => /^(?:>|\s*$)/.test(line));
   const raws = written.map((line) => (isQuoted ? line.replace(/^>+/, '') : line));
   const lists = new Map(
-    [...groupBy(raws, indentOf)].map(([indent, all]) => [
+    [...Map.groupBy(raws, indentOf)].map(([indent, all]) => [
       indent,
       listOf(() => all.map((line) => line.replace(/^\s*#+ |[*_]{2}/g, ''))),
     ]),

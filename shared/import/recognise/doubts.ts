@@ -1,6 +1,5 @@
 // Looks over the finished meeting for signs that the document was misread.
 
-import { groupBy } from '../../base/group-by.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { collectRegisters, plainText } from '../../domain/registers/registers.ts';
@@ -124,7 +123,7 @@ export function reportDoubts(
   // The only topic above the attendees is more likely a subtitle.
   const above = lines.slice(0, lines.findIndex(({ zone }) => zone === 'attendees') + 1);
   const [subtitle, second] = above.filter(({ role }) => role === 'item').map(({ text }) => keyOf(text));
-  for (const [key, [topic = '', again]] of groupBy(topics, keyOf)) {
+  for (const [key, [topic = '', again]] of Map.groupBy(topics, keyOf)) {
     const isBare =
       ((bare.has(topic) && (bare.size * 2 < topics.length || named.get(key)?.role === 'item')) ||
         (key === subtitle && !second && namesMeeting(key))) &&
@@ -134,7 +133,7 @@ export function reportDoubts(
       warn('import.finding.oddTopic', topic, named.get(key)?.line);
   }
   // An agenda that lists the same words confirms a guess.
-  const mentions = groupBy(lines, ({ text }) => headOf(text));
+  const mentions = Map.groupBy(lines, ({ text }) => headOf(text));
   const guess = lines.find(
     ({ role, part, text }) =>
       role === 'item' && 'isGuessed' in part && mentions.get(headOf(text))?.length === 1,
@@ -168,7 +167,7 @@ export function reportDoubts(
 function reportLines(lines: Line[], record: MeetingRecord, topics: string[], hasTasks: boolean, warn: Warn) {
   const known = new Set(record.people.flatMap(({ name }) => [name, ...name.split(' ')]));
   const heads = new Set(topics.map(headOf));
-  const same = groupBy(lines, ({ text }) => text);
+  const same = Map.groupBy(lines, ({ text }) => text);
   const levels = new Set(lines.map(({ role, part }) => role === 'item' && 'level' in part && part.level));
   let [counted, inner] = [0, 0];
   let inItem = false;

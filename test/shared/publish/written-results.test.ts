@@ -3,7 +3,6 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { findContradictions } from '../../../renderer/features/publish/find-contradictions.ts';
 import { DecisionVote } from '../../../renderer/features/series/decisions.tsx';
-import { groupBy } from '../../../shared/base/group-by.ts';
 import type { Language } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
@@ -114,7 +113,7 @@ test.each(['readable', 'docx', 'pdf'] as const)('results in bold come back from 
     collectRegisters(record).motions.map(({ motion: { attrs }, text }) =>
       JSON.stringify([text, outcomeOf(attrs.result), attrs.result?.count, attrs.mover !== null]),
     );
-  for (const [language, cases] of groupBy(CASES, (one) => one[2])) {
+  for (const [language, cases] of Map.groupBy(CASES, (one) => one[2])) {
     const lines = [null, 'ann'].flatMap((mover) =>
       cases.flatMap(([text, result], i) => linesOf(text, result, `${mover}${i}`, mover)),
     );

@@ -1,7 +1,6 @@
 // Changes rows of a list of action items, at once on the screen, and offers to undo that.
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { groupBy } from '../../../../shared/base/group-by.ts';
 import { fail } from '../../../../shared/base/result.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
@@ -60,7 +59,7 @@ export function useEditing(
           written: false,
         }));
       setWaiting((list) => [...list, ...lines]);
-      const groups = groupBy(changes, ({ entry, storedIn }) => `${entry.of.meeting} ${storedIn}`);
+      const groups = Map.groupBy(changes, ({ entry, storedIn }) => `${entry.of.meeting} ${storedIn}`);
       const written = [...groups.values()].map(async (own) => {
         const {
           entry: { of },

@@ -1,6 +1,5 @@
 // Many meetings imported as one step: all of them, or none.
 
-import { groupBy } from '../../../../shared/base/group-by.ts';
 import { setMembership } from '../../../../shared/doc/series/plan.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -33,7 +32,7 @@ export interface ArchiveEntry extends Candidate {
 
 export function archiveEntries(files: readonly ReadFile[]): ArchiveEntry[] {
   const seen = new Set<string>();
-  const byName = groupBy(files, ({ source }) => source.name);
+  const byName = Map.groupBy(files, ({ source }) => source.name);
   return files.flatMap(({ source, result }, file) => {
     if (!result.ok) return [];
     const { earlier = [], ...newest } = result.value;
@@ -71,7 +70,7 @@ const seriesOf = ({ opened: { record } }: ArchiveEntry): string =>
 
 /** The most common title without its date, if at least a third of the meetings share it. */
 export function suggestSeries(entries: readonly ArchiveEntry[]): string {
-  const [[name = '', own = []] = []] = [...groupBy(entries, seriesOf)].sort(
+  const [[name = '', own = []] = []] = [...Map.groupBy(entries, seriesOf)].sort(
     (a, b) => b[1].length - a[1].length,
   );
   return own.length > 1 && own.length * 3 >= entries.length ? name : '';

@@ -12,7 +12,6 @@ import {
   useRef,
   useState,
 } from 'react';
-import { groupBy } from '../../../../shared/base/group-by.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { CorrectedLine } from '../../../../shared/import/corrections/line-roles.ts';
 import type { LineKind } from '../../../../shared/import/tree/corrected.ts';
@@ -97,7 +96,7 @@ export function SourceList(props: SourceListProps) {
         className={styles.row}
         style={{ gridTemplateColumns: chunks.columns.get(row[0].table) }}
       >
-        {[...groupBy(row, ({ cell }) => cell?.column ?? 0)].map(([column, cell]) => (
+        {[...Map.groupBy(row, ({ cell }) => cell?.column ?? 0)].map(([column, cell]) => (
           <div key={column} style={{ gridColumn: column + 1 }}>
             {cell.map(drawLine)}
           </div>
@@ -136,7 +135,7 @@ export function SourceList(props: SourceListProps) {
 
 /** Rows of lines, and for each table a width for each column that follows the length of its text. */
 function chunksOf(lines: readonly CorrectedLine[]) {
-  const rows = [...groupBy(lines, ({ id, cell }) => cell?.row ?? id).values()];
+  const rows = [...Map.groupBy(lines, ({ id, cell }) => cell?.row ?? id).values()];
   const longest = new Map<string | undefined, number[]>();
   for (const { table, cell, text } of lines) {
     if (!cell) continue;
@@ -147,7 +146,7 @@ function chunksOf(lines: readonly CorrectedLine[]) {
   const widths = (lengths: number[]): string =>
     Array.from(lengths, (length) => (length ? `minmax(84px, ${length + 8}fr)` : '0')).join(' ');
   return {
-    rows: [...groupBy(rows, (_, index) => Math.floor(index / CHUNK)).values()],
+    rows: [...Map.groupBy(rows, (_, index) => Math.floor(index / CHUNK)).values()],
     columns: new Map([...longest].map(([table, lengths]) => [table, widths(lengths)])),
   };
 }

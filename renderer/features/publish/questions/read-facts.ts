@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../shared/base/group-by.ts';
 import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRunSteps } from '../../../../shared/doc/runners.ts';
@@ -28,7 +27,7 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
     const span = entityOf(doc, 'attendance', id);
     return span?._item ? { id, client: span._item.id.client, entry: span.get('person') } : [];
   });
-  const byClient = groupBy(ticks, ({ client }) => client);
+  const byClient = Map.groupBy(ticks, ({ client }) => client);
   return {
     ticks: new Map(
       ticks.map(({ id, client, entry }) => {

@@ -1,6 +1,5 @@
 // The corrections that no line holds: typed details, wording, tasks and answers to warnings. They change the built meetings.
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { ImportedMeeting } from '../../read-meetings.ts';
 import type { ImportOptions } from '../../recognise/read-record.ts';
 import { countRecord } from '../../report/count-record.ts';
@@ -19,7 +18,7 @@ export const findingKey = ({ reason, line, text }: Finding): string => `${reason
 /** Ids are new with each reading, so meetings go by their dates. A file's only meeting has no key: its date may be corrected. */
 export function meetingKeys(meetings: readonly ImportedMeeting[]): (string | undefined)[] {
   const dateOf = ({ record }: ImportedMeeting): string => record.days[0]?.date ?? '';
-  const byDate = groupBy(meetings, dateOf);
+  const byDate = Map.groupBy(meetings, dateOf);
   return meetings.map((one) =>
     meetings.length > 1 ? `${dateOf(one)}/${byDate.get(dateOf(one))?.indexOf(one)}` : undefined,
   );

@@ -1,7 +1,6 @@
 // Action items and decisions that a page keeps in sections of their own, apart from the agenda. The record holds them inside
 // texts, so they come into an item named like their section; those that repeat what an item has already are left out.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { BLANK_RECORD_ITEM } from '../../../domain/fields/tables.ts';
 import type { ItemId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
@@ -44,13 +43,13 @@ export function readOutcomes(
   roles?: LineRoles,
 ): RecordItem[] {
   const texts = agendaItems(days).flatMap(({ prep, minutes }) => [prep, minutes]);
-  const known = groupBy(
+  const known = Map.groupBy(
     texts.flatMap((text) => linesIn(text)),
     outcomeKey,
   );
   return (['decisions', 'actions'] as const).flatMap((zone) => {
     const own = parts.flatMap((placed) => (placed.zone === zone && 'under' in placed ? placed : []));
-    const sections = [...groupBy(own, ({ under }) => under).values()].map((one) =>
+    const sections = [...Map.groupBy(own, ({ under }) => under).values()].map((one) =>
       one.map(({ part }) => part),
     );
     const nodes = sections.flatMap((body) => outcomeNodes(body, zone, context.report, roles));

@@ -1,6 +1,5 @@
 // Rolling notes: one document with a dated heading per meeting.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { addDays } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
 import { type ResolveDate, withoutDates } from '../../../grammar/dates.ts';
@@ -106,7 +105,7 @@ function withDatedRows(parts: readonly PagePart[], resolve: ResolveDate): readon
   if (!columns.includes('topic') || columns.includes('time') || columns.includes('duration')) return parts;
   const at = columns.indexOf('date');
   let last = '';
-  const days = groupBy(rows, ({ cells }) => {
+  const days = Map.groupBy(rows, ({ cells }) => {
     last = datesOf(cells[at]?.text ?? '', resolve).first ?? last;
     return last;
   });

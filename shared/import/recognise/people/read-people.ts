@@ -1,6 +1,5 @@
 // The lists of people of a page: attendees, guests, apologies and note-takers of the meeting as a whole.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { CODE, looksLikeName, splitNames } from '../../../grammar/names.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
@@ -76,7 +75,7 @@ export function readPeople(
       if (found.length === 0) report.read(line.line, textOf(line.nodes), 'placeholder');
       return found.map((entry) => ({ ...entry, line: line.line, label: line.label, nodes: line.nodes }));
     });
-    for (const [name, [, again]] of groupBy(entries, (entry) => entry.name))
+    for (const [name, [, again]] of Map.groupBy(entries, (entry) => entry.name))
       if (again && name !== '')
         report.find('person', again.line, name, message('import.finding.repeatedName'));
     // A list in which nobody is ticked yet is one of invitees.
