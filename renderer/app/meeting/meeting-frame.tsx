@@ -20,6 +20,7 @@ import { useStepNotices } from '../../features/timer/use-step-notices.ts';
 import { useTaskbar } from '../../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
 import { MeetingVoting } from '../../features/voting/meeting-voting.tsx';
+import { isPast } from '../../session/library/gate.ts';
 import {
   MeetingProvider,
   useAccess,
@@ -27,7 +28,6 @@ import {
   useOpenMeeting,
   useSync,
 } from '../../session/meeting/meeting-context.tsx';
-import { isPast } from '../../session/meeting/people/join-people.ts';
 import { useKeptAwake } from '../../session/meeting/run/use-kept-awake.ts';
 import { EarlierTalkProvider } from '../../session/meeting/text/earlier-talk.tsx';
 import { useServices } from '../../session/services.tsx';

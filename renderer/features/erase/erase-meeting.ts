@@ -51,10 +51,11 @@ export async function eraseStored(services: SeriesServices, id: MeetingId, how: 
   const erase = (doc: Doc): void => {
     isWhole = eraseMeeting(services, doc, how);
   };
-  const edited = await editStored(services, { ignoresLock: true })(id, (doc) => {
+  const act = (doc: Doc): true => {
     if (isUntouched(doc)) writeDerived(doc, erase);
     else erase(doc);
     return true;
-  });
+  };
+  const edited = await editStored(services)(id, act, 'erasure');
   return edited.ok && isWhole;
 }

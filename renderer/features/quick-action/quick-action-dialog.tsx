@@ -79,12 +79,15 @@ function ActionForm({
       open?.id === meeting && open.access.getState().kind === 'edit'
         ? editOpen(open.doc)
         : editStored(services);
-    const added = await edit(meeting, (doc) =>
-      appendAction(doc, () => timedId(services.newId(), services.now()), id, {
-        text: text.trim(),
-        assignees,
-        due,
-      }),
+    const added = await edit(
+      meeting,
+      (doc) =>
+        appendAction(doc, () => timedId(services.newId(), services.now()), id, {
+          text: text.trim(),
+          assignees,
+          due,
+        }),
+      'correction',
     );
     setBusy(false);
     if (!added.ok) return setRefusal(added.error);

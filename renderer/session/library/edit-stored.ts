@@ -11,6 +11,7 @@ import { t, translate } from '../../../shared/i18n/translate.ts';
 import { derive } from '../../storage/lists/derived.ts';
 import { storageError } from '../../storage/log/open-error.ts';
 import type { Services } from '../services.tsx';
+import { type Clock, changesRecord, EXCEPTIONS, type Exception } from './gate.ts';
 import { describeDamage } from './health.ts';
 import { type Act, breaksLock } from './lock.ts';
 import { noteOwnWriting } from './note-writer.ts';
@@ -18,17 +19,24 @@ import { isReadOnly } from './rooms/room-memory.ts';
 import { readMemory } from './rooms/shared-meetings.ts';
 import { BOOKKEEPING } from './rooms/unsent.ts';
 
-export type EditServices = Pick<Services, 'library' | 'now' | 'newId' | 'me'>;
+export type EditServices = Pick<Services, 'library' | 'newId' | 'me'> & Clock;
 
 export interface StoredEdit {
   /** Others have the meeting too; they get the change through background sync. */
   readonly shared: boolean;
 }
 
-/** Runs `act` in a meeting, unless it is deleted or `act` would amend locked minutes. Fails with a reason for the user. */
-export type EditMeeting = (meeting: MeetingId, act: Act) => Promise<Result<StoredEdit, string>>;
+/**
+ * Runs `act` in a meeting, unless it is deleted or `act` would change minutes that are locked or on record. Only a named
+ * `exception` passes the gate. Fails with a reason for the user.
+ */
+export type EditMeeting = (
+  meeting: MeetingId,
+  act: Act,
+  exception?: Exception,
+) => Promise<Result<StoredEdit, string>>;
 
-/** The same for the meeting that is open: its session saves and sends. */
+/** The same for a person's own edit in the page of the open meeting, which only the lock stops. Its session saves and sends. */
 export function editOpen(doc: Y.Doc): EditMeeting {
   return async (_, act) => {
     if (breaksLock(doc, act)) return fail(t('app.edit.locked'));
@@ -41,12 +49,11 @@ let last: Promise<unknown> = Promise.resolve();
 
 /**
  * The same in a meeting that is not open here; resolves when the change is on the disk. Where the disk refuses, it is kept in
- * memory and tried again; every other failure leaves the meeting as it was. `ignoresLock` is for what neither the lock nor
- * deletion is about, such as merging, erasing and publishing.
+ * memory and tried again; every other failure leaves the meeting as it was.
  */
-export function editStored(services: EditServices, { ignoresLock = false } = {}): EditMeeting {
-  return (id, act) => {
-    const edit = last.then(() => openAndEdit(services, id, act, ignoresLock));
+export function editStored(services: EditServices): EditMeeting {
+  return (id, act, exception) => {
+    const edit = last.then(() => openAndEdit(services, id, act, exception));
     last = edit.catch(() => undefined);
     return edit;
   };
@@ -56,8 +63,9 @@ async function openAndEdit(
   services: EditServices,
   id: MeetingId,
   act: Act,
-  ignoresLock: boolean,
+  exception: Exception | undefined,
 ): Promise<Result<StoredEdit, string>> {
+  const passesLock = exception !== undefined && EXCEPTIONS[exception].passesLock;
   const opened = await services.library.open(id);
   if (!opened.ok) {
     const { code, reason } = opened.error;
@@ -68,12 +76,12 @@ async function openAndEdit(
   try {
     await stored.catchUp();
     if (isReadOnly((await readMemory(services.library, id)).room)) return fail(t('app.edit.viewOnly'));
-    if (!ignoresLock && (await services.library.isDeleted(id)))
-      return fail(t('app.readOnly.meeting-deleted'));
+    if (!passesLock && (await services.library.isDeleted(id))) return fail(t('app.readOnly.meeting-deleted'));
     const refusal = refusalOf(doc);
     if (refusal) return fail(refusal);
     upgrade(doc);
-    if (!ignoresLock && breaksLock(doc, act)) return fail(t('app.edit.locked'));
+    if (!passesLock && breaksLock(doc, act)) return fail(t('app.edit.locked'));
+    if (!exception && changesRecord(services, doc, act)) return fail(t('app.edit.onRecord'));
     const offWriting = noteOwnWriting(doc, () => services.me);
     let hasWork = false;
     const onUpdate = (_: Uint8Array, origin: unknown): void => {

@@ -3,12 +3,13 @@
 
 import * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { readReview } from '../../../shared/doc/follow-up/review.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRow } from '../../../shared/doc/rows.ts';
 import { rootOf } from '../../../shared/doc/schema.ts';
 import { whatIsSaid } from '../../../shared/domain/versions/said.ts';
 
-/** Says whether it found what it is about. On approved minutes it is first tried on a copy. */
+/** Says whether it found what it is about. On minutes that are approved or on record it is first tried on a copy. */
 export type Act = (doc: Y.Doc, isTrial?: boolean) => boolean;
 
 const amending = new WeakMap<Y.Doc, StoreApi<boolean>>();
@@ -26,8 +27,21 @@ export function isLocked(doc: Y.Doc): boolean {
 }
 
 export function breaksLock(doc: Y.Doc, act: Act): boolean {
-  if (!isLocked(doc)) return false;
-  const [before, after] = onCopy(doc, act, (copy) => whatIsSaid(readRecord(copy), 'approved'));
+  return isLocked(doc) && changesMinutes(doc, act);
+}
+
+/** Whether `act` would change what the minutes say, with the values of their action items and what their review lists. */
+export function changesMinutes(doc: Y.Doc, act: Act): boolean {
+  const [before, after] = onCopy(doc, act, (copy) => {
+    const record = readRecord(copy);
+    const listed = Object.entries(readReview(copy)).map(([id, { status }]) => `${id} ${status}`);
+    return JSON.stringify([
+      whatIsSaid(record, 'held'),
+      listed.sort(),
+      record.seenUpdates,
+      record.isReviewWritten,
+    ]);
+  });
   return after !== before;
 }
 

@@ -64,7 +64,7 @@ async function nameOwnEntries(
     const entry = people.find(({ id }) => id === own);
     if (!entry || tried.has(meeting) || (entry.name !== '' && !meansWriter(entry.name))) continue;
     tried.add(meeting);
-    await editStored(services)(meeting, (doc) => nameEntry(doc, own, name));
+    await editStored(services)(meeting, (doc) => nameEntry(doc, own, name), 'ownName');
   }
 }
 

@@ -5,6 +5,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { inheritSeries } from '../access/series-link.ts';
 import { type EditServices, editStored } from '../library/edit-stored.ts';
+import type { Exception } from '../library/gate.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { seedStored } from '../library/seed-stored.ts';
 import type { Services } from '../services.tsx';
@@ -24,8 +25,9 @@ export async function editDocument(
   services: EditServices,
   id: MeetingId,
   act: (doc: Y.Doc) => boolean,
+  exception?: Exception,
 ): Promise<void> {
-  const result = await editStored(services)(id, act);
+  const result = await editStored(services)(id, act, exception);
   if (!result.ok) throw new Error(result.error);
 }
 

@@ -7,12 +7,16 @@ import { keyOf } from '../follow-up/updates.ts';
 import type { MeetingMeta, MeetingRecord, RecordItem } from '../meeting.ts';
 import { standingActs } from '../run/run-log.ts';
 
-/** Before approval, a new owner or due date corrects the minutes. After it, that is work on the task too. */
-export type Stage = 'published' | 'approved';
+/**
+ * How much of an action item's line counts. For a write to a meeting that was `held`, all of it does. A stored version is
+ * compared with less, since releases up to 0.9 wrote later work into the line: its status and notes, and after approval also
+ * its people and date.
+ */
+export type Stage = 'held' | 'published' | 'approved';
 
 export function withoutTaskWork(record: MeetingRecord, stage: Stage): MeetingRecord {
   const line = (block: RichBlock): RichBlock =>
-    block.type === 'actionItem'
+    block.type === 'actionItem' && stage !== 'held'
       ? {
           ...block,
           attrs: {
@@ -73,7 +77,7 @@ export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
     .map((person) => ({ ...person, email: '', timeZone: null }));
   const review = { notes: reviewNotes ?? [], updates: reviewedValues(record) };
   const said = { meta: withSaidOf(meta), logistics, named, days, attendance, run, review };
-  return withEnglishLabels(JSON.stringify(canonical(said, ['id', 'confidential'])));
+  return withEnglishLabels(JSON.stringify(canonical(said, ['id', 'confidential'], stage === 'held')));
 }
 
 /** The values that the meeting's review has set, whoever set them and when. */
@@ -90,14 +94,16 @@ export function hasOtherApprovals(today: MeetingRecord, version: MeetingRecord):
   return today.approved !== undefined && said(today) !== said(version);
 }
 
-/** With sorted keys, and without progress notes, `ignored` fields and those that say nothing. */
-export function canonical(value: unknown, ignored: readonly string[]): unknown {
+/** With sorted keys, and without `ignored` fields and those that say nothing. Progress notes stay only `withNotes`. */
+export function canonical(value: unknown, ignored: readonly string[], withNotes = false): unknown {
   if (Array.isArray(value))
-    return value.filter((entry) => entry?.type !== 'progressNote').map((entry) => canonical(entry, ignored));
+    return value
+      .filter((entry) => withNotes || entry?.type !== 'progressNote')
+      .map((entry) => canonical(entry, ignored, withNotes));
   if (typeof value !== 'object' || value === null) return value;
   const fields = Object.entries(value)
     .filter(([name]) => !ignored.includes(name))
-    .map(([name, field]) => [name, canonical(field, ignored)] as const)
+    .map(([name, field]) => [name, canonical(field, ignored, withNotes)] as const)
     .filter(([, field]) => !saysNothing(field))
     .toSorted(([a], [b]) => (a < b ? -1 : 1));
   return Object.fromEntries(fields);

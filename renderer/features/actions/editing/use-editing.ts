@@ -66,7 +66,9 @@ export function useEditing(
           storedIn = of.meeting,
           updates,
         } = own[0] as ActionChange;
-        const writeIn = (meeting: MeetingId) => write(meeting, (doc) => applyChanges(doc, own));
+        const isRewording = own.every(({ patch }) => patch?.text !== undefined);
+        const writeIn = (meeting: MeetingId) =>
+          write(meeting, (doc) => applyChanges(doc, own), isRewording ? 'rewording' : undefined);
         const result = await (storedIn === 'series'
           ? homeOfUpdates(services, of.meeting).then(writeIn, (error: unknown) => fail(errorText(error)))
           : writeIn(storedIn));

@@ -11,7 +11,7 @@ export function useLineEdit(write: EditMeeting) {
   return useCallback(
     async ({ key, of }: Pick<ActionEntry, 'key' | 'of'>, words: string, act: Act, back: Act) => {
       const isDone = async (change: Act): Promise<boolean> => {
-        const result = await write(of.meeting, change);
+        const result = await write(of.meeting, change, 'correction');
         if (!result.ok) show({ text: `${meetingTitle(of)}: ${result.error}`, tone: 'warn' });
         return result.ok;
       };

@@ -5,8 +5,8 @@ import { useServices } from '../../../session/services.tsx';
 
 /** For any meeting, open or not. */
 export function useWriteStored(): EditMeeting {
-  const { library, now, newId, me } = useServices();
-  return useMemo(() => editStored({ library, now, newId, me }), [library, now, newId, me]);
+  const { library, now, newId, me, ownZone } = useServices();
+  return useMemo(() => editStored({ library, now, newId, me, ownZone }), [library, now, newId, me, ownZone]);
 }
 
 /** For the open meeting, and others. An offer to undo outlives the screen, and may outlive the session: then the disk is the way. */
@@ -22,6 +22,9 @@ export function useWriteOpen(): EditMeeting {
   }, []);
   return useMemo(() => {
     const open = editOpen(doc);
-    return (meeting, act) => (left.current || meeting !== id ? stored : open)(meeting, act);
+    return (meeting, act, exception) =>
+      meeting === id
+        ? (left.current ? stored : open)(meeting, act, 'correction')
+        : stored(meeting, act, exception);
   }, [id, doc, stored]);
 }

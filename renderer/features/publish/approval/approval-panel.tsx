@@ -14,6 +14,7 @@ import { defaultPublishOptions } from '../../../../shared/publish/publish-option
 import { latestPublished } from '../../../../shared/publish/published.ts';
 import { editStored } from '../../../session/library/edit-stored.ts';
 import { sharedPublishOptions } from '../../../session/library/exports/publish-settings.ts';
+import type { Exception } from '../../../session/library/gate.ts';
 import type { Act } from '../../../session/library/lock.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
@@ -67,12 +68,12 @@ function Minutes(
     [minutes, earlier, series],
   );
 
-  async function edit(act: Act, ignoresLock = false): Promise<void> {
+  async function edit(act: Act, exception: Exception = 'approval'): Promise<void> {
     if (isBusy) return;
     setBusy(true);
     setProblem('');
     try {
-      const edited = await editStored(services, { ignoresLock })(id, act);
+      const edited = await editStored(services)(id, act, exception);
       if (!edited.ok) setProblem(edited.error);
       await refresh();
     } catch (error) {
@@ -101,7 +102,7 @@ function Minutes(
     };
     await edit(
       (doc) => publishAndApprove(services, { id, doc }, { series, options, approval: approval() }),
-      true,
+      'publishing',
     );
   }
 

@@ -53,7 +53,7 @@ export async function fixNumbersIn(
     const isFixed =
       register.meeting === open?.id
         ? !open.readOnly && fix(open.doc)
-        : (await editStored(services, { ignoresLock: true })(register.meeting, fix)).ok;
+        : (await editStored(services)(register.meeting, fix, 'publishing')).ok;
     return isFixed || !hasLooseNumbers(register);
   });
   return (await Promise.all(results)).every(Boolean);

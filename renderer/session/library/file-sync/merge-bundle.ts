@@ -108,9 +108,10 @@ export async function mergeHistory(
   if (outcome !== 'changed' && outcome !== 'unchanged') return fail(t(PROBLEMS[outcome]));
   await services.library.restore(meeting);
   if (outcome === 'unchanged') return ok(outcome);
-  const edited = await editStored(services, { ignoresLock: true })(
+  const edited = await editStored(services)(
     meeting,
     (doc) => applyHistory(doc, state) !== 'invalid',
+    'lateWords',
   );
   return edited.ok ? ok(outcome) : edited;
 }

@@ -26,16 +26,14 @@ import {
 } from '../../../../shared/domain/people/claims.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { guestOfSeries, personIdsIn } from '../../../../shared/domain/people/series-guest.ts';
-import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
-import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
 import { type Registers, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
-import { MINUTE } from '../../../../shared/domain/time.ts';
 import { isMember } from '../../../../shared/domain/voting/quorum.ts';
 import { cleanName } from '../../identity.ts';
 import { editStored } from '../../library/edit-stored.ts';
+import { isOnRecord } from '../../library/gate.ts';
 import type { Held } from '../../series/repeat.ts';
-import { type SeriesServices, todayIn } from '../../series/series-services.ts';
+import type { SeriesServices } from '../../series/series-services.ts';
 
 /** A meeting or series document that is open for editing. */
 export interface Visit extends Held {
@@ -45,17 +43,11 @@ export interface Visit extends Held {
   readonly role: 'host' | 'guest' | null;
 }
 
-/** A meeting whose timer was used this recently is being held, whatever its date. */
-const STILL_HELD = 12 * 60 * MINUTE;
-
-export function isPast(
-  services: Pick<SeriesServices, 'now' | 'ownZone'>,
-  { meta, days, run, publications }: Meeting,
-): boolean {
-  if (meta.kind === 'series') return false;
-  if (meta.template || publications.length > 0 || isMeetingOver(days, deriveRun(run))) return true;
-  const today = todayIn(services, meta.timeZone);
-  return (days.at(-1)?.date ?? today) < today && !run.some(({ at }) => services.now() - at < STILL_HELD);
+/** Nobody is listed in a template, in minutes on record, or in a meeting whose days have not arrived. */
+function takesPeople(services: SeriesServices, { doc, meeting }: Visit): boolean {
+  const { meta, days } = meeting;
+  if (meta.kind === 'series') return true;
+  return !meta.template && days.length > 0 && !isOnRecord(services, doc, meeting);
 }
 
 /** The open document first, as it is now, then the rest of its series. */
@@ -92,7 +84,7 @@ function newcomerKind({ meeting: { meta, people }, role }: Visit, rosters: reado
 async function record(services: SeriesServices, visit: Visit, claim: Claim): Promise<boolean> {
   const { rosters, document } = surveyOf(visit);
   const listing = listingOf(rosters, services.me.user, claim, newcomerKind(visit, rosters));
-  const isCurrent = !isPast(services, visit.meeting);
+  const isCurrent = takesPeople(services, visit);
   const stored = document && claimIn(document, listing.user);
   let isInSeries = stored !== null && stored.revision >= claim.revision;
   // An untouched occurrence has its people from the series.
@@ -113,7 +105,7 @@ export async function joinPeople(
 ): Promise<Question | null> {
   const me = userOf(services.me);
   const { rosters, document, repeats } = surveyOf(visit);
-  if (listsOthers && document && !isPast(services, visit.meeting))
+  if (listsOthers && document && takesPeople(services, visit))
     for (const [user, claim] of Object.entries(document.claims ?? {})) {
       const listing = listingOf(rosters, user, claim);
       const isKnown = claimIn(rosters[0] ?? {}, user) !== null;
@@ -131,7 +123,7 @@ export async function joinPeople(
 
 /** For viewers, who cannot write: an editor's app lists them in the meeting. */
 export function listViewers(services: SeriesServices, visit: Visit, viewers: readonly User[]): void {
-  if (visit.meeting.meta.template || isPast(services, visit.meeting)) return;
+  if (visit.meeting.meta.template || !takesPeople(services, visit)) return;
   for (const viewer of viewers.map(userOf)) {
     const { rosters, series } = surveyOf(visit);
     if (viewer.name === '' || claimIn(rosters[0] ?? {}, viewer.user)) continue;

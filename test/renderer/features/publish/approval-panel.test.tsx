@@ -84,7 +84,8 @@ async function nextMeeting() {
     showPanel: () => show(<ApprovalPanel minutesHref={() => '#'} />),
     showState: async () =>
       show(<MinutesState series={null} record={await today()} options={options} changesHref={() => '#'} />),
-    editEarlier: (act: (doc: Y.Doc) => unknown) => editStored(services)(first.id, (doc) => Boolean(act(doc))),
+    editEarlier: (act: (doc: Y.Doc) => unknown) =>
+      editStored(services)(first.id, (doc) => Boolean(act(doc)), 'correction'),
     suggest: (doc: Y.Doc, range: readonly [number, number, number], replacement: string) => {
       const words = present(selectWords(present(itemText(doc, NEWS, 'minutes')), [range]));
       return commentOnPassage(doc, services.newId, words, {

@@ -9,6 +9,7 @@ import { useFileActs } from '../../../../renderer/features/attachments/use-file-
 import { CommentsDialog } from '../../../../renderer/features/comments/comments-dialog.tsx';
 import { useTimersAnswered } from '../../../../renderer/features/timer/use-timers-answered.ts';
 import { editOpen, editStored } from '../../../../renderer/session/library/edit-stored.ts';
+import type { Act } from '../../../../renderer/session/library/lock.ts';
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
@@ -17,13 +18,13 @@ import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { editAction, noteProgress } from '../../../../shared/doc/commands/actions.ts';
 import { commentOnPassage } from '../../../../shared/doc/commands/comments.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
-import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { approveMinutes, publishMinutes } from '../../../../shared/doc/commands/publish.ts';
 import { rewordAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { selectWords } from '../../../../shared/doc/comments/anchors.ts';
+import { writeUpdates } from '../../../../shared/doc/follow-up/updates.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
-import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { latestPublished } from '../../../../shared/publish/published.ts';
@@ -110,24 +111,39 @@ const amend = (open: OpenMeeting, isOn = true): void => open.amending.setState(i
 const reword = (doc: Y.Doc): boolean => rewordAction(doc, NEWS, PAY.attrs.id, 'Pay nothing') !== null;
 
 test.each(['open', 'stored'])(
-  'from a list, approved minutes that are %s take only work on tasks',
+  'from a list, approved minutes that are %s take only updates of action items',
   async (how) => {
     const { services, open } = await approved();
     if (how === 'stored') await open.dispose();
     const edit = how === 'open' ? editOpen(open.doc) : editStored(services);
-    expect(await edit(FIRST, reword)).toEqual({ ok: false, error: expect.stringMatching(LOCKED) });
-    const worked = await edit(FIRST, (doc) => {
-      const sam = addPerson(doc, () => 'sam', { name: 'Sam', kind: 'named' });
-      noteProgress(doc, NEWS, PAY.attrs.id, { date: date('2026-10-28'), by: null, text: 'Sent' });
-      return editAction(doc, NEWS, PAY.attrs.id, {
-        status: 'done',
-        assignees: [sam],
-        due: date('2026-11-01'),
+    const { id } = PAY.attrs;
+    const inLine: readonly Act[] = [
+      reword,
+      (doc) => editAction(doc, NEWS, id, { status: 'done' }),
+      (doc) => editAction(doc, NEWS, id, { due: date('2026-11-01') }),
+      (doc) => editAction(doc, NEWS, id, { assignees: ['dana' as PersonId] }),
+      (doc) => noteProgress(doc, NEWS, id, { date: date('2026-10-28'), by: null, text: 'Sent' }),
+    ];
+    for (const act of inLine)
+      expect(await edit(FIRST, act, 'correction')).toEqual({
+        ok: false,
+        error: expect.stringMatching(LOCKED),
       });
-    });
+    const made = {
+      id: 'tick',
+      task: id,
+      meeting: FIRST,
+      by: '',
+      date: date('2026-10-28'),
+      at: services.now(),
+      replaces: [],
+    };
+    const worked = await edit(FIRST, (doc) =>
+      writeUpdates(doc, { add: [{ ...made, field: 'status', to: 'done' }] }),
+    );
     expect(worked.ok).toBe(true);
     const record = how === 'open' ? readRecord(open.doc) : await services.library.read(FIRST);
-    expect(JSON.stringify(record.days)).toMatch(/"done".*Pay the rent.*Sent/);
+    expect(record.updates).toMatchObject([{ id: 'tick' }]);
     expect(latestPublished(record)?.approved?.isAmended).toBe(false);
   },
 );

@@ -32,10 +32,10 @@ test('a deleted meeting opens read-only, and follows restoring and deleting whil
 test('no other screen writes into it, but a secret can be erased from it', async () => {
   const { library, services, id } = await deskWithMeeting();
   await library.remove(id);
-  const edit = (ignoresLock: boolean) =>
-    editStored(services, { ignoresLock })(id, (doc) => editItem(doc, NEWS, { title: 'Lost' }));
-  expect(await edit(false)).toEqual({ ok: false, error: expect.stringContaining('deleted') });
-  expect((await edit(true)).ok).toBe(true);
+  const edit = (exception?: 'erasure') =>
+    editStored(services)(id, (doc) => editItem(doc, NEWS, { title: 'Lost' }), exception);
+  expect(await edit()).toEqual({ ok: false, error: expect.stringContaining('deleted') });
+  expect((await edit('erasure')).ok).toBe(true);
 });
 
 test('one that was deleted with its series comes back with it', async () => {

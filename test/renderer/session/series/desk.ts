@@ -95,7 +95,8 @@ export function deskOf(services: Parameters<typeof openMeeting>[0] & { ownZone: 
         .toBeGreaterThanOrEqual(all.series.length);
       return opened.value;
     },
-    edit: (id: MeetingId, act: (doc: Y.Doc) => boolean) => editDocument(services, id, act),
+    /** Stands for a person's own edit in the meeting's page. */
+    edit: (id: MeetingId, act: (doc: Y.Doc) => boolean) => editDocument(services, id, act, 'correction'),
     start: (open: OpenMeeting, item: ItemId = NEWS) => press(open, { type: 'start', item }, 0),
     end: (open: OpenMeeting, minutes = 10) => press(open, { type: 'end' }, minutes),
     next: async (series: MeetingId, today: string) => {
