@@ -35,8 +35,6 @@ export interface DocProblem {
 export const MAX_ENTRIES = 20_000;
 /** Letters of a field. */
 export const MAX_FIELD = 200_000;
-/** Releases offered these at this path. */
-export { lettersOf, MAX_TEXT };
 
 export const META_FIELDS: readonly string[] = Object.keys(MEETING);
 

@@ -4,15 +4,8 @@
 
 import * as Y from 'yjs';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
-import {
-  checkDocument,
-  type DocProblem,
-  lettersOf,
-  MAX_ENTRIES,
-  MAX_TEXT,
-  META_FIELDS,
-  valueProblem,
-} from './check-document.ts';
+import { lettersOf, MAX_TEXT } from '../text/crdt/size.ts';
+import { checkDocument, type DocProblem, MAX_ENTRIES, META_FIELDS, valueProblem } from './check-document.ts';
 import { addEntity, emptyText } from './entity.ts';
 import { REPAIR } from './origins.ts';
 import { isRemoved } from './removal.ts';

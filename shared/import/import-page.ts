@@ -2,16 +2,13 @@
 // document tree (tree/), recognisers (recognise/) lift out what they understand, and all other text is kept as it stands.
 
 import { fail, ok, type Result } from '../base/result.ts';
+import { MEETING_MARKDOWN_VERSION } from '../domain/files/format-numbers.ts';
 import type { CorrectedLine } from './corrections/line-roles.ts';
 import { readWithCorrections } from './corrections/read-with-corrections.ts';
 import { withoutArtefacts } from './formats/decode-text.ts';
 import { readHtmlPage } from './formats/html-page.ts';
 import { readMarkdownPage } from './formats/markdown-page.ts';
-import {
-  MEETING_MARKDOWN,
-  MEETING_MARKDOWN_VERSION,
-  readMeetingMarkdown,
-} from './formats/quorum/meeting-markdown.ts';
+import { MEETING_MARKDOWN, readMeetingMarkdown } from './formats/quorum/meeting-markdown.ts';
 import { isOwnMarkdown, withPlainActions } from './formats/quorum/own-markdown.ts';
 import { readCsvPage } from './formats/sheet-page.ts';
 import { isProse, sniffText, type TextFormat } from './formats/sniff-text.ts';

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../base/result.ts';
+import { MEETING_JSON_VERSION } from '../domain/files/format-numbers.ts';
 import { withAgreedValues } from '../domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { meetingSchema } from './formats/quorum/meeting-schema.ts';
@@ -13,7 +14,6 @@ import { type ImportProblem, refuse, TOO_COMPLEX } from './import-problem.ts';
 export const MEETING_IN_PAGE = '<script type="application/json" id="quorum-meeting">';
 
 const FORMAT = 'quorum.meeting';
-const VERSION = 5;
 /** A parsed value takes up to 100 bytes, however short it is written. */
 const MOST_VALUES = 3_000_000;
 
@@ -26,8 +26,8 @@ export function readMeetingJson(text: string): Result<MeetingRecord, ImportProbl
   const version = 'version' in file ? file.version : undefined;
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
     return damaged('version', 'is missing');
-  if (version > VERSION)
-    return refuse('newer-version', 'import.error.newerVersion', { version, supported: VERSION });
+  if (version > MEETING_JSON_VERSION)
+    return refuse('newer-version', 'import.error.newerVersion', { version, supported: MEETING_JSON_VERSION });
   const checked = v.safeParse(meetingSchema, file, { abortEarly: true });
   // The schema is the types field by field; brands exist for the compiler only.
   if (checked.success)

@@ -1,6 +1,5 @@
 // Lays a redacted meeting out as a document.
 
-import type { MeetingRecord } from '../domain/meeting.ts';
 import { writtenLanguage } from './labels/meeting-language.ts';
 import { attachmentsTable, closingLine, nextMeetings, proposalsTable, timesTable } from './layout/annex.ts';
 import { estimateLines, paragraph, spans, textOfSpans, words } from './layout/blocks.ts';
@@ -15,22 +14,14 @@ import { amendmentsTable, approvedNotes, standingNotes } from './layout/standing
 import { placeSummary } from './layout/summary-place.ts';
 import { linkBlocks } from './layout/tickets.ts';
 import { meetingDates, stampWords } from './layout/times.ts';
-import { predates } from './layout-revisions.ts';
-import { hasMinutes, isExtract, MAX_FOOTER, type PublishOptions } from './publish-options.ts';
+import { hasMinutes, isExtract, MAX_FOOTER } from './publish-options.ts';
 import type { Copy } from './redact.ts';
-import { redactWithAmendments } from './versions/amendments.ts';
-
-export { stampWords };
 
 /** Minutes of one day get a table of contents from about three pages on. */
 const CONTENTS_FROM_LINES = 110;
 const CONTENTS_FROM_ENTRIES = 5;
 const CHARACTERS_PER_LINE = 95;
 const LONGEST_IN_FOOTER = 50;
-
-export function buildPrintable(record: MeetingRecord, options: PublishOptions): Printable {
-  return layOut(redactWithAmendments(record, options));
-}
 
 export function layOut(copy: Copy, context: Context = createContext(copy)): Printable {
   const { title, status, options, t } = context;
@@ -43,7 +34,6 @@ export function layOut(copy: Copy, context: Context = createContext(copy)): Prin
     title,
     status,
     ...(copy.isConfidential && { classification: t('confidential') }),
-    ...(!predates('fittedEnd', options) && { fitsEnd: true }),
     description: words(' · ', status, subtitle),
     authors: holdersOf('note-taker', context),
     masthead: [

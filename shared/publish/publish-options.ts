@@ -27,19 +27,8 @@ export interface MailEdits {
   readonly text?: string;
 }
 
-/** For callers of releases up to 0.8.0. Each overrides a part of `layoutRevision`, and only layout-revisions.ts reads them. */
-export interface LayoutFlags {
-  readonly versionFormat?: number;
-  readonly detailsAsWays?: boolean;
-  readonly legacyDates?: boolean;
-  readonly legacyDays?: boolean;
-  readonly legacyRecord?: boolean;
-  readonly quorumByTicks?: boolean;
-  readonly legacyWords?: boolean;
-}
-
 /** What a published copy contains. A part switched off is left out everywhere: contents, links and bookmarks too. */
-export interface PublishOptions extends LayoutFlags {
+export interface PublishOptions {
   readonly what: PublishWhat;
   /** The days to print; `null` is all of them. */
   readonly days: readonly DayId[] | null;
@@ -57,8 +46,6 @@ export interface PublishOptions extends LayoutFlags {
   readonly roomCounts?: boolean;
   /** Prints the number of a confidential item that is left out: "8 Confidential item". */
   readonly placeholders?: boolean;
-  /** The layout revision of the published version that is exported (layout-revisions.ts). The latest unless given. */
-  readonly layoutRevision?: number;
   /** `false`: who was absent is named, but not why. */
   readonly absenceReasons?: boolean;
   readonly attachments: boolean;

@@ -40,10 +40,10 @@ export function latestPublished(record: MeetingRecord): Published | null {
     if (record.asVersion) return from !== publication;
     const [frozen, stage] = [thaw(from), from.approval ? 'approved' : 'published'] as const;
     if (!frozen) return from.seal !== sealRecord(record);
-    // A colleague with an older release publishes without the short names that the meeting has.
+    // Formats 1 and 2 lack the short names that the meeting has.
     const known = (frozen.format ?? 1) < 3 ? withShortNames(record, []) : record;
     const said = (each: MeetingRecord): string => whatIsSaid(withoutLaterNotes(each, true), stage);
-    // An older release also publishes without the marks of later notes, so with the values that they set.
+    // A version without the marks of later notes has the values that those notes set.
     const isSame =
       said(frozen.record) === said(known) ||
       (!frozen.record.laterNotes && said(frozen.record) === whatIsSaid(known, stage));

@@ -26,19 +26,17 @@ import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
-import { predates } from './layout-revisions.ts';
 import { type Placeholder, placeholdersOf } from './placeholders.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import { statusWords } from './published.ts';
 import { redactSeries } from './redact-series.ts';
+import { LATEST_REVISION, predates } from './revisions.ts';
 import { statedDays } from './stated-days.ts';
 import { statedPlan, withoutAddedItems, withoutStartNow } from './stated-plan.ts';
 import { withoutAccess } from './without-access.ts';
 import { withoutBlankLines } from './without-blank-lines.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
-
-export { statusWords };
 
 /** A line of approved minutes that reads differently now. '' where it is new, or gone. */
 export interface Amendment {
@@ -51,6 +49,8 @@ export interface Copy {
   /** What the reader may see. It has no e-mail addresses. */
   readonly record: MeetingRecord;
   readonly options: PublishOptions;
+  /** The rules by which facts are derived (revisions.ts). */
+  readonly revision: number;
   readonly language: Language;
   readonly locale: string;
   readonly hours: Region['clock'];
@@ -128,7 +128,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const status = options.status ?? statusWords(meeting, options.what, t);
   const whole = options.dialIn ? labelled : withoutAccess(labelled, seriesCalls);
   const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
-  const plan: typeof statedPlan = predates('statedFacts', options)
+  const plan: typeof statedPlan = predates('statedFacts', meeting.asVersion)
     ? planDay
     : (day, zone) =>
         statedPlan(
@@ -140,7 +140,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
   const allowed = redactSeries(cut, whole, options, meeting.publications.at(-1));
   const withheld = allowed.review ? (whole.review?.tasks.length ?? 0) - allowed.review.tasks.length : 0;
-  const record = predates('tidyRecord', options) ? allowed : withoutBlankLines(allowed);
+  const record = withoutBlankLines(allowed);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, string>([
@@ -164,6 +164,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   return {
     record: { ...record, people: record.people.map((person) => ({ ...person, email: '' })) },
     options,
+    revision: meeting.asVersion?.revision ?? LATEST_REVISION,
     language,
     locale,
     hours: options.region?.clock ?? '24',
@@ -173,9 +174,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     status: isConfidential ? `${t('confidential')} · ${status}` : status,
     leftOut: [
       ...leftOut,
-      ...(withheld > 0
-        ? [t(predates('reviewedCount', options) ? 'omitTasks' : 'omitReviewed', withheld)]
-        : []),
+      ...(withheld > 0 ? [t('omitReviewed', withheld)] : []),
       ...(whole === labelled ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],

@@ -1,6 +1,7 @@
 // A meeting as Markdown to read, to keep in a wiki, and to import again; the flavour is described in docs/formats.md.
 
 import { commentsOn } from '../domain/comments/threads.ts';
+import { MEETING_MARKDOWN_VERSION } from '../domain/files/format-numbers.ts';
 import type { ItemId, ProposalId } from '../domain/ids.ts';
 import type {
   Attachment,
@@ -15,14 +16,12 @@ import { numberedNames } from '../domain/people/namesakes.ts';
 import { planDay } from '../domain/plan/plan-times.ts';
 import type { RunRole } from '../domain/run/run-event.ts';
 import { isEmptyText } from './cut-record.ts';
-import { markdownFormatVersion } from './format-version.ts';
 import { timesTable } from './layout/annex.ts';
 import { textOf, textOfSpans } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { quorumLines } from './layout/quorum.ts';
 import { roleLine } from './layout/roles.ts';
 import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
-import { predates } from './layout-revisions.ts';
 import {
   confidentialWord,
   fieldList,
@@ -39,10 +38,8 @@ import { renderStanding } from './markdown/markdown-standing.ts';
 import { fieldText, linkedText } from './markdown/markdown-text.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import type { Copy } from './redact.ts';
+import { predates } from './revisions.ts';
 import { redactWithAmendments } from './versions/amendments.ts';
-
-const markOf = (version: number): string => `<!-- quorum.meeting ${version} -->`;
-export const MARKDOWN_MARK: string = markOf(1);
 
 interface Scene extends MarkdownScene {
   readonly numberOfItem: (id: ItemId | null) => string;
@@ -61,11 +58,9 @@ export function writeMarkdown(copy: Copy): string {
   const scene: Scene = {
     nameOf: (id) => names.get(id) ?? '',
     planOf: (day) =>
-      (!predates('statedFacts', options) && copy.days.get(day.id)?.plan) ||
-      planDay(day, record.meta.timeZone),
+      (!predates('statedFacts', copy) && copy.days.get(day.id)?.plan) || planDay(day, record.meta.timeZone),
     tracker: context.tracker,
-    legacyWords: predates('plainWords', options),
-    isOldVersion: predates('statedFacts', options),
+    isOldVersion: predates('statedFacts', copy),
     attendanceOf: context.attendanceOf,
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
@@ -77,10 +72,10 @@ export function writeMarkdown(copy: Copy): string {
     numberOf: (item) => numbers.get(item.id) ?? '',
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
   };
-  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other' && !predates('detailsApart', options);
+  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other';
   const title = record.meta.title.trim() || 'Untitled meeting';
   const parts = [
-    `${markOf(markdownFormatVersion(record, record.logistics.some(isDetail)))}\n# ${fieldText(title)}`,
+    `<!-- quorum.meeting ${MEETING_MARKDOWN_VERSION} -->\n# ${fieldText(title)}`,
     `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
     renderFacts(context, scene),
     renderStanding(context),
@@ -98,7 +93,7 @@ export function writeMarkdown(copy: Copy): string {
     ),
     titled(
       '## Next meetings',
-      record.next.map((next) => renderNext(next, title, scene)),
+      record.next.map((next) => renderNext(next, title)),
     ),
     renderTimes(context),
   ];
@@ -142,7 +137,7 @@ const WAYS: Readonly<Record<JoinWayKind, string>> = {
   other: 'Other',
 };
 
-/** The parts count by position, also for 0.3.0, so a missing label keeps its dash. */
+/** The parts count by position, so a missing label keeps its dash. */
 function renderWay({ kind, label, value, details }: JoinWay): string {
   const parts = [label, value, details].map((part) => fieldText(part, '—'));
   while (parts.at(-1) === '') parts.pop();
@@ -199,24 +194,21 @@ function renderProposal(proposal: RecordProposal, record: MeetingRecord, scene: 
       ['Presenters', people(proposal.presenters, scene)],
       ['Estimate', fieldText(proposal.estimate)],
       ['Item', scene.numberOfItem(proposal.item)],
-      ['Merged into', referToProposal(proposal.mergedInto, record, scene)],
-      ['Part of', referToProposal(proposal.splitFrom, record, scene)],
+      ['Merged into', referToProposal(proposal.mergedInto, record)],
+      ['Part of', referToProposal(proposal.splitFrom, record)],
       ['Reason', fieldText(proposal.reason)],
     ]),
     isEmptyText(proposal.notes) ? '' : `##### Notes\n\n${renderRichMarkdown(proposal.notes.content, scene)}`,
-    titled(
-      '##### Comments',
-      comments.map((comment) => renderComment(comment, scene)),
-    ),
+    titled('##### Comments', comments.map(renderComment)),
   ]);
 }
 
 /** "3 · Archive formats": which of the proposals, counted from 1; the title is for people. */
-function referToProposal(id: ProposalId | null, { proposals }: MeetingRecord, scene: Scene): string {
+function referToProposal(id: ProposalId | null, { proposals }: MeetingRecord): string {
   const at = proposals.findIndex((proposal) => proposal.id === id);
   if (at < 0) return '';
   const title = fieldText(proposals[at]?.title ?? '');
-  return title || scene.legacyWords ? `${at + 1} · ${title}`.trimEnd() : String(at + 1);
+  return title ? `${at + 1} · ${title}`.trimEnd() : String(at + 1);
 }
 
 function renderAttachment(file: Attachment, scene: Scene): string {

@@ -3,6 +3,7 @@
 
 import { type AnyTable, pick, valueIn } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
+import { MEETING_JSON_VERSION } from '../domain/files/format-numbers.ts';
 import { withCurrentValues } from '../domain/follow-up/current-values.ts';
 import type { ItemId } from '../domain/ids.ts';
 import type { Comment, Day, MeetingRecord, Publication, RecordItem, SentNumber } from '../domain/meeting.ts';
@@ -11,20 +12,15 @@ import { motionsIn } from '../domain/registers/registers.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { DecisionNode, RichDoc } from '../text/rich-text.ts';
-import { jsonFormatVersion } from './format-version.ts';
 import { orderRichDoc } from './order-rich-doc.ts';
 import { type FieldOrder, ordered } from './ordered-fields.ts';
 import { statedPlan } from './stated-plan.ts';
 
-export const MEETING_JSON_FORMAT = 'quorum.meeting';
-/** The newest version; a file declares the lowest that can hold its meeting. */
-export const MEETING_JSON_VERSION = 5;
-
 export function writeMeetingJson(meeting: MeetingRecord): string {
   const record = withCurrentValues(meeting);
   const file = {
-    format: MEETING_JSON_FORMAT,
-    version: jsonFormatVersion(record),
+    format: 'quorum.meeting',
+    version: MEETING_JSON_VERSION,
     meta: fieldsOf(record.meta, TABLES.meta),
     logistics: record.logistics.map((way) => fieldsOf(way, TABLES.logistics)),
     people: record.people.map((person) => fieldsOf(person, TABLES.people)),

@@ -12,8 +12,8 @@ import { words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { missingWords, namesIn, peopleOf, referenceIn } from './layout/review.ts';
 import { statedMotion } from './layout/stated-motion.ts';
-import { predates } from './layout-revisions.ts';
 import type { Copy } from './redact.ts';
+import { predates } from './revisions.ts';
 import { withoutConfidential } from './without-confidential.ts';
 
 type Rows = readonly (readonly Cell[])[];
@@ -31,9 +31,10 @@ const MARK = '[confidential]';
 const ATTENDED = { whole: 'present', part: 'partly present', none: 'absent' } as const;
 
 /** One row for each person and date. */
-function attendanceRows({ record, sittings, clock, options, isAwaited }: Context): Rows {
+function attendanceRows(context: Context): Rows {
+  const { record, sittings, clock, isAwaited } = context;
   const awaited = new Set(
-    predates('statedFacts', options)
+    predates('statedFacts', context)
       ? []
       : record.people.filter((person) => person.apology === null && isAwaited(person)).map(({ id }) => id),
   );

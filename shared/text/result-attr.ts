@@ -51,9 +51,6 @@ export const isVotingRules = (value: unknown): value is VotingRules => VOTING_RU
 
 export const isHeadcount = (value: unknown): value is number | null => KNOWN_NUMBER.check(value);
 
-/** The fields of a result that files of version 2 cannot have. */
-export const RESULT_SINCE_3 = { atLeast: NUMBER, proxies: NUMBER, ownThreshold: among(true) };
-
 export const RESULT: RichAttr<MotionResult | null> = {
   fallback: null,
   holdsText: true,
@@ -78,7 +75,7 @@ export const RESULT: RichAttr<MotionResult | null> = {
         members: KNOWN_NUMBER,
         present: KNOWN_NUMBER,
       },
-      RESULT_SINCE_3,
+      { atLeast: NUMBER, proxies: NUMBER, ownThreshold: among(true) },
     ),
   ),
 };

@@ -3,7 +3,6 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PDFDocument, PDFName } from '@cantoo/pdf-lib';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { ROOT } from '../../build/scripts/project.ts';
@@ -11,25 +10,12 @@ import { readArguments as readConvert } from '../../electron/cli/arguments.ts';
 import { formatOf } from '../../electron/cli/formats.ts';
 import { readArguments as readRelay } from '../../electron/relay/arguments.ts';
 import { startRelay } from '../../electron/relay/server.ts';
-import { readBundle } from '../../shared/import/bundle.ts';
-import { draftReport } from '../../shared/import/fidelity-report.ts';
-import { readHtmlPage } from '../../shared/import/html-page.ts';
 import { importFormatOf } from '../../shared/import/import-formats.ts';
-import { readMarkdownPage } from '../../shared/import/markdown-page.ts';
-import { readMeetingJson } from '../../shared/import/meeting-json.ts';
-import { readMeetingMarkdown } from '../../shared/import/meeting-markdown.ts';
-import { buildPrintable } from '../../shared/publish/build-printable.ts';
 import { FIRST_HEADINGS } from '../../shared/publish/first-headings.ts';
-import { appendPapers } from '../../shared/publish/pdf/append-papers.ts';
 import { defaultPublishOptions } from '../../shared/publish/publish-options.ts';
 import { redact } from '../../shared/publish/redact.ts';
-import { renderHtml } from '../../shared/publish/render-html.ts';
-import { renderMarkdown } from '../../shared/publish/render-markdown.ts';
-import { writeBundle } from '../../shared/publish/write-bundle.ts';
-import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import { writeTable } from '../../shared/publish/write-table.ts';
-import releasedFunctions from '../fixtures/released-881e2861/functions.json' with { type: 'json' };
-import { importFixture, importOptions, importText, NOW } from '../shared/import/import-fixture.ts';
+import { importFixture, importText, NOW } from '../shared/import/import-fixture.ts';
 import { attendedRecord } from '../shared/publish/sample-record.ts';
 
 const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
@@ -116,32 +102,16 @@ test('CSV files have their headings', () => {
   expect(Object.values(FIRST_HEADINGS)).toEqual(listed('for scripts', 3));
 });
 
-test('each reader and writer is at its path', async () => {
-  listed('shared/', 52);
-  for (const { label, names } of ROWS.filter((row) => row.label.startsWith('shared/'))) {
+test('each function is at its path', async () => {
+  listed('shared/', 4);
+  listed('electron/', 1);
+  for (const { label, names } of ROWS.filter((row) => row.label.endsWith('.ts'))) {
     const module = await import(join(ROOT, label));
     expect(
       names.filter((name) => typeof module[name] !== 'function'),
       label,
     ).toEqual([]);
   }
-});
-
-test('every function of 881e2861 is still listed', () => {
-  for (const [path, names] of Object.entries(releasedFunctions))
-    expect(listed(path, names.length)).toEqual(expect.arrayContaining(names));
-});
-
-test('called as in the first release, the readers read what the writers wrote', () => {
-  const options = defaultPublishOptions('minutes', NOW);
-  const { title } = record.meta;
-  expect(readMeetingJson(writeMeetingJson(record))).toEqual({ ok: true, value: record });
-  expect(readBundle(writeBundle(record, new Map()))).toMatchObject({ value: { record } });
-  expect(
-    readMeetingMarkdown(renderMarkdown(record, options), draftReport(), importOptions()).meta.title,
-  ).toBe(title);
-  expect(readHtmlPage(renderHtml(buildPrintable(record, options)), { nodes: 10_000 }).title).toContain(title);
-  expect(readMarkdownPage('# Board', { nodes: 100 }).parts).toMatchObject([{ kind: 'heading', level: 1 }]);
 });
 
 test('the example script converts a page to Markdown', () => {
@@ -152,18 +122,5 @@ test('the example script converts a page to Markdown', () => {
     input: script,
     encoding: 'utf8',
   });
-  expect(output.split('\n', 2)).toEqual(['<!-- quorum.meeting 1 -->', `# ${record.meta.title}`]);
-});
-
-test('papers are appended to a finished agenda', async () => {
-  const pdf = await PDFDocument.create();
-  pdf.addPage();
-  pdf.catalog.set(PDFName.of('Outlines'), pdf.context.register(pdf.context.obj({ Count: 0 })));
-  const bytes = await pdf.save();
-  const pack = await appendPapers(bytes, [
-    { title: 'Budget', bytes },
-    { title: 'Broken', bytes: new Uint8Array(3) },
-  ]);
-  expect((await PDFDocument.load(pack.bytes)).getPageCount()).toBe(2);
-  expect(pack.warnings).toEqual([{ code: 'paper-unreadable', subject: 'Broken' }]);
+  expect(output.split('\n', 2)).toEqual(['<!-- quorum.meeting 4 -->', `# ${record.meta.title}`]);
 });

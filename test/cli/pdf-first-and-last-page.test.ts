@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { PublishOptions } from '../../shared/publish/publish-options.ts';
-import { ended, publishedBy, tasks } from '../shared/publish/ended-meeting.ts';
+import { ended, tasks } from '../shared/publish/ended-meeting.ts';
 import { exported } from '../shared/publish/export-samples.ts';
 import { para } from '../shared/publish/sample-record.ts';
 import { linesOf, pagesOf } from './pdf-reading.ts';
@@ -29,12 +29,11 @@ test.each([
   ['A4', 31],
   ['Letter', 29],
 ] as const)('on %s, the closing line and the next date get no page of their own', async (paper, count) => {
-  const old = publishedBy('0.8.0', noted(count));
-  const before = await print(old.record, { ...old.options, paper });
-  expect(before).toHaveLength(2);
-  expect(before[1]).toMatch(/^\s*The meeting closed/);
+  await print(noted(2), { paper });
+  const usual = linePitch();
   const pages = await print(noted(count), { paper });
   expect(pages).toHaveLength(1);
+  expect(linePitch()).toBeLessThan(usual - 0.5);
   expect(pages[0]).toMatch(/The meeting closed.*18 Mar 2026.*Page.1.of.1/s);
 });
 

@@ -6,7 +6,6 @@ import { type DefaultTreeAdapterMap, parse } from 'parse5';
 import { describe, expect, test } from 'vitest';
 import { optionalTool } from '../../build/scripts/tools.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import { buildPrintable } from '../../shared/publish/build-printable.ts';
 import { textOf } from '../../shared/publish/layout/blocks.ts';
 import { defaultPublishOptions } from '../../shared/publish/publish-options.ts';
 import { writeClipboard } from '../../shared/publish/readable/write-clipboard.ts';
@@ -17,6 +16,7 @@ import { richDoc, TEXT_PAIRS } from '../shared/doc/rich-docs.ts';
 import { minuted, SAMPLES, sample, withMeta } from '../shared/publish/export-samples.ts';
 import { wordsOf } from '../shared/publish/read-html.ts';
 import { NOW, para, text } from '../shared/publish/sample-record.ts';
+import { buildPrintable } from '../shared/publish/whole-meeting.ts';
 
 const cmark = optionalTool(['cmark-gfm'], ['cmark-gfm']);
 const FLAGS = ['table', 'strikethrough', 'autolink', 'tasklist', 'footnotes'].flatMap((name) => ['-e', name]);

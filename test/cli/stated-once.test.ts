@@ -21,6 +21,7 @@ import { mapBlocks } from '../../shared/text/map-blocks.ts';
 import type { MotionNode } from '../../shared/text/rich-text.ts';
 import { newId } from '../shared/doc/peers.ts';
 import { importDocument } from '../shared/import/documents.ts';
+import { ofRevision } from '../shared/publish/whole-meeting.ts';
 
 const NOW = Date.UTC(2027, 0, 12, 3, 48, 20) as Instant;
 const HEAD = '# Minutes\n\nDate: 2027-01-12\n\nPresent: Ann Lee, Ravi Shah\n\n';
@@ -84,7 +85,7 @@ test.each([
   const record = await imported(`## 1. Fleet\n\n${text}`);
   const names = (body = ''): unknown => body.match(/Ann|Ravi|Zed/g);
   expect(names((await printed(record)).split('Fleet').at(-1))).toEqual(names(text));
-  expect(await printed(record, { versionFormat: 2 })).toMatch(/by (?:Ann Lee|Ravi Shah)/);
+  expect(await printed(ofRevision(record, 2))).toMatch(/by (?:Ann Lee|Ravi Shah)/);
 });
 
 test('"Ann motions for" names the mover', async () => {
@@ -110,7 +111,7 @@ test.each([
   const record = withMotion(await imported('## 1. Fleet\n\nMotion: Buy a van'), { result });
   for (const text of [await printed(record), await printed(record, { what: 'decisions' }, 'csv')])
     expect(text).toContain(says ? '2 against, 0 abstentions' : '2 against, no abstentions recorded');
-  expect(await printed(record, { versionFormat: 2 })).toContain('0 abstentions');
+  expect(await printed(ofRevision(record, 2))).toContain('0 abstentions');
 });
 
 test.each([

@@ -5,11 +5,6 @@ import { BUNDLE_TYPE } from './file-kinds.ts';
 
 export const EMBEDDED_NAME = 'meeting.quorum';
 export const EMBEDDED_TYPE: string = BUNDLE_TYPE;
-/**
- * A private entry for the stream's dictionary. A release before 0.3 finds the stream by the letters `x-quorum`, and then opens the
- * meeting or asks for an update.
- */
-export const LEGACY_MARKER = '/Quorum_Marker /x-quorum';
 
 /** Without the signs that a PDF name may escape. Earlier releases wrote `application/x-quorum`. */
 const SUBTYPES = ['vnd.quorum', 'x-quorum'].map((name) =>

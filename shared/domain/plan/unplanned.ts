@@ -69,10 +69,6 @@ export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: 
       : addedAfter >= begun || ends.includes(addedAfter);
 }
 
-export function hasUnplannedFields(days: readonly Day[]): boolean {
-  return [...days, ...agendaItems(days)].some((part) => UNPLANNED_FIELDS.some((name) => name in part));
-}
-
 /** Unlike a stay's start, the time of its press is not changed by a correction. */
 function pressedAt({ begunBy, start }: Stay, run: readonly RunEvent[]): Instant {
   return run.find(({ id }) => id === begunBy)?.at ?? start;

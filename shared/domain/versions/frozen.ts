@@ -9,10 +9,10 @@ import type { NextMeetingId } from '../ids.ts';
 import type { Attachment, Meeting, MeetingRecord, Publication } from '../meeting.ts';
 import { type Passage, passagesIn, withGaps } from './passages.ts';
 import { whatIsSaid } from './said.ts';
-import { packShortNames, unpackShortNames } from './short-names.ts';
+import { unpackShortNames } from './short-names.ts';
 
-/** How a stored version is read. Release 0.3.0 wrote no number, which is format 1. A new format locks earlier releases out. */
-export const FROZEN_FORMAT = 4;
+/** How a stored version is read. One without a number has format 1. */
+export const FROZEN_FORMAT = 5;
 
 export interface Frozen {
   readonly format?: number;
@@ -20,11 +20,10 @@ export interface Frozen {
   readonly record: MeetingRecord;
   /** Paper, footer and switches (publish/versions/layout-options.ts). */
   readonly layout: unknown;
-  /** These markers and `format` say which layout revision a version was published with (publish/layout-revisions.ts). */
-  readonly hasDetailsApart?: boolean;
+  /** The rules by which its facts are derived (publish/revisions.ts). Where it is missing, the two markers and `format` tell. */
+  readonly revision?: number;
   readonly hasDayEnds?: boolean;
   readonly hasTidyRecord?: boolean;
-  readonly revision?: number;
   readonly logo?: Attachment;
   /** The item in which each reviewed task stood, in its own meeting. */
   readonly taskItems?: Readonly<Record<string, string>>;
@@ -46,7 +45,7 @@ const CACHED = 16;
 
 /** `SIZE.BASE64`. */
 export function freeze(frozen: Frozen): string {
-  const bytes = strToU8(JSON.stringify(packShortNames(frozen)));
+  const bytes = strToU8(JSON.stringify(frozen));
   return `${bytes.length}.${toBase64(deflateSync(bytes, { level: 9 }))}`;
 }
 

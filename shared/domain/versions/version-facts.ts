@@ -13,6 +13,8 @@ export interface Approval {
 
 /** What has become of a stored version since it was published. */
 export interface AsVersion<R> {
+  /** The rules by which its facts are derived (publish/revisions.ts). */
+  readonly revision: number;
   readonly isErased: boolean;
   /** Parts of it have been marked confidential since. */
   readonly isMarked: boolean;

@@ -76,12 +76,6 @@ export const TRANSLATIONS = {
     'motivos de ausencia',
   ],
   omitInvites: ['invite links', 'Einladungslinks', 'liens d’invitation', 'enlaces de invitación'],
-  omitTasks: [
-    'confidential action items ({0})',
-    'vertrauliche Aufgaben ({0})',
-    'actions confidentielles ({0})',
-    'tareas confidenciales ({0})',
-  ],
   omitReviewed: [
     'confidential action items in the review ({0})',
     'besprochene vertrauliche Aufgaben ({0})',
@@ -113,12 +107,6 @@ export const TRANSLATIONS = {
     'Su estado, su fecha o sus responsables están en disputa',
   ],
   rewordedOn: ['Reworded on {0}', 'Umformuliert am {0}', 'Reformulée le {0}', 'Reformulada el {0}'],
-  missingTasks: [
-    'Reviewed action items that are not listed, because their meetings were not available: {0}',
-    'Besprochene Aufgaben, die fehlen, weil ihre Meetings nicht verfügbar waren: {0}',
-    'Actions revues qui manquent, car leurs réunions n’étaient pas disponibles : {0}',
-    'Tareas revisadas que faltan porque sus reuniones no estaban disponibles: {0}',
-  ],
   confidential: ['Confidential', 'Vertraulich', 'Confidentiel', 'Confidencial'],
   confidentialItem: ['Confidential item', 'Vertraulicher Punkt', 'Point confidentiel', 'Punto confidencial'],
   fileDraft: ['draft', 'Entwurf', 'projet', 'borrador'],
@@ -194,7 +182,6 @@ export const TRANSLATIONS = {
   actions: ['Action items', 'Aufgaben', 'Actions', 'Tareas'],
   actionsOf: ['Action items for {0}', 'Aufgaben für {0}', 'Actions pour {0}', 'Tareas de {0}'],
   assignees: ['Assignees', 'Zuständig', 'Responsables', 'Responsables'],
-  dueState: ['Due, state', 'Frist, Status', 'Échéance, état', 'Plazo, estado'],
   dueDate: ['Due', 'Frist', 'Échéance', 'Plazo'],
   status: ['Status', 'Status', 'État', 'Estado'],
   listedAfter: [

@@ -10,7 +10,7 @@ import { standsFor } from '../../domain/plan/proposal-lineage.ts';
 import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
 import { reportedSittings } from '../../domain/run/sittings.ts';
 import type { Duration } from '../../domain/time.ts';
-import { predates } from '../layout-revisions.ts';
+import { predates } from '../revisions.ts';
 import { hasLength, withPlannedLengths } from '../stated-plan.ts';
 import {
   bold,
@@ -36,7 +36,7 @@ export function closingLine(context: Context): readonly Block[] {
   const end = reportedSittings(run.stays).at(-1)?.end;
   if (!options.actualTimes || run.phase !== 'ended' || zone === null || !end) return [];
   // The end of an earlier day is not the end of the meeting.
-  const last = days.size > 1 && !predates('dayEnds', options) ? [...days.keys()].at(-1) : undefined;
+  const last = days.size > 1 && !predates('dayEnds', context) ? [...days.keys()].at(-1) : undefined;
   if (last && !held.has(last)) return [];
   return paragraph(
     t(
@@ -123,7 +123,7 @@ function proposalRow(proposal: RecordProposal, context: Context): Row {
   const { item } = standsFor(record.proposals, proposal);
   const link = itemLink(item, context);
   // "Open" would deny that it was held, as it often is under another title.
-  const isBlank = proposal.state === 'open' && !predates('blankOutcome', context.options);
+  const isBlank = proposal.state === 'open';
   const state = into ? t('mergedInto', into) : words(': ', isBlank ? '' : t(proposal.state), proposal.reason);
   const cancelled = cancellation(findItem(record.days, item)?.item ?? { cancelled: null }, context);
   const comments = record.comments
@@ -165,7 +165,7 @@ export function timesTable(context: Context): readonly Block[] {
   const minutes = (length: Duration | null): string => (length === null ? '' : String(minutesOf(length)));
   const isTimed = record.days.some(hasPlannedLength);
   const delta = (over: Duration | null): string => (over === null || !isTimed ? '' : deltaWord(over));
-  const isOld = predates('statedFacts', options);
+  const isOld = predates('statedFacts', context);
   const days = record.days.map((day) => {
     const plan = context.days.get(day.id)?.plan;
     return plan && !isOld ? withPlannedLengths(day, plan) : day;
@@ -185,7 +185,7 @@ export function timesTable(context: Context): readonly Block[] {
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
-  const rows = heldDays(reportRun(days, run, zone, context.held, predates('dayEnds', options))).flatMap(
+  const rows = heldDays(reportRun(days, run, zone, context.held, predates('dayEnds', context))).flatMap(
     ({ day, blocks, sums }) => [
       {
         shaded: true,

@@ -20,8 +20,8 @@ import { datesOfItems } from '../../domain/run/held-dates.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
-import { predates } from '../layout-revisions.ts';
 import type { Copy } from '../redact.ts';
+import { predates } from '../revisions.ts';
 import { isFullRoll, rollCall, withUntimedDays } from '../roll-call.ts';
 
 export interface ItemReference {
@@ -79,7 +79,7 @@ function todayOf({ options, zone, days }: Copy): CalendarDate {
     .map(({ date }) => date)
     .sort()
     .at(-1);
-  return options.what === 'minutes' && !predates('heldDates', options) && last && last < today ? last : today;
+  return options.what === 'minutes' && last && last < today ? last : today;
 }
 
 export function createContext(copy: Copy): Context {
@@ -94,15 +94,15 @@ export function createContext(copy: Copy): Context {
   const attendance = readAttendance(record, run.stays);
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
   const dayZone = zone ?? ('UTC' as TimeZone);
-  const isOld = predates('statedFacts', copy.options);
+  const isOld = predates('statedFacts', copy);
   const timed = attendedByDay(attendance, record.people, held, dayZone, isOld);
-  const isUntidy = predates('tidyRecord', copy.options);
-  const called = isOld ? timed : rollCall(record, attendance, timed, dayZone, isUntidy);
-  const sittings = isOld || isUntidy ? called : withUntimedDays(record, attendance, called, dayZone);
+  const isAnyTickRoll = predates('rollCall', copy);
+  const called = isOld ? timed : rollCall(record, attendance, timed, dayZone, isAnyTickRoll);
+  const sittings = isOld || isAnyTickRoll ? called : withUntimedDays(record, attendance, called, dayZone);
   const isTaken = (days: typeof timed): boolean =>
     isOld || days.some((day) => isFullRoll(day, record.people));
   const hasRoll = isTaken(rollCall(record, attendance, timed, dayZone, true));
-  const dates = datesOfItems(record, predates('dayEnds', copy.options));
+  const dates = datesOfItems(record, predates('dayEnds', copy));
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
     at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
@@ -113,8 +113,7 @@ export function createContext(copy: Copy): Context {
     return address?.startsWith('data:image/') ? address : undefined;
   };
   const areGuestsTicked =
-    !predates('statedFacts', copy.options) &&
-    record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
+    !isOld && record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
   return {
     ...copy,
     title: record.meta.title.trim() || t('untitledMeeting'),
@@ -127,7 +126,7 @@ export function createContext(copy: Copy): Context {
     isAwaited,
     sourceOf,
     listedFiles: record.attachments.filter(
-      (file) => isUntidy || file.label || !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
+      (file) => file.label || !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),
     ),
     nameOf: (id) => names.get(id) ?? '',
     namesOf: (ids) => ids.flatMap((id) => names.get(id) || []).join(', '),
@@ -135,7 +134,7 @@ export function createContext(copy: Copy): Context {
       const item = items.get(id);
       const number = item && copy.itemNumbers.get(item.id);
       if (!number) return null;
-      const label = predates('numberApart', copy.options) ? number : numberBefore(item.title, number);
+      const label = numberBefore(item.title, number);
       return { number, label, title: item.title.trim() || t('untitledItem'), anchor: `item-${number}` };
     },
     attendanceOf: (person) => {
@@ -147,7 +146,7 @@ export function createContext(copy: Copy): Context {
         sittings,
         zone && timed.length > 0 ? clock : null,
         phrases,
-        predates('dayEnds', copy.options),
+        predates('dayEnds', copy),
       );
       // Apologies may be for a day that is yet to come.
       return { ...own, missed: own.missed || sittings.length < record.days.length };

@@ -3,8 +3,8 @@
 import type { Block as AgendaBlock, Day, RecordItem } from '../../domain/meeting.ts';
 import { formatDuration, formatEstimate, parseEstimate } from '../../domain/plan/estimate.ts';
 import { agendaItems, agendaLines } from '../../domain/plan/find-item.ts';
-import { predates } from '../layout-revisions.ts';
 import { placeholdersAfter } from '../placeholders.ts';
+import { predates } from '../revisions.ts';
 import {
   bold,
   type Column,
@@ -70,7 +70,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
       // The day's hours say when it closed, and the line could end up alone on a page.
       const isPlainClose = item.kind === 'close' && ['', 'Close', t('close')].includes(item.title);
       // Without the line, its notes would read as those of the item above.
-      const isSilent = isPlainClose && (texts.length === 0 || predates('dayEnds', context.options));
+      const isSilent = isPlainClose && (texts.length === 0 || predates('dayEnds', context));
       return [...paragraph(isSilent ? '' : line, 'break'), ...texts];
     }
     const isMissed = missed.has(item.id);

@@ -6,8 +6,8 @@ import { foldName } from '../../domain/people/person-search.ts';
 import { undatedName } from '../../domain/series/undated-name.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
-import { predates } from '../layout-revisions.ts';
 import { hasMinutes } from '../publish-options.ts';
+import { predates } from '../revisions.ts';
 import { isFullRoll } from '../roll-call.ts';
 import { cells, dim, inBrackets, joined, section, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
@@ -20,20 +20,19 @@ import { meetingDates, meetingTimes } from './times.ts';
 const LONGEST_PLACE = 40;
 
 /** `name`, unless the title says the same, with or without its dates. */
-export function unlessTitle(name: string, { title, options }: Context): string {
+export function unlessTitle(name: string, { title }: Context): string {
   const isSame = [title, undatedName(title)].some((each) => foldName(each) === foldName(name));
-  return isSame && !predates('titleOnce', options) ? '' : name;
+  return isSame ? '' : name;
 }
 
 export function subtitleOf(context: Context): string {
-  const { record, t, days, options } = context;
+  const { record, t, days } = context;
   const places = record.logistics
     .filter((way) => way.kind === 'place')
     .map((way) => way.value || way.label)
     .filter((place) => place.length <= LONGEST_PLACE);
   const online = record.logistics.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
-  const isSaid =
-    !predates('plainWords', options) && places.some((place) => place.toLowerCase().includes(t('online')));
+  const isSaid = places.some((place) => place.toLowerCase().includes(t('online')));
   const theme = days.size === 1 ? unlessTitle(record.days[0]?.title ?? '', context) : '';
   return words(
     ' · ',
@@ -48,7 +47,7 @@ export function subtitleOf(context: Context): string {
 export type Fact = readonly [label: Label, value: readonly Span[]];
 
 export function peopleFacts(context: Context): readonly Fact[] {
-  const { record, options, sittings, t } = context;
+  const { record, sittings, t } = context;
   const people = record.people.map((person) => {
     const days = context.attendanceOf(person) ?? presumed(person);
     // Whoever no roll call found is absent on those days, and nothing is said of the others.
@@ -79,7 +78,7 @@ export function peopleFacts(context: Context): readonly Fact[] {
   );
   const wasTaken =
     record.people.some((person) => context.attendanceOf(person) !== null) &&
-    (predates('statedFacts', options) || sittings.every((day) => isFullRoll(day, record.people)));
+    (predates('statedFacts', context) || sittings.every((day) => isFullRoll(day, record.people)));
   const chairs = holdersOf('chair', context);
   const moderators = moderatorsOf(context);
   return [
@@ -99,15 +98,10 @@ export function peopleFacts(context: Context): readonly Fact[] {
 }
 
 /** The days without a roll call, where other days have one. */
-function unrecordedDays({ record, sittings, options, locale }: Context): string {
+function unrecordedDays(context: Context): string {
+  const { record, sittings, locale } = context;
   const days = sittings.filter((day) => !isFullRoll(day, record.people));
-  if (
-    predates('dayEnds', options) ||
-    predates('statedFacts', options) ||
-    days.length === 0 ||
-    days.length === sittings.length
-  )
-    return '';
+  if (predates('dayEnds', context) || days.length === 0 || days.length === sittings.length) return '';
   return days.map(({ date }) => dayName(date, sittings, locale)).join(', ');
 }
 
@@ -116,8 +110,8 @@ function presumed({ kind }: Person): DaysOfPerson {
   return { came: kind === 'attendee' || kind === 'guest', missed: true, words: '' };
 }
 
-export function joinFacts({ record: { logistics }, options }: Context): readonly Fact[] {
-  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other' && !predates('detailsApart', options);
+export function joinFacts({ record: { logistics } }: Context): readonly Fact[] {
+  const isDetail = ({ kind }: JoinWay): boolean => kind === 'other';
   const line = (entry: JoinWay): readonly Span[] => {
     const { kind, label, value, details } = entry;
     const href = safeHref(value);

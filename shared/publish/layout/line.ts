@@ -19,13 +19,6 @@ export const REGISTERS = {
 } as const satisfies Partial<Record<Label, readonly (readonly [Label, number])[]>>;
 export type RegisterId = keyof typeof REGISTERS;
 
-/** The columns of action items before the change `dueApart`. */
-export const OLD_ACTIONS = [
-  ['action', 45],
-  ['assignees', 20],
-  ['dueState', 17],
-] as const;
-
 export interface Line {
   /** "A3". */
   readonly number: string;

@@ -8,7 +8,6 @@ import type { WrittenVote } from '../../grammar/written-votes.ts';
 import { LINE_KINDS, type LineKind } from '../../text/line-kinds.ts';
 import { chosenIn, isSimpleLine, kindOf, type SimpleLine } from '../../text/line-nodes.ts';
 import type { ActionItemNode, DecisionNode, LineNode, MotionNode, RichInline } from '../../text/rich-text.ts';
-import { predates } from '../layout-revisions.ts';
 import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Line, RegisterId } from './line.ts';
@@ -78,9 +77,6 @@ function describeAction(node: ActionItemNode, { context, inline }: LineSource): 
     );
     return paragraph(joined(' ', [dim(head && `${head}:`), inline(content)]));
   });
-  const when = predates('dueApart', context.options)
-    ? [words('\n', date, state) || named]
-    : [date, state || named];
   return {
     number: `${LINE_KINDS.actionItem.letter}${context.lineNumber(node)}`,
     slug: 'action',
@@ -90,7 +86,7 @@ function describeAction(node: ActionItemNode, { context, inline }: LineSource): 
     details: notes.length === 0 ? [] : [{ type: 'list', start: null, items: notes }],
     people: [...assignees, ...helpers],
     register: 'actions',
-    cells: [text, joined('\n', [who, dim(helping)]), ...when],
+    cells: [text, joined('\n', [who, dim(helping)]), date, state || named],
   };
 }
 

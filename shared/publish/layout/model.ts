@@ -17,8 +17,6 @@ export interface Printable {
   readonly status: string;
   /** "Confidential", for every page of a copy that includes such items. */
   readonly classification?: string;
-  /** A writer that knows its pages avoids a last one with only the closing lines. */
-  readonly fitsEnd?: true;
   readonly description: string;
   readonly authors: readonly string[];
   /** The line above the title: series on one side, status and date on the other. */

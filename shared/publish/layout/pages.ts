@@ -25,7 +25,7 @@ export interface PageRun {
   readonly blocks: readonly Block[];
 }
 
-export function paginate({ blocks, paper, fitsEnd }: Printable): readonly PageRun[] {
+export function paginate({ blocks, paper }: Printable): readonly PageRun[] {
   const widthOf = (landscape: boolean): number => PAPER_SIZES[paper][landscape ? 1 : 0] - 2 * MARGIN;
   const isWide = (block: Block): boolean =>
     descendants([block]).some(
@@ -38,8 +38,7 @@ export function paginate({ blocks, paper, fitsEnd }: Printable): readonly PageRu
     // The rest of the item stays on the turned page.
     const anchor = block.type === 'heading' && block.anchor;
     // So do the next meetings, which would stand alone on an upright one.
-    const landscape =
-      isWide(block) || (run.landscape && (!anchor || (anchor === 'next-meetings' && !!fitsEnd)));
+    const landscape = isWide(block) || (run.landscape && (!anchor || anchor === 'next-meetings'));
     if (runningHead !== undefined || landscape !== run.landscape) {
       const moved = landscape ? run.blocks.splice(introductionAt(run.blocks)) : [];
       const before = runs.at(-2);

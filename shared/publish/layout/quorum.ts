@@ -12,8 +12,8 @@ import {
 } from '../../domain/voting/quorum.ts';
 import { quorumAtVote } from '../../domain/voting/tally.ts';
 import { LINE_KINDS } from '../../text/line-kinds.ts';
-import { predates } from '../layout-revisions.ts';
 import { hasMinutes } from '../publish-options.ts';
+import { predates } from '../revisions.ts';
 import type { Context } from './context.ts';
 import { momentWords } from './times.ts';
 
@@ -32,8 +32,8 @@ function underLabel(say: Say): Say {
 export function quorumLines(context: Context): readonly string[] {
   const { record, run, zone, options, language } = context;
   if (!hasMinutes(options.what)) return [];
-  const isByTicks = predates('countedQuorum', options);
-  const say = predates('plainWords', options) ? sayIn(language) : underLabel(sayIn(language));
+  const isByTicks = predates('countedQuorum', context);
+  const say = underLabel(sayIn(language));
   const { meta, people } = record;
   const attendance = readAttendance(context.hasRoll ? record : { people, attendance: [] }, run.stays);
   const conditionsAt: ConditionsAt = (there, at) =>
@@ -49,7 +49,7 @@ export function quorumLines(context: Context): readonly string[] {
     people,
     attendance,
     atVotes,
-    predates('quorumToEnd', options),
+    predates('quorumToEnd', context),
   ).filter(({ conditions }) => !isByTicks || conditions.members !== null);
   const changes = states.map((state, index) => {
     const since =

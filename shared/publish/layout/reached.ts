@@ -8,20 +8,20 @@ import { isClosed } from '../../domain/registers/tasks.ts';
 import { isDayEnd } from '../../domain/run/run-order.ts';
 import { MINUTE } from '../../domain/time.ts';
 import { isEmptyText } from '../cut-record.ts';
-import { predates } from '../layout-revisions.ts';
+import { predates } from '../revisions.ts';
 import type { Context } from './context.ts';
 import { approvedNotes } from './standing.ts';
 
 /** The items that are printed as "Not reached". */
 export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet<ItemId> {
-  const { run, record, options } = context;
+  const { run, record } = context;
   if (!isDayOver(day, context)) return new Set();
   const wasReached = (item: RecordItem): boolean =>
     run.done.has(item.id) ||
     !isEmptyText(item.minutes) ||
     approvedNotes(item.id, context).length > 0 ||
     (item.id === record.review?.item &&
-      !predates('statedFacts', options) &&
+      !predates('statedFacts', context) &&
       record.review.tasks.some(
         (task) => (isClosed(task) && !task.closedOn) || task.notes?.some(({ from }) => from !== 'list'),
       )) ||
@@ -29,7 +29,7 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   const untimed = (items: readonly RecordItem[]): readonly RecordItem[] =>
     items.flatMap((item) => (run.done.has(item.id) ? [] : [item, ...untimed(item.slots)]));
   const items = untimed(day.blocks.flatMap((block) => block.items)).filter(
-    (item) => item.cancelled === null && (predates('dayEnds', options) || !isDayEnd({ item, day })),
+    (item) => item.cancelled === null && (predates('dayEnds', context) || !isDayEnd({ item, day })),
   );
   // The timer says nothing of what came before it was started, nor of a meeting that went on without it.
   const order = [...(context.days.get(day.id)?.plan.slots.keys() ?? [])];
@@ -39,14 +39,14 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   const last = run.stays.findLast(({ item }) => all.some(({ id }) => id === item));
   const wasDue = last && wasAddedBeforeEnd(last, record.run);
   const inTime = all.filter((item) => wasDue?.(item) || run.done.has(item.id));
-  const lines = predates('dayEnds', options) ? [] : inTime.map(({ id }) => id);
+  const lines = predates('dayEnds', context) ? [] : inTime.map(({ id }) => id);
   const first = lines.findIndex((id) => run.done.has(id) || since.has(id));
   for (const id of first < 0 ? [] : lines.slice(first)) since.add(id);
   const wasLeftBehind = items.some(
     (item) => since.has(item.id) && item.slots.length === 0 && wasReached(item),
   );
   const isKnown = (id: ItemId): boolean =>
-    predates('statedFacts', options) || run.skipped.has(id) || (since.has(id) && !wasLeftBehind);
+    predates('statedFacts', context) || run.skipped.has(id) || (since.has(id) && !wasLeftBehind);
   return new Set(items.flatMap((item) => (isKnown(item.id) && !wasReached(item) ? item.id : [])));
 }
 

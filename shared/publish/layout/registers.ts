@@ -1,12 +1,11 @@
 // The tables of decisions, actions and open points: at the front of the minutes, or as a document of their own.
 
 import { agendaItems } from '../../domain/plan/find-item.ts';
-import { predates } from '../layout-revisions.ts';
 import { isExtract } from '../publish-options.ts';
 import { type Column, cells, dim, joined, paragraph, register, section, spans } from './blocks.ts';
 import type { Context } from './context.ts';
 import { titleOf } from './days.ts';
-import { OLD_ACTIONS, REGISTERS, type RegisterId } from './line.ts';
+import { REGISTERS, type RegisterId } from './line.ts';
 import type { Block } from './model.ts';
 import { missingWords } from './review.ts';
 import type { PlacedLine, PlacedLines } from './rich-text.ts';
@@ -41,8 +40,9 @@ export function registerTable({ id, title, lines }: Register, context: Context):
   const { t, options } = context;
   const alone = isExtract(options.what);
   const extra = lines.some(({ number }) => number.includes(' ')) ? REFERENCE_WIDTH - NUMBER_WIDTH : 0;
-  const columns = id === 'actions' && predates('dueApart', options) ? OLD_ACTIONS : REGISTERS[id];
-  const middle = columns.map(([label, width], at): Column => [t(label), at === 0 ? width - extra : width]);
+  const middle = REGISTERS[id].map(
+    ([label, width], at): Column => [t(label), at === 0 ? width - extra : width],
+  );
   const rest = middle.reduce((left, [, width]) => left - width, 100 - NUMBER_WIDTH - extra);
   const rows = lines.map(({ item, lead, ...line }) => {
     const number = { text: line.number, ...(!alone && { to: line.anchor }) };

@@ -7,7 +7,6 @@ import { isClosed } from '../../domain/registers/tasks.ts';
 import type { ExportedTask, NamedPerson } from '../../domain/series/from-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import type { ActionItemNode } from '../../text/rich-text.ts';
-import { predates } from '../layout-revisions.ts';
 import { isExtract } from '../publish-options.ts';
 import { bold, joined, paragraph, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
@@ -42,23 +41,16 @@ export function peopleOf({ assignees, helpers }: ExportedTask, { record }: Conte
   );
 }
 
-/** Versions that 0.3.0 published say "tasks". */
-const inItsTerms = (words: string, { options }: Context): string =>
-  predates('plainWords', options) ? words.replace('action items', 'tasks') : words;
-
-export function missingWords(context: Context): string {
-  const { record, options, t } = context;
-  const label = predates('statedFacts', options) ? 'missingTasks' : 'unlistedTasks';
-  return record.review?.missing ? inItsTerms(t(label, record.review.missing), context) : '';
+export function missingWords({ record, t }: Context): string {
+  return record.review?.missing ? t('unlistedTasks', record.review.missing) : '';
 }
 
 /** For the formats that do not end with all that was left out. */
 export function unlistedWords(context: Context): readonly string[] {
-  const { withheldTasks, options, t } = context;
-  const label = predates('reviewedCount', options) ? 'omitTasks' : 'omitReviewed';
+  const { withheldTasks, t } = context;
   return [
     missingWords(context),
-    withheldTasks > 0 ? t('leftOut', inItsTerms(t(label, withheldTasks), context)) : '',
+    withheldTasks > 0 ? t('leftOut', t('omitReviewed', withheldTasks)) : '',
   ].filter(Boolean);
 }
 

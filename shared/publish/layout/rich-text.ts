@@ -8,7 +8,6 @@ import { isLine } from '../../text/line-nodes.ts';
 import type { ImageNode, LineNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { isEmptyText } from '../cut-record.ts';
-import { predates } from '../layout-revisions.ts';
 import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context, ItemReference } from './context.ts';
 import type { Line } from './line.ts';
@@ -71,9 +70,7 @@ export function createTextLayout(
     parent.content.flatMap((node) => block(node, true));
   // Enter after the last point leaves an empty one.
   const list = (start: number | null, all: readonly (readonly Block[])[]): readonly Block[] => {
-    const items = predates('statedFacts', context.options)
-      ? all
-      : all.slice(0, all.findLastIndex(({ length }) => length > 0) + 1);
+    const items = all.slice(0, all.findLastIndex(({ length }) => length > 0) + 1);
     return items.length > 0 ? [{ type: 'list', start, items }] : [];
   };
   const block = (node: RichBlock, isNested: boolean): readonly Block[] => {
@@ -87,14 +84,7 @@ export function createTextLayout(
         if (isNested || paragraph(spans).length === 0)
           return paragraph(spans.map((span) => ({ ...span, bold: true })));
         lastLevel = Math.min(6, level + node.attrs.level, lastLevel + 1);
-        return [
-          {
-            type: 'heading',
-            level: lastLevel,
-            spans,
-            ...(!predates('tidyRecord', context.options) && { isSubheading: true }),
-          },
-        ];
+        return [{ type: 'heading', level: lastLevel, spans, isSubheading: true }];
       }
       case 'bulletList':
         return list(null, node.content.map(nested));
@@ -121,11 +111,7 @@ export function createTextLayout(
     blocks: (text) => {
       isMinutes = text === item?.minutes;
       motions = motionsIn(text);
-      written = writtenResults(
-        text,
-        predates('writtenResults', context.options) ? [] : motions,
-        sayIn(context.language),
-      );
+      written = writtenResults(text, motions, sayIn(context.language));
       return isEmptyText(text) ? [] : text.content.flatMap((node) => block(node, item === null));
     },
     linkNotes: () => paragraph(links.map((href, index) => `${index + 1}\u00a0${href}`).join('\n'), 'links'),
@@ -163,7 +149,7 @@ function withLinkNotes(spans: readonly Span[], links: string[]): readonly Span[]
 
 /** A break has no number and no heading, so tables name it by its title and lead to the line itself. */
 function placeOf(item: RecordItem, anchor: string, context: Context): ItemReference | null {
-  if (item.kind !== 'break' || predates('tidyRecord', context.options)) return context.referTo(item.id);
+  if (item.kind !== 'break') return context.referTo(item.id);
   const number = item.title.trim() || context.t('break');
   return { number, label: number, title: '', anchor };
 }

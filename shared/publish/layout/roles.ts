@@ -6,27 +6,26 @@ import { agendaLines } from '../../domain/plan/find-item.ts';
 import type { RunRole } from '../../domain/run/run-event.ts';
 import { ROLE_WORDS } from '../../domain/run/runners.ts';
 import { type Instant, MINUTE } from '../../domain/time.ts';
-import { predates } from '../layout-revisions.ts';
+import { predates } from '../revisions.ts';
 import { dim, inBrackets, joined } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Span } from './model.ts';
 import { momentWords } from './times.ts';
 
-/** Versions before format 3 credit every kind of secretary with the minutes. */
+/** Versions before revision 3 credit every kind of secretary with the minutes. */
 const OLD_NOTE_TAKER = /note.?taker|minutes|scribe|secretar|protokoll|schriftf|secrétaire/iu;
 
 /** Whether the people list gives somebody the role in this meeting. */
 export function isListedAs(role: RunRole, person: Person, context: Context): boolean {
-  const words =
-    role === 'note-taker' && predates('statedFacts', context.options) ? OLD_NOTE_TAKER : ROLE_WORDS[role];
+  const words = role === 'note-taker' && predates('statedFacts', context) ? OLD_NOTE_TAKER : ROLE_WORDS[role];
   return words.test(person.role.trim()) && couldServe(person.id, context);
 }
 
 /** Somebody who holds an office and was absent neither chaired nor took the minutes. */
-function couldServe(id: PersonId, { record, options, attendanceOf }: Context): boolean {
-  const person = record.people.find((each) => each.id === id);
-  if (!person || person.kind === 'named' || predates('statedFacts', options)) return true;
-  return attendanceOf(person)?.came ?? person.kind !== 'absent';
+function couldServe(id: PersonId, context: Context): boolean {
+  const person = context.record.people.find((each) => each.id === id);
+  if (!person || person.kind === 'named' || predates('statedFacts', context)) return true;
+  return context.attendanceOf(person)?.came ?? person.kind !== 'absent';
 }
 
 /** Who passed a role on sooner was picked by mistake. */

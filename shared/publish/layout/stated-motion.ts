@@ -8,7 +8,7 @@ import { personNamed } from '../../grammar/known-name.ts';
 import { type MotionText, moversIn, readMotionText, sentenceStarts } from '../../grammar/motion-text.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { MotionNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
-import { predates } from '../layout-revisions.ts';
+import { predates } from '../revisions.ts';
 import type { Context } from './context.ts';
 
 /** `beside` are sentences that are printed with the motion. */
@@ -18,8 +18,8 @@ export function statedMotion(
   context: Context,
   beside: readonly string[] = [],
 ): MotionWords {
-  const { language, nameOf, options, record } = context;
-  if (predates('statedFacts', options)) return motionWords(attrs, language, nameOf, wording);
+  const { language, nameOf, record } = context;
+  if (predates('statedFacts', context)) return motionWords(attrs, language, nameOf, wording);
   const said = [...sentencesIn(wording).filter((sentence) => !isAboutOther(sentence)), ...beside].map(
     moversIn,
   );

@@ -1,6 +1,5 @@
 // Where the summary's tables stand: before the minutes as long as they fit one page, so that the minutes begin early.
 
-import { predates } from '../layout-revisions.ts';
 import { estimateLines, paragraph, textOf, textOfSpans } from './blocks.ts';
 import type { Context } from './context.ts';
 import { TABLE_POINTS } from './fit-table.ts';
@@ -27,7 +26,7 @@ export function placeSummary(sections: readonly (readonly Block[])[], { options,
   const [width = 0, height = 0] = PAPER_SIZES[options.paper].map(
     (side) => (side - 2 * MARGIN) / TABLE_POINTS,
   );
-  let free = predates('longTablesLast', options) ? Number.POSITIVE_INFINITY : height;
+  let free = height;
   const moved = new Set<readonly Block[]>();
   const measured = sections.map((section) => ({ section, needs: heightOf(section, width) }));
   for (const { section, needs } of measured.sort((a, b) => a.needs - b.needs)) {

@@ -7,8 +7,8 @@ import type { AgendaItem, Day } from '../../domain/meeting.ts';
 import { itemSpans } from '../../domain/run/item-spans.ts';
 import { reportedSittings, type Span } from '../../domain/run/sittings.ts';
 import { type CalendarDate, DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../domain/time.ts';
-import { predates } from '../layout-revisions.ts';
 import { hasMinutes } from '../publish-options.ts';
+import { predates } from '../revisions.ts';
 import { inBrackets, words } from './blocks.ts';
 import type { Context } from './context.ts';
 
@@ -74,7 +74,7 @@ export function momentWords(at: Instant, zone: TimeZone, context: Context): stri
 function dated(time: string, date: CalendarDate, day: Day, context: Context): string {
   const own = dateOf(day, context);
   if (time === '' || date === own) return time;
-  const hasYear = !predates('dayEnds', context.options) && date.slice(0, 4) !== own.slice(0, 4);
+  const hasYear = date.slice(0, 4) !== own.slice(0, 4);
   return `${hasYear ? formatDate(date, 'long', context.locale) : weekdayDate(date, context)} ${time}`;
 }
 
@@ -102,7 +102,7 @@ function actualAndPlanned(sittings: readonly Span[], planned: string, day: Day, 
   const { options, zone, t } = context;
   if (!options.actualTimes || zone === null || sittings.length === 0) {
     // In minutes, a bare time would read as what happened.
-    const isMarked = planned !== '' && hasMinutes(options.what) && !predates('statedFacts', options);
+    const isMarked = planned !== '' && hasMinutes(options.what);
     return isMarked ? t('planned', planned) : planned;
   }
   const actual = sittings
@@ -112,8 +112,7 @@ function actualAndPlanned(sittings: readonly Span[], planned: string, day: Day, 
     .join(', ');
   const announced = dated(planned, day.date, day, context);
   // Starting without an agenda stores the actual start as the planned one.
-  const isOnlyStart =
-    !predates('statedFacts', options) && announced === clockIn(day, sittings[0]?.start ?? null, context);
+  const isOnlyStart = announced === clockIn(day, sittings[0]?.start ?? null, context);
   return actual === announced || isOnlyStart
     ? actual
     : words(' ', actual, inBrackets(announced && t('planned', announced)));
@@ -125,9 +124,9 @@ export function itemTimes(entry: AgendaItem, planned: string, day: Day, context:
   const stays = context.run.stays.filter(({ item }) => item === id || slots.some((slot) => slot.id === item));
   const isHeld = context.options.actualTimes && context.held.get(day.id)?.sittings.length;
   if (stays.length === 0 && isHeld) return planned && context.t('planned', planned);
-  const spans = predates('resumedSpans', context.options)
+  const spans = predates('resumedSpans', context)
     ? reportedSittings(stays)
-    : itemSpans(entry, context.run, predates('waitApart', context.options));
+    : itemSpans(entry, context.run, predates('waitApart', context));
   return actualAndPlanned(spans, planned, day, context);
 }
 

@@ -1,7 +1,6 @@
 // List lines of a name and its fields. Readers take all before the first dot for the name, so a missing one has a stand-in.
 
 import type { Comment, NextMeeting } from '../../domain/meeting.ts';
-import type { MarkdownNames } from './markdown-rich.ts';
 import { escapeLineStart, fieldText } from './markdown-text.ts';
 
 /** `- Name · key: value · key: value`. */
@@ -13,15 +12,15 @@ export function dotted(name: string, fields: readonly (readonly [key: string, va
 }
 
 /** `- Name · at: moment · text: words`; lines are kept apart. */
-export function renderComment({ by, at, text }: Comment, { legacyWords }: MarkdownNames): string {
+export function renderComment({ by, at, text }: Comment): string {
   const lines = text.split('\n').map((line) => fieldText(line));
-  const head = dotted(legacyWords ? by : by || 'Somebody', [['at', new Date(at).toISOString()]]);
+  const head = dotted(by || 'Somebody', [['at', new Date(at).toISOString()]]);
   return `${head} · text: ${lines.join('<br>')}`.trimEnd();
 }
 
 /** One without a title is the next of this meeting, and is printed under its title. */
-export function renderNext(next: NextMeeting, meetingTitle: string, { legacyWords }: MarkdownNames): string {
-  const isUntitled = next.title === '' && !legacyWords;
+export function renderNext(next: NextMeeting, meetingTitle: string): string {
+  const isUntitled = next.title === '';
   const line = dotted(isUntitled ? meetingTitle : next.title, [
     ['dates', next.dates],
     ['mode', next.mode],

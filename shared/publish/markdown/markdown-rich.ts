@@ -23,7 +23,6 @@ import { codeBlock, escapeLineStart, factText, fieldText, nameTarget, prefixLine
 
 export interface MarkdownNames {
   readonly tracker?: Tracker | null;
-  readonly legacyWords?: boolean;
   readonly nameOf: (id: PersonId) => string;
   readonly lineNumber: (node: RichBlock) => number | string;
   readonly decisionNumberOf: (id: DecisionId) => string | null;
@@ -123,27 +122,22 @@ function renderAction(node: ActionItemNode, names: MarkdownNames): string {
   ].filter((fact) => fact !== '');
   const who = people(assignees);
   const tail = facts.length === 0 ? '' : ` (${facts.join('; ')})`;
-  const isBare = who === '' && standsAlone(paragraph?.content, words + tail, '—', names);
+  const isBare = who === '' && standsAlone(paragraph?.content, words + tail, '—');
   const head = `* [${status === 'done' ? 'x' : ' '}] ${isBare ? '' : `${who && `${who} `}— `}${words}`;
   const notes = node.content.filter((part) => part.type === 'progressNote');
   return [head + tail, ...notes.map((note) => renderNote(note, names))].join('\n');
 }
 
 /** Whether a line is read back whole without the separator that ends its empty head. */
-function standsAlone(
-  [first]: readonly RichInline[] = [],
-  written: string,
-  separator: string,
-  { legacyWords }: MarkdownNames,
-): boolean {
-  return !legacyWords && first?.type === 'text' && /^\S/.test(first.text) && !written.includes(separator);
+function standsAlone([first]: readonly RichInline[] = [], written: string, separator: string): boolean {
+  return first?.type === 'text' && /^\S/.test(first.text) && !written.includes(separator);
 }
 
 function renderNote({ attrs, content }: ProgressNote, names: MarkdownNames): string {
   const by = attrs.by === null ? '' : fieldText(names.nameOf(attrs.by), ',').replaceAll(':', '&#58;');
   const head = [attrs.date ?? '', by].filter((part) => part !== '').join(', ');
   const words = renderInlineMarkdown(content ?? [], 'line', names.tracker);
-  const isBare = head === '' && standsAlone(content, words, ':', names);
+  const isBare = head === '' && standsAlone(content, words, ':');
   return `  - ${isBare ? escapeLineStart(words) : `${head}: ${words}`}`;
 }
 

@@ -10,7 +10,7 @@ import {
   StandardFonts,
 } from '@cantoo/pdf-lib';
 import type { Exported, ExportWarning } from '../exported.ts';
-import { type Translate, translator } from '../labels/labels.ts';
+import type { Translate } from '../labels/labels.ts';
 import { copyPagesWithLayers } from './paper-layers.ts';
 import { attachLinks, type Bookmark, detachLinks, embeddedFileNames } from './paper-links.ts';
 import { stripPhotos } from './paper-photos.ts';
@@ -65,15 +65,6 @@ export async function writePack(
     bytes: await pack.save({ updateFieldAppearances: false }),
     warnings: [...agenda.warnings, ...warnings],
   };
-}
-
-/** `writePack` for an agenda that is already typeset. */
-export function appendPapers(
-  agenda: Uint8Array,
-  papers: readonly Omit<PackPaper, 'name'>[],
-): Promise<Exported> {
-  const named = papers.map((paper) => ({ ...paper, name: paper.title }));
-  return writePack(named, async () => ({ bytes: agenda, warnings: [] }), translator('en'), false);
 }
 
 async function openPaper({ title, bytes }: PackPaper): Promise<OpenPaper> {

@@ -25,7 +25,6 @@ export interface PdfObjects {
 }
 
 export const COMPOSITE_FONT = /<<\s*\/Type \/Font\s*\/Subtype \/Type0/;
-export const EMBEDDED_FILE = /<<\s*\/Length \d+\s*\/Type \/Embedded/;
 
 export function openPdf(pdf: Uint8Array): PdfObjects {
   const slice = (from: number, to?: number): string => strFromU8(pdf.subarray(from, to), true);

@@ -2,7 +2,7 @@
 // with its WebAssembly build in a worker.
 
 import { strToU8 } from 'fflate';
-import { EMBEDDED_NAME, EMBEDDED_TYPE, LEGACY_MARKER } from '../../domain/files/embedded-meeting.ts';
+import { EMBEDDED_NAME, EMBEDDED_TYPE } from '../../domain/files/embedded-meeting.ts';
 import type { Instant } from '../../domain/time.ts';
 import type { Exported, ExportWarning } from '../exported.ts';
 import { cleanText } from '../html-text.ts';
@@ -17,7 +17,7 @@ import { createFontPicker, type ReadFont } from './fonts.ts';
 import { withFittedEnd } from './last-page.ts';
 import { findKeeps } from './page-breaks.ts';
 import { pageRuns } from './page-runs.ts';
-import { EMBEDDED_FILE, openPdf, type PdfObjects } from './pdf-objects.ts';
+import { openPdf, type PdfObjects } from './pdf-objects.ts';
 import { TEMPLATE } from './template.ts';
 import { rebuildTextLayer } from './text-layer/rebuild-text-layer.ts';
 import { createTypstData, mapInOrder } from './typst-data.ts';
@@ -114,10 +114,8 @@ async function typeset(
     files.set('data.json', strToU8(JSON.stringify({ ...json, spacing })));
     return openPdf(await typesetter.compile(TEMPLATE, files, fontFiles));
   };
-  const pdf = await (doc.fitsEnd ? withFittedEnd(setWith) : setWith(1));
+  const pdf = await withFittedEnd(setWith);
   rebuildTextLayer(pdf, fonts.shapedFonts());
-  for (const file of embedded ? pdf.all(EMBEDDED_FILE) : [])
-    pdf.write({ ...file, entries: `${file.entries}\n  ${LEGACY_MARKER}` });
   // Other people's pages are not tagged, so a pack does not claim PDF/UA.
   if (papers.length === 0) declareAccessible(pdf, doc.mainLanguage);
   return { bytes: pdf.save(), warnings };

@@ -42,7 +42,10 @@ export function redactWithAmendments(meeting: MeetingRecord, options: PublishOpt
   return options.what === 'minutes' ? { ...copy, amendments: amendmentsOf(meeting, copy) } : copy;
 }
 
-function amendmentsOf(meeting: MeetingRecord, { options, language, t }: Copy): readonly Amendment[] {
+function amendmentsOf(
+  meeting: MeetingRecord,
+  { options, revision, language, t }: Copy,
+): readonly Amendment[] {
   const approved = latestPublished(meeting)?.approved;
   if (!approved?.isAmended) return [];
   const opened = meeting.asVersion ? null : openVersion(meeting, approved);
@@ -72,6 +75,8 @@ function amendmentsOf(meeting: MeetingRecord, { options, language, t }: Copy): r
       }),
       meta: { ...withSaidOf(state.meta, meeting.meta), language },
       attachments: state.attachments.map((file) => ({ ...file, item: null })),
+      // Both states follow the copy's rules, so that a changed rule is no amendment.
+      ...(state.asVersion && { asVersion: { ...state.asVersion, revision } }),
     };
     const context = createContext(redact(record, { ...shown, images: new Map(), placeholders: false }));
     const days = context.record.days.flatMap((day) => minutesOfDay(day, context, new Map()));

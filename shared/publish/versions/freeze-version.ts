@@ -2,17 +2,16 @@
 
 import { withoutLaterNotes } from '../../domain/follow-up/old-notes.ts';
 import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
-import { isNewRule, parseRecurrence } from '../../domain/series/recurrence.ts';
 import { nextDate } from '../../domain/series/series-schedule.ts';
-import { BY_RULE, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
+import { BY_RULE, FROZEN_FORMAT, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
 import { withoutOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { nextVersion } from '../../domain/versions/versions.ts';
 import { message } from '../../i18n/message.ts';
 import { ExportError } from '../exported.ts';
 import { meetingLanguage } from '../labels/meeting-language.ts';
-import { REVISION_MARKERS } from '../layout-revisions.ts';
 import type { PublishOptions } from '../publish-options.ts';
 import { publicationOf } from '../published.ts';
+import { LATEST_REVISION } from '../revisions.ts';
 import { withoutKnownCodes } from '../without-access.ts';
 import { layoutOptions } from './layout-options.ts';
 
@@ -37,19 +36,15 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
   } = withoutOthersSecrets(withoutLaterNotes(record, true));
   const reviewed = updates.filter(({ inReview }) => inReview);
   const dates = record.next.length === 0 && nextDate(record);
-  // Release 0.5 would take a field that it does not know for an amendment.
-  const { seriesLanguage: _language, ...known } = own.meta;
-  // Release 0.3 could not open a version with a rule that it does not know.
-  const { repeat, ...unruled } = known;
-  const meta = isNewRule(parseRecurrence(repeat)) ? unruled : known;
   const frozen = freeze({
-    ...REVISION_MARKERS,
+    format: FROZEN_FORMAT,
+    revision: LATEST_REVISION,
     ...rest,
     ...(logo && { logo }),
     layout: layoutOptions(options),
     record: {
       ...own,
-      meta: { ...meta, language: meetingLanguage(record, options.fallbackLanguage) },
+      meta: { ...own.meta, language: meetingLanguage(record, options.fallbackLanguage) },
       people: own.people.map((person) => ({ ...person, email: '' })),
       comments: [],
       // A guest of this meeting lacks the invitations that tell those codes from other words.

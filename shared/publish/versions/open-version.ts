@@ -9,9 +9,9 @@ import { withOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { approvedVersions, type NamedVersion, versionsOf } from '../../domain/versions/versions.ts';
 import { type Message, message } from '../../i18n/message.ts';
 import { meetingSchema } from '../../import/formats/quorum/meeting-schema.ts';
-import { revisionOf } from '../layout-revisions.ts';
 import { defaultPublishOptions, type PublishOptions } from '../publish-options.ts';
 import { latestPublished } from '../published.ts';
+import { revisionOf } from '../revisions.ts';
 import { countConfidential } from '../without-confidential.ts';
 import { withEarlierCodes } from './earlier-codes.ts';
 import { withLaterMarks, withoutDeletedSecrets, withoutMoved } from './later-marks.ts';
@@ -39,7 +39,7 @@ export function openVersion(
 ): Result<OpenVersion, Message> {
   const [frozen, original] = [thaw(publication), validRecord(publication)];
   const format = frozen?.format ?? 1;
-  if (!frozen || !original || ![1, 2, 3, FROZEN_FORMAT].includes(format)) {
+  if (!frozen || !original || ![1, 2, 3, 4, FROZEN_FORMAT].includes(format)) {
     const key = publication.frozen === undefined ? 'publish.notStored' : 'publish.unreadable';
     return fail(message(key, { version: name }));
   }
@@ -73,6 +73,7 @@ export function openVersion(
         own,
       ],
       asVersion: {
+        revision: revisionOf(frozen),
         isErased: frozen.isErased === true,
         isMarked: marks.isMarked,
         isWithheld: frozen.isWithheld === true || marks.moved.size > 0,
@@ -85,8 +86,7 @@ export function openVersion(
     options: {
       ...defaultPublishOptions('minutes', publication.at),
       ...layoutOptions(frozen.layout),
-      layoutRevision: revisionOf(frozen),
-      // Those releases had no switch for either.
+      // Formats 1 and 2 store neither switch. A placeholder would reveal an item that they kept secret.
       ...(format < 3 && { roomCounts: true, placeholders: false }),
       ...(logoFile && { logoFile }),
     },

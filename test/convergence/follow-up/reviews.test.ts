@@ -151,7 +151,7 @@ test('JSON and the action CSV give current values, and JSON the agreed ones besi
   expect(json.people).toContainEqual(expect.objectContaining({ id: 'sam', name: 'Sam Lee' }));
   expect(json.followUp.tasks[0].agreed).toMatchObject({ status: 'open', due: null, assignees: ['marco'] });
   expect(JSON.stringify(line).match(/ZZ\w+/g)).toEqual(['ZZmonday', 'ZZreview', 'ZZsecond', 'ZZlatest']);
-  expect([json.version, json.laterNotes.length]).toEqual([5, 4]);
+  expect(json.laterNotes).toHaveLength(4);
   expect(await exportedText('csv', record, { what: 'actions' })).toContain(
     'Task pay,Sam Lee,,2026-04-01,done',
   );

@@ -90,7 +90,6 @@ test.each(SEEDS)(
     expect(outcome(forgetful)).toBe(outcome(careful));
     const json = writeMeetingJson(readRecord(forgetful.doc));
     const read = readMeetingJson(json);
-    expect(JSON.parse(json).version).toBe(5);
     expect(read.ok && forgetful.print(read.value)).toBe(careful.print());
   },
 );

@@ -18,7 +18,6 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { changeResult } from '../../../shared/domain/voting/record-vote.ts';
 import { USUAL_RULES } from '../../../shared/domain/voting/rules.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../../shared/publish/render-html.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
@@ -29,6 +28,7 @@ import { draftsOf } from '../../../shared/text/crdt/write/write-rich-text.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { newId, present } from '../../shared/doc/peers.ts';
 import { at, day, emptyRecord, item, motion, person } from '../../shared/publish/sample-record.ts';
+import { buildPrintable } from '../../shared/publish/whole-meeting.ts';
 import { wordsOf } from '../../shared/text/edit.ts';
 
 export const ITEMS = ['a', 'b', 'c', 'd', 'e'] as [ItemId, ItemId, ItemId, ItemId, ItemId];

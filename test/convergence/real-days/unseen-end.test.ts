@@ -62,7 +62,7 @@ test('a meeting that went on reads back from JSON, and can be reset', () => {
   merge();
   const json = writeMeetingJson(readRecord(mover.doc));
   const read = readMeetingJson(json);
-  expect([JSON.parse(json).version, read.ok && mover.print(read.value)]).toEqual([5, printed]);
+  expect(read.ok && mover.print(read.value)).toEqual(printed);
   resetPresses(mover.open, mover.services, pressesToReset(readRecord(mover.doc), UTC));
   expect(mover.run().phase).toBe('before');
 });

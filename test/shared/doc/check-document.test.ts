@@ -5,7 +5,6 @@ import {
   type DocProblem,
   MAX_ENTRIES,
   MAX_FIELD,
-  MAX_TEXT,
   META_FIELDS,
   problemWords,
 } from '../../../shared/doc/check-document.ts';
@@ -20,6 +19,7 @@ import {
   VALUE_FIELDS,
 } from '../../../shared/doc/schema.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
+import { MAX_TEXT } from '../../../shared/text/crdt/size.ts';
 import { buildBigMeeting } from '../../bench/big-meeting.ts';
 import { startOfMeeting } from './hostile.ts';
 import { createScene, newId, present } from './peers.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { checkDocument, MAX_ENTRIES, MAX_TEXT } from '../../../shared/doc/check-document.ts';
+import { checkDocument, MAX_ENTRIES } from '../../../shared/doc/check-document.ts';
 import { addItem, editItem } from '../../../shared/doc/commands/items.ts';
 import { REPAIR } from '../../../shared/doc/origins.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -10,6 +10,7 @@ import { itemText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { MAX_TEXT } from '../../../shared/text/crdt/size.ts';
 import { createRandom, hostileUpdate, startOfMeeting } from './hostile.ts';
 import { fork, meet, newId, present, type } from './peers.ts';
 

@@ -12,7 +12,7 @@ import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts'
 import { textLines } from '../../../shared/text/text-lines.ts';
 import { expectInExports } from '../publish/expect-figures.ts';
 import { exportedText, minuted, reopen } from '../publish/export-samples.ts';
-import { para, point } from '../publish/sample-record.ts';
+import { point } from '../publish/sample-record.ts';
 import { anyLines, asHtml, asText, type Line, meant, SEED } from '../text/figures.ts';
 import { HTML_FIGURES } from '../text/html-figures.ts';
 import { importDocument, summaryOf } from './documents.ts';
@@ -191,11 +191,8 @@ describe('superscript and subscript without formatting', () => {
     expect(plan && plainText(plan.prep) + plainText(plan.minutes)).toBe(text);
   });
 
-  test('only a file with a new mark declares version 2', async () => {
-    const [record, old] = [await imported('minutes.html', html), minuted(para('Paid'))];
-    expect([record, old].map((each) => JSON.parse(writeMeetingJson(each)).version)).toEqual([2, 1]);
-    expect(await exportedText('md', record)).toMatch(/^<!-- quorum.meeting 2 -->/);
-    expect(await exportedText('md', old)).toMatch(/^<!-- quorum.meeting 1 -->/);
+  test('the marks survive a trip through JSON', async () => {
+    const record = await imported('minutes.html', html);
     const reopened = reopen('a.json', Buffer.from(writeMeetingJson(record))).record;
     expect(allItems(reopened).map(({ minutes }) => plainText(minutes))).toContain(plain);
   });

@@ -42,9 +42,9 @@ const fromPdf = async (record: MeetingRecord, options = {}) =>
   importDocument('minutes.pdf', (await exported('pdf', record, { approval: true, ...options })).bytes);
 
 describe.each([
-  ['Word', fromWord],
-  ['PDF', fromPdf],
-])('%s', (_, again) => {
+  ['Word', fromWord, 'docx'],
+  ['PDF', fromPdf, 'pdf'],
+])('%s', (_, again, ending) => {
   test.each(['en', 'de', 'fr', 'es'] as const)(
     'topics, decisions and actions come back once, from %s',
     async (language) => {
@@ -90,8 +90,9 @@ describe.each([
   );
 
   test('a list of action items with one column for date and state, as 0.8.0 wrote it, is read alike', async () => {
+    const file = new URL(`../../fixtures/export/spring-actions-0.8.0.${ending}`, import.meta.url);
     const [old, today] = [
-      await again(spring, { what: 'actions', layoutRevision: 6 }),
+      await importDocument(`minutes.${ending}`, readFileSync(file)),
       await again(spring, { what: 'actions' }),
     ];
     expect(outcomes(old.record).actions).toEqual(outcomes(today.record).actions);
@@ -101,9 +102,9 @@ describe.each([
     'a table after the minutes, and the line that points to it, add nothing, from %s',
     async (language) => {
       const meeting = withMeta(ended(...tasks(40)), { language });
-      const [old, today] = [await again(meeting, { layoutRevision: 6 }), await again(meeting)];
-      expect(outcomes(today.record)).toEqual(outcomes(meeting));
-      expect(today.record).toEqual(old.record);
+      const [bare, whole] = [await again(meeting, { summary: false }), await again(meeting)];
+      expect(outcomes(whole.record)).toEqual(outcomes(meeting));
+      expect(whole.record).toEqual(bare.record);
     },
   );
 

@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { RunEvent } from '../../../shared/domain/run/run-event.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../../shared/publish/render-html.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
-import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
-import { A, B, backdate, next, plain, start, undo } from '../domain/presses.ts';
+import { A, B, next, plain, start } from '../domain/presses.ts';
 import { day, doc, emptyRecord, item, para } from './sample-record.ts';
+import { buildPrintable, ofRevision } from './whole-meeting.ts';
 
 /** A time in March 2026. */
 const at = (date: number, hours: number, minutes = 0) => Date.UTC(2026, 2, date, hours, minutes) as Instant;
@@ -91,8 +90,7 @@ describe('an item that was resumed', () => {
   });
 
   test('keeps its one span in a version that 0.5.0 published', () => {
-    const options = { ...defaultPublishOptions('minutes', at(20, 9)), versionFormat: 3 };
-    expect(renderMarkdown(away(5, 40), options)).toContain('- Actual: 13:00–13:42\n');
+    expect(markdown(ofRevision(away(5, 40), 3))).toContain('- Actual: 13:00–13:42\n');
   });
 });
 
@@ -108,15 +106,4 @@ describe('the hours of a meeting', () => {
     expect(until(at(11, 0, 30))).toContain('- Held: 22:00–00:30 (planned');
     expect(until(at(11, 22, 30))).toContain('- Held: 22:00–Wed 11 Mar 22:30 (planned');
   });
-});
-
-test('JSON declares version 2 if a reader of version 1 would get other times', () => {
-  const version = (...more: RunEvent[]) => JSON.parse(writeMeetingJson(meeting([...ended, ...more]))).version;
-  const undone = undo('4', at(12, 15), '1');
-  expect([version(), version(undone), version(backdate('4', at(12, 15), '1', at(12, 13)))]).toEqual([
-    1, 1, 1,
-  ]);
-  expect(version(backdate('4', at(12, 15), '1', at(12, 14, 5)))).toBe(2);
-  expect(version({ ...undone, reset: true } as RunEvent)).toBe(2);
-  expect(markdown(meeting([...ended, { ...undone, reset: true } as RunEvent]))).toContain('quorum.meeting 1');
 });

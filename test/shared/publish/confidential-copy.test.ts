@@ -2,15 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { writeTable } from '../../../shared/publish/write-table.ts';
 import { reopen } from './export-samples.ts';
 import { action, day, doc, emptyRecord, item, NOW } from './sample-record.ts';
+import { buildPrintable, renderWebPage } from './whole-meeting.ts';
 
 const file = new URL('../../fixtures/export/closed-session.quorum', import.meta.url);
 const { record } = reopen('closed-session.quorum', readFileSync(file));
@@ -26,11 +25,6 @@ test.each(Object.entries(WRITERS))('%s keeps its marks when it is imported', (na
     expect(renderMarkdown(imported, minutes)).toContain('Roof');
     expect(renderMarkdown(imported, minutes)).not.toContain('ZZ');
   }
-});
-
-test('Markdown with marks asks a release that would drop them for an update', () => {
-  expect(renderMarkdown(record, full)).toMatch(/^<!-- quorum.meeting 2 -->/);
-  expect(renderMarkdown(record, minutes)).toMatch(/^<!-- quorum.meeting 1 -->/);
 });
 
 test('a laid-out copy names its confidential items', () => {

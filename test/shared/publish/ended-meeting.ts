@@ -1,4 +1,4 @@
-// A short meeting that was timed to its end and has a next date, and the version that a release would publish of it.
+// A short meeting that was timed to its end and has a next date, and the version that 0.8.0 would publish of it.
 
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
@@ -30,11 +30,15 @@ export const tasks = (count: number, words = 'paint the door'): RichBlock[] =>
     action(`a${at}`, `${words} ${at}`, { assignees: ids('ann'), due: '2026-04-01' as never }),
   );
 
-/** 0.8.0 stored all that today's release does, except `revision`. */
-export function publishedBy(release: '0.8.0' | 'today', draft: MeetingRecord): OpenVersion {
+/** The version as 0.8.0 stored it. */
+export function publishedByOldRelease(draft: MeetingRecord): OpenVersion {
   const version = freezeVersion(draft, { by: '', options: defaultPublishOptions('minutes', NOW) });
   const { revision: _, ...old } = present(thaw(version));
-  const publication = { id: 'v' as never, ...version, ...(release === '0.8.0' && { frozen: freeze(old) }) };
+  const publication = {
+    id: 'v' as never,
+    ...version,
+    frozen: freeze({ ...old, format: 4, hasDayEnds: true, hasTidyRecord: true }),
+  };
   const today = { ...draft, publications: [publication] };
   const opened = openVersion(today, present(standingVersion(today)));
   if (!opened.ok) throw new Error('The version does not open.');

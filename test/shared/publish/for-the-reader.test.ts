@@ -1,14 +1,14 @@
-// What the layout changed in 0.9.0. test/cli/pdf-first-and-last-page.test.ts has what depends on the PDF's pages.
+// The layout of the first and last parts of the minutes. test/cli/pdf-first-and-last-page.test.ts has what depends on the PDF's pages.
 
 import { describe, expect, test } from 'vitest';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { textOf } from '../../../shared/publish/layout/blocks.ts';
 import { paginate } from '../../../shared/publish/layout/pages.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { ended, publishedBy, tasks } from './ended-meeting.ts';
+import { ended, publishedByOldRelease, tasks } from './ended-meeting.ts';
 import { exported, exportedText, unzipped, withMeta } from './export-samples.ts';
 import { action, day, decision, doc, item, NOW, para, remark, sampleRecord, table } from './sample-record.ts';
+import { buildPrintable } from './whole-meeting.ts';
 
 const laidOut = (record: MeetingRecord, options: Partial<PublishOptions> = {}) =>
   buildPrintable(record, { ...defaultPublishOptions('minutes', NOW), ...options });
@@ -148,22 +148,15 @@ test('the next date stays on a page that was turned for a wide table', () => {
   ]);
 });
 
-test.each([
-  ['0.8.0', true],
-  ['today', false],
-] as const)('a version that %s published keeps its layout', (release, isOld) => {
+test('a version that 0.8.0 published gets today’s layout', () => {
   const draft = { ...withMeta(ended(...tasks(40)), { series: 'Harbour board' }), proposals };
-  const { record, options } = publishedBy(release, draft);
+  const { record, options } = publishedByOldRelease(draft);
   expect([
     laidOut(record, options).masthead[0] === 'Harbour board',
     sectionsOf(record, options)[0] === 'actions',
     rowsUnder('proposals', record, options)[1]?.at(-1) === 'Open',
     rowsUnder('actions', record, options)[0]?.includes('Due, state'),
-  ]).toEqual(Array(4).fill(isOld));
-});
-
-test('a caller who names a version by its format gets the layout of 0.8.0', () => {
-  expect(rowsUnder('actions', ended(...tasks(1)), { versionFormat: 4 })[0]).toContain('Due, state');
+  ]).toEqual(Array(4).fill(false));
 });
 
 test('an item’s number does not run into a title that begins with a digit', () => {
@@ -180,5 +173,4 @@ test('an item’s number does not run into a title that begins with a digit', ()
     );
   expect(headings({})).toEqual(['1. 3 new cranes', '2 Berths']);
   expect(rowsUnder('decisions', record).at(-1)?.at(-1)).toBe('1. 3 new cranes');
-  expect(headings({ layoutRevision: 6 })).toEqual(['1 3 new cranes', '2 Berths']);
 });

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
@@ -9,6 +8,7 @@ import { renderHtml } from '../../../shared/publish/render-html.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { importDocument } from '../import/documents.ts';
 import { emptyRecord, NOW } from './sample-record.ts';
+import { buildPrintable } from './whole-meeting.ts';
 
 const file = (name: string, label: string): Attachment => ({
   id: name as Attachment['id'],

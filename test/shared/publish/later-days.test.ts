@@ -9,7 +9,6 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { freeze, thaw } from '../../../shared/domain/versions/frozen.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
 import { present } from '../doc/peers.ts';
@@ -17,6 +16,7 @@ import { A, C, next, plain, start } from '../domain/presses.ts';
 import { importDocument } from '../import/documents.ts';
 import { exported, exportedText } from './export-samples.ts';
 import { day, decision, doc, emptyRecord, instant, item, NOW, para, person } from './sample-record.ts';
+import { ofRevision, renderWebPage } from './whole-meeting.ts';
 
 const RESUMED = instant('2026-03-12T09:30Z');
 const draft = emptyRecord({
@@ -60,8 +60,8 @@ test('a version dates the decision Thursday, and says which item Wednesday did n
 });
 
 test('a version that 0.6.0 published reads as it did, and does not count as changed', () => {
-  const { hasDayEnds: _, ...old } = present(thaw(published));
-  const copy = copyOf({ ...draft, publications: [{ ...published, frozen: freeze(old) }] });
+  const { revision: _, ...old } = present(thaw(published));
+  const copy = copyOf({ ...draft, publications: [{ ...published, frozen: freeze({ ...old, format: 4 }) }] });
   expect(copy).toContain('Buy the van');
   expect(copy).not.toMatch(ON_THURSDAY);
   expect(copy).not.toContain('Not reached');
@@ -96,7 +96,7 @@ test('a day without a roll call is named as that, and not as the only day of tho
   const text = await exportedText('readable', record);
   expect(text).toContain('**Absent:** Cy Holt (Tue, Thu)');
   expect(text).toContain('**No roll call:** Wed');
-  expect(await exportedText('readable', record, { legacyDays: true })).toContain('Cy Holt (only Wed)');
+  expect(await exportedText('readable', ofRevision(record, 4))).toContain('Cy Holt (only Wed)');
   for (const [format, name] of [
     ['readable', 'a.md'],
     ['docx', 'a.docx'],

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { importFile } from '../../../shared/import/import-file.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { exported, exportedText, reopen, sample, unzipped, withMeta } from './export-samples.ts';
 import { at, attendedRecord, day, emptyRecord, item, NOW, sampleRecord } from './sample-record.ts';
+import { buildPrintable } from './whole-meeting.ts';
 
 const MINUTES = {
   ...defaultPublishOptions('minutes', NOW),

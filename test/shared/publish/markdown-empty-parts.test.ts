@@ -49,14 +49,8 @@ test('empty parts leave no separator, unless the line would be misread without i
   );
 });
 
-test('a version that 0.3.0 published keeps them', () => {
-  expect(renderMarkdown(record, { ...OPTIONS, legacyWords: true }).split('\n')).toEqual(
-    expect.arrayContaining(['* [ ] — Book the hall', '  - : 1\\. Asked', '-  · dates: 2027-01-04']),
-  );
-});
-
-test.each([false, true])('all comes back (as 0.3.0 wrote it: %s)', (legacyWords) => {
-  const back = read(renderMarkdown(record, { ...OPTIONS, legacyWords }));
+test('all comes back', () => {
+  const back = read(renderMarkdown(record, OPTIONS));
   expect(JSON.parse(said(back))).toEqual(JSON.parse(said(record)));
 });
 

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { datesOfItems, datesOfMeeting, keepsDateIfTimed } from '../../../shared/domain/run/held-dates.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { A, B, plain, start } from '../domain/presses.ts';
 import { withMeta } from './export-samples.ts';
 import { day, emptyRecord, instant, item } from './sample-record.ts';
+import { ofRevision, renderWebPage } from './whole-meeting.ts';
 
 const NOW = instant('2027-01-01T10:00Z');
 const days = [day('d1', '2020-02-25', [item('a')]), day('d2', '2020-02-26', [item('b')])];
@@ -15,8 +15,8 @@ const first = [start('1', NOW, A), plain('2', instant('2027-01-01T10:10Z'), 'end
 const second = [start('3', instant('2027-01-02T10:00Z'), B), plain('4', instant('2027-01-02T10:10Z'), 'end')];
 const meeting = (run: typeof first, createdAt = NOW) =>
   withMeta(emptyRecord({ days, run }), { timeZone: 'UTC', createdAt } as never);
-const textOf = (options = {}) =>
-  renderWebPage(meeting(first), { ...defaultPublishOptions('minutes', NOW), embed: false, ...options });
+const textOf = (record = meeting(first)) =>
+  renderWebPage(record, { ...defaultPublishOptions('minutes', NOW), embed: false });
 
 test.each([
   ['its first day', first, '2020-02-25', '2020-02-26'],
@@ -48,7 +48,7 @@ test('an imported line keeps its date, and one that is written under the timer h
 
 test('the minutes give the year of the timer beside the old dates, except in a version from 0.6.0', () => {
   expect(textOf()).toMatch(/25–26 Feb(ruary)? 2020.*1 January 2027 10:00–10:10/s);
-  expect(textOf({ legacyDays: true })).toMatch(/26 Feb(ruary)? 2020\s?–\s?1 Jan(uary)? 2027/);
+  expect(textOf(ofRevision(meeting(first), 4))).toMatch(/26 Feb(ruary)? 2020\s?–\s?1 Jan(uary)? 2027/);
 });
 
 test('the minutes say that the meeting closed only once its last day has', () => {

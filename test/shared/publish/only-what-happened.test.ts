@@ -9,7 +9,7 @@ import { passagesOf } from '../../../shared/domain/search/passages.ts';
 import { freeze } from '../../../shared/domain/versions/frozen.ts';
 import { NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { VOTING_WORDS } from '../../../shared/domain/voting/voting-words.ts';
-import { buildPrintable, layOut } from '../../../shared/publish/build-printable.ts';
+import { layOut } from '../../../shared/publish/build-printable.ts';
 import { writeIcs } from '../../../shared/publish/calendar/write-ics.ts';
 import { TRANSLATIONS } from '../../../shared/publish/labels/translations.ts';
 import { descendants, textOfSpans } from '../../../shared/publish/layout/blocks.ts';
@@ -38,6 +38,7 @@ import {
   NOW,
   person,
 } from './sample-record.ts';
+import { buildPrintable, ofRevision } from './whole-meeting.ts';
 
 const PHRASES = new Map<string, string>([
   ...Object.entries(TRANSLATIONS).map(([name, [english]]) => [name, english] as const),
@@ -147,9 +148,10 @@ function unsourced(text: string, sources: Partial<Record<Source, boolean>>): rea
   return parts.reduce((rest, part) => rest.replaceAll(part, ' '), added).match(/\p{L}{2,}/gu) ?? [];
 }
 
-function check(steps: Steps, options: PublishOptions): void {
-  const { record, sources, times, planned } = play(steps);
-  const [copy, agenda] = [redact(record, options), redact(record, { ...options, what: 'agenda' })];
+function check(steps: Steps, revision?: number): void {
+  const { record: draft, sources, times, planned } = play(steps);
+  const record = revision ? ofRevision(draft, revision) : draft;
+  const [copy, agenda] = [redact(record, MINUTES), redact(record, { ...MINUTES, what: 'agenda' })];
   const minutes = wordsOf(layOut(copy).blocks);
   const calendar = /DESCRIPTION:(.*)/
     .exec(writeIcs(agenda).replaceAll('\r\n ', ''))?.[1]
@@ -170,16 +172,14 @@ function check(steps: Steps, options: PublishOptions): void {
   expect(/(?:Planned|Start):/.test(data.split('#### 4 Z3')[1] ?? '')).toBe(planned.length > 3);
 }
 
-test('meetings with steps left out print no statement without its source, unlike the layout of 0.4.0', () => {
+test('meetings with steps left out print no statement without its source, unlike a version of 0.4.0', () => {
   const how = {
     seed: Number(process.env.QUORUM_SEED ?? 1),
     numRuns: Number(process.env.QUORUM_MEETINGS ?? 60),
   };
-  const holdsWith = (options: PublishOptions) => fc.property(STEPS, (steps) => check(steps, options));
-  fc.assert(holdsWith(MINUTES), how);
-  expect(fc.check(holdsWith({ ...MINUTES, versionFormat: 2 }), { ...how, endOnFailure: true }).failed).toBe(
-    true,
-  );
+  const holdsWith = (revision?: number) => fc.property(STEPS, (steps) => check(steps, revision));
+  fc.assert(holdsWith(), how);
+  expect(fc.check(holdsWith(2), { ...how, endOnFailure: true }).failed).toBe(true);
 });
 
 test('a fixed start makes times known again, and the review that a series adds takes none away', () => {

@@ -7,11 +7,11 @@ export const SOURCES = {
   /** Headings, column heads and connecting words state nothing about the meeting. */
   nothing:
     list(`minutes agenda pack attendance page pageOf contents logo and day time number item presenter length
-    title topic reason by date kind outcome action actions actionsOf assignees dueState dueDate status decision decisions question
+    title topic reason by date kind outcome action actions actionsOf assignees dueDate status decision decisions question
     approval approvedOn signature listedAfter onPage vote.labelled`),
   /** These describe the export, or say that something was not entered. */
   copy: list(`draft fileDraft untitledMeeting untitledItem untitledProposal somebody noZone openEnd none leftOut someDays
-    omitPreparation omitDialIn omitAbsenceReasons omitInvites omitTasks omitAttachments omitProposals omitComments missingTasks
+    omitPreparation omitDialIn omitAbsenceReasons omitInvites omitAttachments omitProposals omitComments
     omitReviewed unlistedTasks rewordedOn disputedDetails`),
   version:
     list(`version amended workingCopy uncheckedVersion fileUnchecked fileWorkingCopy fileAmended versionMarked

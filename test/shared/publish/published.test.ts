@@ -2,8 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { PublicationId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
-import { latestPublished, publicationOf, sealRecord } from '../../../shared/publish/published.ts';
-import { statusWords } from '../../../shared/publish/redact.ts';
+import {
+  latestPublished,
+  publicationOf,
+  sealRecord,
+  statusWords,
+} from '../../../shared/publish/published.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { instant, NOW, para, sampleRecord } from './sample-record.ts';
 

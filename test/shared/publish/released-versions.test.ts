@@ -80,5 +80,4 @@ test.for(['meeting.json', 'meeting.quorum'])('the version in %s of 0.8.0 keeps i
   if (!opened.ok) throw new Error('The version does not open.');
   const { record, options } = opened.value;
   expect(await exportedText('readable', record, options)).toBe(String(frozen('version-1.md')));
-  expect(await exportedText('html', record, options)).toContain('Due, state');
 });

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { DayId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../../shared/publish/render-html.ts';
 import { attribute, elementsOf, textOf, wordsOf } from './read-html.ts';
@@ -21,6 +20,7 @@ import {
   sampleRecord,
   text,
 } from './sample-record.ts';
+import { buildPrintable } from './whole-meeting.ts';
 
 const minutes = defaultPublishOptions('minutes', NOW);
 const agenda = defaultPublishOptions('agenda', NOW);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { attendedRecord, NOW, sampleRecord } from './sample-record.ts';
+import { renderWebPage } from './whole-meeting.ts';
 
 const usual = defaultPublishOptions('minutes', NOW);
 

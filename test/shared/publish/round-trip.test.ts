@@ -6,10 +6,10 @@ import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.t
 import { openFile } from '../../../shared/import/open-file.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { writeBundle } from '../../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { attendedRecord, longRecord, NOW, sampleRecord } from './sample-record.ts';
+import { renderWebPage } from './whole-meeting.ts';
 
 function readBack(name: string, content: string | Uint8Array): MeetingRecord {
   let count = 0;

@@ -139,7 +139,6 @@ test.each([
   });
   expect(pages.map((page) => page.repeat)).toEqual([repeat]);
   const json = writeMeetingJson(record);
-  expect(JSON.parse(json).version).toBe(3);
   expect(readMeetingJson(json)).toMatchObject({ value: { meta: { repeat } } });
 });
 

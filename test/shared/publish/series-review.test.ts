@@ -143,9 +143,6 @@ test('the summary lists what was still open then, and a copy says what it lacks'
   expect(redact(record(), minutes).leftOut).toEqual(['confidential action items in the review (1)']);
   for (const copy of [text, renderMarkdown(record(), minutes)])
     expect(copy).toContain('confidential action items in the review (1)');
-  expect(redact(record(), { ...minutes, layoutRevision: 6 }).leftOut).toEqual([
-    'confidential action items (1)',
-  ]);
   const nextYear = { ...minutes, now: instant('2027-01-04T12:00Z') };
   expect(summarize(redact(record(), nextYear)).text).toBe(text);
   expect(summarize(redact(record(), { ...nextYear, what: 'actions' })).text).toContain('2 Feb 2026 A2');
@@ -252,7 +249,6 @@ describe('a progress note from a review of release 0.5 or earlier', () => {
     const { series, second, write, record } = noted(on, isRecorded);
     for (const text of ['ZZquote', 'Status: waiting']) write(text, second);
     write('ZZhush', second, 'fire');
-    expect(JSON.parse(writeMeetingJson(record())).version).toBe(4);
     const viaJson = (each: MeetingRecord) => reopen('a.json', strToU8(writeMeetingJson(each))).record;
     for (const format of ['md', 'html'] as const) {
       expect(await notesIn(viaJson(record()), format)).toEqual(['ZZquote', 'Status: waiting']);

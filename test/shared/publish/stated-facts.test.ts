@@ -7,7 +7,6 @@ import { describe, expect, test } from 'vitest';
 import { readEmbeddedMeeting } from '../../../shared/domain/files/embedded-meeting.ts';
 import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { EXPORT_FORMATS } from '../../../shared/publish/export-formats.ts';
 import { textOf } from '../../../shared/publish/layout/blocks.ts';
 import { paginate } from '../../../shared/publish/layout/pages.ts';
@@ -31,6 +30,7 @@ import {
   point,
   table,
 } from './sample-record.ts';
+import { buildPrintable } from './whole-meeting.ts';
 
 const people = [person('n', 'Nora'), person('s', 'Sam'), person('j', 'Jo')];
 const agenda = [

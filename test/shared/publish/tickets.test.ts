@@ -49,9 +49,8 @@ test('the web page, Word, Markdown and mail link the tickets', async () => {
   expect([linked(mail.html), linked(mail.markdown), linked(mail.text)]).toEqual([['DM-7'], ['DM-7'], []]);
 });
 
-test('files keep the tracker, JSON in a format that older releases refuse, and no derived link comes back as a stored one', async () => {
+test('files keep the tracker, and no derived link comes back as a stored one', async () => {
   const [json, markdown] = [writeMeetingJson(record), await exportedText('md', record)];
-  expect([JSON.parse(json).version, markdown.split('\n')[0]]).toEqual([2, '<!-- quorum.meeting 1 -->']);
   const numbered = withMeta(minuted(para('#12 and a/b_c#3')), {
     tracker: 'https://code.example/a/b_c/issues/',
   });

@@ -5,7 +5,6 @@ import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
-import { jsonFormatVersion } from '../../../shared/publish/format-version.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { day, emptyRecord, item } from './sample-record.ts';
 
@@ -37,12 +36,4 @@ test('D130: files that cover the whole meeting leave only while nothing in it is
   editItem(doc, pay, { confidential: true });
   removeItem(doc, pay);
   expect(leaving()).toEqual(['Recording policy.pdf']);
-});
-
-test('a file with a transcript in a document is refused by older readers, which would list it as a paper', () => {
-  const versionWith = (name: string) =>
-    jsonFormatVersion(
-      emptyRecord({ attachments: [{ ...(FILES[0] as Attachment), name, transcript: true }] }),
-    );
-  expect([versionWith('call.vtt'), versionWith('call.docx')]).toEqual([1, 3]);
 });

@@ -13,13 +13,12 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { importFile } from '../../../shared/import/import-file.ts';
-import { jsonFormatVersion } from '../../../shared/publish/format-version.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { date, newId, present } from '../doc/peers.ts';
 import { at, instant } from './sample-record.ts';
+import { renderWebPage } from './whole-meeting.ts';
 
 const BEGIN = instant('2026-03-10T10:00Z');
 const MINUTES = defaultPublishOptions('minutes', instant('2026-03-12T10:00Z'));
@@ -89,11 +88,10 @@ test('a start that somebody sets after Start now is planned', () => {
   expect(planned(readRecord(doc))).toEqual(['Notes']);
 });
 
-test('a meeting from Start now in 0.5.0 has no planned time, and keeps its format', () => {
+test('a meeting from Start now in 0.5.0 has no planned time', () => {
   const record = readRecord(startedNow(meeting(BEGIN)).doc);
   const old = { ...record, days: record.days.map(({ unplannedStart: _, ...day }) => day) };
   expect(planned(old)).toEqual([]);
-  expect([old, record].map(jsonFormatVersion)).toEqual([1, 5]);
 });
 
 const CASES = [

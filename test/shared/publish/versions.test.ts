@@ -6,7 +6,6 @@ import { renderOutput } from '../../../electron/cli/render-output.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
-import { addJoinWay } from '../../../shared/doc/commands/join-ways.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { addPerson, editPerson } from '../../../shared/doc/commands/people.ts';
 import { approveMinutes, publishMinutes, withdrawApproval } from '../../../shared/doc/commands/publish.ts';
@@ -42,12 +41,12 @@ import { exportName } from '../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, publicationOf, sealRecord } from '../../../shared/publish/published.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { completeRecord, openVersion } from '../../../shared/publish/versions/open-version.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { motion, NOW, para, sampleRecord, text } from './sample-record.ts';
+import { renderWebPage } from './whole-meeting.ts';
 
 const OPTIONS = defaultPublishOptions('minutes', NOW);
 const [SALARY, CODE] = ['The salary of the keeper rises to 52,000.', 'The door code is 8026.'];
@@ -121,25 +120,6 @@ describe('a published version', () => {
     expect(exported(today)).toBe(then);
   });
 
-  test('keeps the heading that its other details were published under', () => {
-    const doc = meeting();
-    addJoinWay(doc, () => 'notes', { kind: 'other', label: 'Notes', value: 'Tea was served.' });
-    publish(doc);
-    const record = readRecord(doc);
-    const publications = record.publications.map((each) => {
-      const frozen = thaw(each);
-      return frozen ? { ...each, frozen: freeze({ ...frozen, hasDetailsApart: false }) } : each;
-    });
-    const heading = (page: string) =>
-      page
-        .split('Tea was')
-        .at(-2)
-        ?.match(/To join|Details/g)
-        ?.at(-1);
-    expect(heading(exported(record))).toBe('Details');
-    expect(heading(exported({ ...record, publications }))).toBe('To join');
-  });
-
   test('D136: exports as it did after edits, a purge, a later version and a trip through JSON', () => {
     const doc = meeting();
     publish(doc);
@@ -183,10 +163,10 @@ describe('a published version', () => {
     const doc = meeting();
     publish(doc);
     const record = readRecord(doc);
-    expect(record.publications.map((each) => thaw(each)?.format)).toEqual([4]);
+    expect(record.publications.map((each) => thaw(each)?.format)).toEqual([5]);
     const publications = record.publications.map((each) => ({
       ...each,
-      frozen: freeze({ record, layout: {}, ...thaw(each), format: 5 }),
+      frozen: freeze({ record, layout: {}, ...thaw(each), format: 6 }),
     }));
     expect(() => exported({ ...record, publications })).toThrow('publish.unreadable');
     expect(stored(throughJson(completeRecord({ ...record, publications })))).toBe(stored({ publications }));

@@ -5,7 +5,6 @@ import { ATTACHMENT } from '../../../shared/domain/fields/tables.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { freeze, thaw } from '../../../shared/domain/versions/frozen.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { openVersion, standingVersion } from '../../../shared/publish/versions/open-version.ts';
@@ -25,6 +24,7 @@ import {
   NOW,
   person,
 } from './sample-record.ts';
+import { buildPrintable, ofRevision } from './whole-meeting.ts';
 
 const at = (time: string) => instant(`2026-03-11T${time}Z`);
 
@@ -94,55 +94,51 @@ describe('one day’s roll call does not speak for a day that has minutes and no
 
   test('a day that is yet to come, and a version of 0.7.0, have no such line', async () => {
     expect(await exportedText('readable', withSecondDay(doc()))).not.toContain('No roll call');
-    expect(await exportedText('readable', minuted, { legacyRecord: true })).not.toContain('No roll call');
+    expect(await exportedText('readable', ofRevision(minuted, 5))).not.toContain('No roll call');
   });
 });
 
 test.each([true, false])(
-  'only a version that 0.7.0 published prints blank lines and those absences: %s',
+  'only a version that 0.7.0 published states those absences, and none prints blank lines: %s',
   async (isOld) => {
     const draft = held(LATE);
     const version = {
       id: 'v' as never,
       ...freezeVersion(draft, { by: '', options: defaultPublishOptions('minutes', NOW) }),
     };
-    const { hasTidyRecord: _, ...old } = present(thaw(version));
+    const { revision: _, ...stored } = present(thaw(version));
+    const old = { ...stored, format: 4, hasDayEnds: true };
     const today = { ...draft, publications: [isOld ? { ...version, frozen: freeze(old) } : version] };
     const opened = openVersion(today, present(standingVersion(today)));
     const text = opened.ok ? await exportedText('readable', opened.value.record, opened.value.options) : '';
-    expect(numbersIn(text)).toEqual(isOld ? ['A1', 'A2', 'D1', 'D2', 'M1'] : ['A1', 'D1']);
+    expect(numbersIn(text)).toEqual(['A1', 'D1']);
     expect(/Absent.*Ana, Ola/.test(text)).toBe(isOld);
   },
 );
 
-test.each([false, true])(
-  'a shown picture is listed, and a subheading unmarked, only in an earlier version: %s',
-  (legacyRecord) => {
-    const file = (id: string) => ({
-      ...storedDefaults(ATTACHMENT),
-      id,
-      name: `${id}.png`,
-      item: 'a',
-      sha256: 'a'.repeat(64),
-    });
-    const minutes = doc(
-      { type: 'heading', attrs: { level: 1 }, content: [{ type: 'text', text: 'Tiles' }] },
-      { type: 'image', attrs: { file: 'shown' as never, alt: 'Roof', width: null } },
-    );
-    const record = emptyRecord({
-      days: [day('d', '2026-03-11', [item('a', { minutes })])],
-      attachments: [file('shown'), file('attached')] as never,
-    });
-    const images = new Map(record.attachments.map(({ id }) => [id, 'data:image/png;base64,']));
-    const printed = JSON.stringify(
-      buildPrintable(record, { ...defaultPublishOptions('minutes', NOW), images, legacyRecord }).blocks,
-    );
-    const count = (words: string) => printed.split(words).length - 1;
-    expect(['attached.png', 'shown.png', 'isSubheading'].map(count)).toEqual(
-      legacyRecord ? [2, 2, 0] : [2, 0, 1],
-    );
-  },
-);
+test('a shown picture is not listed, and a subheading is marked', () => {
+  const file = (id: string) => ({
+    ...storedDefaults(ATTACHMENT),
+    id,
+    name: `${id}.png`,
+    item: 'a',
+    sha256: 'a'.repeat(64),
+  });
+  const minutes = doc(
+    { type: 'heading', attrs: { level: 1 }, content: [{ type: 'text', text: 'Tiles' }] },
+    { type: 'image', attrs: { file: 'shown' as never, alt: 'Roof', width: null } },
+  );
+  const record = emptyRecord({
+    days: [day('d', '2026-03-11', [item('a', { minutes })])],
+    attachments: [file('shown'), file('attached')] as never,
+  });
+  const images = new Map(record.attachments.map(({ id }) => [id, 'data:image/png;base64,']));
+  const printed = JSON.stringify(
+    buildPrintable(record, { ...defaultPublishOptions('minutes', NOW), images }).blocks,
+  );
+  const count = (words: string) => printed.split(words).length - 1;
+  expect(['attached.png', 'shown.png', 'isSubheading'].map(count)).toEqual([2, 0, 1]);
+});
 
 test('the table of decisions names the break in which one was made', async () => {
   const tea = item('t', { kind: 'break', title: 'Tea', minutes: doc(decision('d', 'Buy cups')) });

@@ -5,9 +5,9 @@ import { collectRegisters } from '../../../shared/domain/registers/registers.ts'
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { publicationOf } from '../../../shared/publish/published.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
-import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { action, at, doc, emptyRecord, item, NOW, para, person } from './sample-record.ts';
+import { renderWebPage } from './whole-meeting.ts';
 
 const SECRET = 'zzsecret';
 

@@ -55,8 +55,8 @@ function linesOf(text: string, result: Recorded, id = 'm', mover: string | null 
   return [motion(id, wording, attrs), ...below.map((line) => para(line))];
 }
 
-async function printed(record: MeetingRecord, versionFormat = 4): Promise<string | undefined> {
-  const text = await exportedText('readable', record, { versionFormat });
+async function printed(record: MeetingRecord): Promise<string | undefined> {
+  const text = await exportedText('readable', record);
   return text
     .split('M1** ')[1]
     ?.trim()
@@ -88,12 +88,6 @@ test('the majority that was needed is still printed', async () => {
   const rules = { ...NO_RESULT.rules, threshold: 'two-thirds' } as const;
   expect(await printed(minuted(...linesOf('Buy, carried 4-1', { ...COUNTED, rules })))).toMatch(
     /^Buy, \*\*carried 4-1\*\*\|_?\(.*two thirds/,
-  );
-});
-
-test('a version published by 0.5.0 reads as it did', async () => {
-  expect(await printed(minuted(...linesOf('Buy|Motion carried', COUNTED)), 3)).toBe(
-    `Buy|${WHOLE}|Motion carried`,
   );
 });
 

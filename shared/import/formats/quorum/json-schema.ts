@@ -3,6 +3,7 @@
 
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
+import { MEETING_JSON_VERSION } from '../../../domain/files/format-numbers.ts';
 import { isVotingRules, VOTING_RULES } from '../../../text/result-attr.ts';
 import type { RichAttr } from '../../../text/rich-text-attrs.ts';
 import { RICH_MARKS, RICH_NODES, type RichNodeName } from '../../../text/rich-text-check.ts';
@@ -46,7 +47,7 @@ function childSchema(content: string): JsonSchema {
 export function meetingJsonSchema(): string {
   const file = v.object({
     format: v.literal('quorum.meeting'),
-    version: v.picklist([1, 2, 3, 4, 5]),
+    version: v.picklist(Array.from({ length: MEETING_JSON_VERSION }, (_, index) => index + 1)),
     ...meetingSchema.entries,
   });
   const { $defs, ...schema } = toJsonSchema(file, {
@@ -77,5 +78,5 @@ export function meetingJsonSchema(): string {
       ],
     },
   };
-  return `${JSON.stringify({ title: 'Quorum meeting, versions 1 to 5', ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
+  return `${JSON.stringify({ title: `Quorum meeting, versions 1 to ${MEETING_JSON_VERSION}`, ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
 }

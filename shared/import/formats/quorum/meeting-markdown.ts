@@ -49,7 +49,6 @@ import { type MarkdownBlock, parseMarkdownTree, unmask } from './meeting-markdow
 
 /** The first line of such a file; its number is the version of the form. */
 export const MEETING_MARKDOWN = /^\s*<!--\s*quorum\.meeting\s+(\d{1,6})\s*-->/;
-export const MEETING_MARKDOWN_VERSION = 4;
 
 export function readMeetingMarkdown(
   text: string,

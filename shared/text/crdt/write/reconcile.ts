@@ -39,9 +39,6 @@ import { addStrand, nextId } from './strands.ts';
 import { type IsTypo, removeChars } from './typing.ts';
 import { writing } from './writing.ts';
 
-// biome-ignore lint/performance/noBarrelFile: a release offered it at this path
-export { replaceInLine } from './typing.ts';
-
 /** `cut`: what is removed goes to the clipboard. `rewrite`: new lines come with all of their text. */
 type Intent = 'edit' | 'cut' | 'rewrite';
 

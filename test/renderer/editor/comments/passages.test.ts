@@ -171,7 +171,6 @@ test('D80: threads and their places survive JSON', () => {
   const json = writeMeetingJson(readRecord(ana.doc));
   const [read, doc] = [readMeetingJson(json), new Y.Doc()];
   writeRecord(doc, present(read.ok ? read.value : null));
-  expect(JSON.parse(json).version).toBe(2);
   expect(readRecord(doc).comments).toHaveLength(5);
   expect(readRecord(doc).comments).toEqual(readRecord(ana.doc).comments);
 });

@@ -14,7 +14,6 @@ import { searchPeople } from '../../../../shared/domain/people/person-search.ts'
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { readName } from '../../../../shared/grammar/known-name.ts';
 import { importFile } from '../../../../shared/import/import-file.ts';
-import { jsonFormatVersion, markdownFormatVersion } from '../../../../shared/publish/format-version.ts';
 import { createScene, date, fork, newId } from '../../../shared/doc/peers.ts';
 import { threeWays } from './three-ways.ts';
 
@@ -43,7 +42,7 @@ test.each([
   expect(ways.map(({ fields }) => fields)).toEqual([expected, expected, expected]);
 });
 
-test('an import reads short names, and only files that hold one need format 4', async () => {
+test('an import reads short names', async () => {
   const record = await imported();
   expect(record.people.map(({ shortName, remark }) => [shortName, remark])).toEqual([
     ['MHO', 'Acme'],
@@ -51,10 +50,6 @@ test('an import reads short names, and only files that hold one need format 4', 
     [undefined, 'IBM'],
     ['RSH', ''],
   ]);
-  const cleared = { ...record, people: record.people.map((person) => ({ ...person, shortName: '' })) };
-  expect([record, cleared].flatMap((each) => [jsonFormatVersion(each), markdownFormatVersion(each)])).toEqual(
-    [4, 4, 1, 1],
-  );
 });
 
 test('lists, presenters, speakers and added action items find a short name', async () => {

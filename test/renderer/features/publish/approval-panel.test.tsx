@@ -29,9 +29,9 @@ import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { seriesIdFrom } from '../../../../shared/domain/series/next-id.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { latestPublished } from '../../../../shared/publish/published.ts';
-import { renderWebPage } from '../../../../shared/publish/render-web-page.ts';
 import { fork, meet, present } from '../../../shared/doc/peers.ts';
 import { para } from '../../../shared/publish/sample-record.ts';
+import { renderWebPage } from '../../../shared/publish/whole-meeting.ts';
 import { date, NEWS, rewrite, startDesk, weekly } from '../../session/series/desk.ts';
 
 const SOON = { interval: 10 };

@@ -30,7 +30,6 @@ import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts
 import { collectRegisters, plainText } from '../../../../shared/domain/registers/registers.ts';
 import { changeResult } from '../../../../shared/domain/voting/record-vote.ts';
 import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
-import { buildPrintable } from '../../../../shared/publish/build-printable.ts';
 import { descendants, textOfSpans } from '../../../../shared/publish/layout/blocks.ts';
 import type { Block } from '../../../../shared/publish/layout/model.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
@@ -51,6 +50,7 @@ import {
   person,
   point,
 } from '../../../shared/publish/sample-record.ts';
+import { buildPrintable } from '../../../shared/publish/whole-meeting.ts';
 
 const NAMES = ['Ann Lee', 'Carl Ostrom', 'Dina Roy', 'Emil Voss', 'Fay Wu'];
 const [ME = '', OTHER_CARL, GUEST] = [NAMES[0], 'Carl', 'Gus Hale'];

@@ -12,10 +12,10 @@ import { passagesOf } from '../../../../shared/domain/search/passages.ts';
 import { withApprovals } from '../../../../shared/domain/series/approvals.ts';
 import { exportName } from '../../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions, type PublishWhat } from '../../../../shared/publish/publish-options.ts';
-import { renderWebPage } from '../../../../shared/publish/render-web-page.ts';
 import { freezeVersion } from '../../../../shared/publish/versions/freeze-version.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action, NOW } from '../../../shared/publish/sample-record.ts';
+import { renderWebPage } from '../../../shared/publish/whole-meeting.ts';
 import { testPage } from '../test-session.ts';
 import { date, startDesk, weekly, ZONE } from './desk.ts';
 

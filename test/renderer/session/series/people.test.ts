@@ -31,10 +31,10 @@ import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts'
 import { nextMeeting } from '../../../../shared/domain/series/schedule.ts';
 import { EMPTY_PLAN } from '../../../../shared/domain/series/series-plan.ts';
 import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
-import { buildPrintable } from '../../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../../../shared/publish/render-html.ts';
 import { renderMarkdown } from '../../../../shared/publish/render-markdown.ts';
+import { buildPrintable } from '../../../shared/publish/whole-meeting.ts';
 import { newId, testPage } from '../test-session.ts';
 import { date, NEWS, weekly } from './desk.ts';
 import { assign, DANA, DUE, device, FIRST, MARCO, send, team } from './team.ts';

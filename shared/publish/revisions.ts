@@ -1,0 +1,39 @@
+// A published version keeps its facts: dates, times, attendance, roles, votes, quorum and which items were reached. Exports
+// derive these from the record, and the rules for that have numbered revisions. A version is exported by the revision that
+// published it, and a draft by the latest. Labels and layout have no revisions: every version gets today's.
+
+import type { Frozen } from '../domain/versions/frozen.ts';
+
+/** Each change of a rule, with the revision that made it. The changes of one release share one new number. */
+const CHANGES = {
+  /** A day has the date on which it was held, also where actual times are not printed. */
+  heldDates: 2,
+  /** The quorum counts entered numbers, not only the list of attendance. */
+  countedQuorum: 2,
+  /** Times, roles, absences and votes are stated only where somebody entered them or the timer measured them. */
+  statedFacts: 3,
+  /** A resumed item has a span of time for each time that it was taken up. */
+  resumedSpans: 4,
+  /** A day's Close, its roll call and what it took from other days are told apart. */
+  dayEnds: 5,
+  /** A single tick is no roll call, and a day without the timer can have one. */
+  rollCall: 6,
+  /** An item that took a skipped one's place starts when that was skipped. */
+  waitApart: 7,
+  /** The quorum is not lost by somebody who leaves in the last minute. */
+  quorumToEnd: 7,
+} as const;
+
+export const LATEST_REVISION: number = Math.max(...Object.values(CHANGES));
+
+/** Versions up to revision 6 have no `revision`, and are told apart by their markers and their format. */
+export function revisionOf({ revision, hasTidyRecord, hasDayEnds, format = 1 }: Frozen): number {
+  if (typeof revision === 'number') return revision;
+  if (hasTidyRecord) return 6;
+  return hasDayEnds ? 5 : format;
+}
+
+/** Whether facts are derived as before `change`. `of` is a copy, or a record's `asVersion`, which a draft lacks. */
+export function predates(change: keyof typeof CHANGES, of?: { readonly revision: number }): boolean {
+  return of !== undefined && of.revision < CHANGES[change];
+}
