@@ -361,8 +361,9 @@ test.each(released)('what 881e2861 published stands: $name', ({ file, markdown, 
   const today = readRecord(doc);
   const opened = openVersion(today, present(versionsOf(today.publications)[0]));
   if (!opened.ok) throw new Error(opened.error.key);
+  // Only the format's number and a label are today's.
   expect(renderMarkdown(opened.value.record, opened.value.options)).toBe(
-    markdown.replace('quorum.meeting 2', 'quorum.meeting 4'),
+    markdown.replace('quorum.meeting 2', 'quorum.meeting 4').replace('No quorum:', 'Not met,'),
   );
   for (const record of [opened.value.record, today, fromText('a.md', markdown)])
     expect(said(record).map((words) => words.split(' · ')[0])).toEqual(results);
