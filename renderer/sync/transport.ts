@@ -101,7 +101,7 @@ export interface RemotePeer {
   readonly presence?: { readonly state: unknown; readonly activeAt: number } | undefined;
   /** The attachments that it has, as told through a relay. The mesh tells this on the file channel instead. */
   readonly files?: readonly string[] | undefined;
-  /** The peer's id in y-webrtc, as told through a relay. Viewers and apps before 0.6.0 tell none. */
+  /** The peer's id in y-webrtc, as told through a relay. Viewers tell none. */
   readonly peerId?: string | undefined;
   /** A reader in a large meeting. It is present until the relay says otherwise, and seldom says what it has. */
   readonly isQuiet?: boolean;

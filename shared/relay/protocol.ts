@@ -65,8 +65,8 @@ export interface SignedRecord {
 }
 
 /**
- * Starts the body of a snapshot that only repeats the records which it covers. It is part of the nonce, because older
- * relays and apps refuse a record with a further field.
+ * Starts the body of a snapshot that only repeats the records which it covers. It is part of the nonce, because a
+ * record of protocol 1 has no field for it.
  */
 export const REPEAT_MARK: Uint8Array = Uint8Array.of(0x51, 0x72, 0x65, 0x70, 0x65, 0x61, 0x74, 0x31);
 

@@ -34,7 +34,7 @@ export async function saveCheckpoint(
   });
 }
 
-/** Joining again starts afresh, since leaving forgets the member list. So does an upgrade from a release that skipped grants. */
+/** Joining again starts afresh, since leaving forgets the member list. The final 2 discards checkpoints that were read without grants. */
 function nameOf({ invite, joinedAt }: Room, { info }: OnlineRelay): string {
   const { room, canWrite } = relayKeysOf(invite);
   return `${room} ${canWrite} ${joinedAt} ${info.storeId} 2`;

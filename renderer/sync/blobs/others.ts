@@ -5,7 +5,7 @@ import type { Hello } from '../transport.ts';
 
 export interface Other {
   readonly hello: Hello;
-  /** All files of the meeting that it has whole, as it says; `null` until it does, which an older app never will. */
+  /** All files of the meeting that it has whole, as it says; `null` until it does. */
   has: ReadonlySet<string> | null;
   /** When it was asked for what is not here yet, by `questionName`; Infinity: it has come and is being kept. */
   readonly asked: Map<string, number>;

@@ -77,7 +77,6 @@ export function createChannel(rtc: RTCDataChannel, options: ChannelOptions): Cha
     const { kind, body } = incoming;
     body.set(chunk.body, incoming.filled);
     incoming.filled += chunk.body.length;
-    sendPacket({ type: 'receipt' });
     if (incoming.filled < body.length) return true;
     incoming = null;
     options.onPacket({ type: 'message', kind, body });

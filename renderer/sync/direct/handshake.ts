@@ -58,12 +58,11 @@ function sign(key: Uint8Array, parts: readonly Uint8Array[]): Uint8Array {
 }
 
 function readHello(bytes: Uint8Array): Hello | null {
-  const { protocol, schema, user, device, session, client, name, visitor } =
+  const { protocol, schema, user, device, session, client, name } =
     parseObject(new TextDecoder().decode(bytes)) ?? {};
   if (!isUint32(protocol) || !isUint32(schema) || !isUint32(client)) return null;
   if (!isText(user, MAX_ID) || !isText(device, MAX_ID) || !isText(session, MAX_ID)) return null;
-  // A visitor is a released app that prefetches a meeting anonymously, before Join.
-  if ((name !== '' && !isText(name, MAX_NAME)) || visitor === true) return null;
+  if (name !== '' && !isText(name, MAX_NAME)) return null;
   return { protocol, schema, user, device, session, client, name };
 }
 

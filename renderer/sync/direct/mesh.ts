@@ -95,7 +95,6 @@ export function joinMesh(options: MeshOptions): Mesh {
     const peers = [...protocol.peers.values()];
     clearInterval(timer);
     protocol.dispose();
-    // Last, because the first release closes a link on a message that it does not know.
     if (rotation) for (const { connection } of peers) connection.send('rotation', rotation);
     links.close();
   }

@@ -1,4 +1,4 @@
-// The wire format of a direct link. Released apps speak it too, so neither the order of variants nor that of fields may change.
+// The wire format of a direct link. Variants and fields are numbered by position: add new ones at the end.
 
 import {
   bool,
@@ -62,7 +62,7 @@ const float64 = bigEndian('Float64', 8);
 const body = bytes(0, MAX_MESSAGE_BYTES);
 const name = text(MAX_NAME);
 
-/** `rotation`: the owner's signed end of the room. Apps before 0.6.0 close a link on `standby`. */
+/** `rotation`: the owner's signed end of the room. */
 const kind = oneOf(['frame', 'heartbeat', 'file', 'rotation', 'standby']);
 export type MessageKind = Decoded<typeof kind>;
 
@@ -77,7 +77,7 @@ export const PACKET = union({
   message: { kind, body: rest },
   firstChunk: { kind, id: uint32, total: uint32, body: rest },
   nextChunk: { id: uint32, body: rest },
-  /** Answers each chunk. Released apps send no more chunks without it. */
+  /** Never sent. It is ignored, so that a link to 0.9.0 stays open. */
   receipt: {},
 });
 export type Packet = Decoded<typeof PACKET>;

@@ -1,5 +1,5 @@
 // Keeps a large meeting's few links (topology.ts). A link is quiet while both ends meet on a relay that works, and is
-// closed once neither needs it. Links to apps before 0.6.0 are left as they are.
+// closed once neither needs it.
 
 import { exponentialBackoff } from '../../../shared/base/backoff.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';

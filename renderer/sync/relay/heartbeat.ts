@@ -1,4 +1,4 @@
-// The JSON in a heartbeat: the sender's presence, and beside it facts for the transport. Apps before 0.6.0 ignore those.
+// The JSON in a heartbeat: the sender's presence, and beside it facts for the transport.
 
 import { asObject, isText, parseObject } from '../direct/json.ts';
 import { GONE_MS } from '../transport.ts';
@@ -6,8 +6,8 @@ import { GONE_MS } from '../transport.ts';
 export interface HeartbeatBody {
   /** Not validated. */
   readonly state: unknown;
-  /** The next heartbeat follows within this time. Apps before 0.6.0 do not say, and expect frequent ones. */
-  readonly nextMs: number | undefined;
+  /** The next heartbeat follows within this time. */
+  readonly nextMs: number;
   readonly peerId: string | undefined;
   /** The sender knows the receiver already. */
   readonly isReply: boolean;
@@ -28,17 +28,17 @@ export function readHeartbeat(json: string): HeartbeatBody {
   const [nextMs, peerId, reply]: unknown[] = Array.isArray(facts) ? facts : [];
   return {
     state,
-    nextMs: typeof nextMs === 'number' && nextMs > 0 ? Math.min(nextMs, QUIET_MS.max) : undefined,
+    nextMs: typeof nextMs === 'number' && nextMs > 0 ? Math.min(nextMs, QUIET_MS.max) : 0,
     peerId: isText(peerId, MAX_PEER_ID) ? peerId : undefined,
     isReply: reply === 1,
   };
 }
 
-export function isQuiet({ nextMs = 0 }: Pick<HeartbeatBody, 'nextMs'>): boolean {
+export function isQuiet({ nextMs }: Pick<HeartbeatBody, 'nextMs'>): boolean {
   return nextMs >= QUIET_MS.min;
 }
 
 /** The silence after which the sender has left, although the relay has not said so. */
-export function goneAfter({ nextMs = 0 }: Pick<HeartbeatBody, 'nextMs'>): number {
+export function goneAfter({ nextMs }: Pick<HeartbeatBody, 'nextMs'>): number {
   return isQuiet({ nextMs }) ? 2 * nextMs + HIDDEN_MS : GONE_MS;
 }

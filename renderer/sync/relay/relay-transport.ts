@@ -69,8 +69,6 @@ const TICK_MS = 500;
 const PUBLISH_MS = 100;
 /** Every heartbeat goes to everyone, so large meetings send fewer. */
 const HEARTBEAT_MS = { small: 900, large: 2_400 } as const;
-/** Apps before 0.6.0 expect the slower heartbeat only among more peers than this. */
-const LARGE = 12;
 /** A quiet reader waits this long for each peer, so that all together send no more in a larger meeting. */
 const RENEW_MS = 3_000;
 const ASK_MS = 900;
@@ -86,7 +84,7 @@ export function createRelayTransport(
   /** By the relay's connection id. */
   const peers = new Map<string, Subscriber>();
   const datagramListeners = new Set<DatagramListener>();
-  let [sentAt, remindedAt, askedAt] = [0, 0, 0];
+  let [sentAt, askedAt] = [0, 0];
   /** What the last heartbeat to everybody promised. */
   let nextMs: number = HEARTBEAT_MS.small;
   let hasNews = false;
@@ -97,16 +95,12 @@ export function createRelayTransport(
   const publishSoon = throttle(() => state.setState(read()), PUBLISH_MS);
   const state = createStore<TransportState>(read);
 
-  function interval(): number {
-    return HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small'];
-  }
-
   function onlyReads(): boolean {
     return crowd.isLarge() && !crowd.isWriting();
   }
 
   function pace(): number {
-    if (!onlyReads()) return crowd.isLarge() ? HEARTBEAT_MS.large : interval();
+    if (!onlyReads()) return crowd.isLarge() ? HEARTBEAT_MS.large : HEARTBEAT_MS.small;
     // At random, or those who joined together would renew together.
     return Math.min(QUIET_MS.max, Math.round(QUIET_MS.min + peers.size * RENEW_MS * (0.5 + Math.random())));
   }
@@ -126,7 +120,7 @@ export function createRelayTransport(
       equal,
       peerId,
       isQuiet: isQuiet(peer),
-      link: now - lastHeard > (peer.nextMs ?? interval()) + OVERDUE_MS ? 'suspect' : 'open',
+      link: now - lastHeard > peer.nextMs + OVERDUE_MS ? 'suspect' : 'open',
       path: 'server',
       files,
       presence: { state, activeAt },
@@ -185,11 +179,7 @@ export function createRelayTransport(
   }
 
   function sendIfDue(): void {
-    const now = performance.now();
-    if (now - sentAt >= nextMs || (isQuiet({ nextMs }) && !onlyReads())) sendHeartbeat();
-    if (nextMs <= interval() || now - Math.max(sentAt, remindedAt) < interval()) return;
-    remindedAt = now;
-    for (const [id, peer] of peers) if (peer.nextMs === undefined) sendHeartbeat(id);
+    if (performance.now() - sentAt >= nextMs || (isQuiet({ nextMs }) && !onlyReads())) sendHeartbeat();
   }
 
   /** A relay without a disk of its own confirms nothing, and quiet readers say what they have only when asked. */

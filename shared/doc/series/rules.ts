@@ -60,11 +60,10 @@ export function setRules(doc: Y.Doc, rules: readonly RulePeriod[]): true {
   const periods: Record<string, string> = {};
   const newPeriods: Record<string, string> = {};
   for (const { from, rule } of rules) {
-    // Release 0.3 passes over a rule that it cannot read, and would go on with the one before it.
     periods[from] = NEVER;
     if (rule) (isNewRule(rule) ? newPeriods : periods)[from] = formatRecurrence(rule);
   }
-  // Without new rules the bytes are those of that release, so that a series that both derive is one.
+  // Derived ids depend on these bytes, so the split between `periods` and `newPeriods` must not change.
   const version = { revision, periods, ...(Object.keys(newPeriods).length > 0 && { newPeriods }) };
   command(doc, () => {
     versions.clear();

@@ -33,7 +33,7 @@ export interface PeerMark {
 export interface Peer {
   readonly user: string;
   readonly name: string;
-  /** The one they picked; none before they have, or in an older app. */
+  /** The one they picked; none before they have. */
   readonly colour?: PeerColour | undefined;
 }
 

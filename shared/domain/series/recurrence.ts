@@ -44,7 +44,7 @@ export function formatRecurrence({ anchor, kind, n, days }: Recurrence): string 
   return `${anchor}/${kind}/${n}${days ? `/${days.map((day) => WEEKDAYS[day])}` : ''}`;
 }
 
-/** Releases up to 0.3 cannot read it. */
+/** Whether the rule has a day of the month, or several weekdays. */
 export function isNewRule(rule: Recurrence | null): boolean {
   return rule?.kind === 'monthday' || rule?.days !== undefined;
 }

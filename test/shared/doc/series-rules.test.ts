@@ -100,7 +100,7 @@ test('a version that cannot be read is passed over', () => {
   expect(readPlan(doc)).toEqual(before);
 });
 
-test('for release 0.3, which reads only `periods`, a series ends where a rule begins that it does not know', () => {
+test('rules with several weekdays or a day of the month keep the stored form that derived ids depend on', () => {
   const doc = new Y.Doc();
   const rules = ['2026-10-27/weekly/1', '2026-11-09/weekly/1/MO,WE', '2026-12-01/monthday/1'].map((text) => ({
     from: date(text.slice(0, 10)),

@@ -34,7 +34,7 @@ export function MemberList({ room, people, onAsk }: MemberListProps): ReactNode 
     useMeeting(({ meta }) => Boolean(meta.seriesId)) && !room.invite.series && !isOwner(room);
   const here = usePeopleHere().filter(({ liveness }) => liveness === 'live');
   const listed = new Set(people.flatMap(({ devices }) => devices.map(({ user }) => user)));
-  // Connected directly but in no member list: an older app, or a relay that stores nothing.
+  // Connected directly but in no member list: the relay is full, or stores nothing.
   const unlisted = here.filter(({ user, path }) => path !== 'server' && !listed.has(user));
   return (
     <section aria-labelledby="share-members">

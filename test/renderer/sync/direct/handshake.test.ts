@@ -78,7 +78,6 @@ describe('a hello', () => {
     ['a name that is no text', { ...HELLO, name: { toString: 'x' } }],
     ['a fraction', { ...HELLO, client: 0.5 }],
     ['a negative number', { ...HELLO, schema: -1 }],
-    ['the anonymous prefetch of the first release', { ...HELLO, visitor: true }],
   ])('with %s is refused', (_, value) => {
     expect(answer(value)).toBeNull();
   });

@@ -1,4 +1,4 @@
-// Released apps must go on linking with this one. The expected bytes were written by the encoders of release c126677e.
+// An older app must link far enough to be asked for an update. The expected bytes were written by the encoders of release c126677e.
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
