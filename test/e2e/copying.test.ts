@@ -65,7 +65,7 @@ function readElsewhere({ html }: Copied): Promise<string> {
   }, html);
 }
 
-const MINUTES = `<h4 data-pm-slice="0 0 []">Lyon</h4><ul><li><p>Two racks</p><ul><li><p>one is <b>old</b></p></li></ul></li></ul>
+const MINUTES = `<h4 data-quorum-copy data-pm-slice="0 0 []">Lyon</h4><ul><li><p>Two racks</p><ul><li><p>one is <b>old</b></p></li></ul></li></ul>
 <div data-action-item data-assignees="p1" data-helpers="p2" data-due="2026-03-16" data-status="done"><p>book the test</p>
 <div data-progress-note data-date="2026-03-11" data-by="p2">Half of it</div></div>
 <div data-action-item><p>ask Leila</p></div><div data-decision data-id="d1">Keep it</div>

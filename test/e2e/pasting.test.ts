@@ -172,9 +172,9 @@ paragraph:
   test('a bullet says what an empty decision is, and whole lines stand below it', async () => {
     const decision = '<div data-decision="" data-id="d9">Pay</div>';
     await page.keyboard.type('d: ');
-    await paste('text/html', '<ul data-pm-slice="3 3 []"><li><p>Keep it</p></li></ul>');
+    await paste('text/html', '<ul data-quorum-copy data-pm-slice="3 3 []"><li><p>Keep it</p></li></ul>');
     await page.keyboard.press('ArrowLeft');
-    await paste('text/html', decision.replace('div', 'div data-pm-slice="0 0 []"'));
+    await paste('text/html', decision.replace('div', 'div data-quorum-copy data-pm-slice="0 0 []"'));
     const result = outline((await pasted()).content as readonly Part[]);
     expect(result).toBe('decision: Keep it\ndecision: Pay\n');
   });
@@ -568,11 +568,11 @@ describe('what was copied arrives', () => {
     );
   });
 
-  test('unread from our own editor, with its mark or from 0.8.0, and read from another', async () => {
+  test('unread from our own editor, which marks its copies, and read from another', async () => {
     const copy = (attributes: string) => `<p ${attributes} data-pm-slice="1 1 []">Decision: go</p>`;
     await expectEach(pasteHtml, [
       [copy('data-quorum-copy data-new'), lines('Decision: go')],
-      [copy(''), lines('Decision: go')],
+      [copy(''), 'decision: go'],
       [copy('data-local-id="1"'), 'decision: go'],
     ]);
   });
@@ -690,7 +690,7 @@ const VECTORS = [
   '<table background="https://remote.example/i"><tr><td>w9</td><td>w10</td></tr></table>',
   '<div data-decision data-id="x&quot; onmouseover=alert(1)" id="root">w11</div>',
   '<img src="data:image/svg+xml,<svg onload=alert(1)>">',
-  '<p data-pm-slice=\'0 0 ["orderedList",{"start":{"a":1}},"listItem",null]\'>w12</p>',
+  '<p data-quorum-copy data-pm-slice=\'0 0 ["orderedList",{"start":{"a":1}},"listItem",null]\'>w12</p>',
   '<template><img src="https://remote.example/j"></template><noscript><img src="https://remote.example/k"></noscript>',
 ];
 

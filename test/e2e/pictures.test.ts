@@ -97,7 +97,7 @@ test('a copy holds the picture without camera data, and another meeting shows it
   const other = await startApp();
   try {
     const there = await openMinutes(other);
-    // The copy of an earlier release has no picture.
+    // A copy has no picture while its file is missing.
     await paste(there, html.replace(/<img[^>]*>/, ''));
     await toast(/wasn’t pasted/, there).waitFor();
     expect(await minutesOf(there).textContent()).toMatch(/The whiteboard:\s*\[Image\]/);

@@ -3,12 +3,11 @@
 
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { LABEL } from '../copy/copied-html.ts';
+import { LABEL, OWN_COPY } from '../copy/copied-html.ts';
 import { evenTables } from './even-tables.ts';
 import { inertPage } from './inert-page.ts';
 import { keepLinesApart } from './line-breaks.ts';
 import { labelItems, listsByLabel } from './numbered-lists.ts';
-import { isOwnCopy } from './own-copy.ts';
 import { type Pictures, placePictures } from './pictures.ts';
 import { tasksAsActions } from './tasks.ts';
 import { dropTypedBullets } from './typed-bullets.ts';
@@ -32,7 +31,8 @@ export function plainHtml(
   isFile?: (id: AttachmentId) => boolean,
 ): PlainHtml {
   const page = inertPage(html);
-  const isForeign = !isOwnCopy(page);
+  // Other editors built on ProseMirror, such as Confluence's, write `data-pm-slice` too, so it does not prove that a copy is ours.
+  const isForeign = !page.querySelector(`[${OWN_COPY}]`);
   for (const label of page.querySelectorAll(`[${LABEL}]:not(img)`)) label.remove();
   if (isForeign) {
     for (const first of page.querySelectorAll('[data-pm-slice]')) first.removeAttribute('data-pm-slice');

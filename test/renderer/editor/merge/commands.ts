@@ -126,7 +126,10 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     run: (peer, word) => {
       const lines = new DataTransfer();
       const first = word();
-      lines.setData('text/html', `<p data-pm-slice="1 1 []">${first}</p><p>${first.trim()}0000 </p>`);
+      lines.setData(
+        'text/html',
+        `<p data-quorum-copy data-pm-slice="1 1 []">${first}</p><p>${first.trim()}0000 </p>`,
+      );
       send(toEnd(peer).editor, 'paste', lines);
     },
   },
