@@ -55,10 +55,7 @@ if (!isEndOfInstall()) {
   process.env.QUORUM_ROOT = root;
   // VS Code sets this variable for its extensions. Every Electron that a script starts would run as plain Node.
   if (!process.versions.electron) delete process.env.ELECTRON_RUN_AS_NODE;
-  if (existsSync(process.execPath))
-    handOver(await usableNode().catch(stop), [join(root, script), ...args], cwd);
-  // In a clone updated from 0.4.0, npm started this script on a Node in node_modules, which the install has just removed.
-  else handOver(process.env.npm_node_execpath ?? stop('Run this again.'), process.argv.slice(1));
+  handOver(await usableNode().catch(stop), [join(root, script), ...args], cwd);
 } else if (existsSync(join(root, 'node_modules', 'vite'))) {
   writeFileSync(stampFile, wanted);
 }

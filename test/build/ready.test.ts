@@ -39,12 +39,11 @@ const FILES = {
   'package.tgz': PACKAGE,
   'start.cjs': "process.stdout.write(process.env.NAME ?? 'own')",
   'pretend.cjs': `
-    const { VERSION = '20.19.0', SYSTEM = 'darwin', IMPATIENT, PROGRAM = process.execPath } = process.env;
+    const { VERSION = '20.19.0', SYSTEM = 'darwin', IMPATIENT } = process.env;
     Object.defineProperties(process, {
       versions: { value: { ...process.versions, node: VERSION } },
       platform: { value: SYSTEM },
       arch: { value: 'x64' },
-      execPath: { value: PROGRAM },
       report: { value: { getReport: () => ({ header: {} }) } },
     });
     const wait = setTimeout;
@@ -225,13 +224,5 @@ describe.skipIf(process.platform === 'win32')('the first start', { timeout: 60_0
     await start();
     expect(globSync('user/quorum/*/bin/node', { cwd: clone })).toHaveLength(1);
     expect(await start()).toEqual({ stdout: 'server', stderr: '' });
-  });
-
-  test('survives the removal of the Node that 0.4.0 installed', async () => {
-    const PROGRAM = join(clone, 'node_modules/node');
-    symlinkSync(process.execPath, PROGRAM);
-    expect((await start({ PROGRAM, VERSION: '24.21.0', npm_node_execpath: process.execPath })).stdout).toBe(
-      'own',
-    );
   });
 });
