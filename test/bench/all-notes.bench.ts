@@ -7,17 +7,16 @@ import { serveApp } from '../../build/scripts/serve.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { buildBigMeeting } from './big-meeting.ts';
-import { putMeeting } from './put-meeting.ts';
-import { releaseCheckout } from './release.ts';
+import { inSchemaOf, putMeeting } from './put-meeting.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
 const MEETING = 'bench-all-notes';
 const SENTENCE = 'the budget was approved today ';
 const ROUNDS = 7;
-const RELEASE = 'b22b09d0';
 
 export async function bench(): Promise<readonly BenchResult[]> {
   const few = await measure(10);
-  const [count, release] = [Number(process.env.QUORUM_ITEMS ?? 300), releaseCheckout(RELEASE)];
+  const [count, release] = [Number(process.env.QUORUM_ITEMS ?? 300), releaseCheckout()];
   // In this order, a machine that slows down steadily favours neither build.
   const [before, many] = [await measure(count, release), await measure(count)];
   const [again, after] = [await measure(count), await measure(count, release)];
@@ -47,7 +46,7 @@ async function measure(count: number, checkout = ROOT): Promise<Record<'key' | '
   try {
     const page = await app.open();
     await page.locator('main h1').waitFor();
-    await putMeeting(page, MEETING, snapshot);
+    await putMeeting(page, MEETING, await inSchemaOf(checkout, snapshot));
     await page.goto(`${app.url}#/m/${MEETING}/run`);
     await page.getByText('All notes', { exact: true }).click();
     const session = await app.context.newCDPSession(page);

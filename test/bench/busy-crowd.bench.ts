@@ -1,4 +1,4 @@
-// Three of 18 Chromium pages type on one sync server, beside 0.8.0. All share this computer's cores, so all are busy.
+// Three of 18 Chromium pages type on one sync server, beside the last release. All share this computer's cores, so all are busy.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Bench } from '../../build/scripts/bench-figure.ts';
@@ -30,7 +30,7 @@ async function measure(checkout: string): Promise<number[][]> {
 }
 
 export const bench: Bench = async () => {
-  const builds = (await inTurns([releaseCheckout('e2220fb7'), ROOT], measure)).map((calls) => calls.flat());
+  const builds = (await inTurns([releaseCheckout(), ROOT], measure)).map((calls) => calls.flat());
   const row = (label: string, read: (bursts: number[][]) => number, goal?: number) =>
     compare(`among ${PEOPLE}, a key until a reader sees it, ${label}`, builds.map(read), 'ms', goal);
   const p95 = (delays: number[]): number => quantile(delays, 0.95);

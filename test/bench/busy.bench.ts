@@ -1,4 +1,4 @@
-// Two people on a sync server, beside 0.8.0: while one page is slowed down, at full speed, and idle.
+// Two people on a sync server, beside the last release: while one page is slowed down, at full speed, and idle.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
@@ -30,7 +30,7 @@ const type = ({ pages }: Call, slowdown: number): Promise<Delays> =>
 async function throughServer(): Promise<BenchResult[]> {
   const calls: Call[] = [];
   try {
-    for (const checkout of [releaseCheckout('e2220fb7'), ROOT]) {
+    for (const checkout of [releaseCheckout(), ROOT]) {
       const call = await startServerCall(checkout);
       calls.push(call);
       await call.join();
@@ -53,7 +53,7 @@ async function throughServer(): Promise<BenchResult[]> {
     const idleCpu = idle.map(({ cpuMs, seconds }) => cpuMs / seconds / 10);
     return [
       ...SLOWED_ROWS.flatMap(([kind, name]) =>
-        compare(`slowed: ${name}, p95`, of(slowed, kind), 'ms', kind === 'hersToHerself' ? 0.6 : undefined),
+        compare(`slowed: ${name}, p95`, of(slowed, kind), 'ms', kind === 'hersToHerself' ? 1.1 : undefined),
       ),
       ...SLOWED_ROWS.map(([kind, name]) =>
         figure(`full speed: ${name}, p95`, p95(quick[1] ?? [], kind), 'ms'),
@@ -65,7 +65,7 @@ async function throughServer(): Promise<BenchResult[]> {
         'ms',
         1.1,
       ),
-      ...compare('full speed: the main thread for a pair of keys', work, 'ms', 0.9),
+      ...compare('full speed: the main thread for a pair of keys', work, 'ms', 1.1),
       ...compare('each page while nobody types', idleCpu, '% of a core', 1.1),
     ];
   } finally {

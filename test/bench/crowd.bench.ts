@@ -1,4 +1,4 @@
-// Two and then 18 Chromium pages on one sync server, beside 0.5.0. All share this computer's cores.
+// Two and then 18 Chromium pages on one sync server, beside the last release. All share this computer's cores.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Bench, figure } from '../../build/scripts/bench-figure.ts';
@@ -6,7 +6,7 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { startCall } from '../e2e/crowd/call.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { costOf, installProbe, PEOPLE, SETTLE_MS, startLines, typeKeys } from './crowd/measure.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
 async function measure(checkout: string) {
   const call = await startCall(checkout, installProbe);
@@ -37,12 +37,12 @@ async function measure(checkout: string) {
   }
 }
 
-/** The goal is for the ratio to 0.5.0, or for the figure itself. */
+/** The goal is for the ratio to the last release, or for the figure itself. */
 const ROWS = [
   ['two', 'among two, a key until the other sees it, median', 'ms', 1.1, null],
-  ['delay', 'a key until a reader sees it, p95', 'ms', 0.05, null],
-  ['key', 'processor time for a key, for each person', 'ms', 0.3, null],
-  ['idle', 'each person while nobody types', '% of a core', 0.25, null],
+  ['delay', 'a key until a reader sees it, p95', 'ms', 1.1, null],
+  ['key', 'processor time for a key, for each person', 'ms', 1.1, null],
+  ['idle', 'each person while nobody types', '% of a core', 1.1, null],
   ['join', 'the last one joins', 'ms', null, null],
   ['joinRatio', 'the last one joins, against the fourth', 'x', null, 1.5],
   ['idleMessages', 'to a reader in an idle second', 'messages', null, 3],
@@ -50,9 +50,9 @@ const ROWS = [
 ] as const;
 
 export const bench: Bench = async () => {
-  const [before, now] = [await measure(releaseCheckout('d4c33b5c')), await measure(ROOT)];
+  const [before, now] = [await measure(releaseCheckout()), await measure(ROOT)];
   return ROWS.flatMap(([key, name, unit, ratio, goal]) => [
-    figure(`${name}, 0.5.0`, before[key], unit),
+    figure(`${name}, ${RELEASE}`, before[key], unit),
     figure(name, now[key], unit, goal),
     ...(ratio ? [figure(`${name}, ratio`, now[key] / before[key], 'x', ratio)] : []),
   ]);

@@ -1,4 +1,4 @@
-// The desktop app against an empty Electron window and a release, in alternating launches. QUORUM_ROUNDS sets how many of each.
+// The desktop app against an empty Electron window and the last release, in alternating launches. QUORUM_ROUNDS sets how many of each.
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,9 +8,8 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { AS_USER, testsOnSpareElectron } from '../../build/scripts/spare-electron.ts';
 import { ENGLISH } from '../../shared/i18n/message.ts';
 import { type StagedApp, stageApp } from '../doubles/stage-app.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
-const RELEASE = 'b22b09d0';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Long enough for the work that the app defers at start. */
 const SETTLE_MS = 6_000;
@@ -21,7 +20,6 @@ const RUNNING = [
   { selector: '[contenteditable="true"]' },
 ];
 const START_SAMPLE = [
-  // The label of the three-day sample has these words in every release.
   { selector: 'button', text: 'sample meeting', click: true },
   { selector: 'nav a[href$="/run"]', click: true },
   { selector: 'aside button', text: 'Start', click: true },
@@ -77,7 +75,7 @@ export const bench: Bench = async () => {
     console.error('Skipped: the desktop benchmark needs Electron.');
     return [];
   }
-  const released = await stageWithProbe(releaseCheckout(RELEASE));
+  const released = await stageWithProbe(releaseCheckout());
   const current = await stageWithProbe(ROOT);
   const launch = (steps: readonly object[], app = current): Sample => {
     const probe = join(app.folder, 'probe.mjs');

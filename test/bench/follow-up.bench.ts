@@ -1,4 +1,4 @@
-// The page and a review of a series with 520 meetings beside release 0.6.0, and a key in a long review beside one in the minutes.
+// The page and a review of a series with 520 meetings beside the last release, and a key in a long review beside one in the minutes.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
@@ -13,7 +13,7 @@ import { startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { putSeries, SERIES_ID } from './long-series.ts';
 import { measurePresses, workOf } from './press-times.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 import { STEPS, type Times, timeRound, watchPage } from './series.bench.ts';
 
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 15);
@@ -31,7 +31,7 @@ async function seriesPage(): Promise<readonly BenchResult[]> {
   const subjects: { page: Page; times: Times & { review: number[] } }[] = [];
   const running: { close(): Promise<void> }[] = [];
   try {
-    for (const checkout of [releaseCheckout('2e3fbcd7'), ROOT]) {
+    for (const checkout of [releaseCheckout(), ROOT]) {
       const served = await serveApp(0, join(checkout, 'dist', 'renderer'));
       const app = await startApp({ served });
       running.unshift(app, served);
@@ -54,7 +54,7 @@ async function seriesPage(): Promise<readonly BenchResult[]> {
   return (Object.keys(MEASURED) as (keyof typeof MEASURED)[]).flatMap((step) => {
     const [before = 0, now = 0] = subjects.map(({ times }) => quantile(times[step], 0.5));
     return [
-      figure(`${MEASURED[step]}, median, 0.6.0`, before, 'ms'),
+      figure(`${MEASURED[step]}, median, ${RELEASE}`, before, 'ms'),
       figure(`${MEASURED[step]}, median`, now, 'ms'),
       figure(`${MEASURED[step]}, ratio`, now / before, 'x', 1.1),
     ];

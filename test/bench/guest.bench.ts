@@ -9,10 +9,9 @@ import { startApp } from '../e2e/support/app.ts';
 import { PEER_FLAGS } from '../e2e/support/bundled-page.ts';
 import { appendToMinutes, inviteLink } from '../e2e/support/meeting.ts';
 import { quantile } from '../net/app/key-times.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 import { type LinkShape, openLink } from './slow-link.ts';
 
-const RELEASE = '881e2861';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 const HOST = 'relay.test';
 const FLAGS = ['--no-proxy-server', ...PEER_FLAGS];
@@ -54,7 +53,7 @@ interface Subject {
 export async function bench(): Promise<readonly BenchResult[]> {
   const results: BenchResult[] = [];
   for (const [origin, hostname] of Object.entries(ORIGINS)) {
-    await withMeetings([releaseCheckout(RELEASE), ROOT], hostname, async (subjects) => {
+    await withMeetings([releaseCheckout(), ROOT], hostname, async (subjects) => {
       // The first guest makes the relay read and compress its files.
       for (const subject of subjects) await visit(subject, FAST);
       for (const conditions of [SLOW, FAST])
@@ -75,10 +74,10 @@ async function compare(
   return [
     figure(`${name}: link to the name field, ${RELEASE}`, fieldBefore, 'ms'),
     figure(`${name}: link to the name field`, field, 'ms'),
-    figure(`${name}: link to the name field, ratio`, field / fieldBefore, 'x', 0.33),
+    figure(`${name}: link to the name field, ratio`, field / fieldBefore, 'x', 1.05),
     figure(`${name}: link to typing, ${RELEASE}`, msBefore, 'ms'),
     figure(`${name}: link to typing`, ms, 'ms'),
-    figure(`${name}: link to typing, ratio`, ms / msBefore, 'x', 0.7),
+    figure(`${name}: link to typing, ratio`, ms / msBefore, 'x', 1.05),
     figure(`${name}: received until then, ${RELEASE}`, bytesBefore / 1_000, 'kB'),
     figure(`${name}: received until then`, bytes / 1_000, 'kB'),
     figure(`${name}: received until then, ratio`, bytes / bytesBefore, 'x'),

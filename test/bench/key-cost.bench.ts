@@ -1,5 +1,5 @@
-// Two people type eight keys a second below 40 and 400 bullets such as "Point 3: ...", beside stock Tiptap and 0.8.0: through a
-// sync server and over a direct link, at full speed and with her page slowed down. All take turns. Stock Tiptap always has a server.
+// Two people type eight keys a second below 40 and 400 bullets such as "Point 3: ...", beside stock Tiptap and the last release:
+// through a sync server and over a direct link, at full speed and with her page slowed down. All take turns. Stock Tiptap always has a server.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { Server } from '@hocuspocus/server';
@@ -24,16 +24,16 @@ import {
   typeTogether,
 } from './busy/measure.ts';
 import { startLines } from './crowd/measure.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
 const LINES = (process.env.QUORUM_LINES ?? '40,400').split(',').map(Number);
-/** Below more lines, the slowed 0.8.0 needs minutes to catch up. The slowed rounds then run only once, too. */
+/** Below more lines, the slowed rounds run only once. */
 const MAX_SLOWED_LINES = 40;
 /** The median of several spells leaves out the garbage collection that follows the typing. */
 const IDLE = { spells: 7, ms: 5_000 };
 const WAYS = ['sync server', 'direct link'] as const;
 
-type Build = 'stock Tiptap' | '0.8.0' | 'today';
+type Build = 'stock Tiptap' | typeof RELEASE | 'today';
 type Goal = readonly [against: Build, times: number];
 
 interface Pair {
@@ -45,7 +45,7 @@ interface Pair {
 const SLOWED_GOALS: Partial<Record<keyof Delays, Goal>> = {
   hersToHerself: ['stock Tiptap', 3],
   hisToHer: ['stock Tiptap', 10],
-  hersToDisk: ['0.8.0', 0.1],
+  hersToDisk: [RELEASE, 1.1],
 };
 
 type Closers = (() => Promise<unknown>)[];
@@ -136,17 +136,16 @@ async function measureBelow(lines: number, pairs: readonly Pair[]): Promise<Benc
   );
   const toOther = quick.map((rounds) => p95(rounds, 'hersToHim', 'hisToHer'));
   const isShort = lines <= MAX_SLOWED_LINES;
-  const able = pairs.filter(({ build }) => isShort || build !== '0.8.0');
-  const slowed = await inTurns(able, (pair) => type(pair, SLOWDOWN), isShort ? undefined : 1);
+  const slowed = await inTurns(pairs, (pair) => type(pair, SLOWDOWN), isShort ? undefined : 1);
   const below = `below ${lines} bullets`;
   return [
     ...row(`${below}: the main thread for a pair of keys`, 'ms', pairs, work, ['stock Tiptap', 1.5]),
-    ...row(`${below}: a key until the other sees it, p95`, 'ms', pairs, toOther, ['0.8.0', 1.1]),
+    ...row(`${below}: a key until the other sees it, p95`, 'ms', pairs, toOther, [RELEASE, 1.1]),
     ...SLOWED_ROWS.flatMap(([kind, name]) =>
       row(
         `${below}, slowed: ${name}, p95`,
         'ms',
-        able,
+        pairs,
         slowed.map((rounds) => p95(rounds, kind)),
         SLOWED_GOALS[kind],
       ),
@@ -160,7 +159,7 @@ export const bench: Bench = async () => {
     const pairs: Pair[] = [];
     for (const way of WAYS)
       for (const [build, checkout] of [
-        ['0.8.0', releaseCheckout('e2220fb7')],
+        [RELEASE, releaseCheckout()],
         ['today', ROOT],
       ] as const)
         pairs.push({ build, way, pages: await startQuorum(checkout, way, closers) });
@@ -171,7 +170,7 @@ export const bench: Bench = async () => {
     await Promise.all(pairs.map((pair) => type(pair, 1)));
     await delay(SETTLE_MS);
     const idle = await Promise.all(pairs.map(idleShare));
-    const results = row('nobody types: the main thread', '% of a core', pairs, idle, ['0.8.0', 0.5]);
+    const results = row('nobody types: the main thread', '% of a core', pairs, idle, [RELEASE, 1.1]);
     for (const [at, lines] of LINES.entries()) {
       for (const pair of pairs) await addBullets(pair, LINES[at - 1] ?? 0, lines);
       await delay(SETTLE_MS);

@@ -1,4 +1,4 @@
-// A plain key in the minutes, in the built app beside release 0.8.0. The two take turns, so that both meet the same load.
+// A plain key in the minutes, in the built app beside the last release. The two take turns, so that both meet the same load.
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
@@ -9,7 +9,7 @@ import { quantile } from '../net/app/key-times.ts';
 import { buildBigMeeting } from './big-meeting.ts';
 import { measurePresses, workOf } from './press-times.ts';
 import { inSchemaOf, putMeeting } from './put-meeting.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
 const MEETING = 'bench-key-0000000000000';
 const ROUNDS = 40;
@@ -20,7 +20,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
   const subjects: { page: Page; times: number[] }[] = [];
   const running: { close(): Promise<void> }[] = [];
   try {
-    for (const checkout of [releaseCheckout('e2220fb7'), ROOT]) {
+    for (const checkout of [releaseCheckout(), ROOT]) {
       const served = await serveApp(0, join(checkout, 'dist', 'renderer'));
       running.push(served);
       const app = await startApp({ served });
@@ -48,7 +48,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
   }
   const [before = 0, now = 0] = subjects.map(({ times }) => quantile(times, 0.5));
   return [
-    figure('key to paint without the wait for the frame, median, 0.8.0', before, 'ms'),
+    figure(`key to paint without the wait for the frame, median, ${RELEASE}`, before, 'ms'),
     figure('key to paint without the wait for the frame, median', now, 'ms'),
     figure('key to paint without the wait for the frame, ratio', now / before, 'x', 1.05),
   ];

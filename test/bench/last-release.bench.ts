@@ -5,17 +5,16 @@ import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { FAST, measureVisits, SLOW, withMeetings } from './guest.bench.ts';
 import { initialScriptBytes, measureOpen } from './open.bench.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 import { timeBoth } from './start.bench.ts';
 
-const RELEASE = 'e2220fb7';
 /** A round is one guest and three openings for each build. */
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 
 export async function bench(): Promise<readonly BenchResult[]> {
-  const { medians } = await timeBoth(RELEASE, 3 * ROUNDS, measureOpen);
+  const { medians } = await timeBoth(3 * ROUNDS, measureOpen);
   const results = compare('opening a meeting from Home', medians, 'ms');
-  const checkouts = [releaseCheckout(RELEASE), ROOT];
+  const checkouts = [releaseCheckout(), ROOT];
   // This size does not depend on timing. The bytes received do, because precaching begins once the meeting is shown.
   const sizes = checkouts.map((each) => initialScriptBytes(each, Object.values(GUEST_STEPS)) / 1_000);
   results.push(...compare('the scripts that a guest needs, gzipped', sizes, 'kB'));

@@ -1,4 +1,4 @@
-// Six desktop apps behind NATs in one meeting that is shared over the internet, beside 0.5.0 and 0.4.0. The apps share this
+// Six desktop apps behind NATs in one meeting that is shared over the internet, beside the last release. The apps share this
 // computer's cores, so a key's delay includes their queue for the processor; its processor time and packets do not.
 // Needs root and a real Electron.
 
@@ -12,15 +12,9 @@ import { personAt } from '../net/peer/person.ts';
 import type { Person } from '../net/peer/person-process.ts';
 import { startTestnet } from '../net/peer/programs.ts';
 import { removeTemporaryDatabases } from '../relay/support/temporary.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
 const MEMBERS = Number(process.env.QUORUM_BROWSERS ?? 6);
-const RELEASES = (
-  [
-    ['0.5.0', 'd4c33b5c'],
-    ['0.4.0', 'd6bd50ea'],
-  ] as const
-).filter(([version]) => process.env.QUORUM_RELEASES?.includes(version) ?? true);
 const KEYS = 40;
 /** All the apps share this computer's cores. Quicker typing would measure their queue for the processor. */
 const KEY_MS = 600;
@@ -138,15 +132,10 @@ async function measure(checkout: string): Promise<Record<(typeof ROWS)[number][0
 export const bench: Bench = async () => {
   if (SHELL_RUNS_ON !== 'electron')
     throw new Error('Set ELECTRON_OVERRIDE_DIST_PATH to the folder of a real Electron.');
-  const now = await measure(ROOT);
-  const figures = ROWS.map(([key, name, unit]) => figure(`${MEMBERS} members: ${name}`, now[key], unit));
-  for (const [version, commit] of RELEASES) {
-    const then = await measure(releaseCheckout(commit));
-    for (const [key, name, unit, goal] of ROWS)
-      figures.push(
-        figure(`${MEMBERS} members: ${name}, in ${version}`, then[key], unit),
-        figure(`${MEMBERS} members: ${name}, against ${version}`, now[key] / then[key], 'x', goal),
-      );
-  }
-  return figures;
+  const [now, then] = [await measure(ROOT), await measure(releaseCheckout())];
+  return ROWS.flatMap(([key, name, unit, goal]) => [
+    figure(`${MEMBERS} members: ${name}`, now[key], unit),
+    figure(`${MEMBERS} members: ${name}, in ${RELEASE}`, then[key], unit),
+    figure(`${MEMBERS} members: ${name}, against ${RELEASE}`, now[key] / then[key], 'x', goal),
+  ]);
 };

@@ -10,21 +10,21 @@ import { addDays } from '../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { pagesOf } from '../cli/pdf-reading.ts';
 import { REPORT_MEMORY } from './peak-memory.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
-const RELEASE = 'e2220fb7';
 const GOAL = 1.05;
 export const BENCH_MEETING =
   process.env.QUORUM_BENCH_MEETING ?? join(ROOT, 'renderer/features/library/sample-meeting.json');
 
 export const bench: Bench = async () => {
-  const release = releaseCheckout(RELEASE);
+  const release = releaseCheckout();
   const folder = mkdtempSync(join(tmpdir(), 'quorum-bench-'));
   try {
     const [sample, tenfold] = [join(folder, 'sample.json'), join(folder, 'tenfold.json')];
     const page = join(folder, basename(BENCH_MEETING));
     copyFileSync(BENCH_MEETING, page);
-    convert(ROOT, page, sample);
+    // The release would refuse a newer format.
+    convert(release, page, sample);
     writeFileSync(tenfold, JSON.stringify(repeated(JSON.parse(readFileSync(sample, 'utf8')), 10)));
     const text = markdownOf(page, join(folder, 'readable.md'));
     const runs = process.env.QUORUM_BENCH_QUICK ? 1 : 5;

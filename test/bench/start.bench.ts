@@ -9,9 +9,8 @@ import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import type { BigMeeting } from './big-meeting.ts';
 import { putMeeting } from './put-meeting.ts';
-import { type Release, releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
-const RELEASE = '4f8ff74';
 const MEETING = 'bench-meeting-000000000';
 /** The first starts upgrade and index the meeting, and fill the browser's code cache. */
 const WARM_UPS = 3;
@@ -20,23 +19,22 @@ const ROUNDS = 9;
 const SETTLE_MS = 2_500;
 
 export async function bench(): Promise<readonly BenchResult[]> {
-  const { big, medians } = await timeBoth(RELEASE, ROUNDS, timeStart);
+  const { big, medians } = await timeBoth(ROUNDS, timeStart);
   const [before = 0, now = 0] = medians;
   return [
     figure('the meeting, stored', big.snapshot.byteLength / 1e6, 'MB'),
     figure(`start to editable text, median, ${RELEASE}`, before, 'ms'),
     figure('start to editable text, median', now, 'ms'),
-    figure('start to editable text, ratio', now / before, 'x', 0.5),
+    figure('start to editable text, ratio', now / before, 'x', 1.05),
   ];
 }
 
 /** Gives the median of `time` for the release, then for today's build. */
 export async function timeBoth(
-  release: Release,
   rounds: number,
   time: typeof timeStart,
 ): Promise<{ big: BigMeeting; medians: number[] }> {
-  const released = releaseCheckout(release);
+  const released = releaseCheckout();
   const generator = await import(pathToFileURL(join(released, 'test', 'bench', 'big-meeting.ts')).href);
   const big: BigMeeting = generator.buildBigMeeting(36, 5_000);
   const subjects: { app: App; times: number[] }[] = [];

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import { quantile } from '../net/app/key-times.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 import {
   importMeeting,
   launch,
@@ -20,14 +20,13 @@ import {
 } from './text/drive.ts';
 import { ITEMS, meetingJson } from './text/meeting.ts';
 
-const RELEASE = '881e2861';
 const SIZE = process.env.QUORUM_BENCH_SMOKE
   ? { items: 2, lines: 5, rounds: 1, keys: 3, typedLines: 4 }
   : { items: 36, lines: 50, rounds: 7, keys: 20, typedLines: 12 };
 const GOAL = 1.1;
 
 export async function bench(): Promise<readonly BenchResult[]> {
-  const released = releaseCheckout(RELEASE);
+  const released = releaseCheckout();
   const work = mkdtempSync(join(tmpdir(), 'quorum-text-'));
   const file = join(work, 'meeting.json');
   writeFileSync(file, meetingJson(SIZE.items, SIZE.lines));

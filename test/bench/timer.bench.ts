@@ -6,9 +6,8 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
-const RELEASE = 'b22b09d0';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 /** Lets indexing and caching end before the measurement. */
 const SETTLE_MS = 10_000;
@@ -19,7 +18,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
   const subjects: { app: App; address: string; shares: number[] }[] = [];
   const running: { close(): Promise<void> }[] = [];
   try {
-    for (const checkout of [releaseCheckout(RELEASE), ROOT]) {
+    for (const checkout of [releaseCheckout(), ROOT]) {
       const served = await serveApp(0, join(checkout, 'dist', 'renderer'));
       running.push(served);
       const app = await startApp({ served });

@@ -24,9 +24,8 @@ import { shortcut } from '../e2e/support/keys.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { BENCH_MEETING, convert } from './publish.bench.ts';
 import { inSchemaOf, putMeeting } from './put-meeting.ts';
-import { releaseCheckout } from './release.ts';
+import { RELEASE, releaseCheckout } from './release.ts';
 
-const RELEASE = 'b22b09d0';
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 const MEETING = 'bench-waits-00000000000';
 /** How long the user looks at a screen before the next click, and before Publish in a meeting that has ended. */
@@ -52,7 +51,7 @@ interface Opened {
 
 export async function bench(): Promise<readonly BenchResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-bench-'));
-  const checkouts = [releaseCheckout(RELEASE), ROOT] as const;
+  const checkouts = [releaseCheckout(), ROOT] as const;
   const results: BenchResult[] = [];
   try {
     const json = join(folder, 'meeting.json');

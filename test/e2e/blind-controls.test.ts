@@ -1,5 +1,5 @@
 // Clicks every control of Run and a grid of blank points, closes what opened, and types without looking.
-// QUORUM_CLICKS=all tries them all; the default is a sample from QUORUM_SEED. QUORUM_OLD_BUILD names another `dist/renderer`.
+// QUORUM_CLICKS=all tries them all; the default is a sample from QUORUM_SEED.
 import fc from 'fast-check';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
@@ -67,7 +67,7 @@ test.for([
   'at %i px in %s, no click makes the next sentence get lost',
   { timeout: 1_800_000 },
   async ([width, layout, panel]) => {
-    const served = await serveApp(0, process.env.QUORUM_OLD_BUILD);
+    const served = await serveApp(0);
     const app = await startApp({ served });
     onTestFinished(() => app.close().finally(served.close));
     await app.context.addInitScript(installControls);

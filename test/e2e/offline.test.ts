@@ -58,9 +58,8 @@ async function startBrowser(options: AppOptions) {
   return app;
 }
 
-/** The service worker of c126677e with a page that only installs it, or the whole build that `QUORUM_OLD_BUILD` names. */
+/** The service worker of c126677e with a page that only installs it. */
 async function releasedBuild(): Promise<string> {
-  if (process.env.QUORUM_OLD_BUILD) return process.env.QUORUM_OLD_BUILD;
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'assets'));
   writeFileSync(

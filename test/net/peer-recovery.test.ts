@@ -3,7 +3,6 @@ import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect } from 'vitest';
 import { throughGateway } from '../../shared/invite/peer-address.ts';
 import type { PeerState } from '../../shared/ipc/contract.ts';
-import { releaseCheckout } from '../bench/release.ts';
 import { removeTemporaryDatabases } from '../relay/support/temporary.ts';
 import { HANG_MS, passTime, until } from './app/until.ts';
 import { labTest } from './lab/available.ts';
@@ -30,12 +29,6 @@ describe.concurrent('sharing over the internet', () => {
         await happen(pair.lab, pair[role]);
         await expect(pair.inStep(), name).resolves.toBe(true);
       }
-    });
-
-    labTest(`the ${role} may have Quorum 0.5.0`, 400_000, async ({ onTestFinished }) => {
-      const pair = await openPair('internet', {}, { [role]: releaseCheckout('d4c33b5c') });
-      onTestFinished(pair.lab.close);
-      expect(await pair.inStep()).toBe(true);
     });
   }
 

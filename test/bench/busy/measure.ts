@@ -8,6 +8,7 @@ import { blockTransport } from '../../e2e/support/block-transport.ts';
 import { minutesOf } from '../../e2e/support/meeting.ts';
 import { quantile } from '../../net/app/key-times.ts';
 import { MARKS } from '../crowd/measure.ts';
+import { RELEASE } from '../release.ts';
 
 export const SLOWDOWN = Number(process.env.QUORUM_SLOWDOWN ?? 8);
 export const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 2);
@@ -32,7 +33,7 @@ export const p95 = (rounds: readonly Delays[], ...kinds: readonly (keyof Delays)
     0.95,
   );
 
-/** Three figures: for 0.8.0, for this build, and their ratio. */
+/** Three figures: for the last release, for this build, and their ratio. */
 export function compare(
   name: string,
   [before = 0, now = 0]: number[],
@@ -40,7 +41,7 @@ export function compare(
   goal?: number,
 ): BenchResult[] {
   return [
-    figure(`${name}, 0.8.0`, before, unit),
+    figure(`${name}, ${RELEASE}`, before, unit),
     figure(name, now, unit),
     figure(`${name}, ratio`, now / before, 'x', goal),
   ];

@@ -40,12 +40,8 @@ export function follow<T>(computer: Computer, file: string, ...args: string[]): 
   return lines;
 }
 
-/** The host is computer 1 and the guest computer 2. `checkouts` runs a side's tunnel from another release. */
-export async function openPair(
-  way: Way,
-  conditions: Partial<Conditions> = {},
-  checkouts: Partial<Record<Role, string>> = {},
-): Promise<Pair> {
+/** The host is computer 1 and the guest computer 2. */
+export async function openPair(way: Way, conditions: Partial<Conditions> = {}): Promise<Pair> {
   const lab = await openLab(3);
   const [internet, first, second] = lab.computers as [Computer, Computer, Computer];
   const isTunnelled = way === 'internet';
@@ -56,8 +52,8 @@ export async function openPair(
   let address = `ws://${relay.address}:4718/signal`;
   const heard: (readonly number[])[] = [];
 
-  const start = async (role: Role, computer: Computer, ...args: string[]): Promise<Side> => {
-    const program = resolve(checkouts[role] ?? ROOT, 'dist/electron/peer.js');
+  const start = async (computer: Computer, ...args: string[]): Promise<Side> => {
+    const program = resolve(ROOT, 'dist/electron/peer.js');
     const gatewayFile = isTunnelled ? temporaryDatabase() : '';
     let states: readonly PeerState[] = [];
     const state = (): PeerState | null => states.at(-1) ?? null;
@@ -79,8 +75,8 @@ export async function openPair(
   };
   return {
     lab,
-    host: await start('host', first, temporaryDatabase(), '4718'),
-    guest: await start('guest', second),
+    host: await start(first, temporaryDatabase(), '4718'),
+    guest: await start(second),
     inStep: (withinMs = HANG_MS) => {
       const since = Date.now();
       return until('both are in step', withinMs, async () =>

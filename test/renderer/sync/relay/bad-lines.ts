@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import { present } from '../../../shared/doc/peers.ts';
 import { seeded } from '../direct/mesh-world.ts';
-import type { Build } from './builds.ts';
+import { TODAY } from './builds.ts';
 import { startTypists, type Typist } from './typists.ts';
 
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
@@ -16,10 +16,10 @@ const REFUSALS = ['room-quota', 'storage-full', 'unavailable'] as const;
 
 const wordsIn = (text: string): string[] => text.match(/word\d+x/g) ?? [];
 
-export async function playOnBadLines(seed: number, apps: readonly Build[], server: Build): Promise<void> {
+export async function playOnBadLines(seed: number): Promise<void> {
   const random = seeded(seed);
   const pick = <T>(list: readonly T[]): T => present(list[Math.floor(random() * list.length)]);
-  const world = await startTypists(apps, { server, seed, isUrgent: seed % 3 !== 0 });
+  const world = await startTypists([TODAY, TODAY, TODAY], { seed, isUrgent: seed % 3 !== 0 });
   const { people, witness } = world;
   const typed = new Map<string, Typist>();
   const erased = new Set<string>();

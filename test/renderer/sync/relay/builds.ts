@@ -1,7 +1,5 @@
-// The modules that make up an app's relay transport and a relay, from today's code or from a release.
+// The modules that make up an app's relay transport and a relay. A test may replace one for one app.
 
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import * as Y from 'yjs';
 import { LIMITS } from '../../../../electron/relay/limits.ts';
 import { openSqliteStore } from '../../../../electron/relay/store/sqlite.ts';
@@ -23,16 +21,3 @@ export const TODAY = {
 };
 
 export type Build = typeof TODAY;
-
-const FILES = [
-  ...['limits', 'store/sqlite', 'sync/hub'].map((name) => `electron/relay/${name}`),
-  ...['coverage', 'log-reader', 'log-writer', 'room-log'].map((name) => `renderer/sync/relay/${name}`),
-  ...['doc/erase', 'doc/texts', 'relay/client'].map((name) => `shared/${name}`),
-  ...['doc/peers', 'text/edit'].map((name) => `test/shared/${name}`),
-];
-
-export function buildOf(checkout: string): Build {
-  const load = (path: string): object => createRequire(import.meta.url)(join(checkout, path));
-  const modules = FILES.map((file) => load(`${file}.ts`));
-  return Object.assign({ Y: load('node_modules/yjs/dist/yjs.mjs') }, ...modules);
-}

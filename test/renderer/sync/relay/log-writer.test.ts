@@ -150,5 +150,5 @@ test('closing a meeting sends the last key although a record is in flight', asyn
 });
 
 test.each(SEEDS)('on bad lines all converge, and no remaining record has an erased word (seed %i)', (seed) =>
-  playOnBadLines(seed, [TODAY, TODAY, TODAY], TODAY),
+  playOnBadLines(seed),
 );

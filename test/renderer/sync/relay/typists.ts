@@ -20,17 +20,14 @@ export type Typists = Awaited<ReturnType<typeof startTypists>>;
 export type Typist = Typists['people'][number];
 
 /** Each person has a line of the minutes. A witness, who only reads, gets every record as soon as it is stored. */
-export async function startTypists(
-  apps: readonly Build[],
-  { server = TODAY, seed = 1, isUrgent = true } = {},
-) {
+export async function startTypists(apps: readonly Build[], { seed = 1, isUrgent = true } = {}) {
   let now = 0;
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
   vi.spyOn(performance, 'now').mockImplementation(() => now);
   vi.spyOn(Math, 'random').mockImplementation(seeded(seed));
   verifyAtOnce();
-  const database = server.openSqliteStore(IN_MEMORY);
-  const hub = server.createSyncHub({ database, quotas: {}, now: Date.now }, server.LIMITS);
+  const database = TODAY.openSqliteStore(IN_MEMORY);
+  const hub = TODAY.createSyncHub({ database, quotas: {}, now: Date.now }, TODAY.LIMITS);
   onTestFinished(async () => {
     await exchange();
     hub.close();
@@ -38,10 +35,9 @@ export async function startTypists(
     vi.useRealTimers().restoreAllMocks();
   });
 
-  const author = apps.find((app) => app !== TODAY) ?? TODAY;
-  const scene = author.createScene();
+  const scene = TODAY.createScene();
   const item = scene.item();
-  for (const at of apps.keys()) author.type(author.itemText(scene.doc, item, 'minutes'), `Line ${at}: `);
+  for (const at of apps.keys()) TODAY.type(TODAY.itemText(scene.doc, item, 'minutes'), `Line ${at}: `);
   let clients = 0;
 
   function connect(app: Build) {
@@ -66,7 +62,7 @@ export async function startTypists(
   const people = apps.map((app, at) => {
     const person = connect(app);
     const { doc, log, reader, minutes, lines } = person;
-    app.Y.applyUpdate(doc, author.Y.encodeStateAsUpdate(scene.doc));
+    app.Y.applyUpdate(doc, TODAY.Y.encodeStateAsUpdate(scene.doc));
     const sender = () => ({ user: `${at}`, name: `${at}` });
     return {
       ...person,
