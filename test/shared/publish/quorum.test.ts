@@ -45,6 +45,7 @@ import released from '../../fixtures/released-881e2861/published-votes.json' wit
 import { present } from '../doc/peers.ts';
 import { exportedText, minuted, reopen, withMeta } from './export-samples.ts';
 import { motion, NOW, person } from './sample-record.ts';
+import { ofRevision } from './whole-meeting.ts';
 
 interface Given extends Headcount {
   readonly listed: number;
@@ -382,10 +383,11 @@ test('a vote that 881e2861 overruled is named in the head, and can be counted ag
 });
 
 test.each([
-  [30_000, 1],
-  [90_000, 2],
-])('a member who leaves %i ms before the end gives the quorum %i lines', (early, count) => {
-  const record = readRecord(meeting({ listed: 3, ticked: 2 }, 0));
+  [30_000, 1, 7],
+  [90_000, 2, 7],
+  [30_000, 2, 6],
+])('leaving %i ms before the end gives the quorum %i lines in revision %i', (early, count, revision) => {
+  const record = ofRevision(readRecord(meeting({ listed: 3, ticked: 2 }, 0)), revision);
   const end = NOW + 1_800_000;
   const run = [
     { id: 'start', at: NOW, by: '', type: 'start', item: 'one' },
