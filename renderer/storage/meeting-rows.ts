@@ -3,6 +3,7 @@
 import type { Table } from 'dexie';
 import * as Y from 'yjs';
 import { metaOf } from '../../shared/doc/schema.ts';
+import { fieldOf } from '../../shared/doc/values.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { readSetting } from '../../shared/settings/settings.ts';
@@ -69,7 +70,7 @@ export async function purgeDocument(db: LibraryDb, id: MeetingId): Promise<void>
 
 /** An invite holds the title that the meeting had when it was made, and new links are made from it. */
 export function forgetOldTitle(db: LibraryDb, id: MeetingId, doc: Y.Doc): Promise<void> {
-  const [key, current] = [roomKey(id), metaOf(doc).get('title')];
+  const [key, current] = [roomKey(id), fieldOf(metaOf(doc), 'title')];
   const title = typeof current === 'string' ? current : '';
   return db.transaction('rw', db.meetings, db.settings, async () => {
     if ((await db.meetings.get(id))?.invitedAs) await db.meetings.update(id, { invitedAs: title });

@@ -1,7 +1,7 @@
 // Decides for each item where it is shown: which list it is in, and what stands inside it. Every item that is not
 // removed is shown exactly once, whatever peers did to its round or block at the same time (RULES.md D20-D24).
 
-import { compare } from './entity.ts';
+import { compare } from '../base/sorted.ts';
 import type { ItemPlace, ItemRow } from './rows.ts';
 import { isEntityId } from './schema.ts';
 

@@ -1,6 +1,7 @@
 // Makes a Meeting of the rows: resolves references, sorts, and finds a place for everything that is not removed, also
 // where peers removed and filled the same day or block at once. A pure function, so all peers show the same.
 
+import { compare } from '../base/sorted.ts';
 import { BLANK_BLOCK } from '../domain/fields/tables.ts';
 import type { BlockId, DayId, ProposalId } from '../domain/ids.ts';
 import type { AgendaItem, Block, Comment, Day, Meeting, Proposal } from '../domain/meeting.ts';
@@ -9,7 +10,6 @@ import type { CalendarDate } from '../domain/time.ts';
 import { arrangeItems, inOrder, type PlacedItem, push, UNPLACED } from './arrange-items.ts';
 import { inheritMarks } from './confidential.ts';
 import { mergeDuplicates } from './duplicates/merge-rows.ts';
-import { compare } from './entity.ts';
 import type { BlockRow, DayRow, ItemRow, Row, Rows } from './rows.ts';
 
 export function arrange(stored: Rows): Meeting {

@@ -22,6 +22,7 @@ import {
 } from './schema.ts';
 import { fragment } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
+import { fieldOf } from './values.ts';
 
 export interface DocProblem {
   readonly kind: 'version' | 'replaced' | 'text' | 'field' | 'too-long' | 'too-many';
@@ -57,7 +58,7 @@ export function checkDocument(doc: Y.Doc): readonly DocProblem[] {
   const problems: DocProblem[] = [];
   if (version === 'broken') problems.push({ kind: 'version', root: 'meta', id: null, field: 'schema' });
   for (const field of META_FIELDS) {
-    const kind = valueProblem(field, metaOf(doc).get(field));
+    const kind = valueProblem(field, fieldOf(metaOf(doc), field));
     if (kind) problems.push({ kind, root: 'meta', id: null, field });
   }
   for (const root of ENTITY_ROOTS) problems.push(...rootProblems(doc, root));
@@ -89,7 +90,7 @@ function rootProblems(doc: Y.Doc, root: EntityRoot): DocProblem[] {
 function entityProblems(root: EntityRoot, entity: Entity): (readonly [DocProblem['kind'], string])[] {
   const problems: (readonly [DocProblem['kind'], string])[] = [];
   for (const field of VALUE_FIELDS[root]) {
-    const kind = valueProblem(field, entity.get(field));
+    const kind = valueProblem(field, fieldOf(entity, field));
     if (kind) problems.push([kind, field]);
   }
   for (const field of SET_FIELDS[root]) {

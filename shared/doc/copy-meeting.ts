@@ -12,6 +12,9 @@ import { takeOversOf } from './runners.ts';
 import { entityOf, erasuresOf, metaOf, noteFieldsOf, rootOf, runOf, updatesOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
+import { fixPlan } from './series/seeds.ts';
+import { isOccurrence } from './series/untouched.ts';
+import { fieldOf, setField } from './values.ts';
 
 /**
  * Fills an empty document with the meeting of another, as a draft that has not run. A record would carry only what
@@ -21,10 +24,12 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
   const meta = metaOf(to);
   if (meta.size > 0) throw new Error('copyMeeting needs an empty document');
   Y.applyUpdate(to, Y.encodeStateAsUpdate(from), IMPORTED);
+  // The run, which the copy lacks, decides which seeds count.
+  if (isOccurrence(to)) fixPlan(to);
   to.transact(() => {
     purgeDeletedText(to);
-    const title = meta.get('title');
-    meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim().slice(0, MAX_FIELD));
+    const title = fieldOf(meta, 'title');
+    setField(meta, 'title', `${typeof title === 'string' ? title : ''} (copy)`.trim().slice(0, MAX_FIELD));
     meta.set('createdAt', createdAt);
     detachFromSeries(to);
     for (const key of reviewEntriesOf(to).keys()) if (!isNoteMark(key)) reviewEntriesOf(to).delete(key);

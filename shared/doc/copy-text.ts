@@ -8,6 +8,7 @@ import { withNewIds } from '../text/new-ids.ts';
 import type { RichBlock, RichDoc } from '../text/rich-text.ts';
 import { readOwnLines } from './read-minutes.ts';
 import { metaOf } from './schema.ts';
+import { fieldOf } from './values.ts';
 
 /** Puts a copy of one text into another, in place of what is there. Its decisions, actions and remarks get ids of their own. */
 export function copyText(from: SharedText, to: SharedText, newId: NewId): void {
@@ -38,7 +39,7 @@ function addBlocks(blocks: readonly RichBlock[], to: SharedText, newId: NewId): 
 
 /** A conflict stays with its text, so a copy says in words what is disputed. */
 function copyOf(text: SharedText): readonly RichBlock[] {
-  const language = text.doc && metaOf(text.doc).get('language');
+  const language = text.doc && fieldOf(metaOf(text.doc), 'language');
   return labelText(readOwnLines(text), isLanguage(language) ? language : 'en').content;
 }
 

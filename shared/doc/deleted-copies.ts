@@ -1,13 +1,13 @@
 // A line of a list that became a round can be deleted, whole or in part, in the list, or in one of its copies in the slot. The
 // copies that the deleter never saw follow it, unless somebody edited them (RULES.md, D46).
 
+import { isDerivedClient } from '../crdt/ranks.ts';
 import type { CharId } from '../text/crdt/char-ids.ts';
 import { type Clocks, isVisible, type Segment, type SharedText, type Span } from '../text/crdt/model.ts';
 import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
 import { type Draft, newDraft } from '../text/crdt/write/draft.ts';
 import { idOf } from '../text/crdt/write/edit-lines.ts';
 import { textOf } from '../text/runs.ts';
-import { isDerivedClient } from './derived-writes.ts';
 import type { Entity } from './schema.ts';
 import { hashOf, isMove, type Source, supersedes } from './slot-sources.ts';
 

@@ -1,30 +1,59 @@
 // Writes that several devices may make alike while apart. Their Yjs client id is a hash of their content, so equal writes
-// are the same operations for everyone, and those that differ merge like concurrent edits.
+// are the same operations for everyone, and those that differ merge like concurrent edits, or by rank (crdt/ranks.ts).
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
+import { clientAt, type Keyed, putRanked } from '../crdt/ranks.ts';
 import { IMPORTED } from './origins.ts';
 
-/** Yjs gives sessions ids of 32 bits. */
-const SESSION_CLIENTS = 2 ** 32;
+/** How a copy of a document is being written: under the fields' own keys, over the seeds that it has, or as seeds of a rank. */
+export type Derivation = 'plain' | 'over-seeds' | number;
 
-export function isDerivedClient(client: number): boolean {
-  return client >= SESSION_CLIENTS;
+const derivations = new WeakMap<Y.Doc, Derivation>();
+
+/** `null` where a person is writing. */
+export function derivationOf(doc: Y.Doc | null): Derivation | null {
+  return (doc && derivations.get(doc)) ?? null;
 }
 
 /** The updates of `base` and the effect of `edit` on them. */
-export function hashedUpdate(base: readonly Uint8Array[], edit: (doc: Y.Doc) => unknown): Uint8Array {
-  return hashed((client) => written(base, client, edit, Y.encodeStateAsUpdate));
+export function hashedUpdate(
+  base: readonly Uint8Array[],
+  edit: (doc: Y.Doc) => unknown,
+  rank: number | null = null,
+): Uint8Array {
+  const run = (doc: Y.Doc): unknown => doc.transact(() => edit(doc));
+  return hashed(rank, (client) => written(base, client, 'plain', run));
 }
 
-/** Makes the edit as the app's own: it is no step to undo, and leaves an untouched meeting untouched. It runs on copies. */
-export function writeDerived(doc: Y.Doc, edit: (doc: Y.Doc) => unknown): void {
+/**
+ * Makes the edit as the app's own: it is no step to undo, and leaves an untouched meeting untouched. It runs on copies.
+ * With a `rank`, the values that it sets are seeds of that rank.
+ */
+export function writeDerived(doc: Y.Doc, edit: (doc: Y.Doc) => unknown, rank: number | null = null): void {
+  if (derivations.has(doc)) {
+    edit(doc);
+    return;
+  }
   const [state, before] = [Y.encodeStateAsUpdate(doc), Y.encodeStateVector(doc)];
-  const update = hashed((client) =>
-    written([state], client, edit, (copy) => Y.encodeStateAsUpdate(copy, before)),
-  );
+  // Yjs changes the client id of a transaction that also applies an update, as a seed does for a new entity.
+  const run = rank === null ? (copy: Y.Doc) => copy.transact(() => edit(copy)) : edit;
+  const update = hashed(rank, (client) => written([state], client, rank ?? 'over-seeds', run, before));
   Y.applyUpdate(doc, update, IMPORTED);
+}
+
+export type Entry = readonly [type: Keyed, key: string, value: unknown];
+
+/** Writes the entries at one rank. Making the same write again changes nothing. */
+export function writeRanked(doc: Y.Doc, rank: number, entries: readonly Entry[]): void {
+  const content = JSON.stringify(entries.map(([type, key, value]) => [type._item?.id, key, { value }]));
+  const client = clientAt(rank, hashOf(utf8ToBytes(content)));
+  if (Y.getState(doc.store, client) > 0) return;
+  const write = (transaction: Y.Transaction): void => {
+    for (const [type, key, value] of entries) putRanked(transaction, client, type, key, value);
+  };
+  Y.transact(doc, write, IMPORTED, false);
 }
 
 /** Adds an empty text to an entity. Two people who do so while apart get the same text, and not one each. */
@@ -32,7 +61,7 @@ export function addDerivedText(doc: Y.Doc, entity: Y.Map<unknown>, field: string
   const parent = entity._item?.id;
   // A field that was deleted leaves a tombstone, which the new text has to follow.
   const left = entity._map.get(field) ?? null;
-  const client = clientFor(utf8ToBytes(JSON.stringify([parent, field, left?.lastId])));
+  const client = clientAt(null, hashOf(utf8ToBytes(JSON.stringify([parent, field, left?.lastId]))));
   doc.transact((transaction) => {
     const id = Y.createID(client, Y.getState(doc.store, client));
     const content = new Y.ContentType(new Y.XmlFragment());
@@ -40,31 +69,32 @@ export function addDerivedText(doc: Y.Doc, entity: Y.Map<unknown>, field: string
   }, IMPORTED);
 }
 
-function hashed(writeAs: (client: number) => Uint8Array): Uint8Array {
-  return writeAs(clientFor(writeAs(0)));
+function hashed(rank: number | null, writeAs: (client: number) => Uint8Array): Uint8Array {
+  return writeAs(clientAt(rank, hashOf(writeAs(rank ?? 0))));
 }
 
-function clientFor(content: Uint8Array): number {
-  // 48 bits: a large meeting has a thousand of these ids, and two equal ones would drop an update.
-  const client = sha256(content)
+/** 48 bits: a large meeting has a thousand of these ids, and two equal ones would drop an update. */
+function hashOf(content: Uint8Array): number {
+  return sha256(content)
     .subarray(0, 6)
     .reduce((id, byte) => id * 256 + byte, 0);
-  return isDerivedClient(client) ? client : client + SESSION_CLIENTS;
 }
 
 function written(
   base: readonly Uint8Array[],
   client: number,
+  derivation: Derivation,
   edit: (doc: Y.Doc) => unknown,
-  encode: (doc: Y.Doc) => Uint8Array,
+  since?: Uint8Array,
 ): Uint8Array {
   const doc = new Y.Doc();
   doc.transact(() => {
     for (const update of base) Y.applyUpdate(doc, update);
   });
   doc.clientID = client;
-  doc.transact(() => edit(doc));
-  const update = encode(doc);
+  derivations.set(doc, derivation);
+  edit(doc);
+  const update = Y.encodeStateAsUpdate(doc, since);
   doc.destroy();
   return update;
 }

@@ -2,9 +2,9 @@
 // but not moves, joins or formatting, and it may leave two versions of a line. So a person is asked to look (RULES.md, D46).
 
 import type * as Y from 'yjs';
+import { isDerivedClient } from '../crdt/ranks.ts';
 import type { ItemId } from '../domain/ids.ts';
 import { indexOf } from '../text/crdt/read/text-index.ts';
-import { isDerivedClient } from './derived-writes.ts';
 import { IMPORTED } from './origins.ts';
 import { isRemoved } from './removal.ts';
 import { entityOf } from './schema.ts';

@@ -17,6 +17,7 @@ import {
   TEXT_FIELDS,
 } from './schema.ts';
 import { checkVersion } from './upgrade.ts';
+import { fieldOf, type Members, membersIn, setField, writeMembers } from './values.ts';
 
 /**
  * Runs a command: one transaction, undoable, its result handed through. In a document of a newer version it throws: its
@@ -47,24 +48,23 @@ export function emptyText(): Y.XmlFragment {
 export function patchEntity(entity: Entity, patch: object): void {
   requireFields(entity.doc, patch);
   for (const [name, value] of Object.entries(patch)) {
-    if (value !== undefined && entity.get(name) !== value) entity.set(name, value);
+    if (value !== undefined && fieldOf(entity, name) !== value) setField(entity, name, value);
   }
 }
 
 /** Writes all `fields` where one of them differs: of two people who do so at once one wins in all of them. */
 export function replaceFields(entity: Entity, fields: object): void {
   const entries = Object.entries(fields);
-  if (entries.every(([name, value]) => entity.get(name) === value)) return;
+  if (entries.every(([name, value]) => fieldOf(entity, name) === value)) return;
   requireFields(entity.doc, fields);
-  for (const [name, value] of entries) entity.set(name, value);
+  for (const [name, value] of entries) setField(entity, name, value);
 }
 
 /** The members of a set in their order. */
 export function membersOf(entity: Entity, field: string): string[] {
-  const set = entity.get(field);
-  if (!(set instanceof Y.Map)) return [];
-  const entries = [...set.entries()].map(([id, key]) => ({ id, key: typeof key === 'string' ? key : '~' }));
-  return entries.sort((a, b) => compare(a.key, b.key) || compare(a.id, b.id)).map(({ id }) => id);
+  return [...membersIn(entity, field)]
+    .sort(([a, aKey], [b, bKey]) => compare(aKey, bKey) || compare(a, b))
+    .map(([id]) => id);
 }
 
 /**
@@ -79,17 +79,16 @@ export function setMembers(
 ): void {
   const wanted = [...new Set(members)];
   requireEntries(wanted.length);
-  const present = entity.get(field);
-  const set: Y.Map<unknown> = present instanceof Y.Map ? present : entity.set(field, new Y.Map<unknown>());
-  for (const id of set.keys()) if (!wanted.includes(id) && !hidden(id)) set.delete(id);
+  const set = membersIn(entity, field);
   const kept = membersOf(entity, field).filter((id) => wanted.includes(id));
   const inOrder = kept.every((id, i) => i === 0 || wanted.indexOf(id) > wanted.indexOf(kept[i - 1] ?? id));
   const keys = (inOrder && keysAmong(wanted, set)) || keysFor(wanted);
-  for (const [i, id] of wanted.entries()) if (set.get(id) !== keys[i]) set.set(id, keys[i]);
+  const stay = [...set].filter(([id]) => !wanted.includes(id) && hidden(id));
+  writeMembers(entity, field, new Map([...stay, ...wanted.map((id, i) => [id, keys[i] ?? ''] as const)]));
 }
 
 /** The keys there are, and keys between them for the new members; `null` where they leave no room. */
-function keysAmong(wanted: readonly string[], set: Y.Map<unknown>): string[] | null {
+function keysAmong(wanted: readonly string[], set: Members): string[] | null {
   const keys: string[] = [];
   for (const [i, id] of wanted.entries()) {
     const own = set.get(id);
@@ -106,12 +105,9 @@ function keysAmong(wanted: readonly string[], set: Y.Map<unknown>): string[] | n
 export function lastKey(doc: Y.Doc, root: EntityRoot, seed: string): string {
   let last: string | null = null;
   for (const id of rootOf(doc, root).keys()) {
-    const key = entityOf(doc, root, id)?.get('order');
+    const key = fieldOf(entityOf(doc, root, id), 'order');
     if (typeof key === 'string' && keyBetween(key, null, seed) !== null && (last === null || key > last))
       last = key;
   }
   return keyBetween(last, null, seed) ?? '';
 }
-
-/** Releases offered it at this path. */
-export { compare };

@@ -2,13 +2,15 @@
 // adds no operation, so the version still merges into the meeting without changing it.
 
 import * as Y from 'yjs';
+import { SEED } from '../crdt/ranks.ts';
 import type { FieldType } from '../domain/fields/field.ts';
 import { ALL_FIELDS } from '../domain/fields/tables.ts';
 import { isBareLength } from '../domain/versions/passages.ts';
 import { CONTEXT } from '../text/crdt/model.ts';
 import { findItem } from '../text/crdt/read/spans.ts';
 import { TYPED_FIELD } from '../text/crdt/withhold.ts';
-import { ENTITY_ROOTS, metaOf, rootOf, updatesOf } from './schema.ts';
+import { ENTITY_ROOTS, type Entity, metaOf, rootOf, updatesOf } from './schema.ts';
+import { layerOf } from './values.ts';
 import { STRUCTURE } from './without-deleted.ts';
 
 const PICKED: readonly FieldType[] = ['choice', 'date', 'zone', 'id', 'item'];
@@ -39,13 +41,14 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
       if (content instanceof Y.ContentFormat)
         return holdsText(content.value) ? item.delete(transaction) : undefined;
       const value = content.getContent().at(-1);
-      if (key === null || content instanceof Y.ContentType || !holdsText(value) || isBareLength(key, value))
+      const name = key?.replace(SEED, '') ?? '';
+      if (key === null || content instanceof Y.ContentType || !holdsText(value) || isBareLength(name, value))
         return;
       const isTicket = item.parent instanceof Y.Map && item.parent._item?.parentSub === 'tickets';
       const isUpdate = item.parent === updates && ['note', 'deferredTo'].includes(Object(value).field);
       const isTyped = isTicket || isUpdate || key[0] === CONTEXT || TYPED_FIELD.test(key);
-      if (isEntity(item.parent) ? CHOSEN.includes(key) : !isTyped) return;
-      const current = successorOf(item, key, meeting);
+      if (isEntity(item.parent) ? CHOSEN.includes(name) : !isTyped) return;
+      const current = successorOf(item, name, meeting);
       if (current) item.content = current;
       else item.delete(transaction);
     }),
@@ -59,7 +62,8 @@ function holdsText(value: unknown): boolean {
 /** A copy of what the meeting has under that key now. */
 function successorOf(item: Y.Item, key: string, meeting: Y.Doc): Y.Item['content'] | null {
   const parent = findItem(meeting, item.id)?.parent;
-  const current = parent instanceof Y.AbstractType ? parent._map.get(key) : undefined;
+  const current =
+    parent instanceof Y.AbstractType ? parent._map.get(layerOf(parent as Entity, key)) : undefined;
   if (!current || current.deleted || current.content instanceof Y.ContentType) return null;
   return current.length === item.length ? current.content.copy() : null;
 }

@@ -2,8 +2,8 @@
 // at once, or an undone cut, leave two lines with one id. Here they are told apart again.
 
 import type * as Y from 'yjs';
+import { compare } from '../base/sorted.ts';
 import { linesWithId, setLineAttrs, type TextLineRef } from '../text/crdt/lines.ts';
-import { compare } from './entity.ts';
 import { PARTED } from './origins.ts';
 import { isRemoved } from './removal.ts';
 import { allTexts } from './texts.ts';

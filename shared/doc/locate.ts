@@ -8,6 +8,7 @@ import { keyBetween, keysFor } from './order-key.ts';
 import { readMeeting } from './read-meeting.ts';
 import { isRemoved } from './removal.ts';
 import { type Entity, type EntityRoot, entityOf } from './schema.ts';
+import { fieldOf, setField } from './values.ts';
 
 /** The entity if it is shown: not removed, or removed but kept for what it holds or by a copy. */
 export function findEntity(doc: Y.Doc, root: EntityRoot, id: string): Entity | null {
@@ -57,10 +58,10 @@ export function orderKeyAt(
   const own = (ids: readonly string[]) => ids.flatMap((id) => entityOf(doc, root, id) ?? []).filter(belongs);
   const siblings = own(others);
   const at = own(others.slice(0, Math.max(0, place.index ?? others.length))).length;
-  const orderOf = (i: number) => (siblings[i] ? String(siblings[i].get('order')) : null);
+  const orderOf = (i: number) => (siblings[i] ? String(fieldOf(siblings[i], 'order')) : null);
   const key = keyBetween(orderOf(at - 1), orderOf(at), place.id);
   if (key !== null) return key;
   const keys = keysFor(siblings.toSpliced(at, 0, ...siblings.slice(0, 1)).map((_, i) => `${place.id}${i}`));
-  for (const [i, sibling] of siblings.entries()) sibling.set('order', keys[i < at ? i : i + 1]);
+  for (const [i, sibling] of siblings.entries()) setField(sibling, 'order', keys[i < at ? i : i + 1]);
   return keys[at] ?? '';
 }

@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import { SEED } from '../crdt/ranks.ts';
 import { findSecrets } from './confidential.ts';
 import { SECRET } from './follow-up/review.ts';
 import { readRows } from './rows.ts';
@@ -14,7 +15,7 @@ export function marksConfidential({ doc, changed }: Y.Transaction): boolean {
       if (key?.startsWith(SECRET)) return true;
       if (!key || !(type instanceof Y.Map)) continue;
       if (key === 'confidential' && type.get(key) === true) return true;
-      if (LINKS.includes(key) && type.get(key)) moved.push(type._item?.parentSub ?? '');
+      if (LINKS.includes(key.replace(SEED, '')) && type.get(key)) moved.push(type._item?.parentSub ?? '');
     }
   }
   if (moved.length === 0) return false;

@@ -2,6 +2,7 @@
 // in its slot, or twice in the slot. Here the slot gets the latest version, once (RULES.md, D46).
 
 import type * as Y from 'yjs';
+import { compare } from '../base/sorted.ts';
 import type { ItemId } from '../domain/ids.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
 import type { SharedText } from '../text/crdt/model.ts';
@@ -12,9 +13,9 @@ import { editLines, idOf, removeLines, shownDrafts } from '../text/crdt/write/ed
 import { containersOf, type Fields } from '../text/flatten.ts';
 import { deletedCopies, shortenedCopies } from './deleted-copies.ts';
 import { writeDerived } from './derived-writes.ts';
-import { compare } from './entity.ts';
 import { isRemoved } from './removal.ts';
 import { type Entity, entityOf } from './schema.ts';
+import { entityIn } from './seed-record.ts';
 import {
   hashOf,
   hasSources,
@@ -32,6 +33,7 @@ import {
 } from './slot-sources.ts';
 import { fragment, itemText } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
+import { fieldOf, setField } from './values.ts';
 
 /** A line that the slot has or is to get. */
 interface Entry {
@@ -46,7 +48,7 @@ export function mergeSlots(doc: Y.Doc, round: ItemId, { movesLines = true } = {}
     return false;
   writeDerived(doc, (copy) => {
     for (const slot of keptByUndo(copy, round)) {
-      entityOf(copy, 'items', round)?.set('kind', 'round');
+      setField(entityIn(copy, 'items', round), 'kind', 'round');
       slot.set(madeByKey(0), true);
     }
     for (const name of names) {
@@ -63,7 +65,7 @@ export function mergeSlots(doc: Y.Doc, round: ItemId, { movesLines = true } = {}
 /** The slots that outlast the undo of their round, because somebody wrote in them. The item stays a round for them. */
 function keptByUndo(doc: Y.Doc, round: ItemId): Entity[] {
   const item = entityOf(doc, 'items', round);
-  if (!item || item.get('kind') === 'round' || !wasConverted(item)) return [];
+  if (!item || fieldOf(item, 'kind') === 'round' || !wasConverted(item)) return [];
   const slots = slotsOf(doc, round);
   const isMade = (slot: Entity): boolean => [...slot.keys()].some((key) => key.startsWith(madeByKey('')));
   return slots.some(isMade) ? [] : slots.filter((slot) => !isRemoved(slot));

@@ -42,6 +42,36 @@ export function keysFor(seeds: readonly string[]): string[] {
   });
 }
 
+interface Placed {
+  readonly id: string;
+  readonly key: unknown;
+  /** The key is kept before any other. */
+  readonly isFixed?: boolean;
+}
+
+/** Keys for a list in a new order. The longest run of present keys that is still in order stays. */
+export function keysKeeping(list: readonly Placed[]): string[] {
+  type Run = { readonly at: number; readonly key: string; readonly weight: number; readonly before?: Run };
+  const heaviest = (runs: readonly Run[]): Run | undefined =>
+    runs.reduce<Run | undefined>((best, run) => (best && best.weight >= run.weight ? best : run), undefined);
+  const runs: Run[] = [];
+  for (const [at, { key, isFixed }] of list.entries()) {
+    if (typeof key !== 'string' || !isKey(key)) continue;
+    const before = heaviest(runs.filter((run) => run.key < key));
+    runs.push({
+      at,
+      key,
+      weight: (before?.weight ?? 0) + (isFixed ? list.length : 1),
+      ...(before && { before }),
+    });
+  }
+  const keys: (string | null)[] = list.map(() => null);
+  for (let run = heaviest(runs); run; run = run.before) keys[run.at] = run.key;
+  for (const [at, { id }] of runs.length > 0 ? list.entries() : [])
+    keys[at] ??= keyBetween(keys[at - 1] ?? null, keys.slice(at).find(Boolean) ?? null, id);
+  return keys.every((key) => key !== null) ? keys : keysFor(list.map(({ id }) => id));
+}
+
 /** Whether the key is one of ours and in its shortest form; a peer's may be anything. */
 function isKey(key: string): boolean {
   return key.length <= MAX_DIGITS && /^(?:[0-9A-Za-z]{5}|[0-9A-Za-z]{5,}[1-9A-Za-z])$/.test(key);

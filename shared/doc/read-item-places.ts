@@ -9,6 +9,7 @@ import { readField } from './read-table.ts';
 import { isRemoved } from './removal.ts';
 import { type ItemPlace, readOrder } from './rows.ts';
 import { asEntity, type Entity, rootOf } from './schema.ts';
+import { fieldOf } from './values.ts';
 
 /** The places of all items, for as long as the document does not change. */
 export function readItemPlaces(doc: Y.Doc): ReadonlyMap<string, ItemPlace> {
@@ -34,12 +35,12 @@ class StandingItem implements ItemPlace {
   }
 
   get block(): string {
-    const block = read.text(this.#entity.get('block'));
+    const block = read.text(fieldOf(this.#entity, 'block'));
     return this.#blocks.get(block) ?? block;
   }
 
   get parent(): string {
-    return read.text(this.#entity.get('parent'));
+    return read.text(fieldOf(this.#entity, 'parent'));
   }
 
   get removed(): boolean {

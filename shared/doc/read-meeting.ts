@@ -3,11 +3,12 @@
 
 import type * as Y from 'yjs';
 import type { Dispose } from '../base/disposer.ts';
+import { rankOfSchema5 } from '../crdt/ranks.ts';
 import type { Meeting } from '../domain/meeting.ts';
 import { arrange } from './arrange.ts';
 import { readRun } from './read-run.ts';
 import { type RowChange, rearrange } from './rearrange.ts';
-import { isMarked } from './removal.ts';
+import { floorOf, isMarked } from './removal.ts';
 import { type RowOf, type Rows, readMeta, readRow, readRows } from './rows.ts';
 import { ENTITY_ROOTS, type EntityRoot, entityOf, isTextField, metaOf, rootOf, runOf } from './schema.ts';
 import { share } from './share.ts';
@@ -29,8 +30,15 @@ export function watchMeeting(
   names.set(metaOf(doc), 'meta').set(runOf(doc), 'run');
   const rows = readRows(doc);
   let current = arrange(rows);
+  let seeds = seedState(doc);
   const onTransaction = (transaction: Y.Transaction): void => {
     const changes: Change[] = [];
+    const before = seeds;
+    seeds = seedState(doc);
+    if (seeds !== before) {
+      Object.assign(rows, readRows(doc));
+      changes.push({ root: 'meta' });
+    }
     for (const [type, keys] of transaction.changed) {
       const at = locate(type);
       const root = names.get(at.root);
@@ -52,6 +60,11 @@ export function watchMeeting(
     },
     dispose: () => doc.off('afterTransaction', onTransaction),
   };
+}
+
+/** What decides for every entity which of its seeds count. */
+function seedState(doc: Y.Doc): string {
+  return `${floorOf(doc)} ${rankOfSchema5(doc)}`;
 }
 
 /** Where in the document a changed type is. Goes up only, which stays cheap in the longest text. */

@@ -10,13 +10,14 @@ import { isHeadcount, isVotingRules } from '../text/result-attr.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
 import { type Entity, isEntityId } from './schema.ts';
+import { fieldOf } from './values.ts';
 
 type Reader = (entity: Entity, name: string, field: Field) => unknown;
 
 const valid =
   (isValid: (value: unknown, field: Field) => unknown): Reader =>
   (entity, name, field) => {
-    const value = entity.get(name);
+    const value = fieldOf(entity, name);
     return isValid(value, field) ? value : field.default;
   };
 const textThat = (test: (text: string) => boolean): Reader =>
@@ -38,7 +39,8 @@ const READERS: Readonly<Record<FieldType, Reader>> = {
   integer: valid(Number.isSafeInteger),
   headcount: valid(isHeadcount),
   recurrence: valid((value) => parseRecurrence(value)),
-  tracker: (entity, name) => (entity.has(name) ? trackerLine(entity.get(name)) : undefined),
+  tracker: (entity, name) =>
+    fieldOf(entity, name) === undefined ? undefined : trackerLine(fieldOf(entity, name)),
   voting: valid((value) => value === null || isVotingRules(value)),
 };
 

@@ -1,14 +1,18 @@
 // Removing an entity marks it with a tombstone; nothing is taken out of the document. The tombstone lists what the remover
 // had seen of the entity, so that whatever a peer wrote in the meantime (a word of the minutes, a new title, a move) keeps
 // the entity. Undo clears the tombstone, and texts keep their identity throughout.
+//
+// A seed (values.ts) neither keeps an entity that a person removed, nor removes one that a person has edited.
 
 import * as Y from 'yjs';
+import { isDerivedClient, isRankedClient, rankOf, SEED, seedEntry, seedOf, TIERS } from '../crdt/ranks.ts';
 import type { CharId } from '../text/crdt/char-ids.ts';
 import { CONTEXT, DELETION } from '../text/crdt/model.ts';
 import { recordId } from '../text/crdt/read/records.ts';
-import { isDerivedClient } from './derived-writes.ts';
+import { derivationOf } from './derived-writes.ts';
 import { ownClients } from './own-clients.ts';
-import { type Entity, REMOVED } from './schema.ts';
+import { type Entity, metaOf, REMOVED } from './schema.ts';
+import { isOwnValue, setSeed, writesSeed } from './values.ts';
 
 /** For each Yjs client the clock up to which its changes to the entity were known. */
 interface Tombstone {
@@ -24,8 +28,49 @@ function writeTombstone(entity: Entity, seen: Tombstone['seen']): void {
   entity.set(REMOVED, { seen } satisfies Tombstone);
 }
 
+/** The seed of `meta` that holds the rank of the highest complete seed, and the seed of an entity that must reach it. */
+export const [FLOOR, SHOWN] = ['floor', 'shown'];
+/** The value of `SHOWN` in an entity that a seed has removed. */
+export const DROPPED = -1;
+/** A person's mark on a seeded entity that they have referred to. */
+export const KEPT = 'kept';
+
+export function floorOf(doc: Y.Doc | null): number {
+  const floor = doc && seedOf(metaOf(doc), FLOOR);
+  return typeof floor === 'number' && Number.isSafeInteger(floor) ? floor : 0;
+}
+
 export function markRemoved(entity: Entity): void {
-  writeTombstone(entity, clocksIn(entity));
+  if (writesSeed(entity, SHOWN)) setSeed(entity, SHOWN, DROPPED);
+  else writeTombstone(entity, clocksIn(entity));
+}
+
+/** Takes a removal back. A seed takes back only that of another seed. */
+export function markShown(entity: Entity): void {
+  if (!writesSeed(entity, SHOWN)) entity.set(REMOVED, false);
+  else setSeed(entity, SHOWN, Math.max(rankOf(TIERS.change), floorOf(entity.doc)));
+}
+
+/** Keeps a seeded entity that a person's edit refers to, as attendance does to a person. A person may still remove it. */
+export function keepSeeded(entity: Entity | null): void {
+  if (entity && seedEntry(entity, SHOWN) && !derivationOf(entity.doc) && !isEdited(entity))
+    entity.set(KEPT, true);
+}
+
+/** Whether the seeds leave the entity out. */
+function isDropped(entity: Entity): boolean {
+  const shown = seedOf(entity, SHOWN);
+  if (typeof shown === 'number') return shown < floorOf(entity.doc);
+  // The only seed that has it does not count.
+  if (entity.has(SEED + SHOWN) && !['order', 'date', 'name'].some((name) => entity.has(name))) return true;
+  // A standing agenda of schema 5 has it, and a later one does not. People who joined, and slots, are derived alike.
+  const isStanding = entity.has('day') || (entity.has('block') && !entity.get('parent'));
+  return isStanding && isDerivedClient(entity._item?.id.client ?? 0) && floorOf(entity.doc) > 0;
+}
+
+/** Whether a later seed than the one that added the entity lacks it, though none has removed it. */
+export function isLeftOut(entity: Entity): boolean {
+  return seedOf(entity, SHOWN) !== DROPPED && !seenBy(entity.get(REMOVED)) && isRemoved(entity);
 }
 
 /** The mark of an addition that is taken back: whatever anybody else put into the entity keeps it. */
@@ -40,19 +85,30 @@ export function renewMark(entity: Entity): void {
 }
 
 /** Whether a person has written in this part of an entity, which derived writes made. */
-export function isEdited(part: Y.AbstractType<unknown>): boolean {
+export function isEdited(part: Entity | Y.AbstractType<unknown>): boolean {
   return !eachPart(part as Entity, ({ id }) => isDerivedClient(id.client));
 }
 
-/** Somebody removed it, whether or not it is still shown for what others put into it. */
+/** Somebody or a seed removed it, whether or not it is still shown for what others put into it. */
 export function isMarked(entity: Entity): boolean {
-  return seenBy(entity.get(REMOVED)) !== null;
+  return seenBy(entity.get(REMOVED)) !== null || isDropped(entity);
 }
 
 export function isRemoved(entity: Entity): boolean {
+  const isCovered = coverOf(entity);
+  if (isCovered) return eachPart(entity, isCovered, true);
+  return isDropped(entity) && !isOwnValue(entity, REMOVED) && !isEdited(entity);
+}
+
+/** Says which parts the entity's tombstone covers; `null` if it has none that counts. */
+function coverOf(entity: Entity): ((part: Part) => boolean) | null {
   const seen = seenBy(entity.get(REMOVED));
-  if (!seen) return false;
-  return eachPart(entity, (part) => isSeen(part, seen));
+  if (!seen) return null;
+  const isSeeded = seedEntry(entity, SHOWN) !== null;
+  if (isSeeded && !isOwnValue(entity, REMOVED)) return null;
+  // In a slot, a derived write brings a colleague's late words (merge-slots.ts).
+  const isIgnored = isSeeded ? isDerivedClient : isRankedClient;
+  return (part) => isIgnored(part.id.client) || isSeen(part, seen);
 }
 
 /**
@@ -60,12 +116,13 @@ export function isRemoved(entity: Entity): boolean {
  * removed it or brought it back.
  */
 export function decidedBy(entity: Entity): readonly number[] {
-  const seen = seenBy(entity.get(REMOVED));
+  const isCovered = coverOf(entity);
   const keeping = new Set<number>();
-  eachPart(entity, (part) => {
-    if (seen && !isSeen(part, seen)) keeping.add(part.id.client);
+  const note = (part: Part): true => {
+    if (isCovered && !isCovered(part)) keeping.add(part.id.client);
     return true;
-  });
+  };
+  eachPart(entity, note, true);
   const mark = entity._map.get(REMOVED);
   return keeping.size === 0 && mark ? [mark.id.client] : [...keeping];
 }
@@ -95,7 +152,7 @@ function ownClock(entity: Entity): Record<string, number> {
 }
 
 /** Visits what stands in the entity now, the mark itself excepted, until `visit` says no; whether it never did. */
-function eachPart(entity: Entity, visit: (part: Part) => boolean): boolean {
+function eachPart(entity: Entity, visit: (part: Part) => boolean, skipsKept = false): boolean {
   const own = entity._item;
   const stack: Y.Item[] = own ? [own] : [];
   for (let part = stack.pop(); part; part = stack.pop()) {
@@ -103,7 +160,7 @@ function eachPart(entity: Entity, visit: (part: Part) => boolean): boolean {
     if (!(part.content instanceof Y.ContentType)) continue;
     const type: Y.AbstractType<unknown> = part.content.type;
     for (const [key, field] of type._map) {
-      if (field.deleted || (type === entity && key === REMOVED)) continue;
+      if (field.deleted || (type === entity && (key === REMOVED || (skipsKept && key === KEPT)))) continue;
       // A record that a purge wrote again is no new edit.
       const isRewritten =
         field.origin && type instanceof Y.Text && [DELETION, CONTEXT].includes(key[0] ?? '');

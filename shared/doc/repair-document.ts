@@ -22,6 +22,7 @@ import {
   writersOf,
 } from './schema.ts';
 import { fragment, writeRichText } from './texts.ts';
+import { fieldOf, setField } from './values.ts';
 
 /** Removing a flood uncovers what its entries hid. */
 const ROUNDS = 3;
@@ -69,14 +70,14 @@ function mendVersion(doc: Y.Doc, good: Y.Doc | null): void {
   if (!good || typeof version !== 'number') return;
   metaOf(doc).set('schema', version);
   // Who took the version away may have taken the rest along.
-  for (const field of META_FIELDS) if (!metaOf(doc).has(field)) mendValue(metaOf(doc), metaOf(good), field);
+  for (const field of META_FIELDS)
+    if (fieldOf(metaOf(doc), field) === undefined) mendValue(metaOf(doc), metaOf(good), field);
 }
 
 /** The good value; else none, which reads as the default. */
 function mendValue(entity: Entity, source: Entity | null, field: string): void {
-  const value = source?.get(field);
-  if (value !== undefined && valueProblem(field, value) === null) entity.set(field, value);
-  else entity.delete(field);
+  const value = fieldOf(source, field);
+  setField(entity, field, valueProblem(field, value) === null ? value : undefined);
 }
 
 function restoreEntity(doc: Y.Doc, root: EntityRoot, id: string, source: Entity | null): void {

@@ -7,6 +7,7 @@ import { formatClock } from '../domain/plan/plan-times.ts';
 import { findItem } from '../text/crdt/read/spans.ts';
 import { isRemoved } from './removal.ts';
 import { ENTITY_ROOTS, type Entity, entityOf, metaOf, rootOf } from './schema.ts';
+import { fieldOf, isOwnValue } from './values.ts';
 import { NUMBERS } from './vote-notes.ts';
 
 export interface Replaced {
@@ -22,7 +23,7 @@ const isEntered = ({ type, typed, internal }: Field): boolean =>
   typed || (ENTERED.includes(type) && !internal);
 
 function wordsOf(entity: Entity, field: string): unknown {
-  const value = entity.get(field);
+  const value = fieldOf(entity, field);
   if (typeof value !== 'number') return value;
   return field === 'start' ? formatClock(value) : String(value);
 }
@@ -36,7 +37,7 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
   const meta = { entity: metaOf(doc), fields: namesWhere(TABLES.meta, isEntered) };
   const noted = [meta, ...entities].flatMap(({ entity, fields }) =>
     fields.flatMap((field) => {
-      if (!entity) return [];
+      if (!entity || !isOwnValue(entity, field)) return [];
       const [was, write] = [wordsOf(entity, field), entity._map.get(field)?.lastId];
       return typeof was === 'string' && was !== '' && write ? { entity, field, was, write } : [];
     }),
@@ -44,7 +45,11 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
   return () =>
     noted.flatMap(({ entity, field, was, write }) => {
       const now = wordsOf(entity, field);
-      const isLost = typeof now === 'string' && now !== was && !followsFrom(entity, field, write);
+      const isLost =
+        typeof now === 'string' &&
+        now !== was &&
+        isOwnValue(entity, field) &&
+        !followsFrom(entity, field, write);
       const number = NUMBERS.find((name) => name === field);
       return isLost && !isRemoved(entity) ? { was, now, ...(number && { field: number }) } : [];
     });

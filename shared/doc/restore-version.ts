@@ -2,6 +2,7 @@
 // What is written down is restored; what happened (presses, attendance, comments) is not (RULES.md, D100 ff.).
 
 import * as Y from 'yjs';
+import { SEED } from '../crdt/ranks.ts';
 import { namesWhere } from '../domain/fields/field.ts';
 import { MEETING } from '../domain/fields/tables.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
@@ -39,6 +40,7 @@ import {
   VALUE_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
+import { fieldOf, membersIn, setField, writeMembers } from './values.ts';
 import { clocksOf } from './written-since.ts';
 
 const RESTORED = [
@@ -78,7 +80,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
         // What is gone still says where the things stand that it held; a removed day that holds something is even shown.
         const isHidden = isRemoved(source) && !there.has(id);
         if (isHidden && known) restoreValues(known, source, VALUE_FIELDS[root]);
-        const isListed = root === 'attachments' && !source.get('sha256');
+        const isListed = root === 'attachments' && !fieldOf(source, 'sha256');
         const written = isHidden ? [] : restoreEntity(doc, root, id, source, isListed ? FILE : []);
         const entity = entityOf(doc, root, id);
         if (isRemoved(source) && entity && !isRemoved(entity)) markRemoved(entity);
@@ -142,10 +144,10 @@ function spokenOf(record: MeetingRecord): ReadonlySet<string> {
 }
 
 /** Nothing of it is left to bring back. A day or block may still hold something. */
-function isErased(root: EntityRoot, { _map: fields }: Entity): boolean {
-  return (
-    root !== 'days' && root !== 'blocks' && ['title', 'name', 'value'].some((key) => fields.get(key)?.deleted)
-  );
+function isErased(root: EntityRoot, entity: Entity): boolean {
+  const isDeleted = (name: string): boolean =>
+    fieldOf(entity, name) === undefined && [name, SEED + name].some((key) => entity._map.get(key)?.deleted);
+  return root !== 'days' && root !== 'blocks' && ['title', 'name', 'value'].some(isDeleted);
 }
 
 /** Gives the texts that were written. */
@@ -164,11 +166,7 @@ function restoreEntity(
     source,
     VALUE_FIELDS[root].filter((field) => known === null || !except.includes(field)),
   );
-  for (const field of SET_FIELDS[root]) {
-    const [set, then] = [entity.get(field), source.get(field)];
-    if (set instanceof Y.Map && then instanceof Y.Map)
-      restoreValues(set, then, [...set.keys(), ...then.keys()]);
-  }
+  for (const field of SET_FIELDS[root]) writeMembers(entity, field, membersIn(source, field));
   const texts = textFieldsOf(root, entity).flatMap((field) => {
     const [text, then] = [fragment(entity.get(field)), fragment(source.get(field))];
     if (text && then) notingDeletion(text, () => writeRichText(text, readRichText(then).doc));
@@ -181,10 +179,8 @@ function restoreEntity(
 
 function restoreValues(map: Y.Map<unknown>, source: Y.Map<unknown>, fields: readonly string[]): void {
   for (const field of fields) {
-    const value = source.get(field);
-    if (value === map.get(field) || value instanceof Y.AbstractType) continue;
-    if (value === undefined) map.delete(field);
-    else map.set(field, value);
+    const value = fieldOf(source, field);
+    if (value !== fieldOf(map, field) && !(value instanceof Y.AbstractType)) setField(map, field, value);
   }
 }
 

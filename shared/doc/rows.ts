@@ -28,6 +28,7 @@ import { readRun } from './read-run.ts';
 import { readTable } from './read-table.ts';
 import { isRemoved } from './removal.ts';
 import { ENTITY_ROOTS, type Entity, type EntityRoot, entityOf, metaOf, rootOf, runOf } from './schema.ts';
+import { fieldOf } from './values.ts';
 import { readVersionFields } from './versions/read-version.ts';
 
 /** One entity as it stands in the document. `value` is ready to be shown, but for references and what is inside. */
@@ -89,7 +90,7 @@ const EXTRAS: Partial<Record<EntityRoot, Reader>> = {
 export function readRow<R extends EntityRoot>(doc: Y.Doc, root: R, id: string): RowOf[R] | null {
   const entity = entityOf(doc, root, id);
   if (!entity) return null;
-  const get = (field: string) => entity.get(field);
+  const get = (field: string) => fieldOf(entity, field);
   const value = { id, ...readTable<AnyTable>(TABLES[root], entity), ...EXTRAS[root]?.(get, entity) };
   return { ...readPosition(id, entity), value, ...readPlace(root, get) } as unknown as RowOf[R];
 }
@@ -110,7 +111,7 @@ function readPosition(id: string, entity: Entity): Omit<Row, 'value'> {
 }
 
 export function readOrder(entity: Entity): string {
-  const order = entity.get('order');
+  const order = fieldOf(entity, 'order');
   return typeof order === 'string' ? order : '~';
 }
 

@@ -1,12 +1,12 @@
 // THE layout of the Y.Doc of a meeting: its roots, and which fields of an entity are not plain values. Entities are
-// Y.Maps in a root Y.Map keyed by id; fields are last-writer-wins; a set is a Y.Map<member, order key>; a text is a
+// Y.Maps in a root Y.Map keyed by id; fields have two layers (values.ts); a set is a Y.Map<member, order key>; a text is a
 // Y.XmlFragment. Whatever else a document holds (fields, roots, kinds of entity) belongs to a newer version and stays.
 
 import * as Y from 'yjs';
 import { type Field, isSet, namesWhere } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
 
-export const SCHEMA_VERSION = 5;
+export const SCHEMA_VERSION = 6;
 
 export const ENTITY_ROOTS = [
   'logistics',
@@ -23,6 +23,10 @@ export const ENTITY_ROOTS = [
 ] as const;
 
 export type EntityRoot = (typeof ENTITY_ROOTS)[number];
+
+/** The roots that repeat from one meeting of a series to the next. */
+export const PLAN_ROOTS = ['logistics', 'people', 'days', 'blocks', 'items', 'attachments'] as const;
+
 export type Entity = Y.Map<unknown>;
 
 type FieldNames = Readonly<Record<EntityRoot, readonly string[]>>;

@@ -23,6 +23,7 @@ import {
   TEXT_FIELDS,
 } from './schema.ts';
 import { fragment, writeRichText } from './texts.ts';
+import { writeSchema } from './upgrade.ts';
 
 const PLACE_FIELDS: readonly string[] = ['order', 'day', 'block', 'parent'];
 /** The fields in which '' differs from the default, such as an apology without a reason. */
@@ -38,9 +39,10 @@ export function seedRecord(doc: Y.Doc, record: MeetingRecord): void {
       .map((id) => ({ root, id, shell: shellOf(root, id), from: entityIn(source, root, id) })),
   );
   const updates: Uint8Array[] = [];
-  if (metaOf(doc).size === 0)
+  const isNew = metaOf(doc).size === 0;
+  if (isNew)
     for (const [name, value] of metaOf(source))
-      updates.push(hashedUpdate([], (to) => metaOf(to).set(name, value)));
+      if (name !== 'schema') updates.push(hashedUpdate([], (to) => metaOf(to).set(name, value)));
   for (const { root, id, shell, from } of missing)
     for (const fill of partsOf(root, from))
       updates.push(hashedUpdate([shell], (to) => fill(entityIn(to, root, id))));
@@ -61,6 +63,7 @@ export function seedRecord(doc: Y.Doc, record: MeetingRecord): void {
     doc,
     () => {
       for (const update of updates) Y.applyUpdate(doc, update, IMPORTED);
+      if (isNew) writeSchema(doc);
     },
     IMPORTED,
     false,
@@ -78,8 +81,8 @@ export function seedEntity(doc: Y.Doc, root: EntityRoot, id: string, fields: obj
 }
 
 /**
- * A write for each value, set and text that is not empty. Of two seeds that differ, one wins over the other and over
- * what was edited on top of it, so they must be rivals only where they really differ.
+ * A write for each value, set and text that is not empty. Of two records that differ, one wins by chance,
+ * so they must be rivals only where they really differ.
  */
 function partsOf(root: EntityRoot, from: Entity): readonly ((to: Entity) => unknown)[] {
   return [...from].flatMap(([name, value]): ((to: Entity) => unknown)[] => {
@@ -98,7 +101,7 @@ function partsOf(root: EntityRoot, from: Entity): readonly ((to: Entity) => unkn
   });
 }
 
-/** An entity with empty sets and texts. Its bytes must be the same in every release that shares a document schema. */
+/** An entity with empty sets and texts. Its bytes must be the same in every release. */
 export function shellOf(root: EntityRoot, id: string): Uint8Array {
   return hashedUpdate([], (to) => addEntity(to, root, id, {}));
 }

@@ -3,6 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
+import { isDerivedClient } from '../crdt/ranks.ts';
 import type { ItemId } from '../domain/ids.ts';
 import type { AgendaItem } from '../domain/meeting.ts';
 import { type CharId, isCount, isTuples } from '../text/crdt/char-ids.ts';
@@ -12,9 +13,9 @@ import type { Draft } from '../text/crdt/write/draft.ts';
 import { idOf } from '../text/crdt/write/edit-lines.ts';
 import { type Fields, LAYOUT_FIELDS } from '../text/flatten.ts';
 import { toInline } from '../text/runs.ts';
-import { isDerivedClient } from './derived-writes.ts';
 import { IMPORTED } from './origins.ts';
 import { type Entity, entityOf, rootOf } from './schema.ts';
+import { fieldOf } from './values.ts';
 
 export const ITEM_TEXTS = ['prep', 'minutes'] as const;
 export type TextName = (typeof ITEM_TEXTS)[number];
@@ -99,7 +100,7 @@ export function convertedRounds(doc: Y.Doc): ItemId[] {
 export function slotsOf(doc: Y.Doc, round: ItemId): Entity[] {
   return [...rootOf(doc, 'items').keys()].sort().flatMap((id) => {
     const slot = entityOf(doc, 'items', id);
-    return slot?.get('parent') === round ? [slot] : [];
+    return slot && fieldOf(slot, 'parent') === round ? [slot] : [];
   });
 }
 

@@ -2,7 +2,8 @@
 // the document alone: two peers who upgrade at once then write the same, and nothing gets in twice. It must not add to
 // lists or make sets, texts or entities.
 
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
+import { putRanked, rankOf, TIERS } from '../crdt/ranks.ts';
 import { UPGRADE } from './origins.ts';
 import { ENTITY_ROOTS, metaOf, rootOf, runOf, SCHEMA_VERSION } from './schema.ts';
 
@@ -28,6 +29,8 @@ export const UPGRADES: readonly Migration[] = [
   { to: 4 },
   // A review stores its ticks and notes in its own meeting. An old app would show finished work as open.
   { to: 5 },
+  // Seeds have keys of their own. The values of older occurrences are read where they stand.
+  { to: 6 },
 ];
 
 export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): VersionState {
@@ -44,9 +47,19 @@ export function upgrade(doc: Y.Doc, migrations: readonly Migration[] = UPGRADES)
   if (target === undefined) return false;
   doc.transact(() => {
     for (const { run } of due) run?.(doc);
-    metaOf(doc).set('schema', target);
+    writeSchema(doc, target);
   }, UPGRADE);
   return true;
+}
+
+/** The write is ranked by the version, so that it beats a lower one whenever that arrives. It leaves an untouched meeting untouched. */
+export function writeSchema(doc: Y.Doc, version: number = SCHEMA_VERSION): void {
+  const [meta, client] = [metaOf(doc), rankOf(TIERS.anchor) + version];
+  doc.transact((transaction) => {
+    if (Y.getState(doc.store, client) === 0) putRanked(transaction, client, meta, 'schema', version);
+    // A repair has written an older version over it.
+    if (meta.get('schema') !== version) meta.set('schema', version);
+  }, UPGRADE);
 }
 
 function pendingMigrations(doc: Y.Doc, migrations: readonly Migration[]): readonly Migration[] {

@@ -1,36 +1,42 @@
 // A meeting's history without what was deleted from it, for a file that still merges (RULES.md, D131 and D132).
 
 import * as Y from 'yjs';
+import { SEED } from '../crdt/ranks.ts';
 import { foldName } from '../domain/people/person-search.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { withholdText } from '../text/crdt/withhold.ts';
 import { textOf } from '../text/runs.ts';
+import { META_FIELDS } from './check-document.ts';
 import { eraseCommentCopies } from './comments/erase-comments.ts';
 import { claimsOf } from './people/read-claims.ts';
 import { purgeDeletedText } from './purge.ts';
 import { readRecord } from './record.ts';
-import { isRemoved } from './removal.ts';
+import { FLOOR, isRemoved, KEPT, SHOWN } from './removal.ts';
 import { takeOversOf } from './runners.ts';
 import {
   ENTITY_ROOTS,
   type Entity,
   type EntityRoot,
   entityOf,
+  metaOf,
   REMOVED,
   rootOf,
   textFieldsOf,
   VALUE_FIELDS,
 } from './schema.ts';
+import { STANDING } from './series/untouched.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
 import { clearTicketCache } from './ticket-cache.ts';
 import { checkVersion } from './upgrade.ts';
+import { deleteCoveredValues, fieldOf, setField } from './values.ts';
 
 /** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
 export const STRUCTURE = [
   ...[REMOVED, 'order', 'day', 'block', 'parent', 'kind', 'state', 'confidential'],
   ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom', 'anchor'],
+  ...[FLOOR, SHOWN, KEPT, STANDING],
 ];
 /** These are also hidden with what they belong to (D43). */
 const DEPENDENT: readonly EntityRoot[] = ['comments', 'attendance'];
@@ -57,6 +63,7 @@ export function withholdDeleted(copy: Y.Doc, doc: Y.Doc, { inShownTexts = true }
   const { json, ids, values } = shownBy(doc);
   const isShown = (value: string): boolean => values.has(value);
   const folded = foldName(json);
+  deleteCoveredValues(metaOf(copy), META_FIELDS);
   const outcomes = copy.transact((transaction) =>
     entitiesOf(copy).flatMap(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
@@ -69,7 +76,12 @@ export function withholdDeleted(copy: Y.Doc, doc: Y.Doc, { inShownTexts = true }
       if (NAMED.includes(root) && typeof addedAs === 'string' && !folded.includes(addedAs))
         entity.delete('addedAs');
       for (const [field, value] of [...entity])
-        if (isGone && !STRUCTURE.includes(field) && !(value instanceof Y.AbstractType)) entity.delete(field);
+        if (isGone && !STRUCTURE.includes(field.replace(SEED, '')) && !(value instanceof Y.AbstractType))
+          entity.delete(field);
+      deleteCoveredValues(
+        entity,
+        VALUE_FIELDS[root].filter((field) => !STRUCTURE.includes(field)),
+      );
       // Yjs keeps the key of a deleted entry, and a ticket is a key.
       const tickets = entity.get('tickets');
       return [...withheld, !(tickets instanceof Y.Map) || [...tickets._map.keys()].every(isShown)];
@@ -127,8 +139,8 @@ export function restoreWithheld(doc: Y.Doc, states: readonly [Uint8Array, Uint8A
         continue;
       // A quotation may have been erased on purpose.
       for (const field of VALUE_FIELDS[root])
-        if (field !== 'quote' && !entity.has(field) && source.has(field))
-          entity.set(field, source.get(field));
+        if (field !== 'quote' && fieldOf(entity, field) === undefined && fieldOf(source, field) !== undefined)
+          setField(entity, field, fieldOf(source, field));
       for (const field of textFieldsOf(root, entity)) {
         whole ??= decode(Y.encodeStateAsUpdate(other), withDeletions(side, NO_DELETIONS));
         const [text, all] = [fragment(entity.get(field)), fragment(entityOf(whole, root, id)?.get(field))];

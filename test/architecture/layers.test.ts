@@ -17,8 +17,9 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/base': [],
   'shared/i18n': ['shared/domain'],
   'shared/domain': ['shared/text', 'shared/base'],
-  'shared/text': ['shared/domain', 'shared/base'],
-  'shared/doc': ['shared/domain', 'shared/text', 'shared/base'],
+  'shared/crdt': [],
+  'shared/text': ['shared/crdt', 'shared/domain', 'shared/base'],
+  'shared/doc': ['shared/crdt', 'shared/domain', 'shared/text', 'shared/base'],
   'shared/publish': ['shared/grammar', 'shared/domain', 'shared/text', 'shared/base'],
   // A stored version is validated as a meeting's JSON is.
   'shared/publish/versions/open-version.ts': [
@@ -72,6 +73,7 @@ const LIVES_IN: Readonly<Record<string, readonly string[]>> = {
   dexie: ['renderer/storage'],
   'y-webrtc': ['renderer/sync'],
   yjs: [
+    'shared/crdt',
     'shared/doc',
     'shared/text/crdt',
     'renderer/session',

@@ -8,6 +8,7 @@ import { keepLineHere, withheldLines } from '../../../shared/doc/moved-lines.ts'
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { isRemoved } from '../../../shared/doc/removal.ts';
 import { allTexts } from '../../../shared/doc/texts.ts';
+import { fieldOf } from '../../../shared/doc/values.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { findPerson } from '../../../shared/domain/people/aliases.ts';
@@ -191,7 +192,7 @@ function pastedInto(source: SharedText, { chars }: Conflict): string | null {
         .layout()
         .lines.some(({ copies }) => copies?.some(({ overlap }) => overlap.chars === chars)),
   );
-  return found ? String(found.entity.get('title') || t('common.untitledItem')) : null;
+  return found ? String(fieldOf(found.entity, 'title') || t('common.untitledItem')) : null;
 }
 
 function firstWords(text: string): string {

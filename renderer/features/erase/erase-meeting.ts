@@ -4,7 +4,7 @@ import { eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { deleteNotesOn } from '../../../shared/doc/follow-up/review.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
-import { isUntouched } from '../../../shared/doc/series/read-register.ts';
+import { isUntouched } from '../../../shared/doc/series/untouched.ts';
 import { eraseFromVersions } from '../../../shared/doc/versions/later-changes.ts';
 import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import { passagesOnlyInVersions } from '../../../shared/domain/versions/frozen.ts';

@@ -32,7 +32,7 @@ import { MINUTE } from '../../../shared/domain/time.ts';
 import { keepPrivateMarks } from '../library/private-marks.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { whenIdle } from '../when-idle.ts';
-import { followStanding } from './follow-standing.ts';
+import { fixWhenHeld, followStanding } from './follow-standing.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 import { withheldTasksKeeper } from './withheld-tasks.ts';
 
@@ -49,7 +49,7 @@ export interface Followed {
 }
 
 export function followSeries(
-  services: Pick<SeriesServices, 'library' | 'now' | 'ownZone'>,
+  services: Pick<SeriesServices, 'library' | 'now' | 'ownZone' | 'me'>,
   { id, doc, meeting, mayEdit, onMarked }: Followed,
 ): Dispose {
   const off = createDisposer();
@@ -162,6 +162,7 @@ export function followSeries(
   // A line may also have been moved into a confidential item.
   off.add(all.subscribe(() => secretsOf(meeting.getState()) && passSecretsOn()));
   off.add(followStanding(services, doc, mayEdit));
+  off.add(fixWhenHeld(services, doc, meeting));
   off.add(all.subscribe(takeChanges));
   off.add(all.subscribe(mendCopies));
   off.add(all.subscribe(passMarksOn));

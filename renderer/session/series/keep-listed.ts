@@ -3,6 +3,7 @@
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { nameEntry } from '../../../shared/doc/commands/people.ts';
 import { applyClaim } from '../../../shared/doc/people/write-claims.ts';
+import { writeAsSeed } from '../../../shared/doc/series/seeds.ts';
 import {
   claimIn,
   latestClaim,
@@ -47,7 +48,7 @@ export async function spreadClaims(
       if (tried.has(attempt)) continue;
       tried.add(attempt);
       const listing = listingOf(rosters, user, claim);
-      await editStored(services)(meeting, (doc) => applyClaim(doc, listing));
+      await editStored(services)(meeting, (doc) => writeAsSeed(doc, (to) => applyClaim(to, listing)));
     }
   }
 }

@@ -7,14 +7,14 @@ import { mergedEntries } from '../../../shared/doc/commands/people.ts';
 import { readClaims } from '../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import { followStandingAgenda } from '../../../shared/doc/series/agenda.ts';
-import { isUntouched } from '../../../shared/doc/series/read-register.ts';
-import { type Source, sourceOf } from '../../../shared/doc/series/rival-seeds.ts';
+import { readOrderKeys } from '../../../shared/doc/series/order.ts';
+import { seedStanding } from '../../../shared/doc/series/seeds.ts';
+import { isUntouched, revisionOf } from '../../../shared/doc/series/untouched.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingId, PersonId } from '../../../shared/domain/ids.ts';
-import type { MeetingRecord, Person } from '../../../shared/domain/meeting.ts';
+import type { Person } from '../../../shared/domain/meeting.ts';
 import { ownPersonId } from '../../../shared/domain/people/claims.ts';
 import { plannedDayOf } from '../../../shared/domain/run/held-dates.ts';
 import { isDerivedId, occurrenceId, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
@@ -32,7 +32,7 @@ import { createDerived, editDocument, type SeriesServices, todayIn } from './ser
 /** How far the address of a meeting that has no document yet is recognised: days back, and occurrences from then on. */
 const [DAYS_BACK, MOST] = [35, 400];
 
-export type SeedServices = Pick<SeriesServices, 'library' | 'now'>;
+export type SeedServices = Pick<SeriesServices, 'library' | 'now' | 'ownZone'>;
 
 /** Without the entries that claims have merged, which follow their claim. */
 function mergedIn(doc: Y.Doc): readonly (Person & { mergedInto: PersonId })[] {
@@ -49,10 +49,11 @@ export async function standingFor(
   services: SeedServices,
   series: MeetingId,
   date: CalendarDate,
-): Promise<{ record: MeetingRecord; source: Source; seed: (doc: Y.Doc) => void }> {
-  const { standing, source, merged } = await services.library.readWith(series, (doc) => ({
+): Promise<{ revision: number; seed: (doc: Y.Doc) => void }> {
+  const { standing, ...source } = await services.library.readWith(series, (doc) => ({
     standing: labelDisputes(readRecord(doc)),
-    source: sourceOf(doc),
+    revision: revisionOf(doc),
+    orderKeys: readOrderKeys(doc),
     merged: mergedIn(doc),
   }));
   const planned = occurrenceRecord(series, standing, date, services.now());
@@ -62,7 +63,11 @@ export async function standingFor(
   );
   const content = JSON.stringify({ ...record, meta: { ...record.meta, createdAt: 0 } });
   const version = bytesToHex(sha256(utf8ToBytes(content))).slice(0, 16);
-  return { record, source, seed: (doc) => followStandingAgenda(doc, record, version, { ...source, merged }) };
+  const isLate = date < todayIn(services, record.meta.timeZone);
+  return {
+    revision: source.revision,
+    seed: (doc) => seedStanding(doc, record, { ...source, version, isLate }),
+  };
 }
 
 async function mayPlan({ library }: SeriesServices, series: MeetingId): Promise<boolean> {

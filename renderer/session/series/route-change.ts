@@ -13,6 +13,7 @@ import {
   rowsOf,
   withoutMarks,
 } from '../../../shared/doc/series/plan-rows.ts';
+import { fieldOf } from '../../../shared/doc/values.ts';
 import type { AgendaItem, Meeting, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { wasStarted } from '../../../shared/domain/run/run-log.ts';
@@ -101,7 +102,7 @@ function planOf(
   const standing = standingItems(series).map((item) => item.id);
   const repeats = (item: AgendaItem): boolean => standing.includes(item.id) || isNew?.(item) === true;
   // A merge of two people reaches the series by itself.
-  const people = state.people.filter((person) => !entityOf(doc, 'people', person.id)?.get('mergedInto'));
+  const people = state.people.filter((person) => !fieldOf(entityOf(doc, 'people', person.id), 'mergedInto'));
   const withoutTexts = { ...state, people, proposals: [], comments: [] } as unknown as MeetingRecord;
   const record = mapItems(withoutTexts, (item) => ({
     ...{ ...item, prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC },

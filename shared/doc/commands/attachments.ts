@@ -12,6 +12,7 @@ import { isPasted, placedFiles, placesOfPictures, withListedFiles } from '../pas
 import { readMeeting } from '../read-meeting.ts';
 import { isRemoved } from '../removal.ts';
 import { entityOf, REMOVED } from '../schema.ts';
+import { fieldOf } from '../values.ts';
 
 export type AttachmentFields = Partial<Omit<Attachment, 'id'>>;
 
@@ -60,7 +61,7 @@ export function attachFiles(
       const id = same?.id ?? addAttachment(doc, newId, { ...file, name, item });
       if (same) editEntity(doc, 'attachments', id, { name, item, pasted: false });
       if (old) {
-        const order = entityOf(doc, 'attachments', old.id)?.get('order');
+        const order = fieldOf(entityOf(doc, 'attachments', old.id), 'order');
         editEntity(doc, 'attachments', id, { order, label: old.label, confidential: old.confidential });
       }
       return { id, how: 'added' };
@@ -140,6 +141,6 @@ export function removeAttachment(doc: Y.Doc, id: AttachmentId): boolean {
 export function restoreAttachments(doc: Y.Doc, ids: readonly AttachmentId[]): void {
   for (const id of ids) {
     const file = entityOf(doc, 'attachments', id);
-    if (file?.get('sha256') && isRemoved(file)) file.set(REMOVED, false);
+    if (file && fieldOf(file, 'sha256') && isRemoved(file)) file.set(REMOVED, false);
   }
 }

@@ -3,7 +3,7 @@ import type { Presence } from '../../domain/attendance/attendance.ts';
 import type { AttendanceId, NewId, PersonId } from '../../domain/ids.ts';
 import { addEntity, command, patchEntity } from '../entity.ts';
 import { findEntity } from '../locate.ts';
-import { markRemoved } from '../removal.ts';
+import { keepSeeded, markRemoved } from '../removal.ts';
 
 /**
  * Makes what is recorded of a person say `after` where it said `before`, by the fewest writes: what others record at the
@@ -18,6 +18,7 @@ export function recordAttendance(
 ): boolean {
   if (!findEntity(doc, 'people', person)) return false;
   command(doc, () => {
+    if (after.length > 0) keepSeeded(findEntity(doc, 'people', person));
     const kept = new Set(after.map(({ spans }) => spans[0]));
     for (const { spans } of before) if (!kept.has(spans[0])) remove(doc, spans);
     for (const { from, to, left, note, spans } of after) {

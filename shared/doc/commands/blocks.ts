@@ -11,6 +11,7 @@ import { text } from '../read-fields.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { markRemoved } from '../removal.ts';
 import { entityOf } from '../schema.ts';
+import { fieldOf } from '../values.ts';
 import { markItemRemoved } from './items.ts';
 
 type BlockPatch = Partial<Omit<Block, 'id' | 'moderators' | 'items'>>;
@@ -74,7 +75,7 @@ export function markBlockRemoved(doc: Y.Doc, block: Block): void {
 function orderKeyInDay(doc: Y.Doc, day: DayId, id: BlockId, index?: number): string {
   const days = aliasesOf(doc, 'days');
   return orderKeyAt(doc, 'blocks', blocksOf(doc, day), { id, index }, (block) =>
-    isSame(days, block.get('day'), day),
+    isSame(days, fieldOf(block, 'day'), day),
   );
 }
 

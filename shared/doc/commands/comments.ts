@@ -12,6 +12,7 @@ import { writeComment } from '../comments/write-comment.ts';
 import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
+import { keepSeeded } from '../removal.ts';
 import { readRow } from '../rows.ts';
 import { entityOf } from '../schema.ts';
 import { itemText } from '../texts.ts';
@@ -42,6 +43,7 @@ export function commentOnPassage(
     const comment = entityOf(doc, 'comments', id);
     comment?.set('anchor', JSON.stringify([anchor]));
     comment?.set('quote', quote);
+    keepSeeded(entityOf(doc, 'items', anchor[0]));
     return id;
   });
 }

@@ -8,6 +8,7 @@ import { findEntity, orderKeyAt } from '../locate.ts';
 import { readItemPlaces } from '../read-item-places.ts';
 import type { ItemPlace } from '../rows.ts';
 import type { Entity } from '../schema.ts';
+import { fieldOf } from '../values.ts';
 
 /** Before the item that is at `index` once those that move are taken out; the end is the length of the list. */
 export interface BlockPlace {
@@ -75,7 +76,8 @@ function placeInBlock(
 ): PlaceFields | null {
   if (!findEntity(doc, 'blocks', block)) return null;
   const aliases = aliasesOf(doc, 'blocks');
-  const belongs = (item: Entity) => isSame(aliases, item.get('block'), block) && !item.get('parent');
+  const belongs = (item: Entity) =>
+    isSame(aliases, fieldOf(item, 'block'), block) && !fieldOf(item, 'parent');
   return { block, parent: null, order: orderKeyAt(doc, 'items', shown, { id, index }, belongs) };
 }
 
@@ -89,7 +91,7 @@ function placeInRound(
   const blocks = arrangeItems(readItemPlaces(doc));
   const holder = findPlaced(blocks, round);
   if (holder?.row.value.kind !== 'round' || round === id || findPlaced(blocks, id)?.slots.length) return null;
-  const belongs = (slot: Entity) => slot.get('parent') === round;
+  const belongs = (slot: Entity) => fieldOf(slot, 'parent') === round;
   // The block is kept as the place to fall back to, should the round never arrive at a peer.
   return {
     block: holder.block,

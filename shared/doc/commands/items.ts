@@ -13,6 +13,7 @@ import { readMeeting } from '../read-meeting.ts';
 import { readRun } from '../read-run.ts';
 import { decidedBy, isRemoved, markRemoved } from '../removal.ts';
 import { type Entity, entityOf, REMOVED, rootOf, runOf } from '../schema.ts';
+import { fieldOf } from '../values.ts';
 import { type PlaceOrEnd, placeItem } from './item-places.ts';
 
 export type ItemFields = Partial<Omit<AgendaItem, 'id' | 'slots'>>;
@@ -59,7 +60,7 @@ export function editItem(doc: Y.Doc, id: ItemId, patch: ItemPatch): boolean {
   return change(doc, 'items', id, (item) => {
     patchEntity(item, values);
     if (tickets) setMembers(item, 'tickets', tickets);
-    if (patch.confidential === false && item.get('parent')) leaveFormerRound(doc, id, item);
+    if (patch.confidential === false && fieldOf(item, 'parent')) leaveFormerRound(doc, id, item);
   });
 }
 
@@ -89,7 +90,7 @@ export function moveItem(doc: Y.Doc, id: ItemId, to: PlaceOrEnd, shown?: readonl
   const item = findEntity(doc, 'items', id);
   if (!item) return false;
   // Only a sub-slot can be confidential through its place, and looking for that takes long in a large meeting.
-  return (item.get('parent') ? keepingConfidential : command)(doc, () => {
+  return (fieldOf(item, 'parent') ? keepingConfidential : command)(doc, () => {
     const place = placeItem(doc, id, to, shown);
     if (place) replaceFields(item, place);
     return place !== null;
@@ -112,7 +113,7 @@ export function bringBackItem(doc: Y.Doc, id: ItemId): boolean {
   const [remover] = decidedBy(item);
   const slots = [...rootOf(doc, 'items').keys()]
     .flatMap((other) => entityOf(doc, 'items', other) ?? [])
-    .filter((slot) => slot.get('parent') === id && isRemoved(slot) && decidedBy(slot)[0] === remover);
+    .filter((slot) => fieldOf(slot, 'parent') === id && isRemoved(slot) && decidedBy(slot)[0] === remover);
   command(doc, () => {
     for (const entity of [item, ...slots]) entity.set(REMOVED, false);
   });

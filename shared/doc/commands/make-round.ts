@@ -30,6 +30,7 @@ import {
   type TextName,
 } from '../slot-sources.ts';
 import { fragment, itemText, writeRichText } from '../texts.ts';
+import { fieldOf } from '../values.ts';
 import type { PlaceFields } from './item-places.ts';
 import { editItem } from './items.ts';
 
@@ -56,7 +57,7 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): bo
   const block = blocks.find(({ items }) => items.some((item) => item.id === id));
   if (!block || slots.length === 0) return false;
   const last = block.items.find((item) => item.id === id)?.slots.at(-1);
-  const lastOrder = last && entityOf(doc, 'items', last.id)?.get('order');
+  const lastOrder = last && fieldOf(entityOf(doc, 'items', last.id), 'order');
   let order = typeof lastOrder === 'string' ? lastOrder : null;
   const follow = followWords(doc);
   const seeded = slots.map((slot) => {

@@ -10,11 +10,13 @@ import { findPerson, idsOf, type MergedPerson } from '../../domain/people/aliase
 import { findByName, foldName } from '../../domain/people/person-search.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
 import { additionFields, aliasesOf, editCopies } from '../duplicates/copies.ts';
-import { command, patchEntity, setMembers } from '../entity.ts';
+import { command, membersOf, patchEntity, setMembers } from '../entity.ts';
 import { findEntity } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
+import { isMarked, keepSeeded, markShown } from '../removal.ts';
 import { readRow } from '../rows.ts';
-import { type EntityRoot, entityOf, REMOVED } from '../schema.ts';
+import { type EntityRoot, entityOf } from '../schema.ts';
+import { fieldOf } from '../values.ts';
 
 export type PersonFields = Partial<Omit<Person, 'id' | 'guestOf'>>;
 
@@ -85,9 +87,12 @@ export function mergedEntries(doc: Y.Doc, person: MergedPerson): readonly Person
 /** Takes back the merge of the entry `id` into another. */
 export function separatePerson(doc: Y.Doc, id: PersonId): boolean {
   const person = findPerson(readMeeting(doc).people, id);
-  if (!person || !entityOf(doc, 'people', id)?.get('mergedInto')) return false;
+  if (!person || !fieldOf(entityOf(doc, 'people', id), 'mergedInto')) return false;
   command(doc, () =>
-    editCopies(doc, 'people', id, (entity) => patchEntity(entity, { mergedInto: null, [REMOVED]: false })),
+    editCopies(doc, 'people', id, (entity) => {
+      patchEntity(entity, { mergedInto: null });
+      if (isMarked(entity)) markShown(entity);
+    }),
   );
   return true;
 }
@@ -122,6 +127,8 @@ function setPeople(
   people: readonly PersonId[],
 ): boolean {
   return change(doc, root, id, (entity) => {
+    const known = membersOf(entity, field);
+    for (const person of people) if (!known.includes(person)) keepSeeded(entityOf(doc, 'people', person));
     setMembers(entity, field, people, (person) => findEntity(doc, 'people', person) === null);
   });
 }

@@ -18,12 +18,13 @@ import { sameValue } from '../../text/flatten.ts';
 import { RESULT } from '../../text/result-attr.ts';
 import { command, patchEntity } from '../entity.ts';
 import { WRITER } from '../origins.ts';
-import { writeUnattended } from '../people/write-claims.ts';
 import { momentOfVote, readVotes, type StoredVote } from '../read-floor.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { isRemoved } from '../removal.ts';
 import { readMeta } from '../rows.ts';
 import { metaOf } from '../schema.ts';
+import { writeAsSeed } from '../series/seeds.ts';
+import { restateFields } from '../values.ts';
 import { NUMBERS, readVoteNote, type VoteNote, writeVoteNote } from '../vote-notes.ts';
 import { noteActivity } from './run.ts';
 
@@ -32,7 +33,8 @@ const CORRECTION = 5 * MINUTE;
 
 /** Copies the series' rules into its meeting, so that a guest of that meeting counts by them too. It is nobody's edit. */
 export function followVotingRules(doc: Y.Doc, rules: VotingRules | null): void {
-  if (!sameValue(readMeta(doc).voting, rules)) writeUnattended(doc, (to) => metaOf(to).set('voting', rules));
+  if (!sameValue(readMeta(doc).voting, rules))
+    writeAsSeed(doc, (to) => restateFields(metaOf(to), { voting: rules }));
 }
 
 /** Call it when a vote is first recorded, and when it is given the current rules and attendance. */

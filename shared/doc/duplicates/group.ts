@@ -1,9 +1,9 @@
 // Finds the entities that several people added independently and that mean the same thing. Each copy stays in the
 // document and reading shows them as one, so merging writes nothing and depends only on the updates (RULES.md, D120).
 
+import { compare } from '../../base/sorted.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { push } from '../arrange-items.ts';
-import { compare } from '../entity.ts';
 import type { Row, RowOf } from '../rows.ts';
 
 export type MergedRoot = 'people' | 'days' | 'blocks' | 'next';

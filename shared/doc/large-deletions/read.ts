@@ -11,6 +11,7 @@ import { indexOf, layoutOf } from '../../text/crdt/read/text-index.ts';
 import { isRemoved } from '../removal.ts';
 import { entityOf, largeDeletionsOf, REMOVED } from '../schema.ts';
 import { allTexts, fragment, itemText } from '../texts.ts';
+import { fieldOf } from '../values.ts';
 
 const MANY_LINES = 6;
 const MANY_LETTERS = 1_000;
@@ -164,7 +165,7 @@ export function readDeletions(
     const { lines, missing, isLarge } = loss;
     const { client, isCut, place } = note;
     const titles = (place ? [place.id] : removedItems(doc, note))
-      .map((each) => entityOf(doc, place?.root ?? 'items', each)?.get('title'))
+      .map((each) => fieldOf(entityOf(doc, place?.root ?? 'items', each), 'title'))
       .map((title) => (typeof title === 'string' ? title : ''));
     return { id, client, titles, lines, isCut, isLarge, excerpt: excerptOf(missing) };
   });

@@ -6,6 +6,7 @@ import type { PersonId } from '../../domain/ids.ts';
 import { LOCAL } from '../origins.ts';
 import * as read from '../read-fields.ts';
 import { entityOf, rootOf } from '../schema.ts';
+import { fieldOf } from '../values.ts';
 
 export interface Merge {
   readonly id: PersonId;
@@ -20,7 +21,9 @@ export function watchMerges(doc: Y.Doc, onMerges: (merges: readonly Merge[]) => 
     const merges = events.flatMap(({ path, keys }): Merge[] => {
       if (path.length !== 1 || !keys.has('mergedInto')) return [];
       const id = path[0] as PersonId;
-      return [{ id, into: (read.text(entityOf(doc, 'people', id)?.get('mergedInto')) as PersonId) || null }];
+      return [
+        { id, into: (read.text(fieldOf(entityOf(doc, 'people', id), 'mergedInto')) as PersonId) || null },
+      ];
     });
     if (merges.length > 0) onMerges(merges);
   };

@@ -7,21 +7,21 @@ import { findPerson } from '../../domain/people/aliases.ts';
 import type { Claim } from '../../domain/people/claim.ts';
 import { type Listing, ownPersonId } from '../../domain/people/claims.ts';
 import { isMember } from '../../domain/voting/quorum.ts';
-import { editPerson, separatePerson } from '../commands/people.ts';
+import { change } from '../change.ts';
+import { separatePerson } from '../commands/people.ts';
 import { writeDerived } from '../derived-writes.ts';
 import { lastKey } from '../entity.ts';
+import { requireFields } from '../limits.ts';
 import { WRITER } from '../origins.ts';
 import { readMeeting } from '../read-meeting.ts';
-import { isRemoved } from '../removal.ts';
-import { entityOf, metaOf } from '../schema.ts';
-import { seedEntity } from '../seed-record.ts';
-import { isUntouched } from '../series/read-register.ts';
+import { isLeftOut, isRemoved, keepSeeded } from '../removal.ts';
+import { entityOf } from '../schema.ts';
+import { entityIn, seedEntity } from '../seed-record.ts';
+import { isPlanFixed, seedJoined } from '../series/seeds.ts';
+import { followsSeries } from '../series/untouched.ts';
+import { restateFields, setField } from '../values.ts';
 import { makeGuest } from './make-guest.ts';
 import { claimsOf, readClaim, readClaims } from './read-claims.ts';
-
-export function followsSeries(doc: Y.Doc): boolean {
-  return metaOf(doc).has('standing') && isUntouched(doc);
-}
 
 /** For what the app writes by itself: it is no step to undo, and leaves an untouched occurrence untouched. */
 export function writeUnattended(doc: Y.Doc, edit: (doc: Y.Doc) => void): void {
@@ -37,6 +37,7 @@ export function addAttendee(
   const [id] = ids;
   if (!id || name === '' || ids.some((each) => entityOf(doc, 'people', each))) return false;
   seedEntity(doc, 'people', id, { kind: listedKind(doc, kind), name, order: lastKey(doc, 'people', id) });
+  seedJoined(doc, entityIn(doc, 'people', id));
   return true;
 }
 
@@ -62,6 +63,9 @@ function isNews(doc: Y.Doc, user: string, claim: Claim): boolean {
 /** Stores the claim, and lists its person under their name. Whether it was news. */
 export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
   const { user, claim, ids, name, kind } = listing;
+  const entry = ids.flatMap((each) => entityOf(doc, 'people', each) ?? [])[0];
+  // The meeting was started by somebody who had not heard of them yet.
+  if (entry && isPlanFixed(doc) && isLeftOut(entry)) writeUnattended(doc, () => keepSeeded(entry));
   if (!isNews(doc, user, claim)) return false;
   const before = readClaim(claimsOf(doc).get(user));
   const own = ownPersonId(user);
@@ -76,14 +80,19 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
     const { people } = readMeeting(to);
     const [person, visitor] = [findPerson(people, id), findPerson(people, own)];
     if (!person) return;
-    if (isNew && person.kind === 'named') editPerson(to, person.id, { kind: listedKind(to, kind) });
+    if (isNew && person.kind === 'named') restate(to, person.id, { kind: listedKind(to, kind) });
     // A guest who then picks a name that was only mentioned, as a speaker's is, stays a guest.
     if (isNew && person.kind === 'named' && visitor?.kind === 'guest') makeGuest(to, person, visitor.guestOf);
-    if (name !== '' && (isNew || before.name !== claim.name)) editPerson(to, person.id, { name });
+    if (name !== '' && (isNew || before.name !== claim.name)) restate(to, person.id, { name });
     const given = isNew && person.id !== own && entityOf(to, 'people', own);
-    if (given && !isRemoved(given)) given.set('mergedInto', person.id);
+    if (given && !isRemoved(given)) setField(given, 'mergedInto', person.id);
   });
   return true;
+}
+
+function restate(doc: Y.Doc, id: string, fields: Partial<Pick<Person, 'name' | 'kind'>>): void {
+  requireFields(doc, fields);
+  change(doc, 'people', id, (entity) => restateFields(entity, fields));
 }
 
 /** Gives back an entry that was claimed by mistake. */
@@ -94,6 +103,5 @@ function release(doc: Y.Doc, user: string, { person, was }: Claim): void {
   const isShared = Object.entries(readClaims(doc)).some(
     ([other, claim]) => other !== user && claim.person === person,
   );
-  if (was && !isShared)
-    editPerson(doc, person, { name: was.name, ...(was.isMentioned && { kind: 'named' }) });
+  if (was && !isShared) restate(doc, person, { name: was.name, ...(was.isMentioned && { kind: 'named' }) });
 }

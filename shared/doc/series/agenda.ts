@@ -3,9 +3,8 @@
 import * as Y from 'yjs';
 import { pick } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
-import type { DayId, ItemId, NewId, PersonId } from '../../domain/ids.ts';
-import type { Block, MeetingRecord, Person, RecordItem } from '../../domain/meeting.ts';
-import { findPerson } from '../../domain/people/aliases.ts';
+import type { DayId, ItemId, NewId } from '../../domain/ids.ts';
+import type { Block, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { isClosedSession } from '../../domain/plan/confidential.ts';
 import { freePlace } from '../../domain/plan/free-time.ts';
 import type { InboxTopic } from '../../domain/series/inbox.ts';
@@ -16,20 +15,19 @@ import { editEntity } from '../change.ts';
 import { addItem } from '../commands/items.ts';
 import { addPerson } from '../commands/people.ts';
 import { writeDerived } from '../derived-writes.ts';
-import { command, patchEntity } from '../entity.ts';
+import { command } from '../entity.ts';
 import { findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { restoreVersion } from '../restore-version.ts';
-import { type EntityRoot, entityOf, metaOf } from '../schema.ts';
-import { entityIn, seedEntity, seedRecord } from '../seed-record.ts';
+import { type EntityRoot, entityOf, PLAN_ROOTS } from '../schema.ts';
+import { seedRecord } from '../seed-record.ts';
 import { itemText, writeRichText } from '../texts.ts';
-import { newestRevision, noteSeed, printsOf } from './rival-seeds.ts';
+import { keepOrderKeys, readOrderKeys } from './order.ts';
 
-const PLAN: readonly EntityRoot[] = ['logistics', 'people', 'days', 'blocks', 'items', 'attachments'];
-
-function restorePlan(doc: Y.Doc, record: MeetingRecord, roots = PLAN): void {
+function restorePlan(doc: Y.Doc, record: MeetingRecord, roots: readonly EntityRoot[] = PLAN_ROOTS): void {
   const version = new Y.Doc();
   seedRecord(version, record);
+  keepOrderKeys(version, readOrderKeys(doc));
   restoreVersion(doc, version, derivedIds('plan'), roots);
   version.destroy();
 }
@@ -47,41 +45,8 @@ export function setStandingItems(doc: Y.Doc, record: MeetingRecord): void {
   restorePlan(
     doc,
     record,
-    PLAN.filter((root) => root !== 'people'),
+    PLAN_ROOTS.filter((root) => root !== 'people'),
   );
-}
-
-interface Standing {
-  readonly revision: number;
-  /** The entries that the series has merged into others. */
-  readonly merged: readonly (Person & { readonly mergedInto: PersonId })[];
-}
-
-/** Brings an untouched occurrence up to what its series gives now. `version` stands for `record`. */
-export function followStandingAgenda(
-  doc: Y.Doc,
-  record: MeetingRecord,
-  version: string,
-  series?: Standing,
-): void {
-  if (metaOf(doc).get('standing') === version) return;
-  // A colleague's device knew more of the series than this one does.
-  if (series && series.revision < newestRevision(doc)) return;
-  const { language, seriesLanguage } = record.meta;
-  const isNew = metaOf(doc).size === 0;
-  // A device that has missed a merge lists the entry again. It then reads as the person into whom it was merged.
-  const merged = series?.merged.filter(({ mergedInto }) => findPerson(record.people, mergedInto)) ?? [];
-  seedRecord(doc, record);
-  for (const { id, name, kind, mergedInto } of merged)
-    if (!entityOf(doc, 'people', id)) seedEntity(doc, 'people', id, { name, kind, mergedInto });
-  const prints = series && printsOf(record);
-  writeDerived(doc, (to) => {
-    for (const { id, mergedInto } of merged) patchEntity(entityIn(to, 'people', id), { mergedInto });
-    if (!isNew) restorePlan(to, record);
-    if (series && prints) noteSeed(to, series.revision, prints);
-    if (!isNew) patchEntity(metaOf(to), { language, seriesLanguage });
-    metaOf(to).set('standing', version);
-  });
 }
 
 /** Marks items, proposals, days and blocks as confidential, and the items that were scheduled from them. */

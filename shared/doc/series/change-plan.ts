@@ -1,16 +1,16 @@
-// Makes a change of the plan in another document of the series, with the fewest writes.
+// Makes a change of the plan in another document of the series, with the fewest writes. In a meeting they are seeds.
 
 import * as Y from 'yjs';
-import type { ItemId, PersonId } from '../../domain/ids.ts';
+import type { PersonId } from '../../domain/ids.ts';
 import { change, removeEntity } from '../change.ts';
 import { removePerson } from '../commands/people.ts';
 import { command, patchEntity, replaceFields, setMembers } from '../entity.ts';
-import { keysFor } from '../order-key.ts';
+import { keysKeeping } from '../order-key.ts';
 import { readMeeting } from '../read-meeting.ts';
-import { isEdited } from '../removal.ts';
-import { type Entity, entityOf, metaOf, REMOVED } from '../schema.ts';
+import { markShown } from '../removal.ts';
+import { type Entity, entityOf, metaOf } from '../schema.ts';
 import { shellOf } from '../seed-record.ts';
-import { itemText } from '../texts.ts';
+import { fieldOf, isOwnValue, restateFields, setField, writesSeed } from '../values.ts';
 import {
   changedFields,
   firstDate,
@@ -21,20 +21,39 @@ import {
   rowIn,
   rowsOf,
 } from './plan-rows.ts';
+import { writeAsSeed } from './seeds.ts';
 
 /** Returns the change that takes it back. */
 export function changePlan(doc: Y.Doc, wanted: PlanChange): PlanChange {
+  return writeAsSeed(doc, (to) => writeChange(to, wanted));
+}
+
+function writeChange(doc: Y.Doc, wanted: PlanChange): PlanChange {
   const was = rowsOf(readMeeting(doc));
   const now = mergeRows(was, onDate(wanted, firstDate(was)));
   // As in a seed: a colleague who gets the same entity from the standing agenda must not replace it.
   for (const { root, id } of now)
     if (root !== 'meta' && !entityOf(doc, root, id)) Y.applyUpdate(doc, shellOf(root, id));
   command(doc, () => {
-    for (const row of now) writeRow(doc, row, rowIn(was, row));
+    for (const row of now) {
+      const old = rowIn(was, row);
+      if (old && hasStandingStart(old, wanted.before)) moveStart(doc, row, old);
+      writeRow(doc, row, old);
+    }
     writeOrder(doc, was, now);
     for (const row of was) if (!rowIn(now, row)) removeRow(doc, row);
   });
   return { before: now, after: was };
+}
+
+/** A day's start is stored in its first item, so whoever puts another item first has written it without choosing a time. */
+function hasStandingStart(row: Row, standing: readonly Row[]): boolean {
+  const starts = [rowIn(standing, row), standing.find(({ root }) => root === 'items')];
+  return row.root === 'items' && starts.some((each) => (each?.fields.start ?? null) === row.fields.start);
+}
+
+function moveStart(doc: Y.Doc, { id, fields: { start } }: Row, was: Row): void {
+  if (start !== was.fields.start) change(doc, 'items', id, (item) => restateFields(item, { start }));
 }
 
 function writeRow(doc: Y.Doc, row: Row, was: Row | undefined): void {
@@ -43,7 +62,7 @@ function writeRow(doc: Y.Doc, row: Row, was: Row | undefined): void {
   const write = (entity: Entity): void => {
     for (const [name, value] of Object.entries(fields))
       if (Array.isArray(value)) setMembers(entity, name, value);
-      else if (value === undefined) entity.delete(name);
+      else if (value === undefined) setField(entity, name, undefined);
       else patchEntity(entity, { [name]: value });
   };
   if (row.root === 'meta') {
@@ -54,22 +73,29 @@ function writeRow(doc: Y.Doc, row: Row, was: Row | undefined): void {
       meta.get('kind') === 'series' &&
       (meta.get('series') ?? '') === was?.fields.title
     )
-      meta.set('series', fields.title);
+      setField(meta, 'series', fields.title);
     write(meta);
     return;
   }
-  if (!was) entityOf(doc, row.root, row.id)?.set(REMOVED, false);
+  const added = was ? null : entityOf(doc, row.root, row.id);
+  if (added) markShown(added);
   change(doc, row.root, row.id, write);
 }
 
-/** A list that has got or reordered rows gets new keys. A place is written whole (RULES.md, D14). */
+/** Only rows that are out of order get new keys. A place is written whole (RULES.md, D14). */
 function writeOrder(doc: Y.Doc, was: readonly Row[], now: readonly Row[]): void {
   const listOf = ({ root, fields }: Row): string => [root, fields.day, fields.block, fields.parent].join();
   const remaining = was.filter((row) => rowIn(now, row));
   const before = Map.groupBy(remaining, listOf);
   for (const [list, rows] of Map.groupBy(now, listOf)) {
     if (rows.every(({ id }, at) => before.get(list)?.[at]?.id === id)) continue;
-    const keys = keysFor(rows.map(({ id }) => id));
+    const keys = keysKeeping(
+      rows.map(({ root, id }) => {
+        const entity = root === 'meta' ? null : entityOf(doc, root, id);
+        const isFixed = entity !== null && writesSeed(entity, 'order') && isOwnValue(entity, 'order');
+        return { id, key: fieldOf(entity, 'order'), isFixed };
+      }),
+    );
     for (const [at, { root, id, fields }] of rows.entries()) {
       if (root === 'meta' || root === 'days') continue;
       const { day, block, parent } = fields;
@@ -79,13 +105,7 @@ function writeOrder(doc: Y.Doc, was: readonly Row[], now: readonly Row[]): void 
   }
 }
 
-/** An item in which somebody has prepared their meeting stays. */
 function removeRow(doc: Y.Doc, { root, id }: Row): void {
-  const isPrepared = (['prep', 'minutes'] as const).some((name) => {
-    const text =
-      root === 'items' && metaOf(doc).get('kind') !== 'series' && itemText(doc, id as ItemId, name);
-    return text && text.length > 0 && isEdited(text as Y.AbstractType<unknown>);
-  });
   if (root === 'people') removePerson(doc, id as PersonId);
-  else if (root !== 'meta' && !isPrepared) removeEntity(doc, root, id);
+  else if (root !== 'meta') removeEntity(doc, root, id);
 }

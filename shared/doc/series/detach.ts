@@ -1,10 +1,13 @@
 import type * as Y from 'yjs';
+import { SEED } from '../../crdt/ranks.ts';
 import { metaOf } from '../schema.ts';
+import { fieldOf, setField } from '../values.ts';
+import { STANDING } from './untouched.ts';
 
 /** For a copy, which must not stand in for its original, or count its tasks a second time. */
 export function detachFromSeries(doc: Y.Doc): void {
   const meta = metaOf(doc);
-  for (const name of ['repeat', 'seriesId', 'occurrence', 'standing']) meta.delete(name);
+  for (const name of ['repeat', 'seriesId', 'occurrence', STANDING, SEED + STANDING]) meta.delete(name);
   if (meta.get('kind') === 'series') meta.delete('kind');
-  if (meta.get('series') && meta.get('template') !== true) meta.set('series', '');
+  if (fieldOf(meta, 'series') && meta.get('template') !== true) setField(meta, 'series', '');
 }

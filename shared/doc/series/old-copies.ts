@@ -1,6 +1,7 @@
 // The copies of tasks that releases before 0.3 wrote into the next meeting (domain/registers/tasks.ts).
 
 import type * as Y from 'yjs';
+import { isDerivedClient } from '../../crdt/ranks.ts';
 import { withoutAnyLabels } from '../../domain/disputes.ts';
 import type { ItemId } from '../../domain/ids.ts';
 import { type ActionLine, INHERITED, type Inherited } from '../../domain/registers/register-lines.ts';
@@ -19,9 +20,10 @@ import { indexOf, type TextIndex } from '../../text/crdt/read/text-index.ts';
 import { restoreChars } from '../../text/crdt/write/deletions.ts';
 import { writeField } from '../../text/crdt/write/fields.ts';
 import type { Fields } from '../../text/flatten.ts';
-import { isDerivedClient, writeDerived } from '../derived-writes.ts';
+import { writeDerived } from '../derived-writes.ts';
 import { entityOf } from '../schema.ts';
 import { itemText } from '../texts.ts';
+import { fieldOf } from '../values.ts';
 
 type Copy = Pick<ActionLine, 'id' | 'item' | 'carriedFrom'>;
 
@@ -39,7 +41,7 @@ export function withCopyFacts(doc: Y.Doc, actions: readonly ActionLine[]): reado
     doc,
     // A slot's notes may be a derived write of what people wrote (commands/make-round.ts).
     actions.filter(
-      ({ carriedFrom, item }) => carriedFrom !== null && !entityOf(doc, 'items', item)?.get('parent'),
+      ({ carriedFrom, item }) => carriedFrom !== null && !fieldOf(entityOf(doc, 'items', item), 'parent'),
     ),
   );
   const copies = new Map(lines.map((ref) => [ref.id, ref]));

@@ -2,12 +2,13 @@
 // made apart add up.
 
 import * as Y from 'yjs';
+import { compare } from '../../base/sorted.ts';
 import type { MeetingId } from '../../domain/ids.ts';
 import { SERIES, type SeriesPlan } from '../../domain/series/series-plan.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { MAX_ENTRIES, MAX_FIELD } from '../check-document.ts';
 import { hashedUpdate } from '../derived-writes.ts';
-import { command, compare, patchEntity } from '../entity.ts';
+import { command, patchEntity } from '../entity.ts';
 import { IMPORTED } from '../origins.ts';
 import { calendarDate } from '../read-fields.ts';
 import { readTable } from '../read-table.ts';

@@ -26,22 +26,18 @@ import { hoursOf, venueOf } from '../../domain/series/series-schedule.ts';
 import { isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/standing.ts';
 import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
-import { isDerivedClient } from '../derived-writes.ts';
 import { readOldNoteKeys } from '../follow-up/old-notes.ts';
 import { readReview } from '../follow-up/review.ts';
 import { readRoster } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
-import { type Entity, entityOf, metaOf, rootOf } from '../schema.ts';
+import { type Entity, entityOf, rootOf } from '../schema.ts';
 import { readTicketCache } from '../ticket-cache.ts';
 import { checkVersion } from '../upgrade.ts';
+import { fieldOf } from '../values.ts';
 import { readLayout } from './layout.ts';
 import { withCopyFacts } from './old-copies.ts';
 import { readPlan } from './plan.ts';
-
-/** A document that only derived writes have made. */
-export function isUntouched(doc: Y.Doc): boolean {
-  return [...doc.store.clients.keys()].every(isDerivedClient);
-}
+import { followsSeries, isOccurrence } from './untouched.ts';
 
 export function readSeriesFacts(id: MeetingId, doc: Y.Doc, record: MeetingRecord): SeriesFacts {
   const { meta, days, run } = record;
@@ -56,7 +52,7 @@ export function readSeriesFacts(id: MeetingId, doc: Y.Doc, record: MeetingRecord
     ...(seriesId && { seriesId }),
     ...(occurrence && { occurrence }),
     isHeld: deriveRun(run).phase !== 'before' || agendaItems(days).some(hasMinutes) || hasReviewWork(record),
-    isUntouched: metaOf(doc).has('standing') && isUntouched(doc),
+    isUntouched: followsSeries(doc),
   };
 }
 
@@ -122,7 +118,7 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
   const isOldImport = (): boolean =>
     item.id !== REVIEW_ID &&
     run.length === 0 &&
-    !metaOf(doc).has('standing') &&
+    !isOccurrence(doc) &&
     days.every(({ date }) => Date.parse(date) + 2 * DAY_MINUTES * MINUTE < meta.createdAt);
   const oldNotes = readOldNoteKeys(doc);
   const wasSecretReview = (id: string): boolean => {
@@ -130,7 +126,7 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
     return (
       !!other &&
       other.get('confidential') === true &&
-      (id === REVIEW_ID || readsAsReview(String(other.get('title'))))
+      (id === REVIEW_ID || readsAsReview(String(fieldOf(other, 'title'))))
     );
   };
   return {

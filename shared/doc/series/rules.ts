@@ -2,6 +2,7 @@
 // were made apart stand side by side until somebody chooses.
 
 import * as Y from 'yjs';
+import { compare } from '../../base/sorted.ts';
 import {
   formatRecurrence,
   isNewRule,
@@ -11,7 +12,7 @@ import {
 import type { RulePeriod, SeriesPlan } from '../../domain/series/series-plan.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { MAX_ENTRIES } from '../check-document.ts';
-import { command, compare } from '../entity.ts';
+import { command } from '../entity.ts';
 import { calendarDate } from '../read-fields.ts';
 
 const NEVER = 'never';

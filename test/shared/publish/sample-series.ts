@@ -3,9 +3,9 @@
 import * as Y from 'yjs';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { seedRecord } from '../../../shared/doc/seed-record.ts';
-import { followStandingAgenda } from '../../../shared/doc/series/agenda.ts';
 import { readPlan, seedPlan } from '../../../shared/doc/series/plan.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { seedStanding } from '../../../shared/doc/series/seeds.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { occurrenceId } from '../../../shared/domain/series/next-id.ts';
@@ -18,6 +18,8 @@ import { NOW } from './sample-record.ts';
 
 export const SERIES = 'the-series' as MeetingId;
 export const FIRST = 'first-meeting' as MeetingId;
+
+export const STANDING = { version: 'v1', revision: 1, isLate: false, merged: [], orderKeys: new Map() };
 
 export interface SampleSeries {
   readonly document: Y.Doc;
@@ -54,7 +56,7 @@ export function weeklySeries(first: Y.Doc, repeats = (_: AgendaItem): boolean =>
     ...{ document, meetings, read },
     open: (regular) => {
       const [id, doc] = [occurrenceId(SERIES, date(regular)), new Y.Doc()];
-      followStandingAgenda(doc, occurrenceRecord(SERIES, readRecord(document), date(regular), NOW), 'v1');
+      seedStanding(doc, occurrenceRecord(SERIES, readRecord(document), date(regular), NOW), STANDING);
       meetings.set(id, doc);
       return [id, doc];
     },

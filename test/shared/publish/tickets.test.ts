@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { cacheTickets, followTracker } from '../../../shared/doc/commands/tickets.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
-import { followStandingAgenda } from '../../../shared/doc/series/agenda.ts';
-import { isUntouched, readRegister } from '../../../shared/doc/series/read-register.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { seedStanding } from '../../../shared/doc/series/seeds.ts';
+import { isUntouched } from '../../../shared/doc/series/untouched.ts';
 import { readTicketCache, ticketCacheOf } from '../../../shared/doc/ticket-cache.ts';
 import { encodeWhole, encodeWithoutDeleted } from '../../../shared/doc/without-deleted.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -22,6 +23,7 @@ import { writeBundle } from '../../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { exported, exportedText, minuted, reopen, unzipped, withMeta } from './export-samples.ts';
 import { action, day, doc, emptyRecord, item, link, NOW, para, table, text } from './sample-record.ts';
+import { STANDING } from './sample-series.ts';
 
 const BROWSE = 'https://jira.example/browse/';
 const tracker = `${BROWSE} DM`;
@@ -103,7 +105,7 @@ const fetched = { href: `${BROWSE}DM-1`, title: 'Secret title', status: 'Open', 
 
 test('fetched titles change no seal and no untouched occurrence, and are in no record or history', () => {
   const meeting = new Y.Doc();
-  followStandingAgenda(meeting, plain, 'v1');
+  seedStanding(meeting, plain, STANDING);
   const seal = sealRecord(readRecord(meeting));
   followTracker(meeting, tracker);
   cacheTickets(meeting, [fetched], [fetched.href]);

@@ -1,12 +1,8 @@
 // Makes whoever has a shared meeting open one of its people, and finds out whom to ask who they are.
 
 import { readRoster } from '../../../../shared/doc/people/read-claims.ts';
-import {
-  addAttendee,
-  applyClaim,
-  followsSeries,
-  storeClaim,
-} from '../../../../shared/doc/people/write-claims.ts';
+import { addAttendee, applyClaim, storeClaim } from '../../../../shared/doc/people/write-claims.ts';
+import { followsSeries } from '../../../../shared/doc/series/untouched.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Meeting, PersonKind } from '../../../../shared/domain/meeting.ts';
 import {

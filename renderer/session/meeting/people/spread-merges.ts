@@ -12,7 +12,9 @@ import { readClaims } from '../../../../shared/doc/people/read-claims.ts';
 import type { Merge } from '../../../../shared/doc/people/watch-merges.ts';
 import { addAttendee } from '../../../../shared/doc/people/write-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
-import { entityOf, REMOVED } from '../../../../shared/doc/schema.ts';
+import { markShown } from '../../../../shared/doc/removal.ts';
+import { entityIn } from '../../../../shared/doc/seed-record.ts';
+import { writeAsSeed } from '../../../../shared/doc/series/seeds.ts';
 import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { findPerson, idsOf } from '../../../../shared/domain/people/aliases.ts';
@@ -32,15 +34,19 @@ export async function spreadMerges(
   made: MadeMerges = new Map(),
 ): Promise<void> {
   for (const meeting of await comingMeetings(services, source)) {
+    // A seed is worked out on copies, so it must bear running twice.
+    const earlier = new Map(made);
     const repeat = (doc: Y.Doc, { id, into }: Merge): boolean => {
       const key = `${meeting} ${id}`;
-      const before = made.get(key);
+      const before = earlier.get(key);
       made.delete(key);
       if (!into) return separatePerson(doc, id) && (!before || restore(doc, before.into, before.was));
       const was = findPerson(readMeeting(doc).people, into);
       return mergeThere(doc, id, into, people) && Boolean(made.set(key, { into, was }));
     };
-    await editStored(services)(meeting, (doc) => merges.map((merge) => repeat(doc, merge)).includes(true));
+    await editStored(services)(meeting, (doc) =>
+      writeAsSeed(doc, (to) => merges.map((merge) => repeat(to, merge)).includes(true)),
+    );
   }
 }
 
@@ -52,7 +58,7 @@ function mergeThere(doc: Y.Doc, id: PersonId, into: PersonId, people: readonly P
     const { name, shortName, email, organisation, role, timeZone } = full;
     // An earlier merge that was undone has left the entry removed.
     if (!addAttendee(doc, { ids: [into], name, kind: 'named' }))
-      command(doc, () => entityOf(doc, 'people', into)?.set(REMOVED, false));
+      command(doc, () => markShown(entityIn(doc, 'people', into)));
     editPerson(doc, into, {
       name,
       kind: 'named',

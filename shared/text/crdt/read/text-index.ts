@@ -7,6 +7,7 @@ import { type LegacyBlock, readLegacyBlock } from '../legacy/read-tree.ts';
 import type { Layout, Paste, SharedText, Strand, StrandSource } from '../model.ts';
 import { layOut, sameShape, sameTwins, withStrands } from './layout.ts';
 import { findOriginals, markCopies, type Original } from './pasted.ts';
+import { childrenOf } from './seeded.ts';
 import { readStrand } from './strand.ts';
 
 const indexes = new WeakMap<object, TextIndex>();
@@ -102,6 +103,8 @@ export class TextIndex {
   invalidate(id: string): void {
     if (!this.#stale.has(id)) this.#stale.set(id, this.#strands.get(id));
     this.#strands.delete(id);
+    // An edit brings back a line of another seed.
+    if (!this.#sources.has(id)) this.invalidateList();
   }
 
   invalidateList(child: object | null = null): void {
@@ -198,8 +201,7 @@ export class TextIndex {
     const sources = new Map<string, StrandSource & { readonly texts: Y.Text[] }>();
     const unknown = new Set<string>();
     let above = '';
-    for (let child = this.text._start; child; child = child.right) {
-      if (child.deleted) continue;
+    for (const child of childrenOf(this.text)) {
       const type: unknown = child.content instanceof Y.ContentType ? child.content.type : null;
       if (type instanceof Y.XmlElement || type instanceof Y.XmlText) {
         const name = type instanceof Y.XmlElement ? type.nodeName : '';

@@ -4,7 +4,7 @@ import { sharedPublishOptions } from '../../../../renderer/session/library/expor
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
 import { readLayout, setLayout } from '../../../../shared/doc/series/layout.ts';
-import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
+import { isUntouched } from '../../../../shared/doc/series/untouched.ts';
 import { decode, encodeWhole } from '../../../../shared/doc/without-deleted.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';

@@ -3,9 +3,9 @@
 import { beforeEach, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
+import { isDerivedClient } from '../../../../shared/crdt/ranks.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
-import { isDerivedClient } from '../../../../shared/doc/derived-writes.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import { readRegister } from '../../../../shared/doc/series/read-register.ts';

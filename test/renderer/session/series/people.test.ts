@@ -1,4 +1,5 @@
 // People who join a series, each on a device with a real library. Documents travel when the test says so.
+
 import { beforeEach, expect, test } from 'vitest';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { addTyped } from '../../../../renderer/session/meeting/people/add-typed.ts';
@@ -21,7 +22,7 @@ import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { makeGuest } from '../../../../shared/doc/people/make-guest.ts';
 import { watchMerges } from '../../../../shared/doc/people/watch-merges.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
-import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
+import { isUntouched } from '../../../../shared/doc/series/untouched.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import { arrive } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import type { EventId } from '../../../../shared/domain/ids.ts';
@@ -61,12 +62,15 @@ test('three people who join apart attend, also next week, whether or not that me
   expect(await dana.visit(third, ({ doc }) => isUntouched(doc))).toBe(true);
 });
 
-test('who joins offline while the minutes are published is listed, and the minutes say that they have changed', async () => {
+test('who joins offline while the minutes are published is listed only once she has written in them', async () => {
   const { dana, hold } = await team();
   const ana = await device('u-ana', 'Ana');
   await send(dana, ana);
   await hold();
   await ana.enter(FIRST);
+  await send(ana, dana);
+  expect(await dana.attendees(FIRST)).toEqual(['Dana', 'Marco']);
+  await ana.visit(FIRST, ({ doc }) => assign(doc, 'Book the room', MARCO));
   await send(ana, dana);
   expect(await dana.attendees(FIRST)).toContain('Ana');
   expect((await listMeetings(dana.library)).find(({ id }) => id === FIRST)?.minutes).toBe('amended');

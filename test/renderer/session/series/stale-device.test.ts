@@ -1,4 +1,5 @@
 // Tom's device has missed changes of the series, and derives a meeting from the standing agenda that it knows.
+
 import { beforeEach, describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { editEntity, removeEntity } from '../../../../shared/doc/change.ts';
@@ -6,7 +7,7 @@ import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { addPerson, mergePeople, removePerson } from '../../../../shared/doc/commands/people.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
-import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
+import { isUntouched } from '../../../../shared/doc/series/untouched.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { at } from '../../../shared/publish/sample-record.ts';
