@@ -1,6 +1,6 @@
 // A team on the real last release and its sync server. One member is updated while the other works offline in their series.
 import { cpSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { releaseCheckout } from '../bench/release.ts';
@@ -42,8 +42,9 @@ test('the last release asks for an update, loses nothing, and its offline edits 
     await openMeeting(page, next);
     await page.getByRole('main').getByText('Prepared offline').waitFor();
     await openView(page, 'Plan');
-    await expect.poll(() => planOf(page)).toEqual(expect.arrayContaining(['20 Hiring', '35 Budget']));
-    expect((await planOf(page)).filter((row) => /Staff|Hiring|Budget/.test(row))).toHaveLength(2);
+    await rowOf(page, 'Hiring').getByText('20', { exact: true }).waitFor();
+    await rowOf(page, 'Budget').getByText('35', { exact: true }).waitFor();
+    expect(await rowOf(page, /Staff|Hiring|Budget/).count()).toBe(2);
   };
 
   await serveToday();
@@ -125,20 +126,10 @@ async function startTeam() {
   };
 }
 
-/** Each item's duration and title. */
-function planOf(page: Page): Promise<string[]> {
-  return page.locator('[data-item]').evaluateAll((rows) =>
-    rows.map((row) =>
-      ['minutes', 'title']
-        .map((name) => row.querySelector(`[data-cell="${name}"]`))
-        .map((cell) => (cell?.querySelector('[aria-hidden]') ?? cell)?.textContent?.trim())
-        .join(' '),
-    ),
-  );
-}
+const rowOf = (page: Page, title: string | RegExp): Locator => page.locator('[data-item]', { hasText: title });
 
 async function editCell(page: Page, item: string, column: string, text: string): Promise<void> {
-  await page.locator('[data-item]', { hasText: item }).locator(`[data-cell="${column}"]`).press('Enter');
+  await rowOf(page, item).locator(`[data-cell="${column}"]`).press('Enter');
   await page.keyboard.type(text);
   await page.keyboard.press('Enter');
 }
