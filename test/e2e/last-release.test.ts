@@ -126,7 +126,8 @@ async function startTeam() {
   };
 }
 
-const rowOf = (page: Page, title: string | RegExp): Locator => page.locator('[data-item]', { hasText: title });
+const rowOf = (page: Page, title: string | RegExp): Locator =>
+  page.locator('[data-item]', { hasText: title });
 
 async function editCell(page: Page, item: string, column: string, text: string): Promise<void> {
   await rowOf(page, item).locator(`[data-cell="${column}"]`).press('Enter');
