@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { CHUNK_GROUPS } from './chunk-groups.ts';
+import { CHUNK_GROUPS, DETECTOR_GROUP } from './chunk-groups.ts';
 import { compiledAhead } from './compiled-ahead.ts';
 import { BROWSER_TARGETS, firstScript } from './first-script.ts';
 import { readManual } from './manual.ts';
@@ -46,7 +46,7 @@ export default defineConfig({
   // Bundled ahead of time it would not pass through the plugin above.
   optimizeDeps: { exclude: ['y-webrtc'] },
   // Only module workers can load code on demand.
-  worker: { format: 'es' },
+  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: [DETECTOR_GROUP] } } } },
   build: {
     outDir: `${root}dist/renderer`,
     emptyOutDir: true,

@@ -3,7 +3,6 @@
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import { decodeAs } from '../../shared/import/formats/decode-text.ts';
 import { MAX_NODES, parseHtmlDocument } from '../../shared/import/tree/html-tree.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
@@ -33,7 +32,7 @@ export function createReadTitle(fetch: Fetch): ReadTitle {
       const type = response.headers.get('content-type') ?? '';
       const isPage = response.ok && /html/i.test(type);
       if (!isPage) await response.body?.cancel();
-      const title = isPage ? titleOf(await readStart(response), type) : '';
+      const title = isPage ? await titleOf(await readStart(response), type) : '';
       if (title !== '') return ok(title);
       const reason = [401, 403].includes(response.status)
         ? t('desktop.title.needsSignIn')
@@ -60,18 +59,10 @@ async function readStart(response: Response): Promise<Uint8Array> {
   return start.subarray(0, length);
 }
 
-function titleOf(bytes: Uint8Array, type: string): string {
-  const head = new TextDecoder('latin1').decode(bytes.subarray(0, 2_048));
-  const [, charset = 'utf-8'] = /charset\s*=\s*["']?([\w-]+)/i.exec(`${type} ${head}`) ?? [];
-  const { title } = parseHtmlDocument(decode(bytes, charset), { nodes: MAX_NODES });
-  return [...title].slice(0, LONGEST).join('');
-}
-
-function decode(bytes: Uint8Array, charset: string): string {
-  try {
-    return decodeAs(bytes, charset);
-  } catch {
-    // No such character set.
-    return new TextDecoder().decode(bytes);
-  }
+/** The charset in the header outranks what the page itself says. */
+async function titleOf(bytes: Uint8Array, type: string): Promise<string> {
+  // Loaded on demand, because the encoding detector would slow the app's start.
+  const { decodeBytes } = await import('../../shared/import/formats/decode-text.ts');
+  const { text } = decodeBytes(bytes, /charset\s*=\s*"?([\w-]+)/i.exec(type)?.[1]);
+  return [...parseHtmlDocument(text, { nodes: MAX_NODES }).title].slice(0, LONGEST).join('');
 }

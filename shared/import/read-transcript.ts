@@ -1,9 +1,9 @@
+import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
 import { type CuesByFile, sensitiveTranscripts } from '../domain/files/confidential-quotes.ts';
 import { type Cue, MAX_TRANSCRIPT_BYTES, type Transcript } from '../domain/files/transcript.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { type Message, message } from '../i18n/message.ts';
-import { decodeText } from './formats/decode-text.ts';
 
 interface TranscriptFile {
   readonly size: number;
@@ -42,6 +42,9 @@ export async function openTranscript(file: TranscriptFile): Promise<Result<Trans
 async function textOf(bytes: Uint8Array): Promise<string> {
   const isZip = [0x50, 0x4b, 3, 4].every((byte, index) => bytes[index] === byte);
   if (isZip) return (await import('./formats/word-lines.ts')).wordLines(bytes);
-  const decoded = decodeText(bytes);
+  // The encoding detector is a large download, which plain UTF-8 does not need.
+  const utf8 = strFromU8(bytes);
+  if (!/[\0\ufffd]/.test(utf8)) return utf8;
+  const decoded = (await import('./formats/decode-text.ts')).decodeText(bytes);
   return decoded.ok ? decoded.value.text : '';
 }

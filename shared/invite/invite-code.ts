@@ -8,9 +8,10 @@
 import { bytesToUtf8 } from '@noble/ciphers/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { base64urlnopad } from '@scure/base';
+import { orNull } from '../base/result.ts';
 import type { MeetingId } from '../domain/ids.ts';
 import { accessLength, decodeAccess, encodeAccess } from './access-code.ts';
-import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from './invite.ts';
 import { isRelayAddress } from './relay-address.ts';
 
@@ -39,7 +40,7 @@ export function encodeInvite(invite: Invite): string {
     Uint8Array.of(relays.length),
     ...relays.map(short),
   );
-  return `v${version}.${toBase64Url(concatBytes(body, sumOf(body)))}`;
+  return `v${version}.${base64urlnopad.encode(concatBytes(body, sumOf(body)))}`;
 }
 
 export type Decoded = Invite | 'cut-off' | 'damaged' | 'newer-version';
@@ -51,12 +52,12 @@ export type Decoded = Invite | 'cut-off' | 'damaged' | 'newer-version';
 export function decodeCode(version: string, parts: readonly string[]): Decoded {
   if (!VERSIONS.includes(version)) return isWhole(Number(version), parts) ? 'newer-version' : 'damaged';
   const letters = parts.join('');
-  const start = fromBase64Url(letters.slice(0, letters.length - (letters.length % 4)));
+  const start = orNull(() => base64urlnopad.decode(letters.slice(0, letters.length - (letters.length % 4))));
   const invite = start && readInvite(Number(version), start);
   if (!invite) return 'damaged';
   const length = Math.ceil((invite.length * 4) / 3);
   if (letters.length < length) return 'cut-off';
-  const bytes = fromBase64Url(letters.slice(0, length));
+  const bytes = orNull(() => base64urlnopad.decode(letters.slice(0, length)));
   if (!bytes || !endsOf(parts).includes(length) || !hasSum(bytes)) return 'damaged';
   const whole = readInvite(Number(version), bytes);
   return whole?.value ?? 'damaged';
@@ -102,7 +103,7 @@ function readInvite(
 function isWhole(version: number, parts: readonly string[]): boolean {
   const letters = parts.join('');
   return endsOf(parts).some((end) => {
-    const bytes = fromBase64Url(letters.slice(0, end));
+    const bytes = orNull(() => base64urlnopad.decode(letters.slice(0, end)));
     return bytes !== null && bytes[0] === version && hasSum(bytes);
   });
 }

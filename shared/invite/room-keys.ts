@@ -3,7 +3,7 @@
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { toBase64Url } from './base64url.ts';
+import { base64urlnopad } from '@scure/base';
 import type { RoomAccess } from './invite.ts';
 
 export interface RoomKeys {
@@ -30,7 +30,7 @@ export function readSecretOf({ secret, writeKey }: RoomAccess): Uint8Array {
 export function deriveRoomKeys(secret: Uint8Array): RoomKeys {
   const derive = (info: string, length: number) => deriveKey(secret, info, length);
   return {
-    topic: toBase64Url(derive('topic', 16)),
+    topic: base64urlnopad.encode(derive('topic', 16)),
     signalKey: derive('signal', 32),
     proofKey: derive('member-proof', 32),
   };

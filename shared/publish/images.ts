@@ -1,6 +1,8 @@
 // Pictures travel through an export as `data:` addresses. Their type and size are read from their bytes, not from their name.
 
-import { fromBase64, toBase64 } from './base64.ts';
+import { base64, base64nopad } from '@scure/base';
+import { imageMeta } from 'image-meta';
+import { orNull } from '../base/result.ts';
 
 export interface Picture {
   readonly type: 'png' | 'jpeg' | 'gif' | 'webp';
@@ -11,36 +13,27 @@ export interface Picture {
 }
 
 export function dataAddress(type: string, bytes: Uint8Array): string {
-  return `data:${type};base64,${toBase64(bytes)}`;
+  return `data:${type};base64,${base64.encode(bytes)}`;
 }
 
+/** Accepts wrapped lines and missing padding, as browsers do. */
 export function bytesOfAddress(address: string): Uint8Array {
-  return fromBase64(address.slice(address.indexOf(',') + 1));
+  const data = address.slice(address.indexOf(',') + 1).replace(/\s/g, '');
+  return (data.length % 4 === 0 ? base64 : base64nopad).decode(data);
 }
+
+const TYPES: Readonly<Record<string, Picture['type']>> = {
+  png: 'png',
+  jpg: 'jpeg',
+  gif: 'gif',
+  webp: 'webp',
+};
 
 /** `null` for bytes that are none of the four types. */
 export function readPicture(bytes: Uint8Array): Picture | null {
-  if (bytes.length < 30) return null;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const head = String.fromCharCode(...bytes.subarray(0, 16));
-  const picture = (type: Picture['type'], width: number, height: number): Picture | null =>
-    width > 0 && height > 0 ? { type, bytes, width, height } : null;
-  const little = (at: number): number => view.getUint16(at, true);
-  if (head.startsWith('\x89PNG')) return picture('png', view.getUint32(16), view.getUint32(20));
-  if (head.startsWith('GIF8')) return picture('gif', little(6), little(8));
-  if (head.endsWith('WEBPVP8X')) return picture('webp', little(24) + 1, little(27) + 1);
-  if (head.endsWith('WEBPVP8 ')) return picture('webp', little(26) & 0x3fff, little(28) & 0x3fff);
-  if (head.endsWith('WEBPVP8L')) {
-    const bits = view.getUint32(21, true);
-    return picture('webp', (bits & 0x3fff) + 1, ((bits >> 14) & 0x3fff) + 1);
-  }
-  if (!head.startsWith('\xff\xd8')) return null;
-  for (let at = 2; at + 9 < bytes.length; at += 2 + view.getUint16(at + 2)) {
-    const marker = view.getUint16(at);
-    const isFrameHeader = marker >= 0xffc0 && marker <= 0xffc2;
-    if (isFrameHeader) return picture('jpeg', view.getUint16(at + 7), view.getUint16(at + 5));
-  }
-  return null;
+  const meta = orNull(() => imageMeta(bytes));
+  const type = TYPES[meta?.type ?? ''];
+  return type && meta?.height ? { type, bytes, width: meta.width, height: meta.height } : null;
 }
 
 /** The room for a logo, in points. */

@@ -5,7 +5,7 @@ import { equalBytes } from '@noble/ciphers/utils.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { toBase64Url } from '../invite/base64url.ts';
+import { base64urlnopad } from '@scure/base';
 import { encode } from './codec.ts';
 import { POLICY, STATEMENT, type Statement } from './messages.ts';
 import type { Cursor, Policy, RecordKind, Role, RoomId, SignedRecord } from './protocol.ts';
@@ -39,7 +39,7 @@ export function digestOf(statement: Statement, primitives: Primitives = PORTABLE
 
 /** Self-certifying: nobody but the owner can sign a policy for this id, on any relay. */
 export function roomIdOf({ owner, salt }: Pick<Policy, 'owner' | 'salt'>): RoomId {
-  return toBase64Url(sha256(concatBytes(CONTEXT, owner, salt)).subarray(0, 16));
+  return base64urlnopad.encode(sha256(concatBytes(CONTEXT, owner, salt)).subarray(0, 16));
 }
 
 export type PolicyDraft = Pick<Policy, 'salt' | 'version'> &

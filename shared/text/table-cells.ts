@@ -8,7 +8,10 @@ export interface Row {
 /** Longer cells than this are no cells: an open quote would take in the whole text. */
 const LONGEST_CELL = 20_000;
 
-/** A cell with line ends, quotes or separators in it comes in quotes; a quote that is not closed is one of the text. */
+/**
+ * A cell with line ends, quotes or separators in it comes in quotes; a quote that is not closed is one of the text.
+ * CSV libraries refuse such a quote, or let it swallow the rows below.
+ */
 export function readCells(text: string, separator: string, keepsBlank = false): readonly Row[] {
   const cell = new RegExp(
     `(?:"((?:[^"]|""){0,${LONGEST_CELL}})"|([^${separator}\\n]*))([${separator}\\n]|$)`,

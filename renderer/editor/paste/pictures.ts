@@ -1,6 +1,8 @@
 // Pictures in pasted HTML. Emoji become text, embedded pictures become files of the meeting, and the rest is named to the
 // user. Nothing is ever fetched: that would tell a server who pasted what.
 
+import { base64nopad } from '@scure/base';
+import { orNull } from '../../../shared/base/result.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { emojiOfImage } from '../../../shared/text/emoji-image.ts';
@@ -97,13 +99,9 @@ function isSvgIcon(element: Element): boolean {
 function fileOf(src: string): File | null {
   const [head, type = ''] = /^data:([\w/]+);base64,/.exec(src) ?? [];
   if (head === undefined || !IMAGE_TYPES.includes(type)) return null;
-  try {
-    const bytes = Uint8Array.from(atob(src.slice(head.length)), (character) => character.charCodeAt(0));
-    return bytes.length === 0 ? null : new File([bytes], type.replace('/', '.'), { type });
-  } catch {
-    // Damaged, and so named as missing.
-    return null;
-  }
+  // Mail programs wrap the lines, and some pages leave out the padding.
+  const bytes = orNull(() => base64nopad.decode(src.slice(head.length).replace(/[\s=]/g, '')));
+  return bytes?.length ? new File([bytes], type.replace('/', '.'), { type }) : null;
 }
 
 function nameOf(alt: string, src: string): string {

@@ -1,5 +1,6 @@
 // In the service worker: compares a response with the file that the build has at its address.
 
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { isWebPage } from './fetch-asset.ts';
 
 export interface BuildFacts {
@@ -25,9 +26,7 @@ export function createBuildCheck({ entryScript, hashes }: BuildFacts, base: URL)
     if (path === 'index.html') return (await response.clone().text()).includes(entryScript);
     if (path.endsWith('.png')) return !isWebPage(response);
     const hash = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
-    return Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, '0'))
-      .join('')
-      .startsWith(expected);
+    return bytesToHex(new Uint8Array(hash)).startsWith(expected);
   }
   return {
     matches,

@@ -1,6 +1,7 @@
 // The policies that closed a device's earlier rooms. It keeps them, to deliver them to a relay that is new or was restored.
 
-import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
+import { base64urlnopad } from '@scure/base';
+import { orNull } from '../../../shared/base/result.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import { POLICY } from '../../../shared/relay/messages.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
@@ -20,9 +21,11 @@ export function withRotation(seals: Room['seals'], rotation: Policy): readonly s
 }
 
 export function rotationText(rotation: Policy): string {
-  return toBase64Url(encode(POLICY, rotation));
+  return base64urlnopad.encode(encode(POLICY, rotation));
 }
 
 export function rotationsOf(seals: Room['seals'] = []): readonly Policy[] {
-  return seals.flatMap((rotation) => decode(POLICY, fromBase64Url(rotation) ?? new Uint8Array()) ?? []);
+  return seals.flatMap(
+    (rotation) => decode(POLICY, orNull(() => base64urlnopad.decode(rotation)) ?? new Uint8Array()) ?? [],
+  );
 }

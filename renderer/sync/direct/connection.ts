@@ -1,7 +1,7 @@
 // One RTCPeerConnection with its three data channels: the document, files, and datagrams for the clock. Nothing is
 // delivered before the handshake has succeeded.
 
-import { orNull } from '../relay/cipher.ts';
+import { orNull } from '../../../shared/base/result.ts';
 import type { Hello, LinkPath } from '../transport.ts';
 import { createChannel } from './channel.ts';
 import { createHandshake, type Handshake } from './handshake.ts';

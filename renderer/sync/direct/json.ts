@@ -1,6 +1,6 @@
 // Checks for JSON that comes from a relay or a peer.
 
-import { orNull } from '../relay/cipher.ts';
+import { orNull } from '../../../shared/base/result.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 

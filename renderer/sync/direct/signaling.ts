@@ -2,8 +2,9 @@
 // to another room, or deliver it twice.
 
 import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { base64urlnopad } from '@scure/base';
+import { orNull } from '../../../shared/base/result.ts';
 import { TokenBucket } from '../../../shared/base/token-bucket.ts';
-import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
 import type { RoomKeys } from '../../../shared/invite/room-keys.ts';
 import type { Dialler } from '../open-socket.ts';
 import { decrypt, encrypt } from '../relay/cipher.ts';
@@ -58,7 +59,7 @@ export function openSignaling({
 
   function receive(data: string): void {
     const nonce = data.slice(0, NONCE_LENGTH);
-    const encrypted = nonces.has(nonce) ? null : fromBase64Url(data);
+    const encrypted = nonces.has(nonce) ? null : orNull(() => base64urlnopad.decode(data));
     const plain = encrypted && decrypt(signalKey, topic, encrypted);
     if (!plain) return;
     nonces.add(nonce);
@@ -81,7 +82,7 @@ export function openSignaling({
     relays: () => sockets.map(({ view }) => view),
     iceServers: () => sockets.flatMap(({ iceServers }) => iceServers),
     publish: (message) => {
-      const data = toBase64Url(encrypt(signalKey, topic, utf8ToBytes(JSON.stringify(message))));
+      const data = base64urlnopad.encode(encrypt(signalKey, topic, utf8ToBytes(JSON.stringify(message))));
       if (message.type === 'signal' && sendTo(message.to, data)) return;
       for (const socket of sockets) socket.publish(data);
     },

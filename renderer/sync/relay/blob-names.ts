@@ -2,9 +2,9 @@
 
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js';
-import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
+import { base64urlnopad } from '@scure/base';
+import { orNull } from '../../../shared/base/result.ts';
 import { deriveKey } from '../../../shared/invite/room-keys.ts';
-import { orNull } from './cipher.ts';
 import type { RelayKeys } from './keys.ts';
 
 export interface BlobNames {
@@ -26,7 +26,9 @@ export function blobNamesOf({ contentKey }: RelayKeys): BlobNames {
   /** Deterministic encryption of the hash: members agree on the name, and the relay cannot recognise a known file. */
   function nameOf(sha256: string): string {
     const nonce = deriveKey(nameKey, sha256, NONCE_BYTES);
-    return toBase64Url(concatBytes(nonce, chacha20poly1305(nameKey, nonce).encrypt(hexToBytes(sha256))));
+    return base64urlnopad.encode(
+      concatBytes(nonce, chacha20poly1305(nameKey, nonce).encrypt(hexToBytes(sha256))),
+    );
   }
 
   return {
@@ -34,12 +36,10 @@ export function blobNamesOf({ contentKey }: RelayKeys): BlobNames {
     manifestOf: (sha256) => MANIFEST + nameOf(sha256),
     piecesOf: (sha256) => `p.${nameOf(sha256)}.`,
     hashOf: (name) => {
-      const bytes = fromBase64Url(name.slice(MANIFEST.length));
-      const hash =
-        bytes &&
-        orNull(() =>
-          chacha20poly1305(nameKey, bytes.subarray(0, NONCE_BYTES)).decrypt(bytes.subarray(NONCE_BYTES)),
-        );
+      const hash = orNull(() => {
+        const bytes = base64urlnopad.decode(name.slice(MANIFEST.length));
+        return chacha20poly1305(nameKey, bytes.subarray(0, NONCE_BYTES)).decrypt(bytes.subarray(NONCE_BYTES));
+      });
       return hash?.length === 32 ? [bytesToHex(hash)] : [];
     },
   };

@@ -2,6 +2,7 @@
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { orNull } from '../../../shared/base/result.ts';
 
 const NONCE_BYTES = 24;
 /** The nonce and the tag. */
@@ -21,14 +22,4 @@ export function decrypt(key: Uint8Array, context: string, encrypted: Uint8Array)
       encrypted.subarray(NONCE_BYTES),
     ),
   );
-}
-
-/** The noble libraries and JSON.parse report bad input only by throwing. */
-export function orNull<T>(read: () => T): T | null {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof Error) return null;
-    throw error;
-  }
 }

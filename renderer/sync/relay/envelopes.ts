@@ -2,10 +2,11 @@
 
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { concatBytes, hexToBytes } from '@noble/hashes/utils.js';
+import { orNull } from '../../../shared/base/result.ts';
 import { decodeAccess, encodeAccess, MAX_ACCESS_BYTES } from '../../../shared/invite/access-code.ts';
 import type { MemberRole, RoomAccess } from '../../../shared/invite/invite.ts';
 import { deriveKey } from '../../../shared/invite/room-keys.ts';
-import { CIPHER_OVERHEAD, decrypt, encrypt, orNull } from './cipher.ts';
+import { CIPHER_OVERHEAD, decrypt, encrypt } from './cipher.ts';
 import { type DeviceKey, relayKeysOf } from './keys.ts';
 
 /** One for each recipient, with the keys of their role. */

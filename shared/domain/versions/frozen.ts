@@ -1,8 +1,8 @@
 // The stored content of a published version: compressed JSON, so that it holds whatever a record does. Reading here checks
 // only that it can be walked; publish/versions/open-version.ts validates it before anything is shown or exported.
 
+import { base64 } from '@scure/base';
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
-import { fromBase64, toBase64 } from '../../base/base64.ts';
 import { isSha256 } from '../files/file-pieces.ts';
 import { filesInTexts } from '../files/text-files.ts';
 import type { NextMeetingId } from '../ids.ts';
@@ -46,7 +46,7 @@ const CACHED = 16;
 /** `SIZE.BASE64`. */
 export function freeze(frozen: Frozen): string {
   const bytes = strToU8(JSON.stringify(frozen));
-  return `${bytes.length}.${toBase64(deflateSync(bytes, { level: 9 }))}`;
+  return `${bytes.length}.${base64.encode(deflateSync(bytes, { level: 9 }))}`;
 }
 
 const cache = new Map<string, Frozen | null>();
@@ -66,7 +66,7 @@ function parse(text: string): Frozen | null {
   const [size = '', data = ''] = text.split('.');
   if (!(Number(size) <= MAX_JSON_BYTES) || text.length > MAX_FROZEN) return null;
   try {
-    const bytes = inflateSync(fromBase64(data), { out: new Uint8Array(Number(size)) });
+    const bytes = inflateSync(base64.decode(data), { out: new Uint8Array(Number(size)) });
     const frozen: Frozen = unpackShortNames(JSON.parse(strFromU8(bytes)));
     // Whatever throws here would throw in a list or in sync later.
     whatIsSaid(frozen.record, 'approved');

@@ -1,14 +1,10 @@
-// Bytes of a file to its text: by its byte order mark, else as UTF-8 if it is valid as that, else in the encoding that it
-// declares, else as Windows-1252, the usual case of old exports.
+// Turns the bytes of a file into text. Valid UTF-8 is taken as that; for anything else jschardet names the encoding.
 
-import { ok, type Result } from '../../base/result.ts';
+// In Node this is a decoder of its own: Node's misreads Windows-1252 in some versions, and part of Korean.
+import { legacyHookDecode, normalizeEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
+import { chardet } from 'jschardet';
+import { ok, orNull, type Result } from '../../base/result.ts';
 import { type ImportProblem, refuse } from '../import-problem.ts';
-
-/** In every browser and in Node, but not in the ECMAScript library that this layer is checked against. */
-declare const TextDecoder: new (
-  label: string,
-  options?: { fatal: boolean },
-) => { readonly encoding: string; decode(bytes: Uint8Array): string };
 
 export interface DecodedText {
   readonly text: string;
@@ -17,41 +13,70 @@ export interface DecodedText {
 }
 
 const ESCAPE = '\x1b';
-const DECLARED = /<(?:meta\b[^<>]*charset|\?xml\b[^<>]*encoding)\s*=\s*["']?([\w-]+)/i;
+const WESTERN = 'windows-1252';
+/** The detector's names that a `TextDecoder` knows by another. */
+const LABELS: Readonly<Record<string, string>> = {
+  CP874: 'windows-874',
+  CP932: 'shift_jis',
+  CP949: 'euc-kr',
+  'iso8859-16': 'iso-8859-16',
+  MacCyrillic: 'x-mac-cyrillic',
+  MacRoman: 'macintosh',
+  'utf-16-be': 'utf-16be',
+  'utf-16-le': 'utf-16le',
+};
 
 export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem> {
-  const wide = utf16Of(bytes);
-  if (wide) return textOnly(new TextDecoder(wide).decode(bytes), true);
-  const declared = DECLARED.exec(new TextDecoder('utf-8').decode(bytes.subarray(0, 4096)))?.[1] ?? 'utf-8';
-  // Editors save as UTF-8 and leave an old declaration in place. ISO-2022 is the one encoding that is also valid UTF-8.
-  const text = strictly(bytes, /^iso-2022/i.test(declared) ? declared : 'utf-8') ?? strictly(bytes, declared);
-  if (text !== null) return textOnly(text, true);
-  const lenient = new TextDecoder('utf-8').decode(bytes);
-  const head = lenient.slice(0, 100_000);
-  const isMostlyUtf8 = head.split(/[\u0080-\ufffc]/).length > head.split('\ufffd').length;
-  return textOnly(isMostlyUtf8 ? lenient : decodeAs(bytes, 'windows-1252'), false);
+  const decoded = decodeBytes(bytes);
+  if (decoded.text.trim() === '') return refuse('empty', 'import.error.empty');
+  return isBinary(decoded.text) ? refuse('binary', 'import.error.binary') : ok(decoded);
 }
 
-/** The characters of bytes 0x80 to 0x9f. Some versions of Node 22 decode them as control characters. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
-
-/** Throws for an unknown encoding, and with `fatal` for bytes that are not in it. */
-export function decodeAs(bytes: Uint8Array, encoding: string, fatal = false): string {
-  const decoder = new TextDecoder(encoding, { fatal });
-  const text = decoder.decode(bytes);
-  if (decoder.encoding !== 'windows-1252') return text;
-  return text.replace(/[\x80-\x9f]/g, (control) => WINDOWS_1252.charAt(control.charCodeAt(0) - 0x80));
+/** `charset` is what a server said of the bytes. An unknown one is ignored. */
+export function decodeBytes(bytes: Uint8Array, charset = ''): DecodedText {
+  if (normalizeEncoding(charset)) return { text: legacyHookDecode(bytes, charset), sure: true };
+  const wide = latinUtf16(bytes);
+  if (wide) return { text: legacyHookDecode(bytes, wide), sure: true };
+  const utf8 = orNull(() => new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+  // UTF-16 and ISO-2022-JP can be valid UTF-8 too.
+  if (utf8 !== null && !utf8.includes('\0') && !utf8.includes(`${ESCAPE}$`))
+    return { text: utf8, sure: true };
+  const { encoding, confidence } = detectEncoding(bytes);
+  const sure = confidence >= chardet.DETERMINISTIC_CONFIDENCE;
+  return { text: legacyHookDecode(bytes, !sure && isMostlyUtf8(bytes) ? 'utf-8' : encoding), sure };
 }
 
-/** By the byte order mark. Without one, most characters of Latin text have a zero byte, always on the same side. */
-function utf16Of(bytes: Uint8Array): string | null {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
+/**
+ * A few accents fit many encodings: the detector takes "Café rota" for Greek. So Windows-1252, which Excel writes in
+ * the West, stands unless another encoding leads it clearly; the fewer bytes there are to judge by, the more clearly.
+ */
+function detectEncoding(bytes: Uint8Array): { readonly encoding: string; readonly confidence: number } {
+  const candidates = chardet
+    .detectAll(bytes, { ignoreThreshold: true, excludeEncodings: ['ascii', 'utf-8', 'utf-8-sig'] })
+    .flatMap(({ encoding: name, confidence }) => {
+      const encoding = name && orNull(() => new TextDecoder(LABELS[name] ?? name).encoding);
+      return encoding ? { encoding, confidence } : [];
+    });
+  const [best = { encoding: WESTERN, confidence: 0 }] = candidates;
+  const western = candidates.find(({ encoding }) => encoding === WESTERN);
+  const evidence = bytes.filter((byte) => byte > 0x7f).length;
+  // Western text does not pass for four Chinese, Japanese or Korean characters.
+  const lead = evidence >= 8 && /big5|euc|gb|jis/.test(best.encoding) ? 0 : 0.02 + 0.2 / evidence;
+  return western && best.confidence - western.confidence <= lead ? western : best;
+}
+
+/** Latin text in UTF-16 has its zero bytes on one side. The detector swaps the sides if it begins with many "=" or digits. */
+function latinUtf16(bytes: Uint8Array): string | null {
   const head = bytes.subarray(0, 4096);
-  const zeros = (side: number): number => head.filter((byte, at) => byte === 0 && at % 2 === side).length;
-  const [even, odd] = [zeros(0), zeros(1)];
-  if (head.length < 16 || Math.abs(even - odd) * 3 < head.length) return null;
-  return odd > even ? 'utf-16le' : 'utf-16be';
+  const balance = head.reduce((sum, byte, at) => (byte === 0 ? sum + (at % 2 ? 1 : -1) : sum), 0);
+  if (head.length < 16 || Math.abs(balance) * 3 < head.length) return null;
+  return balance > 0 ? 'utf-16le' : 'utf-16be';
+}
+
+/** Whether it is UTF-8 that was cut off or has a stray byte, which the detector rules out. */
+function isMostlyUtf8(bytes: Uint8Array): boolean {
+  const head = legacyHookDecode(bytes.subarray(0, 200_000));
+  return head.split(/[\u0080-\ufffc]/).length > head.split('\ufffd').length;
 }
 
 const COLOUR = new RegExp(`${ESCAPE}\\[[\\d;]*[mK]`, 'g');
@@ -67,21 +92,6 @@ export function withoutArtefacts(text: string): string {
     .replaceAll('\r\r\n', '\r\n')
     .replace(COLOUR, '')
     .replace(/.[\u0300-\u036f]{1,4}/g, (letter) => letter.normalize('NFC'));
-}
-
-/** `null` for an unknown encoding, and for bytes that are not in it. */
-function strictly(bytes: Uint8Array, encoding: string): string | null {
-  try {
-    return decodeAs(bytes, encoding, true);
-  } catch {
-    return null;
-  }
-}
-
-function textOnly(text: string, sure: boolean): Result<DecodedText, ImportProblem> {
-  if (text.trim() === '') return refuse('empty', 'import.error.empty');
-  if (isBinary(text)) return refuse('binary', 'import.error.binary');
-  return ok({ text, sure });
 }
 
 /** Control characters do not occur in text. */

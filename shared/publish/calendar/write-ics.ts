@@ -159,7 +159,7 @@ export function text(value: string): string {
     .replace(/[\n\u2028\u2029]/g, '\\n');
 }
 
-/** Lines of at most 75 octets, never cut inside a character. */
+/** Lines of at most 75 octets, never cut inside a character. ical.js writes 76, and would add 77 kB to most views. */
 export function fold(line: string): string {
   let folded = '';
   let octets = 0;

@@ -1,8 +1,8 @@
 // An unsent mail, as an `.eml` file (RFC 5322, MIME) or a `mailto:` link (RFC 6068). Users' text enters headers and parts only
-// in encoded form, so it can start neither.
+// in encoded form, so it can start neither. MIME libraries demand a sender, which a draft does not have.
 
+import { base64 } from '@scure/base';
 import { strToU8 } from 'fflate';
-import { toBase64 } from '../base64.ts';
 import { cleanText } from '../html-text.ts';
 import type { Copy } from '../redact.ts';
 import { headerAddress, readAddresses } from './addresses.ts';
@@ -86,12 +86,12 @@ const shortSubject = (subject: string): string => [...subject].slice(0, MAX_SUBJ
 function headerText(text: string): string {
   if (/^[ -~]*$/.test(text) && !text.includes('=?')) return text;
   return (text.match(/.{1,9}/gu) ?? [])
-    .map((piece) => `=?UTF-8?B?${toBase64(strToU8(piece))}?=`)
+    .map((piece) => `=?UTF-8?B?${base64.encode(strToU8(piece))}?=`)
     .join('\r\n ');
 }
 
 function part(headers: readonly string[], bytes: Uint8Array): string {
-  const lines = toBase64(bytes).replace(/.{76}(?!$)/g, '$&\r\n');
+  const lines = base64.encode(bytes).replace(/.{76}(?!$)/g, '$&\r\n');
   return [...headers, 'Content-Transfer-Encoding: base64', '', lines].join('\r\n');
 }
 

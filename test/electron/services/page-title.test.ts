@@ -24,6 +24,16 @@ describe('the title of a page', () => {
     expect(await read('https://example.org/')).toEqual({ ok: true, value: 'Protokoll Müller' });
   });
 
+  test.each([
+    ['text/html; charset=koi8-r', 'f0ccc1ce', 'План'],
+    ['text/html; charset=none', 'd09fd0bbd0b0d0bd', 'План'],
+    ['text/html', 'b8dbbfdabee3c0d6b2bfbbe1d2e9', '港口俱乐部会议'],
+  ])('is decoded when it is served as %s', async (type, hex, title) => {
+    const page = Buffer.concat([Buffer.from('<title>'), Buffer.from(hex, 'hex'), Buffer.from('</title>')]);
+    const read = answering(page, { headers: { 'content-type': type } });
+    expect(await read('https://example.org/')).toEqual({ ok: true, value: title });
+  });
+
   test('is asked for without anybody’s cookies, and only of the web', async () => {
     const fetch = vi.fn(async () => new Response('<title>Plan</title>', { headers: HTML }));
     const read = createReadTitle(fetch);

@@ -50,6 +50,17 @@ test.each(Object.entries(WRITERS))('%s gives back every time, speaker and word',
   );
 });
 
+test.each([
+  ['UTF-8 with a byte order mark', '\ufeff', 'utf8'],
+  ['UTF-16', '', 'utf16le'],
+  ['Windows-1252', '', 'latin1'],
+] as const)('a transcript in %s keeps its accents', async (_, mark, encoding) => {
+  const file = new Blob([Buffer.from(`${mark}WEBVTT\n\n${vtt('<v Zoë>The café is shut.')}`, encoding)]);
+  expect(await readTranscript(file)).toMatchObject({
+    value: [{ speaker: 'Zoë', text: 'The café is shut.' }],
+  });
+});
+
 test('any mixture of lines gives cues in order, each with a time and words', () => {
   const line = fc.oneof(
     fc.string(),

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
+import { base64urlnopad } from '@scure/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
 import { decodeInvite, inviteLink } from '../../../shared/invite/find-invite.ts';
 import { encodeInvite } from '../../../shared/invite/invite-code.ts';
 import { anyInvite, INVITE } from './invite-builder.ts';
@@ -21,9 +21,9 @@ function problemOf(text: string): string {
 
 /** The bytes with another version, and a checksum that fits. */
 function ofVersion(version: number): string {
-  const bytes = fromBase64Url(CODE.slice(3)) ?? new Uint8Array();
+  const bytes = base64urlnopad.decode(CODE.slice(3));
   const body = Uint8Array.from([version, ...bytes.subarray(1, -4), 1, 2, 3]);
-  return `v${version}.${toBase64Url(Uint8Array.from([...body, ...sha256(body).subarray(0, 4)]))}`;
+  return `v${version}.${base64urlnopad.encode(Uint8Array.from([...body, ...sha256(body).subarray(0, 4)]))}`;
 }
 
 describe('an invite', () => {
@@ -84,11 +84,11 @@ describe('an invite', () => {
   });
 
   test('with relays that are none is refused, even where its checksum fits', () => {
-    const bytes = fromBase64Url(CODE.slice(3)) ?? new Uint8Array();
+    const bytes = base64urlnopad.decode(CODE.slice(3));
     const body = bytes.slice(0, -4);
     body.set([0x68, 0x74, 0x74, 0x70], body.length - INVITE.relays.join('').length - 1);
     const sum = sha256(body).subarray(0, 4);
-    expect(problemOf(`v1.${toBase64Url(Uint8Array.from([...body, ...sum]))}`)).toBe('damaged');
+    expect(problemOf(`v1.${base64urlnopad.encode(Uint8Array.from([...body, ...sum]))}`)).toBe('damaged');
   });
 
   test('in no text whatever makes reading throw, or take long', () => {
@@ -106,7 +106,7 @@ describe('an invite', () => {
     );
     const hostile = fc.array(fc.oneof(pieces, fc.string(), fc.base64String()), { maxLength: 40 });
     fc.assert(fc.property(hostile, (parts) => decodeInvite(parts.join('')) !== null));
-    const random = fc.uint8Array({ maxLength: 200 }).map((bytes) => `v1.${toBase64Url(bytes)}`);
+    const random = fc.uint8Array({ maxLength: 200 }).map((bytes) => `v1.${base64urlnopad.encode(bytes)}`);
     fc.assert(fc.property(random, (code) => !decodeInvite(code).ok));
     for (const text of [
       'v1.',

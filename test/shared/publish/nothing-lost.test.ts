@@ -167,3 +167,10 @@ test('a right-to-left mail says so', async () => {
   const { html } = await mailOf(withMeta(minuted(decision('d', 'تمت الموافقة')), { title: 'اجتماع' }));
   expect(html).toMatch(/^<html lang="en" dir="rtl">.*<h2 dir="rtl">\S*\s*<p dir="ltr">[\s\S]*<li dir="rtl">/);
 });
+
+test.each(['AAEC/w==', 'AAEC/w', 'AAEC\r\n/w==\n'])(
+  'a picture’s address is read when its base64 is %j',
+  (data) => {
+    expect([...bytesOfAddress(`data:image/png;base64,${data}`)]).toEqual([0, 1, 2, 255]);
+  },
+);

@@ -1,9 +1,10 @@
 // What a session says of itself to the others (presence scope: synced, not kept), with short keys, and the door through
 // which what others say comes in: whoever knows the secret may say anything.
 
+import { base64urlnopad } from '@scure/base';
+import { orNull } from '../../../../shared/base/result.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { isPeerColour, type PeerColour } from '../../../../shared/domain/people/peer-colour.ts';
-import { fromBase64Url, toBase64Url } from '../../../../shared/invite/base64url.ts';
 import { isId } from '../../../../shared/settings/schemas.ts';
 import { cleanName, MAX_NAME } from '../../identity.ts';
 import type { Caret } from '../../sync-types.ts';
@@ -55,7 +56,7 @@ export function writePresence(state: PresenceState): PresenceWire {
 }
 
 function writeCaret({ item, field, anchor, head }: Caret): NonNullable<PresenceWire['c']> {
-  const [from, to] = [toBase64Url(anchor), toBase64Url(head)];
+  const [from, to] = [base64urlnopad.encode(anchor), base64urlnopad.encode(head)];
   const place = field === 'prep' ? 0 : 1;
   return from === to ? [item, place, from] : [item, place, from, to];
 }
@@ -88,7 +89,7 @@ function readCaret(wire: unknown): Caret | null {
 
 function readPosition(text: unknown): Uint8Array | null {
   if (typeof text !== 'string' || text.length > (MAX_CARET * 4) / 3) return null;
-  const bytes = fromBase64Url(text);
+  const bytes = orNull(() => base64urlnopad.decode(text));
   return bytes && bytes.length > 0 && bytes.length <= MAX_CARET ? bytes : null;
 }
 

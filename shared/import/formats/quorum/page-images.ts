@@ -2,11 +2,10 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { strToU8 } from 'fflate';
+import { base64 } from '@scure/base';
+import { orNull } from '../../../base/result.ts';
 import type { MeetingRecord } from '../../../domain/meeting.ts';
 import type { Bundle } from '../../bundle.ts';
-
-declare function atob(base64: string): string;
 
 /** A picture names its attachment, because it may have been scaled. Older pages do not, and are matched by content. */
 export function withPageImages(record: MeetingRecord, html: string): Bundle {
@@ -15,8 +14,8 @@ export function withPageImages(record: MeetingRecord, html: string): Bundle {
   const listed = new Set<string | null>(record.attachments.flatMap((file) => [file.id, file.sha256]));
   for (const [tag] of html.matchAll(/<img [^<>]*>/g)) {
     const data = /\ssrc="data:image\/\w+;base64,([A-Za-z\d+/]+={0,2})"/.exec(tag)?.[1];
-    if (data === undefined || data.length % 4 !== 0) continue;
-    const bytes = strToU8(atob(data), true);
+    const bytes = data && orNull(() => base64.decode(data));
+    if (!bytes) continue;
     const hash = bytesToHex(sha256(bytes));
     const id = /\sdata-file="([\w-]+)"/.exec(tag)?.[1] ?? hash;
     if (!listed.has(id)) continue;

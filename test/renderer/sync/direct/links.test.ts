@@ -1,9 +1,10 @@
 // Links from the first signal to the goodbye, and what a relay or a peer can do to them.
+
+import { base64urlnopad } from '@scure/base';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PACKET, type Packet } from '../../../../renderer/sync/direct/messages.ts';
 import { createLinkId, readSignal } from '../../../../renderer/sync/direct/signal.ts';
 import { decrypt } from '../../../../renderer/sync/relay/cipher.ts';
-import { fromBase64Url } from '../../../../shared/invite/base64url.ts';
 import { encode } from '../../../../shared/relay/codec.ts';
 import {
   createWorld,
@@ -182,9 +183,7 @@ describe('the relay', () => {
   it('sees only ciphertext, and cannot make use of it again', async () => {
     const { world, net, anna, ben } = await twoLinked();
     const recorded = [...net.published];
-    const plain = recorded.map((data) =>
-      decrypt(KEYS.signalKey, KEYS.topic, fromBase64Url(data) ?? new Uint8Array()),
-    );
+    const plain = recorded.map((data) => decrypt(KEYS.signalKey, KEYS.topic, base64urlnopad.decode(data)));
     expect(plain.map((bytes) => bytes && JSON.parse(new TextDecoder().decode(bytes)).type)).toEqual([
       'announce',
       'signal',
