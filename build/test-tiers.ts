@@ -92,7 +92,6 @@ export const RELEASE_TESTS: readonly string[] = [
 
 /** Long screen tours and random runs. They run only when named, as in `npm test -- e2e/languages`, or in `npm run test:net`. */
 export const OPT_IN_TESTS: readonly string[] = [
-  'test/cli/released-exports.test.ts',
   'test/e2e/languages/{accidents,attachments,editor,history,home,import-publish,import-review,plan,run,sharing,storage-errors}.test.ts',
   'test/e2e/{hidden-tab,screen-reader,zones-tour}.test.ts',
   'test/electron/{blind-job,full-disk}.test.ts',
