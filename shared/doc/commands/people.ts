@@ -8,11 +8,13 @@ import type { ItemId, NewId, PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
 import { findPerson, idsOf, type MergedPerson } from '../../domain/people/aliases.ts';
 import { findByName, foldName } from '../../domain/people/person-search.ts';
+import { agendaItems } from '../../domain/plan/find-item.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
 import { additionFields, aliasesOf, editCopies } from '../duplicates/copies.ts';
 import { command, membersOf, patchEntity, setMembers } from '../entity.ts';
 import { findEntity } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
+import { readRecord } from '../record.ts';
 import { isMarked, keepSeeded, markShown } from '../removal.ts';
 import { readRow } from '../rows.ts';
 import { type EntityRoot, entityOf } from '../schema.ts';
@@ -39,12 +41,28 @@ export function editPerson(doc: Y.Doc, id: PersonId, patch: PersonFields): boole
   return editEntity(doc, 'people', id, patch);
 }
 
-/** With the entries that were merged into them. */
-export function removePerson(doc: Y.Doc, id: PersonId): boolean {
+/** Whether a line of the meeting's texts, or its review, names the person: as an assignee or a mover, say. */
+export function isNamedInTexts(doc: Y.Doc, id: PersonId): boolean {
+  const { days, updates = [] } = readRecord(doc);
   const person = findPerson(readMeeting(doc).people, id);
+  const texts = JSON.stringify(agendaItems(days).map(({ prep, minutes }) => [prep, minutes]));
+  const isAssigned = (each: string): boolean =>
+    updates.some((update) => update.field === 'person' && update.to && update.person === each);
+  return Boolean(person && idsOf(person).some((each) => texts.includes(`"${each}"`) || isAssigned(each)));
+}
+
+/** With the entries that were merged into them. Somebody whom the texts name stays as mentioned, and loses their attendance. */
+export function removePerson(doc: Y.Doc, id: PersonId): boolean {
+  const { people, attendance } = readMeeting(doc);
+  const person = findPerson(people, id);
   if (!person) return false;
+  const stays = isNamedInTexts(doc, id);
   command(doc, () => {
-    for (const each of idsOf(person)) removeEntity(doc, 'people', each);
+    if (stays) {
+      editPerson(doc, person.id, { kind: 'named', apology: null });
+      setGuestOf(doc, person.id, []);
+      for (const span of attendance) if (span.person === person.id) removeEntity(doc, 'attendance', span.id);
+    } else for (const each of idsOf(person)) removeEntity(doc, 'people', each);
   });
   return true;
 }

@@ -208,10 +208,18 @@ test('D144: references follow a merge, and return when it is undone or taken bac
   expect(readRecord(doc)).toEqual(before);
   undo.redo();
   removePerson(doc, robert);
-  expect(names(doc)).toEqual([]);
+  expect(readRecord(doc).people).toMatchObject([{ id: robert, kind: 'named' }]);
   undo.undo();
   separatePerson(doc, bob);
   expect([names(doc), itemOf(doc, talk).presenters]).toEqual([['Bob', 'Robert'], [bob]]);
+});
+
+test('D144: removing a person removes the entries that were merged into them', () => {
+  const { doc, mention } = scene();
+  const [bob, robert] = [addPerson(doc, newId, { name: 'Bob' }), mention('Robert')];
+  mergePeople(doc, bob, robert);
+  removePerson(doc, robert);
+  expect(names(doc)).toEqual([]);
 });
 
 test('D141 D144: whatever three people claim, rename and merge while apart, all agree and nobody is lost', () => {

@@ -1,6 +1,11 @@
 import { ChevronDown, ChevronRight, Trash2 } from 'lucide-react';
 import { memo, useId, useState } from 'react';
-import { editPerson, removePerson, setGuestOf } from '../../../../shared/doc/commands/people.ts';
+import {
+  editPerson,
+  isNamedInTexts,
+  removePerson,
+  setGuestOf,
+} from '../../../../shared/doc/commands/people.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -83,7 +88,12 @@ export const PersonRow = memo(function PersonRow(props: {
             label={t('common.removeNamed', { name: person.name })}
             icon={<Trash2 size={14} />}
             onPress={() =>
-              undoable(t('plan.removed', { name: person.name }), () => removePerson(doc, person.id))
+              undoable(
+                t(isNamedInTexts(doc, person.id) ? 'plan.person.stays' : 'plan.removed', {
+                  name: person.name,
+                }),
+                () => removePerson(doc, person.id),
+              )
             }
           />
         )}
