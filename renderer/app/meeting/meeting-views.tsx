@@ -1,14 +1,24 @@
 // The five views of a meeting: what each is given. Those that show the texts of all items get the
 // whole record.
 
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import {
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import { useLocation } from 'wouter';
 import { createStore } from 'zustand/vanilla';
+import { updatesOf } from '../../../shared/doc/schema.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
-import { useMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useIsOnRecord, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { QuestionsContext } from '../../session/meeting/question-slots.tsx';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
 import type { OpenReview } from '../../session/meeting/use-review.ts';
+import { whenIdle } from '../../session/when-idle.ts';
 import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { FollowUpContext, type FollowUpStore, NO_FOLLOW_UP } from '../../ui/text/follow-up.ts';
@@ -115,19 +125,33 @@ const FOLLOWED_LINES = lazyCode(
   async () => (await import('../../features/actions/follow-up/followed-lines.tsx')).FollowedLines,
 );
 
-/** In a series, the texts of a meeting show what became of its action items. */
+/** The texts of a meeting show what became of its action items. Outside a series, that matters once it is over or has updates. */
 function FollowUp({ children }: { readonly children: ReactNode }): ReactNode {
+  const updates = updatesOf(useOpenMeeting().doc);
   const isInSeries = useMeeting(({ meta }) => !meta.template && Boolean(meta.seriesId ?? meta.series));
-  const [store] = useState(
-    (): FollowUpStore => createStore(() => ({ lines: isInSeries ? null : new Map() })),
+  const subscribe = useCallback(
+    (onChange: () => void) => {
+      updates.observe(onChange);
+      return () => updates.unobserve(onChange);
+    },
+    [updates],
   );
-  useEffect(() => {
-    if (!isInSeries) store.setState(NO_FOLLOW_UP.getState());
-  }, [store, isInSeries]);
+  const hasUpdates = useSyncExternalStore(subscribe, () => updates.size > 0);
+  const isFollowed = useIsOnRecord() || isInSeries || hasUpdates;
+  const [store] = useState(
+    (): FollowUpStore => createStore(() => ({ lines: isFollowed ? null : new Map() })),
+  );
+  useLayoutEffect(
+    () => store.setState(isFollowed ? { lines: null } : NO_FOLLOW_UP.getState()),
+    [store, isFollowed],
+  );
+  // Reading all registers would compete with the meeting's first render.
+  const [isIdle, setIdle] = useState(isInSeries);
+  useEffect(() => (isFollowed ? whenIdle(() => setIdle(true)) : undefined), [isFollowed]);
   return (
     <FollowUpContext value={store}>
       {children}
-      {isInSeries && <LazyView code={FOLLOWED_LINES} props={{ lineHref }} waiting={null} />}
+      {isFollowed && isIdle && <LazyView code={FOLLOWED_LINES} props={{ lineHref }} waiting={null} />}
     </FollowUpContext>
   );
 }

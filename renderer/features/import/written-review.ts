@@ -4,7 +4,7 @@
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { marked } from '../../../shared/domain/plan/confidential.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
-import { plainText } from '../../../shared/domain/registers/registers.ts';
+import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { mapItems } from '../../../shared/domain/versions/said.ts';
@@ -24,7 +24,9 @@ export function withWrittenReview(
   today: CalendarDate,
 ): MeetingRecord {
   const items = agendaItems(record.days);
-  if (!reviewItemOf(items) || !(kind === 'page' || isEmbedded)) return record;
+  if (!(kind === 'page' || isEmbedded)) return record;
+  // Without a review, the mark is needed only by minutes that their date does not yet put on record.
+  if (!reviewItemOf(items) && !(record.days.at(-1)?.date === today && hasOutcomes(record))) return record;
   const hasText = items.some(({ minutes }) => plainText(minutes).trim() !== '');
   // The text below the headings of somebody else's agenda is read as minutes too.
   const isMinutes = isEmbedded
@@ -33,6 +35,11 @@ export function withWrittenReview(
       record.review?.tasks.some(({ notes }) => notes)
     : hasText && record.days.some(({ date }) => date <= today);
   return isMinutes ? { ...reviewAsText(record), isReviewWritten: true } : record;
+}
+
+function hasOutcomes(record: MeetingRecord): boolean {
+  const { actions, decisions } = collectRegisters(record);
+  return actions.length + decisions.length + record.attendance.length > 0;
 }
 
 function reviewAsText(record: MeetingRecord): MeetingRecord {

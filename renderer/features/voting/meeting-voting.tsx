@@ -13,7 +13,13 @@ import { readFloor } from '../../../shared/doc/read-floor.ts';
 import { metaOf } from '../../../shared/doc/schema.ts';
 import { wasStarted } from '../../../shared/domain/run/run-log.ts';
 import type { VotingRules } from '../../../shared/domain/voting/rules.ts';
-import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import {
+  useIsOnRecord,
+  useIsWhole,
+  useLocked,
+  useMeeting,
+  useOpenMeeting,
+} from '../../session/meeting/meeting-context.tsx';
 import { setVotingRules } from '../../session/series/edit-series.ts';
 import { useEditableDocument, useSeriesOf } from '../../session/series/use-series.ts';
 import { useServices } from '../../session/services.tsx';
@@ -28,11 +34,13 @@ export function MeetingVoting({ children }: { readonly children: ReactNode }): R
   const { id, doc, meeting, sync } = useOpenMeeting();
   const readOnly = useLocked();
   const { seriesId, template, membersPresent = null, proxies = null } = useMeeting(({ meta }) => meta);
-  const hasBegun = useMeeting(({ run, publications }) => wasStarted(run) || publications.length > 0);
+  const [isStarted, isOver] = [useMeeting(({ run }) => wasStarted(run)), useIsOnRecord()];
+  const hasBegun = isStarted || isOver;
+  const isWhole = useIsWhole();
   const found = useSeriesOf(id, seriesId);
   const series = template || !found?.document ? null : found;
   const editable = useEditableDocument(series);
-  const inherited = hasBegun || readOnly ? undefined : series?.document?.voting;
+  const inherited = hasBegun || readOnly || !isWhole ? undefined : series?.document?.voting;
   const follow = useEffectEvent((json: string) => followVotingRules(doc, JSON.parse(json)));
   // By value, and not when the copy changes: members with different states of the series would overwrite each other.
   const json = inherited === undefined ? '' : JSON.stringify(inherited);

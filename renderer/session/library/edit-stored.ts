@@ -11,11 +11,11 @@ import { t, translate } from '../../../shared/i18n/translate.ts';
 import { derive } from '../../storage/lists/derived.ts';
 import { storageError } from '../../storage/log/open-error.ts';
 import type { Services } from '../services.tsx';
-import { type Clock, changesRecord, EXCEPTIONS, type Exception } from './gate.ts';
+import { type Clock, changesRecord, EXCEPTIONS, type Exception, needsWholeCopy } from './gate.ts';
 import { describeDamage } from './health.ts';
 import { type Act, breaksLock } from './lock.ts';
 import { noteOwnWriting } from './note-writer.ts';
-import { isReadOnly } from './rooms/room-memory.ts';
+import { isArriving, isReadOnly } from './rooms/room-memory.ts';
 import { readMemory } from './rooms/shared-meetings.ts';
 import { BOOKKEEPING } from './rooms/unsent.ts';
 
@@ -74,11 +74,13 @@ async function openAndEdit(
   const stored = opened.value;
   const { doc } = stored;
   try {
+    const memory = await readMemory(services.library, id);
     await stored.catchUp();
-    if (isReadOnly((await readMemory(services.library, id)).room)) return fail(t('app.edit.viewOnly'));
+    if (isReadOnly(memory.room)) return fail(t('app.edit.viewOnly'));
     if (!passesLock && (await services.library.isDeleted(id))) return fail(t('app.readOnly.meeting-deleted'));
     const refusal = refusalOf(doc);
     if (refusal) return fail(refusal);
+    if (!exception && needsWholeCopy(doc, isArriving(memory), act)) return fail(t('app.open.notSynced'));
     upgrade(doc);
     if (!passesLock && breaksLock(doc, act)) return fail(t('app.edit.locked'));
     if (!exception && changesRecord(services, doc, act)) return fail(t('app.edit.onRecord'));

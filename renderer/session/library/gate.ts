@@ -4,6 +4,8 @@
 import type * as Y from 'yjs';
 import { REVIEW_WRITTEN, reviewEntriesOf } from '../../../shared/doc/follow-up/review.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
+import { readMeta } from '../../../shared/doc/rows.ts';
+import { rootOf } from '../../../shared/doc/schema.ts';
 import { computerZone, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
@@ -14,9 +16,9 @@ import type { Services } from '../services.tsx';
 import { type Act, changesMinutes } from './lock.ts';
 
 /**
- * The writers that may change minutes on record. One that `passesLock` also writes into approved or deleted minutes, and into
- * a meeting that is still arriving. Confidential marks, updates of action items, the tracker and the layout need no entry:
- * they change nothing that `changesMinutes` compares.
+ * The writers that may change minutes on record. One that `passesLock` also writes into approved or deleted minutes.
+ * Confidential marks, updates of action items, the tracker and the layout need no entry: they change nothing that
+ * `changesMinutes` compares.
  */
 export const EXCEPTIONS = {
   /** Erasing deleted text. */
@@ -58,4 +60,10 @@ export function isOnRecord(clock: Clock, doc: Y.Doc, meeting: Meeting = readMeet
 /** Whether `act` would change what minutes on record say. Only those are copied to try it. */
 export function changesRecord(clock: Clock, doc: Y.Doc, act: Act): boolean {
   return isOnRecord(clock, doc) && changesMinutes(doc, act);
+}
+
+/** A first copy comes in parts, and only the last may say that the meeting is over. Whether `act` has to wait for that. */
+export function needsWholeCopy(doc: Y.Doc, isArriving: boolean, act: Act): boolean {
+  const { kind, template } = readMeta(doc);
+  return !kind && !template && (isArriving || rootOf(doc, 'days').size === 0) && changesMinutes(doc, act);
 }

@@ -6,10 +6,13 @@ import { useShallow } from 'zustand/react/shallow';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
+import { isOnRecord } from '../library/gate.ts';
+import { useServices } from '../services.tsx';
 import type { MeetingSync, PersonHere, SyncStatus } from '../sync-types.ts';
 import type { Access } from './access.ts';
 import type { OpenMeeting } from './open-meeting.ts';
 import { steadyPeople } from './people/steady-people.ts';
+import { isWhole } from './room/first-copy.ts';
 import type { SaveState } from './saving/save-state.ts';
 import type { UndoState } from './undo.ts';
 
@@ -59,6 +62,17 @@ export function useLocked(): boolean {
   const [readOnly, approved] = [useReadOnly(), useMeeting(isApproved)];
   const isAmending = useStore(useOpenMeeting().amending);
   return readOnly || (approved && !isAmending);
+}
+
+/** Whether the meeting is over, or its minutes were imported. */
+export function useIsOnRecord(): boolean {
+  const [services, { doc }] = [useServices(), useOpenMeeting()];
+  return useMeeting((meeting) => isOnRecord(services, doc, meeting));
+}
+
+export function useIsWhole(): boolean {
+  const { sync } = useOpenMeeting();
+  return useStore(sync.status, () => isWhole(sync));
 }
 
 const NOT_AMENDING = createStore(() => false);

@@ -28,6 +28,7 @@ import type { Services } from '../services.tsx';
 import type { MeetingSync } from '../sync-types.ts';
 import { type Access, keepBeforeNewer, type Spoilt, watchAccess } from './access.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
+import { isWhole } from './room/first-copy.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
 import { takeBackPresses } from './run/press.ts';
 import { preventFreezing } from './run/prevent-freezing.ts';
@@ -145,7 +146,14 @@ export async function openMeeting(
   const offSettling = keepVersionsSettled(doc, mayEdit);
   const marked = createStore(() => ({ count: 0 }));
   const onMarked = (count: number): void => marked.setState({ count });
-  const offSeries = followSeries(zoned, { id, doc, meeting: session.parts.meeting, mayEdit, onMarked });
+  const offSeries = followSeries(zoned, {
+    id,
+    doc,
+    meeting: session.parts.meeting,
+    mayEdit,
+    isWhole: () => isWhole(sync),
+    onMarked,
+  });
   const repeats = watchRepeatChanges(zoned, { id, doc, meeting: session.parts.meeting });
   const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
     console.warn('Deleted text was not purged', error),

@@ -29,6 +29,7 @@ import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
+import { isOnRecord } from '../library/gate.ts';
 import { keepPrivateMarks } from '../library/private-marks.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { whenIdle } from '../when-idle.ts';
@@ -44,18 +45,22 @@ export interface Followed {
   readonly doc: Y.Doc;
   readonly meeting: StoreApi<Meeting>;
   readonly mayEdit: () => boolean;
+  /** False while its first copy is still arriving. */
+  readonly isWhole: () => boolean;
   /** So many parts of the meeting have been marked confidential. */
   readonly onMarked: (count: number) => void;
 }
 
 export function followSeries(
   services: Pick<SeriesServices, 'library' | 'now' | 'ownZone' | 'me'>,
-  { id, doc, meeting, mayEdit, onMarked }: Followed,
+  { id, doc, meeting, mayEdit, isWhole, onMarked }: Followed,
 ): Dispose {
   const off = createDisposer();
   const all = registerStoreOf(services.library);
   const keepWithheld = withheldTasksKeeper(services, { id, doc });
   let others: readonly MeetingRegister[] = [];
+
+  const mayAmend = (): boolean => isWhole() && !isOnRecord(services, doc, meeting.getState());
 
   function series(): Series | null {
     const registers = all.getState().all;
@@ -93,7 +98,7 @@ export function followSeries(
       const task = tasks.get(line.id);
       return !own.isHeld && line.isUnedited && task && !isCurrent({ of: own, line }, task);
     });
-    if (stale.length > 0) removeCopies(doc, stale);
+    if (stale.length > 0 && mayAmend()) removeCopies(doc, stale);
   }
 
   let marked = '';
@@ -104,14 +109,16 @@ export function followSeries(
     marked = now;
   }
 
-  /** An edited copy is the task, and follows what was done to the original meanwhile. */
+  /** An edited copy is the task, and until its meeting is over follows what was done to the original meanwhile. */
   function mendCopies(): void {
     const found = series();
     const listed = found?.all.find((each) => each.meeting === id);
     if (!found || !listed || outdatedCopies(listed, found.all).length === 0) return;
     // The listed register may be older than the document.
     for (const { line, details, settles } of outdatedCopies(readRegister(id, doc), found.all))
-      mendCopy(doc, line, details, settles);
+      if (mayAmend()) mendCopy(doc, line, details, settles);
+      // This rescues a colleague's late edit.
+      else if (settles) mendCopy(doc, line, {}, true);
   }
 
   function record(isOwnPress: boolean, isStarting: boolean): void {

@@ -8,7 +8,6 @@ import type { MeetingRegister } from '../../../shared/domain/registers/register-
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
 import { isSameLink, linkOf } from '../access/series-parts.ts';
-import { editStored } from '../library/edit-stored.ts';
 import { readRegisters } from '../library/read-library.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { isReadOnly, type RoomMemory } from '../library/rooms/room-memory.ts';
@@ -74,12 +73,6 @@ export function homeOfUpdates(services: SeriesServices, meeting: MeetingId): Pro
   });
   last = home.catch(() => undefined);
   return home;
-}
-
-/** An older app would show finished work as open. With the series document upgraded, it asks for an update. */
-export async function upgradeSeries(services: SeriesServices, meeting: MeetingId): Promise<void> {
-  const series = await editableSeries(services, meeting);
-  if (series?.document.hasOlderSchema) await editStored(services)(series.document.meeting, () => true);
 }
 
 /**

@@ -14,12 +14,13 @@ import {
 import { meansWriter } from '../../../shared/domain/people/person-search.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { isPast, type Registers } from '../../../shared/domain/series/series-registers.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { cleanName } from '../identity.ts';
 import { editStored } from '../library/edit-stored.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 
-/** `tried` holds the writes that were made or refused, so that each is tried once. */
+/** `tried` holds the writes that were made or refused, so that each is tried once. A meeting that is still arriving is tried again. */
 export async function spreadClaims(
   services: SeriesServices,
   { series, registers }: Registers,
@@ -40,7 +41,8 @@ export async function spreadClaims(
     const claim = renamed(latest, cleanName(name));
     const behind = rosters.filter((each) => {
       const known = claimIn(each, user);
-      if (each.kind === 'tasks' ? !known : !each.kind && (each.isFinal || isPast(each, today))) return false;
+      const isComing = each.lastDay !== null && !each.isFinal && !isPast(each, today);
+      if (each.kind === 'tasks' ? !known : !each.kind && !isComing) return false;
       return (known?.revision ?? -1) < claim.revision;
     });
     for (const { meeting } of behind) {
@@ -48,7 +50,10 @@ export async function spreadClaims(
       if (tried.has(attempt)) continue;
       tried.add(attempt);
       const listing = listingOf(rosters, user, claim);
-      await editStored(services)(meeting, (doc) => writeAsSeed(doc, (to) => applyClaim(to, listing)));
+      const listed = await editStored(services)(meeting, (doc) =>
+        writeAsSeed(doc, (to) => applyClaim(to, listing)),
+      );
+      if (!listed.ok && listed.error === t('app.open.notSynced')) tried.delete(attempt);
     }
   }
 }

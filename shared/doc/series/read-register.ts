@@ -32,7 +32,6 @@ import { readRoster } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
 import { type Entity, entityOf, rootOf } from '../schema.ts';
 import { readTicketCache } from '../ticket-cache.ts';
-import { checkVersion } from '../upgrade.ts';
 import { fieldOf } from '../values.ts';
 import { readLayout } from './layout.ts';
 import { withCopyFacts } from './old-copies.ts';
@@ -101,7 +100,6 @@ export function readRegister(
     ...(updates.length > 0 && { updates }),
     ...(record.withheldTasks && { withheldTasks: record.withheldTasks }),
     ...(record.seenUpdates && { seenUpdates: record.seenUpdates }),
-    ...(record.meta.kind === 'series' && checkVersion(doc) === 'older' && { hasOlderSchema: true }),
     ...(record.meta.kind === 'series' && { layout: readLayout(doc) }),
     ...(comments.length > 0 && { comments }),
     ...(ticketCache.length > 0 && { ticketCache }),

@@ -1,6 +1,7 @@
 // What an export of one meeting takes from the updates of its series.
 
 import type { PersonId } from '../ids.ts';
+import { lineOf } from '../people/claims.ts';
 import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { noteKey } from '../registers/registers.ts';
@@ -11,13 +12,11 @@ import type { Series } from '../series/series-registers.ts';
 import { type PlacedUpdate, rankOf, UNREVIEWED } from './history.ts';
 import { type ActionUpdate, detailsOf } from './updates.ts';
 
-/** Somebody whom the reviewing meeting `own` lists under a corrected name must not be printed as two people. */
+/** A review calls people what its meeting `own` does, so that nobody is printed as two people and a later name changes no minutes. */
 function named(task: Task, ids: readonly PersonId[], own?: MeetingRegister): readonly NamedPerson[] {
   return ids.flatMap((id) =>
     rosterOf(task, id).people.flatMap((each) =>
-      each.id === id
-        ? { id, name: each.currentName ?? (own?.people.find((here) => here.id === id)?.name || each.name) }
-        : [],
+      each.id === id ? { id, name: (own && lineOf(own, id)?.name) || (each.currentName ?? each.name) } : [],
     ),
   );
 }

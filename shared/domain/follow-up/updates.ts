@@ -1,4 +1,4 @@
-// An action item of a series is the line in which it was agreed, plus updates. Each update is stored where it was made
+// An action item is the line in which it was agreed, plus updates. Each update is stored where it was made
 // (docs/series.md).
 
 import type { ActionItemNode, ActionStatus, RichDoc } from '../../text/rich-text.ts';
@@ -115,6 +115,4 @@ export interface ReviewFacts extends Pick<StoredFollowUp, 'seenUpdates'> {
   readonly hadSecretReview?: true;
   /** Somebody took the confidential mark off its review item. */
   readonly isReviewUnmarked?: true;
-  /** The document has an older schema, so an app that knows no updates can still edit it. */
-  readonly hasOlderSchema?: true;
 }

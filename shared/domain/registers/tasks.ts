@@ -175,7 +175,7 @@ export interface OutdatedCopy {
   readonly settles: boolean;
 }
 
-/** The edited copies in `own` that need mending. In published minutes only the status does: the rest would change them. */
+/** The edited copies in `own` that need mending. */
 export function outdatedCopies(
   own: MeetingRegister,
   series: readonly MeetingRegister[],
@@ -188,7 +188,7 @@ export function outdatedCopies(
     const { status, due } = task?.of === own ? task : line;
     const details = {
       ...(status !== line.status && { status }),
-      ...(due !== line.due && !own.isPublished && { due }),
+      ...(due !== line.due && { due }),
     };
     const settles = line.isContested === true && !own.isPublished;
     return settles || Object.keys(details).length > 0 ? { line, details, settles } : [];

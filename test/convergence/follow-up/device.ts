@@ -95,12 +95,13 @@ export class Device {
     }
   }
 
-  /** Changes an action item in a week's review, or with `LIST` on Home. */
+  /** Changes an action item in a week's review, as a correction if that is over, or with `LIST` on Home. */
   change(week: number, id: string, change: Omit<ActionChange, 'entry'>): ActionChange {
     const reviewing = week === LIST ? undefined : this.register(week);
+    const current = entryOf(this.task(id));
     const entry = reviewing
-      ? reviewEntry(present(this.review(week).find((task) => task.id === id)))
-      : entryOf(this.task(id));
+      ? { ...reviewEntry(present(this.review(week).find((task) => task.id === id))), current }
+      : current;
     const routed = routeChange(
       { entry, ...change },
       {

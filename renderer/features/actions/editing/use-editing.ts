@@ -6,9 +6,10 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { isOnRecord } from '../../../session/library/gate.ts';
 import { registerStoreOf } from '../../../session/library/register-store.ts';
 import { useOpenMeetingIfAny } from '../../../session/meeting/meeting-context.tsx';
-import { homeOfUpdates, upgradeSeries } from '../../../session/series/follow-up.ts';
+import { homeOfUpdates } from '../../../session/series/follow-up.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -52,7 +53,9 @@ export function useEditing(
     async (changes: readonly ActionChange[]): Promise<Applied> => {
       // A review reads its own document at once.
       const lines = changes
-        .filter(({ storedIn }) => !storedIn || storedIn !== open?.id)
+        .filter(
+          ({ entry, storedIn = entry.of.meeting }) => storedIn === entry.of.meeting || storedIn !== open?.id,
+        )
         .map((change) => ({
           key: change.entry.key,
           line: changedLine(change),
@@ -64,7 +67,6 @@ export function useEditing(
         const {
           entry: { of },
           storedIn = of.meeting,
-          updates,
         } = own[0] as ActionChange;
         const isRewording = own.every(({ patch }) => patch?.text !== undefined);
         const writeIn = (meeting: MeetingId) =>
@@ -72,7 +74,6 @@ export function useEditing(
         const result = await (storedIn === 'series'
           ? homeOfUpdates(services, of.meeting).then(writeIn, (error: unknown) => fail(errorText(error)))
           : writeIn(storedIn));
-        if (updates && result.ok) upgradeSeries(services, of.meeting).catch(console.warn);
         const isOwn = (one: Waiting) => lines.includes(one) && own.some(({ entry }) => entry.key === one.key);
         if (!result.ok) {
           setWaiting((list) => list.filter((one) => !isOwn(one)));
@@ -91,7 +92,8 @@ export function useEditing(
     (wanted, words) => {
       const { me, now, newId, library } = services;
       const registers = registerStoreOf(library).getState().all?.registers ?? [];
-      const writing = { by: me.name, today, at: now(), newId, open: open?.id, reviewing, registers };
+      const isOver = open ? isOnRecord(services, open.doc, open.meeting.getState()) : undefined;
+      const writing = { by: me.name, today, at: now(), newId, open: open?.id, isOver, reviewing, registers };
       const changes = wanted.map((change) => routeChange(change, writing));
       const applied = apply(changes);
       const subject = changes.map(({ entry }) => entry.key).join(' ');

@@ -4,7 +4,7 @@ import { type ReactNode, use, useEffect, useMemo, useState } from 'react';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
-import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useIsOnRecord, useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
 import { useToday } from '../../../session/series/use-today.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { type FollowedLine, FollowUpContext } from '../../../ui/text/follow-up.ts';
@@ -35,14 +35,15 @@ export function FollowedLines({ lineHref }: { readonly lineHref: LineHref }): Re
   const store = use(FollowUpContext);
   const { id } = useOpenMeeting();
   const [registers, today, readOnly] = [useRegisters()?.registers, useToday(), useReadOnly()];
+  const isOver = useIsOnRecord();
   const followed = useMemo(() => {
     const own = registers?.find(({ meeting }) => meeting === id);
     if (!registers || !own?.actions.length) return [];
     return actionEntries(
       [own],
       registers.filter((of) => of !== own),
-    ).filter((entry) => !entry.later && isFollowUp(entry, true, { today, registers }));
-  }, [registers, id, today]);
+    ).filter((entry) => !entry.later && isFollowUp(entry, true, { today, open: id, isOver, registers }));
+  }, [registers, id, today, isOver]);
   const { entries, edit } = useEditing(followed, useWriteOpen());
   const [shown, setShown] = useState<string | null>(null);
   const isRead = registers !== undefined;

@@ -16,10 +16,14 @@ export interface Writing {
   readonly newId: NewId;
   /** The meeting that is open. */
   readonly open: MeetingId | undefined;
+  /** Whether its minutes are on record, which its register cannot always tell: it may run past midnight, or in another zone. */
+  readonly isOver?: boolean | undefined;
   /** The open meeting's register, if the change is made in its review. */
   readonly reviewing?: MeetingRegister | undefined;
   readonly registers: readonly MeetingRegister[];
 }
+
+type Moment = Pick<Writing, 'today' | 'open' | 'isOver' | 'registers'>;
 
 /** An update names at most so many that it replaces. Those name the older ones in turn. */
 const MOST_REPLACED = 12;
@@ -27,30 +31,62 @@ const MOST_REPLACED = 12;
 /** A guest of one meeting may know only the name of its series. */
 const isInSeries = ({ of }: Task): boolean => of.seriesId !== undefined || of.series !== '';
 
-/**
- * Whether a change in an action item's own meeting leaves the line as it is. Progress does once the meeting is past. A date
- * or an assignee still completes the minutes until they are published or reviewed.
- */
-export function isFollowUp(
-  task: Task,
-  isProgress: boolean,
+/** Whether a meeting after `meeting` has listed the action item, or was held with a review that would. */
+export function isReviewedAfter(
+  meeting: MeetingRegister,
+  { id }: Task,
   { today, registers }: Pick<Writing, 'today' | 'registers'>,
 ): boolean {
-  const { id, of, history } = task;
+  const lists = (later: MeetingRegister): boolean =>
+    later.review?.[id] !== undefined || Boolean(later.reviewItem && later.isHeld && isPast(later, today));
+  const isLater = (other: MeetingRegister): boolean =>
+    other.seriesId === meeting.seriesId &&
+    other.meeting !== meeting.meeting &&
+    rankOf(other) > rankOf(meeting);
+  return meeting.seriesId !== undefined && registers.some((other) => lists(other) && isLater(other));
+}
+
+/**
+ * Whether a change in the page of `meeting` leaves its minutes as they are. A tick or a note does once the meeting is over. A
+ * date or an assignee still completes them until they are published or reviewed.
+ */
+function isAfter(meeting: MeetingRegister, task: Task, isProgress: boolean, moment: Moment): boolean {
+  const { today, isOver = isPast(meeting, today) } = moment;
+  return meeting.isPublished === true || (isProgress && isOver) || isReviewedAfter(meeting, task, moment);
+}
+
+/** Whether a change outside a review becomes a dated update, and leaves the action item's line as it is. */
+export function isFollowUp(task: Task, isProgress: boolean, moment: Moment): boolean {
+  const { of, history } = task;
   if (history) return true;
-  if (!isInSeries(task)) return false;
-  const isReviewedIn = ({ review }: MeetingRegister): boolean => review?.[id]?.meeting === of.meeting;
-  return of.isPublished === true || (isProgress && isPast(of, today)) || registers.some(isReviewedIn);
+  // No review prints the private list.
+  if (of.kind) return isInSeries(task);
+  if (of.meeting === moment.open) return isAfter(of, task, isProgress, moment);
+  // A meeting that may have begun may also have ended, without this device having heard of it.
+  return Boolean(of.isHeld || of.isFinal) || (of.firstDay ?? moment.today) <= moment.today;
+}
+
+/** Whether a change in the review of the open meeting belongs to its minutes. */
+function isReviewWork(
+  own: MeetingRegister,
+  { entry, choice }: ActionChange,
+  isProgress: boolean,
+  moment: Moment,
+): boolean {
+  if (choice || entry.current) return true;
+  const isUpdatedSince =
+    (moment.isOver ?? isPast(own, moment.today)) && entry.history?.some(({ rank }) => rank > rankOf(own));
+  return !isUpdatedSince && !isAfter(own, entry, isProgress, moment);
 }
 
 export function routeChange(change: ActionChange, writing: Writing): ActionChange {
   const { entry, patch: { text, ...patch } = {}, note, newcomer, choice } = change;
-  const { by, today, at, newId, open, reviewing } = writing;
+  const { by, today, at, newId, open, reviewing: own } = writing;
   const isProgress = note !== undefined || 'status' in patch || 'deferredTo' in patch;
   const isOwn = entry.of.meeting === open;
-  const isUpdate =
-    reviewing || (isOwn ? isFollowUp(entry, isProgress, writing) : entry.history || isInSeries(entry));
-  if (change.updates || !isUpdate) return change;
+  if (change.updates || !(own || isFollowUp(entry, isProgress, writing))) return change;
+  const reviewing = own && isReviewWork(own, change, isProgress, writing) ? own : undefined;
+  const home = isInSeries(entry) ? 'series' : entry.of.meeting;
 
   // A review that is still going on also overrides what was set between meetings, whatever that writer's clock said.
   const seen = (entry.history ?? []).filter(
@@ -65,9 +101,10 @@ export function routeChange(change: ActionChange, writing: Writing): ActionChang
       .slice(-MOST_REPLACED),
   });
   if (text !== undefined)
-    return isOwn ? change : { ...change, updates: { add: [toUpdate({ field: 'wording', to: null })] } };
-  if (note)
-    return { entry, storedIn: 'series', updates: { add: [toUpdate({ field: 'note', to: note.text })] } };
+    return isOwn || !isInSeries(entry)
+      ? change
+      : { ...change, updates: { add: [toUpdate({ field: 'wording', to: null })] } };
+  if (note) return { entry, storedIn: home, updates: { add: [toUpdate({ field: 'note', to: note.text })] } };
 
   const fields = choice ? [choice] : changesFrom(entry, { ...entry, ...patch });
   const people = fields.flatMap((field) => {
@@ -78,7 +115,7 @@ export function routeChange(change: ActionChange, writing: Writing): ActionChang
       ) ?? []
     );
   });
-  if (!reviewing) return { ...change, storedIn: 'series', updates: { add: fields.map(toUpdate), people } };
+  if (!reviewing) return { ...change, storedIn: home, updates: { add: fields.map(toUpdate), people } };
 
   // A review keeps only its last word on a field, so a tick that is taken back leaves nothing behind.
   const remove = fields

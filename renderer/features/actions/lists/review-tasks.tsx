@@ -1,18 +1,23 @@
-// The open tasks of the series in a meeting's review. Ticks and notes are stored in this meeting.
+// The open tasks of the series in a meeting's review. Until it is over, ticks and notes are stored in this meeting.
 
 import { type ReactNode, useCallback, useEffect, useMemo } from 'react';
 import { recordReview } from '../../../../shared/doc/follow-up/review.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
-import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import {
+  useIsOnRecord,
+  useLocked,
+  useOpenMeeting,
+  useReadOnly,
+} from '../../../session/meeting/meeting-context.tsx';
 import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
-import { upgradeSeries } from '../../../session/series/follow-up.ts';
-import { useServices } from '../../../session/services.tsx';
+import { useToday } from '../../../session/series/use-today.ts';
 import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
-import { useEditing } from '../editing/use-editing.ts';
+import { type Edit, useEditing } from '../editing/use-editing.ts';
 import { useWriteOpen } from '../editing/use-write.ts';
 import { OrphanedNotes, ReviewNote } from '../follow-up/review-note.tsx';
-import { type ActionEntry, reviewEntry } from '../model/action-entry.ts';
+import { isReviewedAfter } from '../follow-up/route-change.ts';
+import { type ActionEntry, entryOf, reviewEntry } from '../model/action-entry.ts';
 import type { LineHref } from '../register-context.ts';
 import styles from './task-list.module.css';
 import { TaskList, TaskSection } from './task-list.tsx';
@@ -39,6 +44,38 @@ export function ReviewTasks(props: {
   );
 }
 
+/** Once the meeting is over, a list has the current values. Its minutes keep those that it left, and only their ticks go on. */
+function useRows(
+  { tasks, own: register, series }: OpenReview,
+  isOver: boolean,
+  isList: boolean,
+): ReturnType<typeof useEditing> {
+  const [write, today] = [useWriteOpen(), useToday()];
+  // The document may not name the series that lists it.
+  const own = useMemo(() => ({ ...register, seriesId: series.id }), [register, series.id]);
+  const now = useEditing(
+    useMemo(() => (isOver ? tasks.map(entryOf) : []), [tasks, isOver]),
+    write,
+    own,
+  );
+  const left = useMemo(
+    () =>
+      tasks.map((task, index): ActionEntry => {
+        const [entry, current] = [reviewEntry(task), now.entries[index]];
+        if (!current) return entry;
+        const isFixed = isReviewedAfter(own, task, { today, registers: series.all });
+        return { ...entry, current, statusNow: current.status, isFixed };
+      }),
+    [tasks, now.entries, own, series, today],
+  );
+  const then = useEditing(left, write, own);
+  const edit = useCallback<Edit>(
+    (changes, words) => (isOver && !changes[0]?.entry.current ? now.edit : then.edit)(changes, words),
+    [isOver, now.edit, then.edit],
+  );
+  return { entries: isList ? now.entries : then.entries, edit };
+}
+
 export function ReviewList(props: {
   readonly review: OpenReview;
   readonly title: string;
@@ -48,14 +85,11 @@ export function ReviewList(props: {
 }): ReactNode {
   const { tasks, missing, own, series } = props.review;
   const { id, doc } = useOpenMeeting();
-  const services = useServices();
-  const readOnly = useLocked();
+  const [readOnly, isViewOnly, isOver] = [useLocked(), useReadOnly(), useIsOnRecord()];
   const { isFinal = false } = own;
-  const { entries, edit } = useEditing(
-    useMemo(() => tasks.map(reviewEntry), [tasks]),
-    useWriteOpen(),
-    own,
-  );
+  // Apart from its minutes, a past review is a list like any other.
+  const isList = isOver && props.standsAlone === true;
+  const { entries, edit } = useRows(props.review, isOver, isList);
   // The review's record says where the action item of each note is, which an erasure needs to know.
   useEffect(() => {
     const noted = tasks.filter(
@@ -63,8 +97,7 @@ export function ReviewList(props: {
     );
     if (readOnly || noted.length === 0) return;
     recordReview(doc, noted);
-    upgradeSeries(services, id).catch(console.warn);
-  }, [tasks, own, readOnly, doc, services, id]);
+  }, [tasks, own, readOnly, doc]);
   const { reviewItem, hasSecretReview } = own;
   const renderNote = useCallback(
     ({ id, text, confidential }: ActionEntry) =>
@@ -91,22 +124,24 @@ export function ReviewList(props: {
     Object.entries(series.plan.members).some(([member, isIn]) => isIn && member !== id && !here.has(member));
   return (
     <TaskSection title={props.title}>
-      {props.standsAlone && hasSecretReview && <ConfidentialLine />}
+      {props.standsAlone && !isList && hasSecretReview && <ConfidentialLine />}
       <TaskList
         entries={entries}
         first={FIRST}
         empty={isCounted ? '' : t(isFinal ? 'actions.review.noneThen' : none)}
-        reviewing={own}
-        renderNote={renderNote}
+        {...(!isList && { reviewing: own, renderNote })}
         lineHref={props.lineHref}
         edit={edit}
-        readOnly={readOnly}
+        readOnly={isList ? isViewOnly : readOnly}
       />
+      {isOver && !isList && !readOnly && tasks.length > 0 && (
+        <p className={styles.hint}>{t('actions.review.over')}</p>
+      )}
       <OrphanedNotes review={props.review} />
       {isPrivate && !readOnly && tasks.length > 0 && (
         <p className={styles.hint}>{t('actions.review.unshared')}</p>
       )}
-      {hasSecretReview && !readOnly && tasks.some(({ confidential }) => !confidential) && (
+      {hasSecretReview && !isList && !readOnly && tasks.some(({ confidential }) => !confidential) && (
         <p className={styles.hint}>{t('actions.review.publicTasks')}</p>
       )}
       {isCounted && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}

@@ -28,7 +28,7 @@ interface Props {
 export function TaskTick({ entry }: Props): ReactNode {
   const { edit, readOnly } = useRegister();
   const { text, later } = entry;
-  const task = later ? { ...entry, of: later.of, item: later.line.item } : entry;
+  const task = later ? { ...entry, of: later.of, item: later.line.item } : (entry.current ?? entry);
   return (
     <Tick
       label={t('actions.labelled', { label: t('common.status.done'), text })}

@@ -36,7 +36,8 @@ export const TaskRow = memo(function TaskRow(props: {
   readonly renderNote?: ((entry: ActionEntry) => ReactNode) | undefined;
 }): ReactNode {
   const { entry, isMine } = props;
-  const { today, readOnly, reviewing } = useRegister();
+  const screen = useRegister();
+  const { today, readOnly, reviewing } = screen;
   const [isExpanded, setExpanded] = useState(props.startsExpanded ?? false);
   // The field mounts again when anybody changes the status, and must not take the focus then.
   const [openedAt, setOpenedAt] = useState<ActionEntry['status'] | null>(null);
@@ -71,19 +72,21 @@ export const TaskRow = memo(function TaskRow(props: {
       </Button>
       <div className={styles.facts}>
         <Origin entry={entry} withTitle={isMine} />
-        {!isMine && <PeopleCell entry={entry} />}
-        <DueCell entry={entry} />
-        {isOverdue(entry, today) && (
-          <span className={styles.overdue} aria-hidden>
-            {t('actions.overdue')}
-          </span>
-        )}
-        <StatusCell
-          entry={entry}
-          onChosen={(next) =>
-            !reviewing?.reviewItem && (next === 'deferred' || next === 'cancelled') && setExpanded(true)
-          }
-        />
+        <RegisterContext value={entry.isFixed ? { ...screen, readOnly: true } : screen}>
+          {!isMine && <PeopleCell entry={entry} />}
+          <DueCell entry={entry} />
+          {isOverdue(entry, today) && (
+            <span className={styles.overdue} aria-hidden>
+              {t('actions.overdue')}
+            </span>
+          )}
+          <StatusCell
+            entry={entry}
+            onChosen={(next) =>
+              !reviewing?.reviewItem && (next === 'deferred' || next === 'cancelled') && setExpanded(true)
+            }
+          />
+        </RegisterContext>
         {statusNow !== status && (
           <Chip>{t('actions.review.now', { status: t(`common.status.${statusNow}`) })}</Chip>
         )}

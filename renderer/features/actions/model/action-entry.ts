@@ -28,6 +28,10 @@ export interface ActionEntry extends Task {
   /** In a review, whose rows have the values that it left. */
   readonly reviewed?: Reviewed;
   readonly statusNow?: ActionStatus;
+  /** In the minutes of a past review: the action item as it is now, which takes the tick. Changing the row corrects them. */
+  readonly current?: ActionEntry;
+  /** A later review has built on the row's values, so they are no longer corrected. */
+  readonly isFixed?: boolean;
 }
 
 const known = new WeakMap<Task, ActionEntry>();

@@ -47,6 +47,12 @@ export function isReadOnly(room: Room | null): boolean {
   return room?.invite.writeKey !== undefined || room?.ended !== undefined;
 }
 
+/** The meeting came by an invite, and this device has neither read its server's log to the end nor matched another copy. */
+export function isArriving({ room, confirmedAt, unsent }: RoomMemory): boolean {
+  if (!room?.guest || room.invite.relays.length === 0 || 'moved' in unsent) return false;
+  return room.logRelay === undefined && confirmedAt === null;
+}
+
 /** A meeting shared by the first release has no owner: there every editor counts as one. */
 export function isOwner({ invite, self }: Room): boolean {
   return !invite.writeKey && (!invite.owner || bytesToHex(invite.owner) === self);

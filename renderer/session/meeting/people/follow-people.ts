@@ -10,20 +10,16 @@ import type { MemberRole } from '../../../../shared/invite/invite.ts';
 import { readRegisters } from '../../library/read-library.ts';
 import { registerStoreOf } from '../../library/register-store.ts';
 import type { SeriesServices } from '../../series/series-services.ts';
-import type { PersonHere, SyncStatus } from '../../sync-types.ts';
+import type { PersonHere } from '../../sync-types.ts';
 import { whenIdle } from '../../when-idle.ts';
 import type { OpenMeeting } from '../open-meeting.ts';
+import { isWhole, whenWhole } from '../room/first-copy.ts';
 import { joinPeople, listViewers, sayWhoIAm, type Visit } from './join-people.ts';
 import { type MadeMerges, spreadMerges } from './spread-merges.ts';
 
 function visitOf({ id, doc, meeting, sync }: OpenMeeting, all: Registers): Visit {
   const { room } = sync.room.getState();
   return { id, doc, all, meeting: meeting.getState(), role: room && (room.guest ? 'guest' : 'host') };
-}
-
-/** A first copy comes in parts, and only the last may say that the meeting is over or published. */
-function isArriving({ state, nobodyElse, lastConfirmedAt }: SyncStatus): boolean {
-  return (state === 'looking' || state === 'connecting') && !nobodyElse && lastConfirmedAt === null;
 }
 
 /** The people who are present, grouped by role. */
@@ -72,7 +68,7 @@ export function followPeople(
     const { all } = registers.getState();
     if (!isOn || !all) return;
     if (open.access.getState().kind !== 'edit') return onQuestion(null);
-    if (open.sync.room.getState().room?.guest && isArriving(open.sync.status.getState())) return;
+    if (!isWhole(open.sync)) return;
     const isLister = listsOthers(services, open);
     if (isLister) listViewers(services, visitOf(open, all), presentIn(open).viewers);
     const question = await joinPeople(services, visitOf(open, all), isLister);
@@ -99,9 +95,7 @@ export function followPeople(
       if (people !== before.people || isRevived) check();
     }),
   );
-  off.add(
-    open.sync.status.subscribe((status, before) => isArriving(before) && !isArriving(status) && check()),
-  );
+  off.add(whenWhole(open.sync, check));
   off.add(open.sync.people.subscribe(checkViewers));
   off.add(
     watchMerges(open.doc, (merges) => {

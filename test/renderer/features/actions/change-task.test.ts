@@ -18,7 +18,7 @@ import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
-import type { Instant } from '../../../../shared/domain/time.ts';
+import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action } from '../../../shared/publish/sample-record.ts';
@@ -122,10 +122,13 @@ describe('a task outside its minutes', () => {
 });
 
 test.each([
-  ['', undefined],
-  ['Leads', 'series'],
-])('a list ticks an action item in its line only without a series (series: "%s")', (series, storedIn) => {
-  const entry = present(actionEntries([register('March', { series, actions: [line('pay')] })])[0]);
+  ['', '2026-01-01', 'March'],
+  ['Leads', '2026-01-01', 'series'],
+  ['', '2099-01-01', undefined],
+  ['Leads', '2099-01-01', undefined],
+])('a list ticks a line only before its meeting (series: "%s", on %s)', (series, day, storedIn) => {
+  const firstDay = day as CalendarDate;
+  const entry = present(actionEntries([register('March', { series, firstDay, actions: [line('pay')] })])[0]);
   const writing = { by: '', today, at: 0 as Instant, newId: () => 'new', open: undefined, registers: [] };
   expect(routeChange(toStatus(entry, 'done'), writing).storedIn).toBe(storedIn);
 });

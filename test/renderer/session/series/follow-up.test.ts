@@ -5,8 +5,7 @@ import { expect, test } from 'vitest';
 import { movePrivateNotes } from '../../../../renderer/session/library/private-notes.ts';
 import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
 import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
-import { seedStored } from '../../../../renderer/session/library/seed-stored.ts';
-import { homeOfUpdates, keepUpdates, upgradeSeries } from '../../../../renderer/session/series/follow-up.ts';
+import { homeOfUpdates, keepUpdates } from '../../../../renderer/session/series/follow-up.ts';
 import { leaveSeries, setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
@@ -14,7 +13,6 @@ import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { openReviewNote, reviewEntriesOf } from '../../../../shared/doc/follow-up/review.ts';
 import { writeUpdates } from '../../../../shared/doc/follow-up/updates.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
-import { metaOf } from '../../../../shared/doc/schema.ts';
 import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import { writeRichText } from '../../../../shared/doc/texts.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
@@ -133,15 +131,6 @@ test('Start records the updates that it has seen, and taking it back forgets the
     event: readRecord(open.doc).run[0]?.id,
   } as never);
   expect(reviewEntriesOf(open.doc).size).toBe(0);
-});
-
-test('an update upgrades a series document of an older release', async () => {
-  const { desk, series, open } = await secondWeek();
-  await open.dispose();
-  await seedStored(desk.services, series, (doc) => metaOf(doc).set('schema', 4));
-  expect((await desk.series(series)).document?.hasOlderSchema).toBe(true);
-  await upgradeSeries(desk.services, FIRST);
-  expect((await desk.series(series)).document?.hasOlderSchema).toBeUndefined();
 });
 
 test('minutes that are published while the timer runs keep their updates, and a later mark reaches their guests', async () => {

@@ -1,0 +1,166 @@
+// @vitest-environment happy-dom
+// Follow-up from the real lists, over a real library: earlier minutes keep what they said.
+
+import type { ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { type Edit, useEditing } from '../../../../renderer/features/actions/editing/use-editing.ts';
+import { useWriteOpen, useWriteStored } from '../../../../renderer/features/actions/editing/use-write.ts';
+import { ReviewList } from '../../../../renderer/features/actions/lists/review-tasks.tsx';
+import { entryOf } from '../../../../renderer/features/actions/model/action-entry.ts';
+import type { ActionChange } from '../../../../renderer/features/actions/model/change-action.ts';
+import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
+import { useReview } from '../../../../renderer/session/meeting/use-review.ts';
+import { ServicesProvider } from '../../../../renderer/session/services.tsx';
+import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
+import { removePerson } from '../../../../shared/doc/commands/people.ts';
+import { writeRecord } from '../../../../shared/doc/record.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
+import { withSeries } from '../../../../shared/domain/series/with-series.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { renderMarkdown } from '../../../../shared/publish/render-markdown.ts';
+import { present } from '../../../shared/doc/peers.ts';
+import { action, NOW } from '../../../shared/publish/sample-record.ts';
+import { date, weekly } from '../../session/series/desk.ts';
+import { assign, DANA, type Device, device, FIRST, MARCO, team } from '../../session/series/team.ts';
+
+const SOON = { interval: 10 };
+const LATER = date('2026-12-01');
+
+function show({ services }: Device, view: ReactNode, open?: OpenMeeting): void {
+  const root = createRoot(document.body.appendChild(document.createElement('div')));
+  onTestFinished(() => root.unmount());
+  const rest = { suggests: false, zoneChoice: 'own', chooseZone: () => {}, chooseName: () => {} } as const;
+  root.render(
+    <ServicesProvider services={{ ...services, ...rest }}>
+      <ToastProvider>{open ? <MeetingProvider open={open}>{view}</MeetingProvider> : view}</ToastProvider>
+    </ServicesProvider>,
+  );
+}
+
+function List({ useList }: { readonly useList: () => void }): null {
+  useList();
+  return null;
+}
+
+/** Changes the only action item as a list does: on Home, or in the page of `open`. */
+async function change(desk: Device, wanted: Omit<ActionChange, 'entry'>, open?: OpenMeeting): Promise<void> {
+  const [useWrite, entries] = [open ? useWriteOpen : useWriteStored, (await desk.tasks()).map(entryOf)];
+  let edit: Edit | undefined;
+  const useList = (): void => {
+    edit = useEditing(entries, useWrite()).edit;
+  };
+  show(desk, <List useList={useList} />, open);
+  const words = `Changed ${desk.services.newId()}`;
+  (await vi.waitUntil(() => edit, SOON))([{ entry: present(entries[0]), ...wanted }], words);
+  await expect.poll(() => document.body.textContent, SOON).toContain(words);
+  await open?.dispose();
+}
+
+async function printed({ library, clock }: Device, id: MeetingId): Promise<string> {
+  const [record, all] = await Promise.all([library.read(id), readRegisters(library)]);
+  const own = present(all.registers.find(({ meeting }) => meeting === id));
+  const whole = withSeries(record, own, seriesOfMeeting(all, id, own.seriesId), date(clock.today));
+  return renderMarkdown(whole, defaultPublishOptions('minutes', NOW));
+}
+
+async function hold(desk: Device, id: MeetingId, today: string): Promise<void> {
+  desk.clock.today = today;
+  const open = await desk.open(id);
+  desk.start(open);
+  desk.end(open);
+  await open.dispose();
+}
+
+async function singleMeeting(): Promise<Device> {
+  const dana = await device('u-dana', 'Dana', 'host');
+  const record = weekly('2026-10-27', {}, [action('pay', 'Pay the rent', { assignees: [MARCO] })]);
+  await dana.library.create((doc) => writeRecord(doc, record), { id: FIRST });
+  await hold(dana, FIRST, '2026-10-27');
+  return dana;
+}
+
+test('a tick, date, assignee or note on Home leaves the minutes of a meeting outside a series', async () => {
+  const dana = await singleMeeting();
+  const before = await printed(dana, FIRST);
+  for (const patch of [{ due: LATER }, { assignees: [DANA] }, { status: 'done' as const }])
+    await change(dana, { patch });
+  await change(dana, { note: { date: null, by: null, text: 'Paid' } });
+  expect(await dana.tasks()).toMatchObject([
+    { due: LATER, assignees: [DANA], status: 'done', progress: [{ text: 'Paid' }] },
+  ]);
+  expect(await printed(dana, FIRST)).toBe(before);
+});
+
+test('in an ended meeting’s own page, a date completes its minutes and a tick does not', async () => {
+  const dana = await singleMeeting();
+  await change(dana, { patch: { due: LATER } }, await dana.open(FIRST));
+  const completed = await printed(dana, FIRST);
+  expect(completed).toContain(LATER);
+  await change(dana, { patch: { status: 'done' } }, await dana.open(FIRST));
+  expect(await dana.tasks()).toMatchObject([{ status: 'done' }]);
+  expect(await printed(dana, FIRST)).toBe(completed);
+});
+
+async function threeWeeks() {
+  const { dana, series, second, third } = await team();
+  await dana.edit(FIRST, (doc) => assign(doc, 'Pay the rent', DANA));
+  await hold(dana, FIRST, '2026-10-27');
+  await hold(dana, second, '2026-11-03');
+  await hold(dana, third, '2026-11-10');
+  const minutes = () => Promise.all([FIRST, second, third].map((id) => printed(dana, id)));
+  return { dana, second, minutes, fourth: occurrenceId(series, date('2026-11-17')) };
+}
+
+function Review({ standsAlone }: { readonly standsAlone: boolean }): ReactNode {
+  const review = useReview();
+  return review && <ReviewList {...{ review, standsAlone }} title="Review" lineHref={() => ''} />;
+}
+
+test.each([
+  ['Actions tab', true],
+  ['minutes', false],
+])('a tick in a past meeting’s %s is printed only by the next review', async (_, standsAlone) => {
+  const { dana, second, minutes, fourth } = await threeWeeks();
+  const before = await minutes();
+  dana.clock.today = '2026-11-12';
+  const open = await dana.open(second);
+  show(dana, <Review standsAlone={standsAlone} />, open);
+  const tick = () => document.querySelector<HTMLInputElement>('input[type="checkbox"]');
+  (await vi.waitUntil(tick, SOON)).click();
+  await expect.poll(() => document.body.textContent, SOON).toContain('Done: Pay the rent');
+  expect([tick()?.checked, document.body.textContent.includes('Now: Done')]).toEqual([
+    standsAlone,
+    !standsAlone,
+  ]);
+  await open.dispose();
+  expect(await minutes()).toEqual(before);
+  await hold(dana, fourth, '2026-11-17');
+  expect(await printed(dana, fourth)).toMatch(/\[x\].*Pay the rent/);
+});
+
+test('once it was reviewed, a date in an action item’s own page changes no minutes', async () => {
+  const { dana, minutes } = await threeWeeks();
+  const before = await minutes();
+  await change(dana, { patch: { due: LATER } }, await dana.open(FIRST));
+  expect(await dana.tasks()).toMatchObject([{ due: LATER }]);
+  expect(await minutes()).toEqual(before);
+});
+
+test('a new name is printed in no earlier review', async () => {
+  const { dana, minutes } = await threeWeeks();
+  const before = await minutes();
+  await dana.rename('Dana Kovac');
+  expect(await minutes()).toEqual(before);
+});
+
+test('an assignee who is removed from the people keeps their name in the minutes', async () => {
+  const dana = await singleMeeting();
+  await dana.edit(FIRST, (doc) => removePerson(doc, MARCO));
+  expect(await dana.attendees(FIRST)).toEqual(['Dana']);
+  expect(await printed(dana, FIRST)).toMatch(/Marco.*Pay the rent/);
+});
