@@ -44,7 +44,7 @@ export const SCENARIO_TESTS: readonly string[] = [
 
 /** Runs in Node with many devices or random edits. `test:slow` runs them. */
 export const SIMULATION_TESTS: readonly string[] = [
-  'test/convergence/leaks/leaks.test.ts',
+  'test/convergence/{leaks/leaks,quarter/quarter}.test.ts',
   'test/renderer/editor/merge/{beside-random,random}.test.ts',
   'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward}.test.ts',

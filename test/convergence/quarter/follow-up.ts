@@ -52,7 +52,11 @@ function editIn(
     edit = given;
   };
   const useWrite = shown ? useWriteOpen : useWriteStored;
-  const page = createElement(MeetingContext, { value: shown }, createElement(List, { entries, reviewing, useWrite, onEdit }));
+  const page = createElement(
+    MeetingContext,
+    { value: shown },
+    createElement(List, { entries, reviewing, useWrite, onEdit }),
+  );
   const toasts = createElement(ToastContext, { value: TOASTS }, page);
   renderToString(createElement(ServicesContext, { value: services as unknown as Services }, toasts));
   return edit;

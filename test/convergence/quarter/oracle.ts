@@ -40,6 +40,7 @@ interface Copy {
 
 interface Ending {
   readonly edit: Edit;
+  readonly facts: Facts;
   /** The documents that the minutes quote, as whoever ended the meeting had them. */
   readonly sources: ReadonlyMap<MeetingId, Y.Snapshot>;
 }
@@ -86,7 +87,9 @@ export class Oracle {
       return copy && !later.includes(meeting) ? [[meeting, copy.snapshot] as const] : [];
     });
     const edit = this.#edits.get(id)?.at(-1);
-    if (edit) this.#endings.set(id, { edit, sources: new Map(sources) });
+    const facts = copies.get(id)?.read?.facts;
+    if (!edit || !facts) throw new Error('The meeting did not end');
+    this.#endings.set(id, { edit, facts, sources: new Map(sources) });
     await this.check(chair);
   }
 
@@ -175,12 +178,21 @@ export class Oracle {
         const items = itemsOf(fact).flatMap((item) => (fact.startsWith('order') ? `moved ${item}` : []));
         this.#same(device, id, `changed ${fact}`, about(edits, fact, ...items), value);
       }
-      for (const kind of ['item', 'person']) {
-        const isOfKind = (fact: string) => fact.startsWith(`${kind} `);
-        // Only the edits that add or remove one, or that can bring one back.
-        const bearing = edits.filter(({ values }) => Object.keys(values).some(isOfKind));
-        const listed = [...read.facts.keys()].filter(isOfKind).sort();
-        this.#same(device, id, `changed ${kind}s`, bearing, listed.join('\n'));
+      // Whatever is listed now and was not at the end, or the other way round, needs an edit of its own.
+      const listed = new Set([...ending.facts.keys(), ...read.facts.keys()]);
+      const people = [...listed].filter((fact) => fact.startsWith('person '));
+      for (const fact of [...listed].filter((each) => /^(item|person) /.test(each))) {
+        // A merged entry shares the fate of the other.
+        const isMerged = people.includes(fact) && edits.some(({ values }) => values[fact] === ANY);
+        const bearing = (from: readonly Edit[]) => steps(about(from, ...(isMerged ? people : [fact])));
+        const [was, is] = [ending.facts, read.facts].map((facts) => facts.get(fact) ?? 'missing');
+        if (was !== is && bearing(edits) === bearing([...ending.edit.after, ending.edit]))
+          this.#fault(
+            device,
+            id,
+            `changed ${fact}`,
+            `has ${is}, but ended in step ${ending.edit.step} with ${was}`,
+          );
       }
     }
     // A device that lacks a part of the series cannot print what the minutes quote from it.
