@@ -12,8 +12,6 @@ import { summarize } from './summary.ts';
 const MAX_MAILTO = 2_000;
 export const MAX_SUBJECT = 200;
 
-export const isMailAddress = (text: string): boolean => headerAddress(text) !== null;
-
 export function recipientsOf({ recipients, options }: Copy): readonly string[] {
   return readAddresses(options.mail?.to ?? recipients.map(({ email }) => email).join(',')).valid;
 }
