@@ -7,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Edit, useEditing } from '../../../../renderer/features/actions/editing/use-editing.ts';
 import { useWriteOpen, useWriteStored } from '../../../../renderer/features/actions/editing/use-write.ts';
 import { ReviewList } from '../../../../renderer/features/actions/lists/review-tasks.tsx';
-import { entryOf } from '../../../../renderer/features/actions/model/action-entry.ts';
+import { type ActionEntry, entryOf } from '../../../../renderer/features/actions/model/action-entry.ts';
 import type { ActionChange } from '../../../../renderer/features/actions/model/change-action.ts';
 import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
@@ -42,21 +42,25 @@ function show({ services }: Device, view: ReactNode, open?: OpenMeeting): void {
   );
 }
 
-function List({ useList }: { readonly useList: () => void }): null {
-  useList();
+interface ListProps {
+  readonly entries: readonly ActionEntry[];
+  readonly useWrite: typeof useWriteStored;
+  readonly onEdit: (edit: Edit) => void;
+}
+
+function List({ entries, useWrite, onEdit }: ListProps): null {
+  onEdit(useEditing(entries, useWrite()).edit);
   return null;
 }
 
 /** Changes the only action item as a list does: on Home, or in the page of `open`. */
 async function change(desk: Device, wanted: Omit<ActionChange, 'entry'>, open?: OpenMeeting): Promise<void> {
   const [useWrite, entries] = [open ? useWriteOpen : useWriteStored, (await desk.tasks()).map(entryOf)];
-  let edit: Edit | undefined;
-  const useList = (): void => {
-    edit = useEditing(entries, useWrite()).edit;
-  };
-  show(desk, <List useList={useList} />, open);
+  const onEdit = vi.fn<ListProps['onEdit']>();
+  show(desk, <List {...{ entries, useWrite, onEdit }} />, open);
   const words = `Changed ${desk.services.newId()}`;
-  (await vi.waitUntil(() => edit, SOON))([{ entry: present(entries[0]), ...wanted }], words);
+  const edit = await vi.waitUntil(() => onEdit.mock.lastCall?.[0], SOON);
+  edit([{ entry: present(entries[0]), ...wanted }], words);
   await expect.poll(() => document.body.textContent, SOON).toContain(words);
   await open?.dispose();
 }
