@@ -22,7 +22,7 @@ function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext):
   return false;
 }
 
-/** The encoding detector is 1 MB. Alone in its chunk, it stays out of `shared`, and all workers use one copy. */
+/** The encoding detector is 1 MB. Alone in its chunk, it is one file for all workers. */
 export const DETECTOR_GROUP = { name: 'jschardet', test: /node_modules[\\/]jschardet[\\/]/ };
 
 /** The first group that takes a module keeps it. */
@@ -38,6 +38,8 @@ export const CHUNK_GROUPS: Rolldown.CodeSplittingGroup[] = [
       minShareCount: 2,
     }),
   ),
+  // In `shared` it would make every view wait for the encoding detector.
+  { name: 'decode-text', test: /[\\/]decode-text\.ts$/, includeDependenciesRecursively: false },
   // Following imports, it would also take modules that only the editor really uses.
   { name: 'shared', minShareCount: 2, includeDependenciesRecursively: false },
 ];
