@@ -94,12 +94,7 @@ function writeTrie(words: readonly Word[], depth: number, append: (chunk: Buffer
     const groups = [...only.groups, 0xffff].flatMap((group) => [group & 0xff, group >> 8]);
     return append(Buffer.from([...head, ...groups]));
   }
-  const children = new Map<number, Word[]>();
-  for (const word of words) {
-    const byte = word.bytes[depth] ?? 0;
-    if (!children.has(byte)) children.set(byte, []);
-    children.get(byte)?.push(word);
-  }
+  const children = Map.groupBy(words, (word) => word.bytes[depth] ?? 0);
   const bytes = [...children.keys()].filter((byte) => byte > 0);
   const first = Math.min(...bytes);
   const span = Math.max(...bytes) - first + 1;

@@ -25,11 +25,7 @@ export function attendedByDay(
   zone: TimeZone,
   dropsBrief = false,
 ): readonly SatDay[] {
-  const days = new Map<CalendarDate, readonly Stretch[]>();
-  for (const sitting of sittings) {
-    const { date } = wallTime(sitting.from, zone);
-    days.set(date, [...(days.get(date) ?? []), sitting]);
-  }
+  const days = Map.groupBy(sittings, ({ from }) => wallTime(from, zone).date);
   return [...days].map(([date, within]) => {
     const attended = attendedIn(attendance, people, within, dropsBrief);
     return { date, within, attended: attended && new Map(attended.map((one) => [one.person.id, one])) };

@@ -101,13 +101,10 @@ function changeOf({ prefix }: Card, label: MessageKey, before: string, after: st
 /** Cards that stand elsewhere in the same list: the fewest that explain the new order. */
 function findMoves(before: readonly Card[], after: readonly Card[], t: Translate): Map<string, Change[]> {
   const [oldPlaces, newPlaces] = [placesOf(before, t), placesOf(after, t)];
-  const stayed = new Map<string, Card[]>();
-  for (const card of after) {
-    if (card.list === null || oldPlaces.get(card.id)?.list !== card.list) continue;
-    const cards = stayed.get(card.list);
-    if (cards) cards.push(card);
-    else stayed.set(card.list, [card]);
-  }
+  const stayed = Map.groupBy(
+    after.filter(({ id, list }) => list !== null && oldPlaces.get(id)?.list === list),
+    ({ list }) => list,
+  );
   const moves = new Map<string, Change[]>();
   for (const cards of stayed.values()) {
     const oldIndexes = cards.map(({ id }) => oldPlaces.get(id)?.index ?? 0);

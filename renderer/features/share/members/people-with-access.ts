@@ -48,11 +48,9 @@ export function peopleWithAccess(lists: MemberLists): readonly PersonWithAccess[
     const canEdit = byKey.get(member.key)?.role === 'edit';
     if (member.key !== self) byKey.set(member.key, canEdit ? { ...member, role: 'edit' } : member);
   }
-  const rows = new Map<string, Member[]>();
-  for (const member of byKey.values()) {
-    const id = member.key === owner ? 'owner' : (personOf(member.user) ?? `user/${member.user}`);
-    rows.set(id, [...(rows.get(id) ?? []), member]);
-  }
+  const rows = Map.groupBy(byKey.values(), ({ key, user }) =>
+    key === owner ? 'owner' : (personOf(user) ?? `user/${user}`),
+  );
   const named = [...rows].map(([id, devices]) => {
     const given = devices.find(({ name }) => name !== '')?.name ?? '';
     return { id, devices, given, name: shownName(given), email: '' };

@@ -129,13 +129,7 @@ interface Place {
 
 /** The changes of one place together, places in the order in which they first come. */
 function byPlace(list: readonly MergedChange[]): readonly Place[] {
-  const groups = new Map<string, MergedChange[]>();
-  for (const change of list) {
-    const key = `${change.item ?? ''} ${change.place}`;
-    const group = groups.get(key) ?? [];
-    group.push(change);
-    groups.set(key, group);
-  }
+  const groups = Map.groupBy(list, (change) => `${change.item ?? ''} ${change.place}`);
   return [...groups].map(([key, group]) => ({
     key,
     place: group[0]?.place || t('common.meeting'),

@@ -73,11 +73,8 @@ export function nextPeople(before: PeopleBook, facts: PeopleFacts): PeopleBook {
   const { sessions, user: self, now } = facts;
   const known = new Map(before.people.map((person) => [person.user, person]));
   const heard = new Map(before.heard);
-  const byUser = new Map<string, SessionHere[]>();
-  for (const session of sessions) {
-    const { user } = session.peer.hello;
-    if (user !== self) byUser.set(user, [...(byUser.get(user) ?? []), session]);
-  }
+  const byUser = Map.groupBy(sessions, ({ peer }) => peer.hello.user);
+  byUser.delete(self);
   const people: PersonHere[] = [];
   for (const [user, own] of byUser) {
     const lastHeard = Math.max(...own.map(({ peer }) => peer.lastHeard));
