@@ -169,7 +169,7 @@ export function followSeries(
   // A line may also have been moved into a confidential item.
   off.add(all.subscribe(() => secretsOf(meeting.getState()) && passSecretsOn()));
   off.add(followStanding(services, doc, mayEdit));
-  off.add(fixWhenHeld(services, doc, meeting));
+  off.add(fixWhenHeld(services, { id, doc, meeting }));
   off.add(all.subscribe(takeChanges));
   off.add(all.subscribe(mendCopies));
   off.add(all.subscribe(passMarksOn));

@@ -1,5 +1,9 @@
 // Lets an open occurrence follow its series while nobody has touched it, and fixes its plan once it is being held.
 
+import { keepAssignees } from '../../../shared/doc/people/keep-assignees.ts';
+import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
+import { restateFields } from '../../../shared/doc/values.ts';
+import { writeAsSeed } from '../../../shared/doc/series/seeds.ts';
 import type * as Y from 'yjs';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
@@ -49,10 +53,12 @@ export function followStanding(services: SeedServices, doc: Y.Doc, mayEdit: () =
 /** Whoever starts a meeting of a series, or writes its minutes without the timer, fixes the plan and people that they see. */
 export function fixWhenHeld(
   services: SeedServices & Pick<SeriesServices, 'me'>,
-  doc: Y.Doc,
-  meeting: StoreApi<Meeting>,
+  { id, doc, meeting }: { readonly id: MeetingId; readonly doc: Y.Doc; readonly meeting: StoreApi<Meeting> },
 ): Dispose {
   function fix(startedAt: Instant | null): void {
+    const [{ meta }, { all }] = [meeting.getState(), registerStoreOf(services.library).getState()];
+    const series = all && seriesOfMeeting(all, id, meta.seriesId)?.document?.series;
+    if (series && series !== meta.series) writeAsSeed(doc, (to) => restateFields(metaOf(to), { series }));
     fixPlan(doc, startedAt);
     // They took part, even if somebody else has started the meeting without having heard of them.
     const own = readClaims(doc)[services.me.user]?.person;
@@ -60,12 +66,14 @@ export function fixWhenHeld(
   }
   const hasBegun = (): boolean => deriveRun(meeting.getState().run).phase !== 'before';
   let hadBegun = hasBegun();
-  const onTransaction = ({ origin, local, changedParentTypes }: Y.Transaction): void => {
+  const onTransaction = (transaction: Y.Transaction): void => {
+    const { origin, local, changedParentTypes } = transaction;
     const changed: ReadonlyMap<unknown, unknown> = changedParentTypes;
     const before = hadBegun;
     if (changed.has(runOf(doc))) hadBegun = hasBegun();
     const { meta, days } = meeting.getState();
     if (!isOwnEdit(origin, local) || !isInSeries(doc)) return;
+    if (!hadBegun) keepAssignees(transaction);
     if (hadBegun && !before) fix(services.now());
     if (isPlanFixed(doc) || !minutesOf(doc).some((type) => changed.has(type))) return;
     // Notes that are taken ahead of its day do not make a meeting a held one.

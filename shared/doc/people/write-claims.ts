@@ -1,6 +1,8 @@
 // Puts users on the list of a meeting or series. These writes are the app's own: no step to undo, and an untouched
 // occurrence stays untouched (RULES.md, D141 to D143).
 
+import { isInSeries } from '../series/untouched.ts';
+import { isOwnValue } from '../values.ts';
 import type * as Y from 'yjs';
 import type { Person, PersonKind } from '../../domain/meeting.ts';
 import { findPerson } from '../../domain/people/aliases.ts';
@@ -83,7 +85,12 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
     if (isNew && person.kind === 'named') restate(to, person.id, { kind: listedKind(to, kind) });
     // A guest who then picks a name that was only mentioned, as a speaker's is, stays a guest.
     if (isNew && person.kind === 'named' && visitor?.kind === 'guest') makeGuest(to, person, visitor.guestOf);
-    if (name !== '' && (isNew || before.name !== claim.name)) restate(to, person.id, { name });
+    // In a series the claim may come from another meeting, and leaves a name that a colleague has typed in this one.
+    const isRetyped =
+      isInSeries(to) &&
+      isOwnValue(entityIn(to, 'people', person.id), 'name') &&
+      ![claim.was?.name, before?.name, before?.listedAs].includes(person.name);
+    if (name !== '' && !isRetyped && (isNew || before.name !== claim.name)) restate(to, person.id, { name });
     const given = isNew && person.id !== own && entityOf(to, 'people', own);
     if (given && !isRemoved(given)) setField(given, 'mergedInto', person.id);
   });

@@ -39,7 +39,7 @@ import { followsSeries, isInSeries, STANDING } from './untouched.ts';
 
 const META = [...namesWhere(MEETING, ({ carried }) => carried), 'seriesLanguage'];
 /** A seed may delete a person's value in these (`restateFields`), so that value is fixed as well. */
-const RESTATED = ['voting', 'name', 'kind', 'start'];
+const RESTATED = ['series', 'voting', 'name', 'kind', 'start'];
 
 /** The state of a series from which a meeting is derived. */
 export interface Standing {

@@ -42,11 +42,13 @@ export function withSeries(
   const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own);
   const followUp = exportedFollowUp(own, series, tasks);
   const calls = seriesCalls(own, series);
+  const isHeld = own.isPublished || (own.isHeld && (own.firstDay ?? today) <= today);
   return {
     ...withApprovals(result, own, series),
     meta: {
       ...record.meta,
-      series: series.document?.series || record.meta.series,
+      // Minutes keep the name that the series had when the meeting was held.
+      series: (isHeld && record.meta.series) || series.document?.series || record.meta.series,
       ...(repeat && { repeat }),
       ...(tracker !== undefined && { tracker }),
     },

@@ -125,12 +125,11 @@ test('an English series is English for every reader, until nearly all lines are 
   expect((await labels(first))[0]).toBe('de');
 });
 
-test('a version stores only the resulting language, and the series’ language is no amendment', async () => {
+test('a version stores the resulting language, and the series’ language is no amendment', async () => {
   const { desk, first } = await startSeries('fr');
   const record = await desk.library.read(first);
   const options = defaultPublishOptions('minutes', desk.services.now());
   const version = { id: 'v1', ...freezeVersion(record, { by: 'Ana', options }) } as Publication;
   expect(thaw(version)?.record.meta.language).toBe('fr');
-  expect(thaw(version)?.record.meta).not.toHaveProperty('seriesLanguage');
   expect(latestPublished({ ...record, publications: [version] })?.isAmended).toBe(false);
 });

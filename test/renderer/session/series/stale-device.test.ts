@@ -13,7 +13,7 @@ import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { at } from '../../../shared/publish/sample-record.ts';
 import { testPage } from '../test-session.ts';
 import { NEWS } from './desk.ts';
-import { device, MARCO, send, team } from './team.ts';
+import { assign, device, MARCO, send, team } from './team.ts';
 
 beforeEach(() => void testPage());
 
@@ -109,4 +109,23 @@ test('D151 what the stale colleague wrote stays, and so does what the series cha
   exchange(hers.doc, his.doc);
   await expect.poll(() => planOf(hers.doc).people).toEqual(['Dana', 'Marco Polo']);
   expect(planOf(hers.doc).items.map(({ title }) => title)).toContain('His news');
+});
+
+test('D151 somebody whom the stale colleague gave an action item stays', async () => {
+  const { dana, tom, third } = await apart(0);
+  await dana.visit(third, () => {});
+  await tom.visit(third, ({ doc }) => assign(doc, 'Book the room', OLGA));
+  await send(tom, dana);
+  expect(await dana.attendees(third)).toContain('Olga');
+});
+
+test('D151 the plan that was started stays when a device with a newer series has looked at the meeting', async () => {
+  const { dana, tom, third } = await apart(0);
+  const his = await tom.open(third);
+  tom.start(his);
+  const held = planOf(his.doc);
+  await dana.visit(third, () => {});
+  await his.dispose();
+  await send(dana, tom);
+  expect(await tom.library.readWith(third, planOf)).toEqual(held);
 });
