@@ -1,5 +1,8 @@
 // "This and following": makes a change of one meeting in its series, and in the later meetings that have their own plan.
 
+import { metaOf } from '../../../shared/doc/schema.ts';
+import { restateFields } from '../../../shared/doc/values.ts';
+import { writeAsSeed } from '../../../shared/doc/series/seeds.ts';
 import type * as Y from 'yjs';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { IMPORTED } from '../../../shared/doc/origins.ts';
@@ -65,7 +68,7 @@ export async function changeFollowing(
   // For those who have the meeting without its series.
   const name = (await services.library.read(series.id)).meta.series;
   if (name !== series.document?.series && readMeta(doc).series === series.document?.series)
-    doc.transact(() => editMeta(doc, { series: name }), IMPORTED);
+    writeAsSeed(doc, (to) => restateFields(metaOf(to), { series: name }));
   return revert;
 }
 
