@@ -1,6 +1,6 @@
 // The figures of a vote in running text.
 
-import type { Count } from '../domain/voting/result.ts';
+import { type Count, toCount } from '../domain/voting/result.ts';
 import { anyOf, NUMBERS, words } from './words.ts';
 
 const SIDES = [anyOf('for'), anyOf('against'), anyOf('abstaining')];
@@ -27,7 +27,11 @@ export function countIn(text: string, hasScore: boolean): Count | null {
   const abstained = figures?.[2] ?? COUNTS[0]?.[2]?.exec(text)?.[1] ?? (inWords < 0 ? undefined : inWords);
   // Abstentions that are only named would be counted as none.
   return figures && (abstained !== undefined || !ABSTAINS.test(text))
-    ? { yes: Number(figures[0]) || 0, no: Number(figures[1]) || 0, abstain: Number(abstained) || 0 }
+    ? toCount(
+        Number(figures[0]) || 0,
+        Number(figures[1]) || 0,
+        abstained === undefined ? undefined : Number(abstained) || 0,
+      )
     : null;
 }
 

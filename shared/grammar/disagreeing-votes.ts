@@ -98,7 +98,7 @@ function figuresIn(vote: Vote): Partial<Count> {
 
 /** The figures that stand beside the word for their side. */
 function sidesIn(text: string): Partial<Count> {
-  const figures: Partial<Record<keyof Count, number>> = {};
+  const figures: Partial<Record<'yes' | 'no' | 'abstain', number>> = {};
   for (const [i, { side, counted }] of SIDES.entries()) {
     const groups = counted.exec(text.replace(/\b(?:no[ -]one|nobody|niemand|nadie)\b/gi, 'none'))?.slice(1);
     const figure = Number(groups ? (groups.at(-1) ?? groups.findIndex(Boolean)) : labelledIn(text, i));

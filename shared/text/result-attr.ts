@@ -60,7 +60,7 @@ export const RESULT: RichAttr<MotionResult | null> = {
     shape(
       {
         count: either(
-          shape({ yes: NUMBER, no: NUMBER, abstain: NUMBER }),
+          shape({ yes: NUMBER, no: NUMBER, abstain: NUMBER }, { statedZero: among(true) }),
           among('unanimous', 'roll-call', null),
         ),
         ballots: {

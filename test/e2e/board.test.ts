@@ -121,7 +121,7 @@ test('week 1: the roll call gives a quorum, and everybody sees the same votes', 
     () => ada.getByRole('button', { name: 'Restore the count' }).click(),
   ]) {
     await choose(ada, /Ada Lund/, 'Against');
-    await sees(ada, 'The roll call replaces the count (4-0-0)');
+    await sees(ada, 'The roll call replaces the count (4-0)');
     await takeBack();
     await sees(ada, 'More votes (4) than voters (3)');
   }
@@ -200,11 +200,7 @@ test('week 2: the minutes are corrected and approved, and version 1 exports as i
   await minutesOf(ada).click();
   await ada.keyboard.type('Motion: Thank the secretary 2-1-0\n');
   // Attendance was not taken this week.
-  await motion(ada, 'Thank')
-    .getByText(
-      VAN.replace('0 abstentions', 'no abstentions recorded').replace(/\)$/, '; quorum not checked)'),
-    )
-    .waitFor();
+  await motion(ada, 'Thank').getByText(VAN.replace(/\)$/, '; quorum not checked)')).waitFor();
 
   await approvalStrip(ben)
     .getByText(/locked/)

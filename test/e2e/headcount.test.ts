@@ -69,5 +69,5 @@ test('a vote takes the attendance that is ticked after it', async () => {
   for (const name of ['Ada Lund', 'Ben Osei']) await page.getByRole('checkbox', { name }).press('Space');
   await motion.getByText('No quorum: 2 for, 0 against, 0 abstentions (the quorum is 3)').waitFor();
   await page.getByRole('checkbox', { name: 'Cy Ferro' }).press('Space');
-  await motion.getByText('Carried: 2 for, 0 against, no abstentions recorded', { exact: true }).waitFor();
+  await motion.getByText('Carried: 2 for, 0 against, 0 abstentions', { exact: true }).waitFor();
 });

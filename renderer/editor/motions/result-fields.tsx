@@ -35,7 +35,9 @@ interface FieldProps {
 function countText(result: MotionResult | null): string {
   if (result?.count === 'unanimous') return t('voting.unanimous');
   const count = result && countOf(result);
-  return count ? `${count.yes}-${count.no}-${count.abstain}` : '';
+  if (!count) return '';
+  const isGiven = count.abstain > 0 || count.statedZero || result.count === 'roll-call';
+  return [count.yes, count.no, ...(isGiven ? [count.abstain] : [])].join('-');
 }
 
 /** The form may cover the motion, where this stands too. */

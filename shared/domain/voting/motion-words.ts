@@ -36,8 +36,8 @@ export interface MotionWords {
 
 /**
  * `nameOf` gives '' for somebody who is not on the list. `wording` is how the motion now reads. "5-2" is stored as 5-2-0, so
- * `checksZero` states that nobody abstained only after a roll call, or where everybody present has voted.
- * Otherwise it says that no abstention was recorded, which is true of both entries.
+ * `checksZero` states that nobody abstained only where the zero was given, after a roll call, or where everybody present has
+ * voted. Otherwise it says that no abstention was recorded.
  */
 export function motionWords(
   { amendment, mover, seconder, result }: Omit<MotionNode['attrs'], 'id' | 'amends'>,
@@ -78,6 +78,7 @@ function resultWords(result: MotionResult, outcome: string, language: Language, 
   // Imported minutes that say "Carried 3-1" do not say that nobody abstained.
   const isReported = result.members === null && result.declared !== null && !isRuling(result);
   const isComplete =
+    count.statedZero ||
     (result.count === 'roll-call' && result.present === null) ||
     count.yes + count.no + ballotsFor(result, 'recused').length >=
       (result.present ?? result.members ?? Infinity);
@@ -88,7 +89,7 @@ function resultWords(result: MotionResult, outcome: string, language: Language, 
   const figures = [
     say(isOne(count.yes) ? 'oneFor' : 'for', count.yes),
     say(isOne(count.no) ? 'oneAgainst' : 'against', count.no),
-    ...(count.abstain === 0 && isReported ? [] : [abstentions]),
+    ...(count.abstain === 0 && isReported && !count.statedZero ? [] : [abstentions]),
   ].join(', ');
   return say('labelled', outcome, figures);
 }

@@ -9,10 +9,12 @@ import {
   type Conditions,
   type Count,
   countOf,
+  figuresOf,
   isVote,
   type MotionResult,
   NO_CONDITIONS,
   NO_RESULT,
+  toCount,
 } from './result.ts';
 import type { Threshold } from './rules.ts';
 import { isRuling } from './tally.ts';
@@ -25,9 +27,9 @@ const UNANIMOUS = /^(?:unanimous(?:ly)?|einstimmig|(?:a l['’])?unanimite|unani
 
 /** "5-2-1" (for, against, abstaining), "5-2", or "unanimous" in any language. */
 export function parseCount(typed: string): Count | 'unanimous' | null {
-  const [, yes, no, abstain = 0] =
+  const [, yes, no, abstain] =
     /^(\d{1,6}) ?[-–:] ?(\d{1,6})(?: ?[-–:] ?(\d{1,6}))?$/.exec(halfWidth(typed).trim()) ?? [];
-  if (yes !== undefined) return { yes: Number(yes), no: Number(no), abstain: Number(abstain) };
+  if (yes !== undefined) return toCount(Number(yes), Number(no), abstain ? Number(abstain) : undefined);
   const word = typed.trim().toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
   return UNANIMOUS.test(word) ? 'unanimous' : null;
 }
@@ -97,7 +99,7 @@ export function changeResult(
 /** A count replaces a roll call and a stated outcome. Recusals stay. A ruling that has a reason stays until its count is corrected. */
 export function withCount(old: MotionResult | null, count: MotionResult['count']): ResultChange {
   const { ballots, declared, reason, count: before } = old ?? NO_RESULT;
-  const isCorrected = before !== null && count !== null && !sameValue(before, count);
+  const isCorrected = before !== null && count !== null && !sameValue(figuresOf(before), figuresOf(count));
   const isRuled = !isCorrected && reason !== '' && (declared === 'carried' || declared === 'lost');
   return {
     count,

@@ -13,6 +13,18 @@ export interface Count {
   readonly yes: number;
   readonly no: number;
   readonly abstain: number;
+  /** Somebody gave the abstentions as 0. Without it, 0 only means that none were given, as in "5-2". */
+  readonly statedZero?: true;
+}
+
+/** `abstain` is `undefined` where the abstentions were not given. */
+export function toCount(yes: number, no: number, abstain: number | undefined): Count {
+  return { yes, no, abstain: abstain ?? 0, ...(abstain === 0 && { statedZero: true }) };
+}
+
+/** For comparing counts, whether or not a zero was stated. */
+export function figuresOf(count: MotionResult['count']): readonly number[] | string | null {
+  return typeof count === 'object' && count ? [count.yes, count.no, count.abstain] : count;
 }
 
 export interface Ballot {

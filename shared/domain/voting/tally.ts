@@ -1,6 +1,14 @@
 // The one place where votes are counted, on integers only. Every screen and export asks here.
 
-import { ballotsFor, type Conditions, countOf, isVote, type MotionResult, type Outcome } from './result.ts';
+import {
+  ballotsFor,
+  type Conditions,
+  countOf,
+  figuresOf,
+  isVote,
+  type MotionResult,
+  type Outcome,
+} from './result.ts';
 import type { Share } from './rules.ts';
 
 export interface Tally {
@@ -143,10 +151,9 @@ export function isSameResult(a: MotionResult | null, b: MotionResult | null): bo
   const said = (result: MotionResult | null): string => {
     if (!result) return '';
     const { count, ballots, casting, reason, rules, ownThreshold } = result;
-    const figures = typeof count === 'object' && count ? [count.yes, count.no, count.abstain] : count;
     const answers = ballots.map(({ id, answer }) => `${id} ${answer}`).sort();
     const own = ownThreshold && [rules.threshold, rules.base];
-    return JSON.stringify([figures, answers, casting, reason, own, outcomeOf(result)]);
+    return JSON.stringify([figuresOf(count), answers, casting, reason, own, outcomeOf(result)]);
   };
   return said(a) === said(b);
 }

@@ -6,7 +6,7 @@ import { lineName } from '../../domain/registers/line-numbers.ts';
 import { linesIn, plainText } from '../../domain/registers/registers.ts';
 import { motionWords, type Say, sayIn } from '../../domain/voting/motion-words.ts';
 import { asVoted } from '../../domain/voting/motions.ts';
-import { type MotionResult, NO_RESULT, OUTCOMES } from '../../domain/voting/result.ts';
+import { type MotionResult, NO_RESULT, OUTCOMES, toCount } from '../../domain/voting/result.ts';
 import { isRuling, outcomeOf } from '../../domain/voting/tally.ts';
 import { moversIn } from '../../grammar/motion-text.ts';
 import { looksLikeName } from '../../grammar/names.ts';
@@ -119,16 +119,14 @@ function moversOfWording(line: MotionNode, { people }: TextContext): string[] {
 
 /** The result whose printed words are the longest beginning of `text`. */
 function readResult(text: string, { attrs }: MotionNode): { result: MotionResult; length: number } | null {
-  const [yes = 0, no = 0, abstain = 0] = (text.split('(')[0]?.match(/\d{1,6}/g) ?? []).map(Number);
-  const count = { yes, no, abstain };
+  const [yes = 0, no = 0, abstain] = (text.split('(')[0]?.match(/\d{1,6}/g) ?? []).map(Number);
+  const count = toCount(yes, no, abstain);
   const candidates: Partial<MotionResult>[] = [
     ...OUTCOMES.flatMap((declared) => [
       { declared, count },
       { declared, count: 'unanimous' as const },
     ]),
     { count },
-    // "0 abstentions" is printed where everybody present has voted.
-    { count, present: yes + no },
     ...OUTCOMES.map((declared) => ({ declared })),
   ];
   for (const result of candidates.map((one) => ({ ...NO_RESULT, ...one })).filter((one) => !isRuling(one)))

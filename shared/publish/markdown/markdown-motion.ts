@@ -25,6 +25,7 @@ export function motionFactList(
     'moved by': mover && name(nameOf(mover)),
     'seconded by': seconder && name(nameOf(seconder)),
     [countedOutcome(result) ?? 'count']: count ? `${count.yes}-${count.no}-${count.abstain}` : result.count,
+    abstentions: count?.statedZero ? 'none' : '',
     ...Object.fromEntries(
       ANSWERS.map((answer) => [
         answer,

@@ -236,7 +236,9 @@ test.each(Object.entries(ROWS))('%s', async (_, [given, count, result, heading])
   expect(markdown.replaceAll('\\', '')).toContain(`- Quorum: ${heading}\n`);
   if (result.startsWith('Carried') && !given.amendment)
     expect(await exportedText('csv', record, { what: 'decisions' })).toContain(
-      ALL_VOTED.includes(count) ? result : result.replace('0 abstentions', 'no abstentions recorded'),
+      ALL_VOTED.includes(count) || count.split('-').length === 3
+        ? result
+        : result.replace('0 abstentions', 'no abstentions recorded'),
     );
 });
 

@@ -41,8 +41,8 @@ const ROWS: readonly (readonly [string, MotionResult, string])[] = [
   ],
   [
     'majority of 15 members',
-    vote('7-1-0', { base: 'members' }, { members: 15 }),
-    'Lost: 7 for, 1 against, 0 abstentions (8 needed: a majority of the members)',
+    vote('7-1', { base: 'members' }, { members: 15 }),
+    'Lost: 7 for, 1 against, no abstentions recorded (8 needed: a majority of the members)',
   ],
   ['a tie', vote('5-5-0'), 'Lost: 5 for, 5 against, 0 abstentions (a tie)'],
   [
@@ -136,12 +136,8 @@ describe.each(['screen', 'pdf', 'docx', 'html'] as const)('%s', (medium) => {
             : buffer.toString();
     }
   }, 60_000);
-  /** Minutes say that nobody abstained only where everybody present has voted. */
-  const allVoted = /^(?:half of 42|the recused|(?:no )?proxies)/;
-  const stated = (text: string): string =>
-    squeezed(allVoted.test(text) ? text : text.replaceAll('0 abstentions', 'no abstentions recorded'));
   test.each(ROWS)('%s', (title, _, words) =>
-    expect(squeezed(shown)).toContain(stated(`${title} ${words} End.`)),
+    expect(squeezed(shown)).toContain(squeezed(`${title} ${words} End.`)),
   );
   if (medium !== 'screen')
     test('the head counts proxies', () =>
@@ -150,7 +146,7 @@ describe.each(['screen', 'pdf', 'docx', 'html'] as const)('%s', (medium) => {
     const lost = 'Lost: 5 for, 4 against, 0 abstentions (6 needed: two thirds of the votes cast)';
     const label = medium === 'screen' ? 'Amendment, new wording' : 'Amendment M2 M1 to read:';
     expect(squeezed(shown)).toContain(
-      stated(
+      squeezed(
         `Buy a van As amended: Lease a van ${lost} ${label} Lease a van Carried: 5 for, 4 against, 0 abstentions`,
       ),
     );
@@ -209,7 +205,7 @@ describe('a roll call', () => {
 
 test('search finds each motion once, with its tally', () => {
   const found = passagesOf(amended({})).filter(({ kind }) => kind === 'decision' || kind === 'minutes');
-  const text = 'Lease a van · Carried: 5 for, 4 against, no abstentions recorded';
+  const text = 'Lease a van · Carried: 5 for, 4 against, 0 abstentions';
   expect(found.map(({ kind, text }) => [kind, text.trim()])).toEqual([
     ['minutes', text],
     ['decision', text],
@@ -232,7 +228,7 @@ test.each(['json', 'md'] as const)('results read back from %s', async (format) =
   );
   const said = (from: typeof record): unknown =>
     collectRegisters(from).motions.map(({ motion: { attrs } }) => [
-      motionWords(attrs, 'en', () => ''),
+      motionWords(attrs, 'en', () => '', undefined, true),
       attrs.result?.wording,
     ]);
   expect(
@@ -264,7 +260,7 @@ test.each([
   ['carried: 5-2-1', 'Carried', undefined],
   ['no-quorum: 5-2-1', undefined, undefined],
 ])('Markdown that was edited to say "%s" gets no other outcome', async (facts, outcome, ruling) => {
-  const text = await exportedText('md', minuted(motion('m', 'Van', { result: vote('1-0-0') })));
+  const text = await exportedText('md', minuted(motion('m', 'Van', { result: vote('1-0') })));
   const { record } = reopen('edited.md', Buffer.from(text.replace('carried: 1-0-0', facts)));
   const [line] = collectRegisters(record).motions;
   const words = line && motionWords(line.motion.attrs, 'en', () => '');

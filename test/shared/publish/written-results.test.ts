@@ -8,7 +8,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import { parseCount } from '../../../shared/domain/voting/record-vote.ts';
-import { type MotionResult, NO_RESULT } from '../../../shared/domain/voting/result.ts';
+import { figuresOf, type MotionResult, NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { importDocument } from '../import/documents.ts';
@@ -105,7 +105,12 @@ test.each(['Buy, carried 4-1 (Bob against)', 'Buy|Motion carried 4-1'])(
 test.each(['readable', 'docx', 'pdf'] as const)('results in bold come back from %s', async (format) => {
   const votes = (record: MeetingRecord): unknown =>
     collectRegisters(record).motions.map(({ motion: { attrs }, text }) =>
-      JSON.stringify([text, outcomeOf(attrs.result), attrs.result?.count, attrs.mover !== null]),
+      JSON.stringify([
+        text,
+        outcomeOf(attrs.result),
+        figuresOf(attrs.result?.count ?? null),
+        attrs.mover !== null,
+      ]),
     );
   for (const [language, cases] of Map.groupBy(CASES, (one) => one[2])) {
     const lines = [null, 'ann'].flatMap((mover) =>

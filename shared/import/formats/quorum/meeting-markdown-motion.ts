@@ -17,6 +17,7 @@ const COUNTS = ['carried', 'lost', 'tied', 'no-quorum'] as const;
 const OF_RESULT: readonly string[] = [
   ...COUNTS,
   ...ANSWERS,
+  'abstentions',
   'casting vote',
   'declared',
   'reason',
@@ -56,7 +57,7 @@ export function readMotionFacts(
       : counted === 'unanimous'
         ? counted
         : counted
-          ? { yes, no, abstain }
+          ? { yes, no, abstain, ...(abstain === 0 && fact('abstentions') === 'none' && { statedZero: true }) }
           : null,
     ballots: [],
     casting: fact('casting vote') || null,
