@@ -4,7 +4,7 @@
 import { compare } from '../base/sorted.ts';
 import { BLANK_BLOCK } from '../domain/fields/tables.ts';
 import type { BlockId, DayId, ProposalId } from '../domain/ids.ts';
-import type { AgendaItem, Block, Comment, Day, Meeting, Proposal } from '../domain/meeting.ts';
+import type { AgendaItem, Block, Comment, Day, Meeting, Proposal, Publication } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { arrangeItems, inOrder, type PlacedItem, push, UNPLACED } from './arrange-items.ts';
@@ -35,7 +35,15 @@ export function arrange(stored: Rows): Meeting {
     publications: shown(rows.publications).sort(
       (a, b) => (a.number ?? 0) - (b.number ?? 0) || a.at - b.at || compare(a.id, b.id),
     ),
+    ...withdrawnVersion(rows),
   };
+}
+
+function withdrawnVersion({ publications }: Rows): Pick<Meeting, 'withdrawnVersion'> {
+  const highest = (all: readonly Publication[]): number =>
+    Math.max(0, ...all.map(({ number }) => number ?? 0));
+  const number = highest([...publications.values()].map(({ value }) => value));
+  return number > highest(shown(publications)) ? { withdrawnVersion: number } : {};
 }
 
 type Known = Pick<ReadonlySet<string>, 'has'>;

@@ -19,6 +19,7 @@ import { IMPORTED } from './origins.ts';
 import { withListedFiles } from './pasted-files.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readMinutes } from './read-minutes.ts';
+import { markRemoved } from './removal.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
 import { proposalNotes, writeRichText } from './texts.ts';
@@ -82,6 +83,8 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
     addAll(doc, 'attachments', record.attachments);
     addAll(doc, 'next', record.next);
     addAll(doc, 'publications', record.publications);
+    const { withdrawnVersion: number } = record;
+    if (number) markRemoved(addEntity(doc, 'publications', `withdrawn-${number}`, { number }));
     writeNumbers(doc, record.numbers ?? []);
     writeFollowUp(doc, record);
     copyNoteMarks(doc, record);

@@ -30,7 +30,8 @@ export function createUndoManager(
   takeBack?: (presses: readonly EventId[]) => void,
 ): Y.UndoManager {
   const run = runOf(doc);
-  const roots = ENTITY_ROOTS.map((root) => rootOf(doc, root));
+  // A published version and its approval change only by a named action.
+  const roots = ENTITY_ROOTS.filter((root) => root !== 'publications').map((root) => rootOf(doc, root));
   let steps: Y.UndoManager['undoStack'] = [];
   const undo = new Y.UndoManager([metaOf(doc), run, updatesOf(doc), movedLinesOf(doc), ...roots], {
     trackedOrigins: new Set([LOCAL]),

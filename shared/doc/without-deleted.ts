@@ -34,6 +34,8 @@ import { deleteCoveredValues, fieldOf, setField } from './values.ts';
 
 /** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
 export const STRUCTURE = [
+  // A withdrawn version's number stays taken.
+  'number',
   ...[REMOVED, 'order', 'day', 'block', 'parent', 'kind', 'state', 'confidential'],
   ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom', 'anchor'],
   ...[FLOOR, SHOWN, KEPT, STANDING],

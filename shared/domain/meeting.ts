@@ -38,6 +38,8 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
   readonly next: readonly NextMeeting[];
   /** Versions of the minutes, oldest first: the first is version 1. */
   readonly publications: readonly Publication[];
+  /** The highest number of a version that was withdrawn, until a later one is published. It is never used again. */
+  readonly withdrawnVersion?: number;
 }
 
 /** A meeting with all its texts. */

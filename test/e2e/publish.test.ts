@@ -61,8 +61,10 @@ test('minutes are published as a version, and say so when they are changed', asy
   await options().getByRole('button', { name: 'Publish version 2…' }).click();
   await page.keyboard.press('Enter');
   await options().getByRole('button', { name: 'Version 2 Version to export' }).waitFor();
-  await page.getByRole('region', { name: 'Messages' }).getByRole('button', { name: 'Undo' }).click();
+  await options().getByRole('button', { name: 'Withdraw version 2' }).click();
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Withdraw' }).click();
   await options().getByText('Changed since version 1').waitFor();
+  await options().getByRole('button', { name: 'Publish version 3…' }).waitFor();
 });
 
 test('an item is marked confidential while it is spoken of, and copies know nothing of it', async () => {

@@ -17,7 +17,7 @@ import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
-import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { ApprovalState } from './approval/approval-state.tsx';
@@ -26,6 +26,7 @@ import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { storeVersion, withLogoFile } from './store-version.ts';
 import { SyncWarning } from './sync-warning.tsx';
+import { WithdrawVersion } from './withdraw-version.tsx';
 
 export function MinutesState(props: {
   readonly series: Series | null;
@@ -39,7 +40,7 @@ export function MinutesState(props: {
   const times = useTimeFormat();
   const [asks, setAsks] = useState(false);
   const published = latestPublished(record);
-  const next = nextVersion(record.publications);
+  const next = nextVersion(record);
   const isStored = published?.publication.frozen !== undefined;
   const version = published && thaw(published.publication)?.record;
   return (
@@ -77,6 +78,7 @@ export function MinutesState(props: {
         </Button>
       )}
       {published && <ApprovalState published={published} record={record} />}
+      {!readOnly && published && !published.publication.approval && <WithdrawVersion published={published} />}
       {asks && <PublishDialog {...props} version={next} onClose={() => setAsks(false)} />}
     </Strip>
   );
@@ -103,15 +105,15 @@ function PublishDialog(props: {
   readonly onClose: () => void;
 }) {
   const { record, version, onClose } = props;
-  const { id, doc, undo } = useOpenMeeting();
+  const { id, doc } = useOpenMeeting();
   const services = useServices();
   const { busy, problem, submit } = useSubmit();
-  const showUndo = useUndoToast(undo);
+  const { show } = useToasts();
   const handOut = useHandOut();
   const publish = async (): Promise<void> => {
     const options = await withLogoFile(services, id, props.options);
     storeVersion(doc, services, handOut(props.series), options);
-    showUndo(t('publish.published', { version }), { tone: 'ok' });
+    show({ text: t('publish.published', { version }), tone: 'ok', subject: 'meeting' });
     onClose();
   };
   return (

@@ -114,7 +114,7 @@ export function openVersions(options: VersionsOptions): OwnVersions {
     const latest = publications.at(-1);
     const isNew = publications.length > before.publications.length;
     if (latest && isNew && now() - latest.at <= JUST_NOW)
-      keepSoon('published', latest.by, publishedName(publications.length));
+      keepSoon('published', latest.by, publishedName(latest.number ?? publications.length));
   });
   const offMerges = merges.subscribe(({ merges: all }) => {
     if (all.at(-1)?.worthAStrip) keepSoon('merged', '');

@@ -29,7 +29,7 @@ export interface PartChanges {
   readonly part:
     | 'items'
     | 'proposals'
-    | Exclude<keyof Meeting, 'attendance' | 'comments' | 'publications'>
+    | Exclude<keyof Meeting, 'attendance' | 'comments' | 'publications' | 'withdrawnVersion'>
     | 'blocks';
   /** Of the item or proposal. */
   readonly id: string | null;

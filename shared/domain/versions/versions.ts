@@ -1,6 +1,6 @@
 // The names of published versions, and which of them is approved.
 
-import type { AgendaItem, Publication } from '../meeting.ts';
+import type { AgendaItem, Meeting, Publication } from '../meeting.ts';
 import type { Approval } from './version-facts.ts';
 
 export interface NamedVersion {
@@ -27,8 +27,12 @@ export function versionsOf(publications: readonly Publication[]): readonly Named
   return versions;
 }
 
-export const nextVersion = (publications: readonly Publication[]): number =>
-  (versionsOf(publications).at(-1)?.number ?? 0) + 1;
+export function nextVersion({
+  publications,
+  withdrawnVersion = 0,
+}: Pick<Meeting, 'publications' | 'withdrawnVersion'>): number {
+  return Math.max(versionsOf(publications).at(-1)?.number ?? 0, withdrawnVersion) + 1;
+}
 
 /** Oldest first. The last one holds. */
 export function approvedVersions(publications: readonly Publication[]): readonly ApprovedVersion[] {

@@ -55,5 +55,5 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     },
   });
   if (frozen.length > MAX_FROZEN) throw new ExportError(message('publish.error.versionTooLarge'));
-  return { at: options.now, by, ...publicationOf(record), number: nextVersion(record.publications), frozen };
+  return { at: options.now, by, ...publicationOf(record), number: nextVersion(record), frozen };
 }

@@ -8,7 +8,12 @@ import { attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { addPerson, editPerson } from '../../../shared/doc/commands/people.ts';
-import { approveMinutes, publishMinutes, withdrawApproval } from '../../../shared/doc/commands/publish.ts';
+import {
+  approveMinutes,
+  publishMinutes,
+  withdrawApproval,
+  withdrawVersion,
+} from '../../../shared/doc/commands/publish.ts';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
@@ -16,6 +21,7 @@ import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
 import { entityOf } from '../../../shared/doc/schema.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import { createUndoManager } from '../../../shared/doc/undo.ts';
 import {
   eraseFromVersions,
   keepVersionsSettled,
@@ -95,6 +101,53 @@ function throughJson(record: MeetingRecord): MeetingRecord {
 }
 const stored = ({ publications }: Pick<MeetingRecord, 'publications'>): string =>
   JSON.stringify(publications.map(thaw));
+
+describe('withdrawing a version', () => {
+  const names = (doc: Y.Doc) => versionsOf(readRecord(doc).publications).map(({ name }) => name);
+
+  test('is never done by Undo, which leaves its approval alone too', () => {
+    const doc = meeting();
+    const undo = createUndoManager(doc);
+    editItem(doc, FIRST.id, { title: 'Lamp' });
+    approveMinutes(doc, publish(doc), APPROVAL);
+    const { publications } = readRecord(doc);
+    while (undo.canUndo()) undo.undo();
+    expect(readRecord(doc).publications).toEqual(publications);
+    expect(agendaItems(readRecord(doc).days).map(({ title }) => title)).not.toContain('Lamp');
+  });
+
+  test('frees its number neither here, nor after erasing, nor in a JSON file', () => {
+    const doc = meeting();
+    publish(doc);
+    expect([withdrawVersion(doc, publish(doc)), names(doc)]).toEqual([true, ['1']]);
+    const [erased, imported] = [copyOf(doc), new Y.Doc()];
+    eraseDeletedText(erased, NOW);
+    writeRecord(imported, throughJson(readRecord(doc)));
+    for (const each of [doc, erased, imported]) {
+      publish(each);
+      expect(names(each)).toEqual(['1', '3']);
+      expect(exported(readRecord(each), '3')).toContain('version 3');
+    }
+  });
+
+  test('is refused for an earlier version and for an approved one', () => {
+    const doc = meeting();
+    const [first, second] = [publish(doc), publish(doc)];
+    approveMinutes(doc, second, APPROVAL);
+    expect([withdrawVersion(doc, first), withdrawVersion(doc, second)]).toEqual([false, false]);
+    expect(names(doc)).toEqual(['1', '2']);
+  });
+
+  test('yields to an approval that a colleague recorded meanwhile', () => {
+    const doc = meeting();
+    const version = publish(doc);
+    const other = copyOf(doc);
+    withdrawVersion(doc, version);
+    approveMinutes(other, version, APPROVAL);
+    sync(doc, other);
+    expect(latestPublished(readRecord(doc))?.approved?.name).toBe('1');
+  });
+});
 
 describe('a published version', () => {
   test('keeps a pasted picture that was deleted since', () => {

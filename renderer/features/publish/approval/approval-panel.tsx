@@ -151,7 +151,7 @@ function Minutes(
               isDisabled={isBusy}
               onPress={() => void publish().catch((error: unknown) => setProblem(errorText(error)))}
             >
-              {t('publish.approval.publishAndMark', { version: nextVersion(minutes.record.publications) })}
+              {t('publish.approval.publishAndMark', { version: nextVersion(minutes.record) })}
             </Button>
           )}
           {isOpen && stored && !stored.publication.approval && (

@@ -16,7 +16,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { DateField } from '../../../ui/controls/date-field.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
-import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { ConflictWarning } from '../conflict-warning.tsx';
 import styles from '../publish-view.module.css';
 import { SyncWarning } from '../sync-warning.tsx';
@@ -50,9 +50,9 @@ export function ApprovalState({
   readonly published: Published;
   readonly record: MeetingRecord;
 }): ReactNode {
-  const { doc, undo } = useOpenMeeting();
+  const { doc } = useOpenMeeting();
   const readOnly = useReadOnly();
-  const showUndo = useUndoToast(undo);
+  const { show } = useToasts();
   const [asks, setAsks] = useState(false);
   const { approved, publication } = published;
   return (
@@ -67,7 +67,12 @@ export function ApprovalState({
         <Button
           size="sm"
           onPress={() => {
-            if (withdrawApproval(doc, approved.approval)) showUndo(t('publish.approval.withdrawn'));
+            const versions = versionsWith(record.publications, approved.approval);
+            const undo = (): void => {
+              for (const each of versions) approveMinutes(doc, each.publication.id, each.approval);
+            };
+            if (withdrawApproval(doc, approved.approval))
+              show({ text: t('publish.approval.withdrawn'), subject: 'meeting', undo });
           }}
         >
           {withdrawLabel(record.publications, approved.approval)}
