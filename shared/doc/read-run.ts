@@ -9,6 +9,7 @@ import {
   markOverruledEnds,
   type PressSource,
 } from '../domain/run/overruled-ends.ts';
+import { markOverruledSkips } from '../domain/run/overruled-skips.ts';
 import type { LengthChange, RunEvent } from '../domain/run/run-event.ts';
 import { instant } from './read-fields.ts';
 import { isEntityId, metaOf } from './schema.ts';
@@ -46,6 +47,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   back: { from: isReference, to: isReference },
   split: { from: isReference, to: isReference, since: isInstant },
   skip: { item: isReference },
+  'skip-to': { from: isReference, to: isReference, turn: isReference, afterGap: isFlag, overruled: isFlag },
   extend: { item: isReference, minutes: isMinutes },
   replan: { after: isReferenceOrNull, changes: areChanges },
   shift: { day: isReference, minutes: isMinutes },
@@ -70,7 +72,8 @@ export function readRun(run: Y.Array<unknown>): readonly RunEvent[] {
     if (isText(user)) sources.set(event.id, { user, wasOffline: offline === true });
   }
   const activities = run.doc ? readActivities(run.doc) : [];
-  return markOverruledEnds(markOfflineEnds([...events.values()], sources, activities), sources);
+  const log = markOverruledSkips([...events.values()], sources);
+  return markOverruledEnds(markOfflineEnds(log, sources, activities), sources);
 }
 
 /** How the keys of activities begin. They are in the meeting's own map, so that undoing an arrival takes its activity back. */

@@ -15,7 +15,7 @@ import { numberText } from '../domain/registers/line-numbers.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
 import { type Act, timeline } from '../domain/run/run-log.ts';
-import { deriveRun, type RunState } from '../domain/run/run-state.ts';
+import { deriveRun, deriveRunWithPausedSkips, type RunState } from '../domain/run/run-state.ts';
 import type { Schedule } from '../domain/series/from-series.ts';
 import { scheduleOf } from '../domain/series/series-schedule.ts';
 import { parseTracker, type Tracker } from '../domain/tickets/tracker.ts';
@@ -127,7 +127,8 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status = options.status ?? statusWords(meeting, options.what, t);
   const whole = options.dialIn ? labelled : withoutAccess(labelled, seriesCalls);
-  const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
+  const derive = predates('skippedItems', meeting.asVersion) ? deriveRunWithPausedSkips : deriveRun;
+  const run = derive(hasMinutes(options.what) ? meeting.run : []);
   const plan: typeof statedPlan = predates('statedFacts', meeting.asVersion)
     ? planDay
     : (day, zone) =>

@@ -22,6 +22,8 @@ const CHANGES = {
   waitApart: 7,
   /** The quorum is not lost by somebody who leaves in the last minute. */
   quorumToEnd: 7,
+  /** A skipped item is "Not discussed", and the wait for it is no part of the next item in the table of times or in attendance. */
+  skippedItems: 8,
 } as const;
 
 export const LATEST_REVISION: number = Math.max(...Object.values(CHANGES));

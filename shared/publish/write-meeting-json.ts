@@ -35,6 +35,7 @@ export function writeMeetingJson(meeting: MeetingRecord): string {
     attachments: record.attachments.map((attachment) => fieldsOf(attachment, TABLES.attachments)),
     next: record.next.map((next) => fieldsOf(next, TABLES.next)),
     publications: record.publications.map((each) => ordered(each, PUBLICATION)),
+    withdrawnVersion: record.withdrawnVersion,
     numbers: record.numbers?.map((each) => ordered(each, NUMBER)),
     review: record.review,
     isReviewWritten: record.isReviewWritten,
@@ -122,6 +123,8 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   role: 1,
   person: 1,
   event: 1,
+  turn: 1,
+  afterGap: 1,
   reset: 1,
   overruled: 1,
 };

@@ -113,5 +113,5 @@ test('skipped items are offered at the end, and are not printed as held', async 
   await expect.poll(() => button(page, /^Take up/).allInnerTexts()).toEqual(['Take up Roof', 'Take up Fair']);
   await moveOn(/^End meeting/, 1);
   const printed = String(await exportAs(page, 'Markdown'));
-  expect(printed.match(/Not reached/g)).toHaveLength(2);
+  expect(printed.match(/Not discussed/g)).toHaveLength(2);
 });

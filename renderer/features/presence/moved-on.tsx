@@ -142,7 +142,9 @@ function useMove(shown: ItemId | null) {
     if (item === shown || item === null || shown === null) setDue(null);
     // Who looked at something else did not go along with the clock before.
     else if (item !== left && (at === left || left === null)) {
-      const press = events.findLast(({ type }) => ['start', 'next', 'back', 'split', 'undo'].includes(type));
+      const press = events.findLast(({ type }) =>
+        ['start', 'next', 'back', 'skip-to', 'split', 'undo'].includes(type),
+      );
       const by = press && press.by !== me.name ? press.by : '';
       const move = { by, started: press?.type === 'start', to: item, press: press?.id };
       later.current = setTimeout(() => setDue({ move, left: SHOWN_FOR }), OWN_MOVE_WITHIN);

@@ -10,7 +10,7 @@
 import type { AttendanceId, ItemId, PersonId } from '../ids.ts';
 import type { AttendanceSpan, Meeting } from '../meeting.ts';
 import type { Stay } from '../run/run-state.ts';
-import { reportedSittings } from '../run/sittings.ts';
+import { reportedSittings, sittingFrom } from '../run/sittings.ts';
 import { type Instant, MINUTE } from '../time.ts';
 
 export interface Stretch {
@@ -29,7 +29,7 @@ export interface Presence extends Stretch {
   readonly spans: readonly AttendanceId[];
 }
 
-type Live = Pick<Stay, 'item' | 'start' | 'end'>;
+type Live = Pick<Stay, 'item' | 'start' | 'end' | 'wait'>;
 
 export interface Attendance {
   /** When the meeting sat, in order: as a rule one stretch a day. */
@@ -64,7 +64,9 @@ export function readAttendance(
 /** When the meeting sat, from the stretches in which its items were live. */
 export function sittingsOf(stays: readonly Live[]): readonly Stretch[] {
   return joined(
-    reportedSittings(stays).flatMap((sitting) => sitting.stays.map(stretchOf)),
+    reportedSittings(stays).flatMap((sitting) =>
+      sitting.stays.map((stay) => ({ from: sittingFrom(stay), to: stay.end })),
+    ),
     ONE_SITTING,
   );
 }

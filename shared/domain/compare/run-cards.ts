@@ -7,7 +7,13 @@ import type { Names, PlacedCard } from './record-cards.ts';
 export function runCards({ run }: MeetingRecord, names: Names): PlacedCard[] {
   return run.map((event) => {
     const item =
-      'item' in event ? event.item : event.type === 'next' || event.type === 'split' ? event.to : null;
+      'item' in event
+        ? event.item
+        : event.type === 'next' || event.type === 'split'
+          ? event.to
+          : event.type === 'skip-to'
+            ? event.from
+            : null;
     const by = event.by === '' ? '' : ` (${event.by})`;
     return {
       id: event.id,
@@ -36,6 +42,8 @@ export function pressWords(
       return t('history.timer.back', { title: names.item(event.to) });
     case 'skip':
       return t('history.timer.skip', { title: names.item(event.item) });
+    case 'skip-to':
+      return t('history.timer.skip', { title: names.item(event.from) });
     case 'replan':
       return t('history.timer.replan', { count: event.changes.length });
     case 'shift':
@@ -50,7 +58,7 @@ export function pressWords(
       });
     case 'backdate': {
       const late = run.find(({ id }) => id === event.event);
-      return late && late.type !== 'backdate' && late.type !== 'undo'
+      return late && !['backdate', 'undo', 'pause'].includes(late.type)
         ? t('history.timer.corrected', { event: pressWords(late, run, names) })
         : t('history.timer.correctedOther');
     }

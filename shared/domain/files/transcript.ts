@@ -6,6 +6,7 @@ import type { Attachment, Day, Meeting } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { itemEstimate, planDay } from '../plan/plan-times.ts';
 import { deriveRun } from '../run/run-state.ts';
+import { sittingFrom } from '../run/sittings.ts';
 import { MINUTE } from '../time.ts';
 
 export const MAX_TRANSCRIPT_BYTES = 10 * 1024 * 1024;
@@ -68,7 +69,12 @@ export function itemStarts(
 ): { readonly starts: readonly { item: ItemId; start: number }[]; readonly wasRun: boolean } {
   const own = new Set(agendaItems([day]).map(({ id }) => id));
   const stays = deriveRun(run).stays.filter(({ item }) => own.has(item));
-  return stays.length > 0 ? { starts: stays, wasRun: true } : { starts: plannedStarts(day), wasRun: false };
+  // A recording is aligned with the start of the day, which a wait for its first item does not move.
+  const starts = stays.map((stay, i) => ({
+    item: stay.item,
+    start: i === 0 ? sittingFrom(stay) : stay.start,
+  }));
+  return stays.length > 0 ? { starts, wasRun: true } : { starts: plannedStarts(day), wasRun: false };
 }
 
 /** By the times of the run, or by the planned lengths for a day that was not run. */

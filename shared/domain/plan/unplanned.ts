@@ -65,11 +65,12 @@ export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: 
   // In older data, an added item has the minute of its creation in its id.
   return ({ id, addedAfter }) =>
     addedAfter === undefined
-      ? timeOfId(id) > (first?.start ?? unlogged) - MINUTE
+      ? timeOfId(id) > ((first?.wait ?? first)?.start ?? unlogged) - MINUTE
       : addedAfter >= begun || ends.includes(addedAfter);
 }
 
 /** Unlike a stay's start, the time of its press is not changed by a correction. */
-function pressedAt({ begunBy, start }: Stay, run: readonly RunEvent[]): Instant {
+function pressedAt(stay: Stay, run: readonly RunEvent[]): Instant {
+  const { begunBy, start } = stay.wait ?? stay;
   return run.find(({ id }) => id === begunBy)?.at ?? start;
 }

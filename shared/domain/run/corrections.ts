@@ -6,8 +6,10 @@ import type { EventId, ItemId } from '../ids.ts';
 import type { Day, Meeting } from '../meeting.ts';
 import { type Instant, MINUTE, type TimeOfDay, type TimeZone } from '../time.ts';
 import { minuteOf, sittingsByDay } from './held-times.ts';
+import { waitStartId } from './paused-skips.ts';
 import { standingActs } from './run-log.ts';
-import { deriveRun } from './run-state.ts';
+import { deriveRun, type Stay, type Wait } from './run-state.ts';
+import { sittingFrom } from './sittings.ts';
 
 /** Where a time of day that somebody types may lie. */
 export interface TimeRange {
@@ -31,7 +33,7 @@ type Timed = Pick<Meeting, 'days' | 'run'>;
 /** Beyond this from a press, a time of day would be that of another date. */
 const HALF_DAY = 12 * 60 * MINUTE;
 
-/** The starts of a day's items and the ends of its sittings, in their order. */
+/** The starts of a day's items and the ends that no start follows at once, in their order. */
 export function turnsOf(
   day: Day,
   { days, run: events }: Timed,
@@ -42,29 +44,36 @@ export function turnsOf(
   const own = new Set(
     sittingsByDay(days, run, zone).flatMap((each) => (each.day.id === day.id ? each.stays : [])),
   );
-  const pressedAt = new Map(events.map(({ id, at }) => [id, at]));
+  const presses = new Map(events.map((press) => [press.id, press]));
+  /** The id under which the press that began a stay's wait is corrected. */
+  const waitPress = ({ begunBy }: Stay, press: EventId): EventId =>
+    presses.get(begunBy)?.type === 'pause' ? waitStartId(press) : press;
   return run.stays.flatMap((stay, index): readonly Correctable[] => {
     if (!own.has(stay)) return [];
-    const { item, start, end, begunBy, endedBy } = stay;
+    const { item, start, end, endedBy, wait } = stay;
     const [before, after] = [run.stays[index - 1], run.stays[index + 1]];
-    const pressed = (press: EventId) => pressedAt.get(press) ?? start;
+    const pressed = (press: EventId) => presses.get(press)?.at ?? start;
     const until = (press: EventId, next: Instant) => Math.min(next, pressed(press) + HALF_DAY) as Instant;
-    const earliest = Math.max(before?.end ?? 0, pressed(begunBy) - HALF_DAY) as Instant;
-    const range =
-      before?.endedBy === begunBy
-        ? { from: before.start, near: before.start }
-        : { from: earliest, near: pressed(begunBy) };
-    const begun = {
-      press: begunBy,
-      item,
-      isEnd: false,
-      at: start,
-      ...range,
-      until: until(begunBy, end ?? now),
+    const begun = ({ item, start: at, begunBy }: Wait, since: number, next: Instant): Correctable => {
+      const earliest = Math.max(since, pressed(begunBy) - HALF_DAY) as Instant;
+      const range =
+        before?.endedBy === begunBy
+          ? { from: before.start, near: before.start }
+          : { from: earliest, near: pressed(begunBy) };
+      return { press: begunBy, item, isEnd: false, at, ...range, until: until(begunBy, next) };
     };
-    if (end === null || endedBy === null || after?.begunBy === endedBy) return [begun];
-    const ended = { press: endedBy, item, isEnd: true, at: end, from: start, near: start };
-    return [begun, { ...ended, until: until(endedBy, after?.start ?? now) }];
+    const turns = [begun(stay, wait?.start ?? before?.end ?? 0, end ?? now)];
+    // Any other wait begins with the end of the item before it, which is listed.
+    if (wait && wait.begunBy !== before?.endedBy)
+      turns.unshift({ ...begun(wait, before?.end ?? 0, start), press: waitPress(stay, wait.begunBy) });
+    if (end === null || endedBy === null || after?.begunBy === endedBy) return turns;
+    const isWaiting = after?.wait?.begunBy === endedBy;
+    const press = isWaiting ? waitPress(after, endedBy) : endedBy;
+    const next = after ? (isWaiting ? after.start : sittingFrom(after)) : now;
+    return [
+      ...turns,
+      { press, item, isEnd: true, at: end, from: start, near: start, until: until(endedBy, next) },
+    ];
   });
 }
 

@@ -9,8 +9,8 @@ import { type DayPlan, itemEstimate } from '../plan/plan-times.ts';
 import { type Duration, type Instant, minutes, type TimeZone } from '../time.ts';
 import { announcedPlan } from './announced-plan.ts';
 import { heldOn } from './held-times.ts';
-import { type Turn, turnsToCome } from './next-item.ts';
-import { placeOf, type RunItem, runOrder } from './run-order.ts';
+import { skippedTurns, type Turn, turnsToCome } from './next-item.ts';
+import { isDayEnd, placeOf, type RunItem, runOrder } from './run-order.ts';
 import type { RunState } from './run-state.ts';
 import { daysAsRun } from './running-day.ts';
 
@@ -27,7 +27,7 @@ export interface TurnsAhead {
   readonly breakEnd: Instant | null;
 }
 
-/** What is still to come after `live`, if that gets `more` minutes. */
+/** What is still to come after `live`, if that gets `more` minutes. Skipped items are expected last. */
 export function turnsAhead(
   live: RunItem,
   plan: DayPlan,
@@ -36,11 +36,15 @@ export function turnsAhead(
   more = 0,
 ): TurnsAhead {
   const date = heldOn(live.day, run, zone);
-  const turns = turnsToCome(runOrder([live.day]), live, run).map((turn): FixedTurn => {
-    const from = fixedFrom(turn, plan);
-    const announced = from === null ? null : momentOf(date, from, zone);
-    return { ...turn, announced, pin: announced };
-  });
+  const order = runOrder([live.day]);
+  const toCome = [...turnsToCome(order, live, run), ...skippedTurns(order, run)];
+  const turns = toCome
+    .sort((a, b) => Number(isDayEnd(a)) - Number(isDayEnd(b)))
+    .map((turn): FixedTurn => {
+      const from = fixedFrom(turn, plan);
+      const announced = from === null ? null : momentOf(date, from, zone);
+      return { ...turn, announced, pin: announced };
+    });
   const [next] = turns;
   if (live.item.kind !== 'break' || run.startedAt === null) return { turns, breakEnd: null };
   const added = minutes((run.extended.get(live.item.id) ?? 0) + more);

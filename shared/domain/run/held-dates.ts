@@ -86,7 +86,7 @@ export function listedZone({ meta }: Pick<Meeting, 'meta'>): TimeZone {
 /** The date of an item or, given its id, of a line in it. */
 export type DateIn = (line?: string) => CalendarDate;
 
-/** A day, and an item too, may have been continued on another date. `isLegacy` is for versions that 0.6.0 or an earlier release published. */
+/** A day, and an item too, may have been continued on another date. `isLegacy` is for published versions up to revision 4. */
 export function datesOfItems(meeting: Timed<Day>, isLegacy = false): ReadonlyMap<ItemId, DateIn> {
   const dateOf = readDates(meeting, listedZone(meeting), isLegacy);
   return new Map(

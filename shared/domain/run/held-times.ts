@@ -141,9 +141,9 @@ export function heldTimes(days: readonly Day[], run: Run, zone: TimeZone): Reado
     const [first, last] = [onDate[0], onDate.at(-1)];
     if (!date || !first || !last) continue;
     let [paused, removed] = [0, 0];
-    for (const { stays } of all) {
+    for (const { start: opened, stays } of all) {
       for (const [index, { item, start, end, paused: pauses }] of stays.entries()) {
-        paused += start - (stays[index - 1]?.end ?? start) + (end === null ? 0 : pauses);
+        paused += start - (stays[index - 1]?.end ?? opened) + (end === null ? 0 : pauses);
         if (end !== null && !onAgenda.has(item)) removed += end - start - pauses;
       }
     }

@@ -3,6 +3,7 @@
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
+import { itemEstimate } from '../plan/plan-times.ts';
 import type { CalendarDate } from '../time.ts';
 import { carriedItems, ownStays } from './carried-over.ts';
 import type { RunItem } from './run-order.ts';
@@ -103,6 +104,25 @@ export function turnsToCome(
   ]
     .filter(({ item }) => (isOpen(run, item.id) || carried.has(item.id)) && !passed.has(item.id))
     .sort((a, b) => Number(isDayEnd(a)) - Number(isDayEnd(b)));
+}
+
+/**
+ * What takes the place of the live item if that is skipped for now: `next`, or else the item before it. `null` if there is none,
+ * or the live item has had time before.
+ */
+export function itemAfterSkip(run: RunState, next: ItemId | null): ItemId | null {
+  if (run.item === null || run.done.has(run.item)) return null;
+  return next ?? sinceStart(run).at(-2)?.item ?? null;
+}
+
+/** The day's skipped items that will take time once they are taken up. A skipped break is over. */
+export function skippedTurns(
+  order: readonly RunItem[],
+  { skipped }: Pick<RunState, 'skipped'>,
+): readonly Turn[] {
+  return order
+    .filter(({ item }) => skipped.has(item.id) && item.kind !== 'break' && itemEstimate(item) !== null)
+    .map((each) => ({ ...each, isLate: true }));
 }
 
 /** What *Back* returns to: of the live day, the item that was left last, other than by going back itself. */

@@ -92,8 +92,11 @@ export function gapBefore(
   const length = Math.max(0, (liveLength(days, run, zone) ?? 0) + added);
   const itemEnd = since + run.pausedFor + length;
   const day = days.find(({ id }) => id === found?.day.id);
-  const to = day && move.type === 'end' ? announcedPlan(day, run, zone).to : null;
-  const dayEnd = found && to !== null ? momentOf(heldOn(found.day, run, zone), to, zone) : 0;
+  const { from = null, to = null } = day && move.type === 'end' ? announcedPlan(day, run, zone) : {};
+  const plannedEnd = found && to !== null ? momentOf(heldOn(found.day, run, zone), to, zone) : 0;
+  // An evening's agenda that is held in the morning does not last until the evening.
+  const latestEnd = since + minutes((to ?? 0) - (from ?? 0));
+  const dayEnd = plannedEnd - latestEnd > LONG_GAP ? latestEnd : plannedEnd;
   // Whoever ends the day may have gone through its other items without a press.
   const due = Math.max(itemEnd, dayEnd);
   const isPlanned = length > 0 || due > itemEnd;

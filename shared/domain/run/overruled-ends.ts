@@ -6,14 +6,14 @@ import { type Instant, MINUTE } from '../time.ts';
 import type { RunEvent } from './run-event.ts';
 import { type Act, standingActs } from './run-log.ts';
 import { deriveRun } from './run-state.ts';
-import { LONG_GAP } from './sittings.ts';
+import { LONG_GAP, sittingFrom } from './sittings.ts';
 
 export interface PressSource {
   readonly user: string;
   readonly wasOffline: boolean;
 }
 
-/** Presses from before 0.6.0 have no source. They overrule nothing, so that their minutes stay as they were published. */
+/** Imported presses and the oldest stored ones have no source. They overrule nothing, so that their minutes stay as they were. */
 type Sources = ReadonlyMap<EventId, PressSource>;
 
 /** An item may well go on for this long after a mistaken End. */
@@ -59,6 +59,7 @@ export function markOfflineEnds(
 /** Moves are left to `markOverruledEnds`, which also weighs how long the next items took. */
 function itemTimedBy(act: Act): ItemId | null {
   if (act.type === 'extend') return act.item;
+  if (act.type === 'skip-to') return act.from;
   return act.type === 'end' || act.type === 'pause' || act.type === 'resume' ? (act.from ?? null) : null;
 }
 
@@ -73,7 +74,11 @@ export function markOverruledEnds(events: readonly RunEvent[], sources: Sources)
     if (act.type === 'end' && !act.overruled) ends.push(act);
     const [end] = ends;
     if (!end || !sources.has(act.id)) continue;
-    if (act.type !== 'next' && act.type !== 'back' && !(act.type === 'split' && act.since > end.at)) continue;
+    const isMove =
+      act.type === 'skip-to'
+        ? !sources.get(act.id)?.wasOffline
+        : act.type === 'next' || act.type === 'back' || (act.type === 'split' && act.since > end.at);
+    if (!isMove) continue;
     const counted = deriveRun(log).stays.flatMap(
       ({ endedBy }) => ends.find(({ id }) => id === endedBy) ?? [],
     );
@@ -98,10 +103,11 @@ function wentOn(
   const { stays } = deriveRun(
     log.filter(({ type, at }) => !restart || at < restart.at || type === 'undo' || type === 'backdate'),
   );
-  const index = stays.findIndex(({ begunBy }) => begunBy === move.id);
-  const [left, first, last] = [stays[index - 1], stays[index], stays.at(-1)];
+  const index = stays.findIndex(({ begunBy, wait }) => begunBy === move.id || wait?.begunBy === move.id);
+  const [first, last] = [stays[index], stays.at(-1)];
+  const left = (move.type === 'skip-to' && first?.wait) || stays[index - 1];
   if (!left || !first || !last) return null;
-  const gap = first.start - end.at;
+  const gap = (move.type === 'skip-to' ? first.start : sittingFrom(first)) - end.at;
   const swallowsStart = restart && last.end === null && restart.at - last.start > SOON;
   if (gap > LONG_GAP || swallowsStart) return false;
 

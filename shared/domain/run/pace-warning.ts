@@ -8,6 +8,7 @@ import { shiftOf } from './announced-plan.ts';
 import { heldOn, latestSitting, minuteOf } from './held-times.ts';
 import type { DayProjection } from './project-day.ts';
 import type { RunningDay } from './replan.ts';
+import { sittingFrom } from './sittings.ts';
 
 export type PaceWarning =
   /** It began `minutes` later than planned, or earlier: the planned times say nothing until they are moved or kept. */
@@ -78,6 +79,6 @@ function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'pace' | 'now'>)
   const from = (first && plan.slots.get(first.item)?.from) ?? null;
   if (!first || from === null) return 0;
   const since = (planned: number): number =>
-    Math.round((minuteOf(first.start) - momentOf(heldOn(day, run, zone), planned, zone)) / MINUTE);
+    Math.round((minuteOf(sittingFrom(first)) - momentOf(heldOn(day, run, zone), planned, zone)) / MINUTE);
   return since(from) < 0 && Math.abs(since(plan.from ?? from)) < OFF_PLAN ? 0 : since(from);
 }

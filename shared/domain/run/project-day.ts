@@ -9,7 +9,7 @@ import { type DayPlan, hasPlannedLength, itemEstimate } from '../plan/plan-times
 import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { type FixedTurn, turnsAhead } from './fixed-starts.ts';
 import { heldOn } from './held-times.ts';
-import { passedOver } from './next-item.ts';
+import { passedOver, skippedTurns } from './next-item.ts';
 import type { PromisedPlan } from './promised-plan.ts';
 import { lengthInRun, restOfLive } from './run-length.ts';
 import { placeOf, type RunItem, runOrder } from './run-order.ts';
@@ -172,7 +172,8 @@ function wholeMinutes(length: number): Duration {
 function outOfTurn(order: readonly RunItem[], live: RunItem, plan: PromisedPlan, run: RunState): number {
   const isLive = ({ item, round }: RunItem) => item.id === live.item.id || round === live.item.id;
   const place = order.findIndex(isLive);
-  const passed = passedOver([live.day], run);
+  const passed = new Set(passedOver([live.day], run));
+  for (const { item } of skippedTurns(order, run)) passed.delete(item.id);
   return order.reduce((sum, each, i) => {
     const { id } = each.item;
     if (id === live.item.id || passed.has(id)) return sum;

@@ -20,7 +20,7 @@ export type RunEvent = {
   readonly by: string;
 } & (
   | { readonly type: 'start'; readonly item: ItemId }
-  /** `from` is what the presser saw live, as in `next`; presses of the first versions do not say. */
+  /** `from` is what the presser saw live, as in `next`; the oldest stored presses lack it. */
   | { readonly type: 'pause' | 'resume'; readonly from?: ItemId | null }
   /** `overruled` is set when a document is read, if the meeting went on regardless (overruled-ends.ts). */
   | { readonly type: 'end'; readonly from?: ItemId | null; readonly overruled?: true }
@@ -32,6 +32,19 @@ export type RunEvent = {
   | { readonly type: 'split'; readonly from: ItemId; readonly to: ItemId; readonly since: Instant }
   /** Passes over an item that has had no time: it stays open, and is not what comes next. */
   | { readonly type: 'skip'; readonly item: ItemId }
+  /**
+   * Skip for now on the live item, which the press `turn` had made live: its time was only a wait, and `to` starts. `afterGap`:
+   * the timer was left running for hours, so the wait is no part of a sitting. `overruled` is set when a document is read
+   * (overruled-skips.ts).
+   */
+  | {
+      readonly type: 'skip-to';
+      readonly from: ItemId;
+      readonly to: ItemId;
+      readonly turn: EventId;
+      readonly afterGap?: true;
+      readonly overruled?: true;
+    }
   /** More (or with a negative number, less) minutes for `item`. */
   | { readonly type: 'extend'; readonly item: ItemId; readonly minutes: number }
   /** Many lengths at once. `after` is the last re-plan its author had seen: two who re-plan at once re-plan once. */

@@ -1,9 +1,10 @@
-// The log of presses in order, without what was taken back and with its corrections applied (R1, R6, R13, R15 and R17 of
-// run-state.ts).
+// The log of presses in order, without what was taken back and with its corrections applied (R1, R6, R13, R15, R17 and R19
+// of run-state.ts).
 
 import { compare } from '../../base/sorted.ts';
 import type { EventId, ItemId } from '../ids.ts';
 import type { Instant } from '../time.ts';
+import { withPausedSkips } from './paused-skips.ts';
 import type { RunEvent } from './run-event.ts';
 
 type Undo = Extract<RunEvent, { readonly type: 'undo' }>;
@@ -47,6 +48,12 @@ export function wasStarted(events: readonly RunEvent[]): boolean {
 
 /** The standing presses at the times they count from. Of those that begin or end a turn, only the ones that count. */
 export function timeline(events: readonly RunEvent[]): readonly Act[] {
+  const { acts, turnOf } = withPausedSkips(storedTimeline(events));
+  return corrected(acts, turnOf);
+}
+
+/** The timeline in which a skip that is stored as a pause is still that pause (paused-skips.ts). */
+export function storedTimeline(events: readonly RunEvent[]): readonly Act[] {
   const counting: Act[] = [];
   /** From a press to the turn that it stands for: itself, or a colleague's press that came first. */
   const turnOf = new Map<EventId, EventId>();
@@ -55,6 +62,9 @@ export function timeline(events: readonly RunEvent[]): readonly Act[] {
   /** The items that a screen may have shown as live in this turn: a split may not have arrived, or be undone by now. */
   const aliases = new Set<ItemId | null | undefined>();
   const standing = new Set(standingActs(events));
+  /** When each item was last left. A skip that names an earlier turn is about an earlier visit. */
+  const leftAt = new Map<ItemId | null, Instant>();
+  const pressedAt = new Map(events.map(({ id, at }) => [id, at]));
   for (const press of sortPresses(events)) {
     if (press.type === 'split') {
       const counts = standing.has(press);
@@ -64,11 +74,18 @@ export function timeline(events: readonly RunEvent[]): readonly Act[] {
       continue;
     }
     if (press.type === 'undo' || !standing.has(press)) continue;
+    if (press.type === 'skip-to') {
+      const isStale = (pressedAt.get(press.turn) ?? press.at) < (leftAt.get(press.from) ?? 0);
+      if (isStale || press.overruled || press.from !== live) continue;
+    }
     const act: Act =
       live !== null && 'from' in press && aliases.has(press.from) ? { ...press, from: live } : press;
     const after = liveAfter(live, act);
-    if (after !== live) aliases.clear();
-    if (after !== live) [live, last] = [after, act];
+    if (after !== live) {
+      aliases.clear();
+      leftAt.set(live, act.at);
+      [live, last] = [after, act];
+    }
     if (last === act || !isTurn(act)) counting.push(act);
     const isSame = last && situationOf(last)?.[1] === situationOf(act)?.[1] && act.at - last.at <= SAME_TURN;
     if (last && isSame && isTurn(act)) turnOf.set(act.id, last.id);
@@ -89,7 +106,7 @@ function insertTurn(counting: Act[], turnOf: Map<EventId, EventId>, split: Split
     const isInside = act.at >= since && act.at <= (following?.at ?? at);
     if (isInside && (act.type === 'pause' || act.type === 'resume')) counting[i] = { ...act, from: null };
   }
-  if (following && itemBegunBy(following) === to) {
+  if (following && itemBegunBy(following) === to && turns[index + 2]?.type !== 'skip-to') {
     counting.push({ type: 'backdate', id, at, by, event: following.id, to: since });
     return false;
   }
@@ -102,15 +119,16 @@ function insertTurn(counting: Act[], turnOf: Map<EventId, EventId>, split: Split
   return !following;
 }
 
-function itemBegunBy(turn: Act | undefined): ItemId | null {
+export function itemBegunBy(turn: Act | undefined): ItemId | null {
   if (turn?.type === 'start') return turn.item;
-  return turn?.type === 'next' || turn?.type === 'back' ? turn.to : null;
+  return turn?.type === 'next' || turn?.type === 'back' || turn?.type === 'skip-to' ? turn.to : null;
 }
 
-/** What is live after a press (R2 to R4, R9). */
+/** What is live after a press (R2 to R4, R9, R19). */
 function liveAfter(live: ItemId | null, act: Act): ItemId | null {
   if (act.type === 'start') return live ?? act.item;
   if (act.type === 'end') return !act.overruled && (act.from ?? live) === live ? null : live;
+  if (act.type === 'skip-to') return !act.overruled && act.from === live ? act.to : live;
   const isMove = act.type === 'next' || act.type === 'back' || act.type === 'split';
   return isMove && act.from === live ? act.to : live;
 }
@@ -121,12 +139,19 @@ function isTurn(act: Act): boolean {
 
 /** Turns never change places: nothing counts from before the turn that it followed. */
 function corrected(acts: readonly Act[], turnOf: ReadonlyMap<EventId, EventId>): readonly Act[] {
-  const moments = new Map<EventId | undefined, number>();
+  const moments = new Map<EventId, number>();
   for (const act of acts) {
     if (act.type !== 'backdate' || !Number.isFinite(act.to)) continue;
-    moments.set(turnOf.get(act.event), Math.min(act.to, act.at));
+    const turn = turnOf.get(act.event);
+    if (turn) moments.set(turn, Math.min(act.to, act.at));
   }
   if (moments.size === 0) return acts;
+  // Of several skips in a row, only the last can be corrected. The others move out of its way.
+  let latest = Number.POSITIVE_INFINITY;
+  for (const { id, at, type } of acts.filter(isTurn).toReversed()) {
+    latest = type === 'skip-to' ? Math.min(latest, moments.get(id) ?? at) : Number.POSITIVE_INFINITY;
+    if (type === 'skip-to') moments.set(id, latest);
+  }
   let earliest = Number.NEGATIVE_INFINITY;
   const dated = acts.map((act) => {
     const at = Math.max(earliest, moments.get(act.id) ?? act.at) as Instant;
@@ -215,6 +240,7 @@ function situationOf(event: RunEvent): readonly [matter: string, situation: stri
       return ['turn', event.type];
     case 'next':
     case 'back':
+    case 'skip-to':
       return ['turn', `from ${event.from}`];
     case 'skip':
       return [`skip ${event.item}`, ''];

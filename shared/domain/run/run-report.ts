@@ -63,7 +63,7 @@ export interface ReportDay {
 
 /**
  * `heldByDay` is given where `days` are only a part of the meeting. Time counts on the day on which it was spent, unless
- * `ownDayOnly` asks for the day on which its item stands, as versions of 0.6.0 have it.
+ * `ownDayOnly` asks for the day on which its item stands, as published versions up to revision 4 have it.
  */
 export function reportRun(
   days: readonly Day[],

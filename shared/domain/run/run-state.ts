@@ -13,7 +13,7 @@
 //     pressed in the same situation, at once or since, goes with it: it must not come to count in its place.
 // R7  `extend` counts for its item whenever it is pressed. What it, or a `replan`, gave to an item or took from it is over
 //     with the day when the item had no time by then: an `end` that counts drops it.
-// R8  A press of an unknown type (a newer app) or without a proper time changes nothing.
+// R8  A press of an unknown type or without a proper time changes nothing.
 // R9  `back` counts as `next` does; the item that is left waits for its turn again.
 // R10 `skip` counts for an item that has had no time. The item stays open; it is skipped until it becomes live.
 // R11 `replan` counts only while no other came after the one its author had seen: two who re-plan at once re-plan once.
@@ -28,11 +28,13 @@
 //     turn counts from `since` instead. Pauses stay where they were. Splitting the live item, or undoing that, voids no
 //     press that was made from either item.
 // R18 An `end` that is marked as `overruled` changes nothing: somebody who had not seen it went on with the meeting.
+// R19 `skip-to` counts as `next` does, unless it is `overruled` or its item was left since its author saw it begin. The skipped
+//     item gets no stay: its time is the wait before the next one, and counts for the sitting but for no item.
 
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';
 import type { LengthChange, RunEvent } from './run-event.ts';
-import { type Act, timeline } from './run-log.ts';
+import { type Act, storedTimeline, timeline } from './run-log.ts';
 
 /** Time an item has had: first start, last end, and what was really spent (without pauses and other items between). */
 export interface ItemRun {
@@ -41,7 +43,15 @@ export interface ItemRun {
   readonly spent: Duration;
 }
 
-/** One stretch in which an item was live. */
+/** The time before a stay in which one or more items were live that were then skipped. */
+export interface Wait {
+  /** The first of those items, and when and by which press it became live. */
+  readonly item: ItemId;
+  readonly start: Instant;
+  readonly begunBy: EventId;
+}
+
+/** One stretch in which an item was live. Every view takes an item's start from here. */
 export interface Stay {
   readonly item: ItemId;
   readonly start: Instant;
@@ -52,6 +62,7 @@ export interface Stay {
   /** The presses that made it live and no longer live. */
   readonly begunBy: EventId;
   readonly endedBy: EventId | null;
+  readonly wait?: Wait;
 }
 
 /** An item that left its day by re-planning. */
@@ -102,11 +113,22 @@ interface Draft
   readonly skipped: Map<ItemId, EventId>;
   readonly extended: Map<ItemId, number>;
   readonly takenOut: TakenOut[];
+  /** The wait before the live item. */
+  wait?: Wait | undefined;
 }
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Reads the log. Pure; any order of the same presses gives the same state. */
 export function deriveRun(events: readonly RunEvent[]): RunState {
+  return replay(timeline(events));
+}
+
+/** The run as published versions up to revision 7 state it: the wait for a skipped item is a pause in the following one. */
+export function deriveRunWithPausedSkips(events: readonly RunEvent[]): RunState {
+  return replay(storedTimeline(events));
+}
+
+function replay(acts: readonly Act[]): RunState {
   const run: Draft = {
     phase: 'before',
     item: null,
@@ -126,15 +148,16 @@ export function deriveRun(events: readonly RunEvent[]): RunState {
     noteTaker: null,
     lastReplan: null,
   };
-  for (const act of timeline(events)) press(run, act);
+  for (const act of acts) press(run, act);
+  const { wait, ...state } = run;
   const { item, startedAt, pausedFor, startEvent } = run;
   if (item !== null && startedAt !== null && startEvent !== null) {
     run.stays.push({
       ...{ item, start: startedAt, end: null, paused: pausedFor },
-      ...{ begunBy: startEvent, endedBy: null },
+      ...{ begunBy: startEvent, endedBy: null, ...(wait && { wait }) },
     });
   }
-  return run;
+  return state;
 }
 
 /** The timeline has only those turns that count. */
@@ -149,6 +172,9 @@ function press(run: Draft, act: Act): void {
       leave(run, act);
       if (act.type === 'back') run.waiting.add(act.from);
       enter(run, act.to, act);
+      return;
+    case 'skip-to':
+      skipTo(run, act);
       return;
     case 'pause':
       if (phase !== 'running' || !sawLive(run, act)) return;
@@ -207,12 +233,23 @@ function enter(run: Draft, item: ItemId, { at, id }: Act): void {
   run.startEvent = id;
 }
 
-function leave(run: Draft, { at: end, id: endedBy }: Act): void {
+function skipTo(run: Draft, act: Extract<Act, { type: 'skip-to' }>): void {
   const { item, startedAt: start, startEvent: begunBy } = run;
+  if (item === null || start === null || begunBy === null) return;
+  run.wait = act.afterGap ? undefined : (run.wait ?? { item, start, begunBy });
+  if (!run.done.has(item)) run.skipped.set(item, act.id);
+  run.pausedAt = null;
+  run.pausedFor = ZERO;
+  enter(run, act.to, act);
+}
+
+function leave(run: Draft, { at: end, id: endedBy }: Act): void {
+  const { item, startedAt: start, startEvent: begunBy, wait } = run;
   if (item === null || start === null || begunBy === null) return;
   const earlier = run.done.get(item);
   run.done.set(item, { start: earlier?.start ?? start, end, spent: elapsedAt(run, end) });
-  run.stays.push({ item, start, end, paused: pauses(run, end), begunBy, endedBy });
+  run.stays.push({ item, start, end, paused: pauses(run, end), begunBy, endedBy, ...(wait && { wait }) });
+  run.wait = undefined;
   notePause(run, end);
   run.item = run.startedAt = run.pausedAt = run.startEvent = null;
   run.pausedFor = ZERO;

@@ -15,7 +15,7 @@ export interface RunStep {
   readonly id: EventId;
   readonly at: Instant;
   readonly by: string;
-  /** `null` in a log that was imported, or written before 0.6.0. */
+  /** `null` in a log that was imported, or whose presses have no source. */
   readonly user: string | null;
   readonly presses: readonly RunEvent[];
 }
@@ -91,7 +91,12 @@ export function reversalOf(
   const presses = [...undos, ...withCorrections([orphan.id]).map(undo)];
   const earlier = [...events, ...presses].filter(({ type, at }) => type === 'undo' || at < orphan.at);
   const from = deriveRun(earlier).item;
-  const to = stays.find(({ begunBy }) => begunBy === orphan.id)?.item ?? null;
+  // A wait has no stay from which its turn could be made again.
+  if (stays.some(({ wait }) => wait?.begunBy === orphan.id)) return null;
+  const to =
+    orphan.type === 'skip-to'
+      ? orphan.to
+      : (stays.find(({ begunBy }) => begunBy === orphan.id)?.item ?? null);
   const isRestart = isReset(step) && orphan.type === 'start' && orphan.id === startEvent;
   if (from !== to && !isRestart) {
     if (from === null || stay?.endedBy !== orphan.id || stay.end === null) return null;

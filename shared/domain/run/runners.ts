@@ -68,8 +68,8 @@ export function findRunners(facts: RunnerFacts, me: User, isHost: boolean): Runn
 }
 
 /**
- * A start that was reset counts until the next one, so that a reset takes the controls from nobody. Nor does skipping the first
- * item, which replaces its start.
+ * A start that was reset counts until the next one, so that a reset takes the controls from nobody. Nor does a skip of the first
+ * item in a log of 0.9.0, which replaces its start.
  */
 function startsOf(steps: readonly RunStep[]): readonly RunStep[] {
   const log = steps.flatMap(({ presses }) => presses);

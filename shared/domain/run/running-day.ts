@@ -10,9 +10,9 @@ import type { RunState, Stay } from './run-state.ts';
 
 type Run = Pick<RunState, 'item' | 'stays'>;
 
-/** The stays since the last Start. Until a day is ended, one stay begins when the one before it ends. */
+/** The stays since the last Start. Until a day is ended, one stay, or its wait, begins when the one before it ends. */
 export function sinceStart({ stays }: Pick<Run, 'stays'>): readonly Stay[] {
-  return stays.slice(stays.findLastIndex(({ begunBy }, i) => begunBy !== stays[i - 1]?.endedBy));
+  return stays.slice(stays.findLastIndex((stay, i) => (stay.wait ?? stay).begunBy !== stays[i - 1]?.endedBy));
 }
 
 /** The day that is running, or was ended last: the latest one with an item since the last Start. */

@@ -6,7 +6,12 @@ import type { Stay } from './run-state.ts';
 /** No item overruns by this much, and no break lasts this long. */
 export const LONG_GAP = 4 * 60 * MINUTE;
 
-export type Span = Pick<Stay, 'start' | 'end'>;
+export type Span = Pick<Stay, 'start' | 'end' | 'wait'>;
+
+/** Where a stay's part of the sitting begins: with the wait for a skipped item, if one came before it. */
+export function sittingFrom({ start, wait }: Span): Instant {
+  return wait?.start ?? start;
+}
 
 export interface Sitting<S extends Span = Stay> {
   readonly start: Instant;
@@ -24,10 +29,11 @@ export function splitStays<S extends Span>(
   for (const stay of stays) {
     const last = sittings.at(-1);
     const before = last?.stays.at(-1);
-    if (last && before && stay.start - (before.end ?? before.start) <= LONG_GAP && !isApart(before, stay)) {
+    const start = sittingFrom(stay);
+    if (last && before && start - (before.end ?? before.start) <= LONG_GAP && !isApart(before, stay)) {
       last.stays.push(stay);
       last.end = stay.end;
-    } else sittings.push({ start: stay.start, end: stay.end, stays: [stay] });
+    } else sittings.push({ start, end: stay.end, stays: [stay] });
   }
   return sittings;
 }

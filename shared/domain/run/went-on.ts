@@ -26,7 +26,10 @@ export function orphanedBy(events: readonly RunEvent[], undos: readonly RunEvent
 /** The presses that others build on: those that moved the run, and the last new plan. */
 function counting(events: readonly RunEvent[]): ReadonlySet<EventId> {
   const { stays, lastReplan } = deriveRun(events);
-  const all = [...stays.flatMap(({ begunBy, endedBy }) => [begunBy, endedBy]), lastReplan];
+  const all = [
+    ...stays.flatMap(({ wait, begunBy, endedBy }) => [wait?.begunBy ?? null, begunBy, endedBy]),
+    lastReplan,
+  ];
   return new Set(all.filter((id) => id !== null));
 }
 

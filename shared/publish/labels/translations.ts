@@ -146,6 +146,7 @@ export const TRANSLATIONS = {
   break: ['Break', 'Pause', 'Pause', 'Descanso'],
   close: ['Close', 'Ende', 'Clôture', 'Cierre'],
   planned: ['planned {0}', 'geplant {0}', 'prévu {0}', 'previsto {0}'],
+  notDiscussed: ['Not discussed', 'Nicht besprochen', 'Non discuté', 'No debatido'],
   notReached: ['Not reached', 'Nicht behandelt', 'Non abordé', 'No tratado'],
   preparation: ['Preparation', 'Vorbereitung', 'Préparation', 'Preparación'],
   file: ['File', 'Datei', 'Fichier', 'Archivo'],

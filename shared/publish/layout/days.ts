@@ -20,7 +20,7 @@ import {
 } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Block, HeadingBlock, Row, Span } from './model.ts';
-import { isBreakNotTaken, isDayOver, missedItems } from './reached.ts';
+import { isBreakNotTaken, isDayOver, missedItems, missedWords } from './reached.ts';
 import { reviewBlocks } from './review.ts';
 import { createTextLayout, type PlacedLines } from './rich-text.ts';
 import { moderatorsOf } from './roles.ts';
@@ -53,7 +53,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
               ...paragraph(
                 joined(' · ', [
                   title,
-                  isOver && !missed.has(item.id) && !run.done.has(item.id) ? '' : t('notReached'),
+                  isOver && !missed.has(item.id) && !run.done.has(item.id) ? '' : missedWords(item, context),
                 ]),
                 'break',
               ),
@@ -77,7 +77,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
     const facts = dim(words(' · ', isMissed ? '' : times, presentersOf(item, context)));
     const aside = joined(' · ', [
       bold(item.confidential ? t('confidential') : ''),
-      bold(isMissed ? t('notReached') : cancellation(item, context)),
+      bold(isMissed ? missedWords(item, context) : cancellation(item, context)),
       facts,
       ticketSpans(item.tickets, context.tracker),
     ]);

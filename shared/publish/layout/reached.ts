@@ -12,7 +12,7 @@ import { predates } from '../revisions.ts';
 import type { Context } from './context.ts';
 import { approvedNotes } from './standing.ts';
 
-/** The items that are printed as "Not reached". */
+/** The items that are printed as "Not reached" or "Not discussed". */
 export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet<ItemId> {
   const { run, record } = context;
   if (!isDayOver(day, context)) return new Set();
@@ -48,6 +48,12 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
   const isKnown = (id: ItemId): boolean =>
     predates('statedFacts', context) || run.skipped.has(id) || (since.has(id) && !wasLeftBehind);
   return new Set(items.flatMap((item) => (isKnown(item.id) && !wasReached(item) ? item.id : [])));
+}
+
+/** The meeting did reach an item that it skipped. */
+export function missedWords({ id, kind }: RecordItem, context: Context): string {
+  const isSkipped = kind !== 'break' && context.run.skipped.has(id) && !predates('skippedItems', context);
+  return context.t(isSkipped ? 'notDiscussed' : 'notReached');
 }
 
 export function isDayOver(day: Day, { days, run }: Context): boolean {

@@ -5,6 +5,7 @@ import { formatClockAs } from '../../domain/calendar/display.ts';
 import { formatDate, formatDateRange, wallTime, zoneCity, zoneLabel } from '../../domain/calendar/zones.ts';
 import type { AgendaItem, Day } from '../../domain/meeting.ts';
 import { itemSpans } from '../../domain/run/item-spans.ts';
+import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
 import { reportedSittings, type Span } from '../../domain/run/sittings.ts';
 import { type CalendarDate, DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../domain/time.ts';
 import { hasMinutes } from '../publish-options.ts';
@@ -126,8 +127,14 @@ export function itemTimes(entry: AgendaItem, planned: string, day: Day, context:
   if (stays.length === 0 && isHeld) return planned && context.t('planned', planned);
   const spans = predates('resumedSpans', context)
     ? reportedSittings(stays)
-    : itemSpans(entry, context.run, predates('waitApart', context));
+    : itemSpans(entry, runOfSpans(context));
   return actualAndPlanned(spans, planned, day, context);
+}
+
+/** Revision 7 left the wait for a skipped item out of the next one's spans, but out of nothing else. */
+function runOfSpans(context: Context): RunState {
+  const isSpansOnly = predates('skippedItems', context) && !predates('waitApart', context);
+  return isSpansOnly ? deriveRun(context.record.run) : context.run;
 }
 
 export function dayTimes(day: Day, context: Context): string {

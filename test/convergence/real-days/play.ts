@@ -27,6 +27,7 @@ import { promisedPlan } from '../../../shared/domain/run/promised-plan.ts';
 import { deriveRun, elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
 import { statedPlan, withoutAddedItems } from '../../../shared/publish/stated-plan.ts';
+import { setOffline } from '../../../shared/text/crdt/write/context.ts';
 import { mulberry } from '../../renderer/session/meeting/room/clock-room.ts';
 import { date, newId, present } from '../../shared/doc/peers.ts';
 import { playAccident } from './accidents.ts';
@@ -46,6 +47,7 @@ const DAYS_APART = 7;
 /** `hasAccidents`: between the same steps, the other person presses something by mistake, and the chair takes it back. */
 export function play(seed: number, story: string[], hasAccidents = false) {
   const mishap = mulberry(-seed);
+  const slip = mulberry(seed + 2_000_000);
   const wish = mulberry(seed + 1_000_000);
   const random = mulberry(seed);
   const between = (low: number, high: number) => low + Math.floor(random() * (high - low + 1));
@@ -72,8 +74,6 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   let [today, nights] = [0, 0];
   /** The day stands only because the chair moved on while the other reset it. Undoing that move would clear it. */
   let wasSpared = false;
-  /** A wait that begins at a corrected start is dated before that start's press, and a colleague's reset would not spare it. */
-  let [wasCorrected, hasEarlyWait] = [false, false];
   const removed = new Map<ItemId, () => unknown>();
   const other = () => (chair === mara ? ben : mara);
   const live = () => truth.find(({ to }) => to === null);
@@ -82,8 +82,10 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   const note = (what: string) =>
     story.push(`${watch.date(world.time)} ${watch.clock(world.time)} ${chair.name}: ${what}`);
   const wait = (minutes: number) => net.passUntil(world.time + minutes * MINUTE);
-  const anotherItem = () =>
-    pick(present(days[today]).items.filter((id) => id !== live()?.item && !removed.has(id)));
+  const anotherItem = (chance = random) => {
+    const items = present(days[today]).items.filter((id) => id !== live()?.item && !removed.has(id));
+    return present(items[Math.floor(chance() * items.length)]);
+  };
   const begin = (item: string, follows: boolean) =>
     truth.push({ item, day: today, from: world.time, to: null, pauses: [], follows });
   const anyMove = (): Move =>
@@ -128,22 +130,35 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   /** The live item has had no time before. */
   const canSkip = () => truth.filter(({ item }) => item === live()?.item).length === 1 && !wasSpared;
 
-  /** The next item takes the place of the live one, or the one before it goes on. The wait counts for no item. */
+  /** The next item takes the place of the live one. The wait counts for no item. */
   function skip(): ItemId {
     const [stretch, to] = [present(live()), anotherItem()];
     expect(skipLive(chair.open, chair.services, { to }), 'skipping').toBe(true);
     expect(deriveRun(meeting().run).skipped.has(stretch.item as ItemId), 'it is skipped').toBe(true);
-    hasEarlyWait ||= wasCorrected;
-    const before = truth.at(-2);
-    if (stretch.follows && before?.item === to) {
-      const open = before.pauses.find((each) => each.to === null);
-      if (open) open.to = world.time;
-      else before.pauses.push({ from: stretch.from, to: world.time });
-      truth.pop();
-      before.to = null;
-    } else
-      Object.assign(stretch, { item: to, pauses: [{ from: stretch.from, to: world.time, isWait: true }] });
+    Object.assign(stretch, {
+      item: to,
+      from: world.time,
+      waitFrom: stretch.waitFrom ?? stretch.from,
+      pauses: [],
+    });
     return to;
+  }
+
+  /** The other skips the live item offline, while the chair goes on with it and then leaves it. */
+  function moveAfterOfflineSkip(wanted: Move): void {
+    const who = other();
+    note('has not seen an offline skip');
+    setOffline(who.doc, true);
+    expect(skipLive(who.open, who.services, { to: anotherItem(slip) }), 'skipping offline').toBe(true);
+    setOffline(who.doc, false);
+    wait(1);
+    move(wanted);
+  }
+
+  function moveOn(): void {
+    const wanted = anyMove();
+    if (canSkip() && world.isTogether && slip() < 0.5) moveAfterOfflineSkip(wanted);
+    else move(wanted);
   }
 
   function setClock(who: Computer, off: number): void {
@@ -184,15 +199,16 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     // What becomes of a pause that a correction hands to another item is nobody's truth.
     if (stretch.pauses.length + (before?.pauses.length ?? 0) > 0) return;
     const turns = turnsOf(present(meeting().days[today]), meeting(), zone, chair.now());
-    const turn = present(turns.filter(({ isEnd }) => !isEnd)[own.indexOf(stretch)]);
+    const turn = present(
+      turns.find(({ press }) => press === deriveRun(meeting().run).stays[truth.indexOf(stretch)]?.begunBy),
+    );
     const typed = typedMoment(watch.minutes(to) as TimeOfDay, turn, zone);
-    const earliest = (stretch.follows ? before?.from : before?.to) ?? 0;
+    const earliest = stretch.waitFrom ?? (stretch.follows ? before?.from : before?.to) ?? 0;
     if (to >= earliest && to <= (stretch.to ?? world.time)) {
       expect(typed, 'the corrected time').toBe(to);
       appendPress(chair.open, chair.services, { type: 'backdate', event: turn.press, to: present(typed) });
       stretch.from = to;
-      wasCorrected = true;
-      if (before && stretch.follows) before.to = to;
+      if (before && stretch.follows && stretch.waitFrom === undefined) before.to = to;
     } else if (typed !== null)
       expect(Math.abs(typed - to), 'refused, or the same day').toBeLessThanOrEqual(HOUR);
   }
@@ -225,7 +241,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   const hasTimes = () => truth.some(({ day }) => day === today);
   const steps: readonly (readonly [name: string, when: () => boolean, act: () => unknown])[] = [
     ['starts', () => !isLive(), start],
-    ...Array.from({ length: 3 }, () => ['moves on', isLive, () => move(anyMove())] as const),
+    ...Array.from({ length: 3 }, () => ['moves on', isLive, moveOn] as const),
     ['pauses or resumes', isLive, () => setPaused(!pause())],
     ['forgets the timer', () => isLive() && nights < 3, forget],
     ['corrects a start', hasTimes, correct],
@@ -279,7 +295,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
     ],
     [
       'goes on timing offline while the other resets',
-      () => isLive() && world.isTogether && !hasEarlyWait,
+      () => isLive() && world.isTogether,
       () => {
         net.setTogether(false);
         const before = truth;
@@ -365,7 +381,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
   }
 
   for (const [index, day] of days.entries()) {
-    [today, nights, wasSpared, wasCorrected, hasEarlyWait] = [index, 0, false, false, false];
+    [today, nights, wasSpared] = [index, 0, false];
     if (random() < 0.3) {
       net.passUntil(day.start - 24 * HOUR);
       note('tries the timer, and resets it');

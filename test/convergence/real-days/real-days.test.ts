@@ -29,8 +29,10 @@ const FIRST = Number(process.env.QUORUM_SEED ?? 1);
 const COUNT = Number(process.env.QUORUM_DAYS ?? 30);
 
 const SEEDS = Array.from({ length: COUNT }, (_, index) => FIRST + index);
+/** It holds an evening's agenda in the morning, and forgets to end it. */
+const HELD_EARLY = 41;
 
-test.each(SEEDS)('seed %i', (seed) =>
+test.each([...new Set([...SEEDS, HELD_EARLY])])('seed %i', (seed) =>
   withStory(async (story) => {
     const played = play(seed, story);
     const [record, twin] = played.docs.map(readRecord);

@@ -9,7 +9,9 @@ export interface Stretch {
   day: number;
   from: number;
   to: number | null;
-  pauses: { from: number; to: number | null; isWait?: true }[];
+  pauses: { from: number; to: number | null }[];
+  /** Since when people had waited for an item that was then skipped. */
+  waitFrom?: number | undefined;
   /** It began because the one before it ended. */
   follows: boolean;
 }
@@ -27,24 +29,23 @@ export function spentOn(stretches: readonly Stretch[], item: string, now: number
   return stretches.reduce((sum, each) => sum + (each.item === item ? lengthOf(each, now) : 0), 0);
 }
 
-/** The parts of a stretch after the wait for a skipped item, and between its pauses of five minutes or more. */
+/** The parts of a stretch between its pauses of five minutes or more. */
 export function aroundPauses(stretch: Stretch): Stretch[] {
   const parts: Stretch[] = [];
   let { from } = stretch;
   for (const pause of stretch.pauses) {
     const end = Math.min(pause.to ?? Infinity, stretch.to ?? Infinity);
-    if (pause.isWait) from = end;
-    if (pause.isWait || end === Infinity || end - pause.from < 5 * MINUTE) continue;
-    parts.push({ ...stretch, from, to: pause.from });
+    if (end === Infinity || end - pause.from < 5 * MINUTE) continue;
+    parts.push({ ...stretch, from, to: pause.from, waitFrom: undefined });
     from = end;
   }
-  return [...parts, { ...stretch, from }];
+  return [...parts, { ...stretch, from, waitFrom: undefined }];
 }
 
 /** When people sat together. Nobody would call it a meeting that lasted seconds. */
 export function meetingsOf(stretches: readonly Stretch[], gap = 4 * HOUR): { from: number; to: number }[] {
   const all: { from: number; to: number }[] = [];
-  for (const { from, to } of stretches) {
+  for (const { from: start, waitFrom: from = start, to } of stretches) {
     const last = all.at(-1);
     if (to === null) continue;
     if (last && from - last.to <= gap) last.to = to;

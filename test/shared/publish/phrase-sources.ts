@@ -36,6 +36,7 @@ export const SOURCES = {
   startTime: list('planned'),
   timer: list('closed closed12 times started plannedMin actualMin over notRun notOver otherTime total'),
   timerEndedBeforeItem: list('notReached'),
+  skip: list('notDiscussed'),
   itemKind: list('break close'),
   cancellation: list('cancelled cancelledItems'),
   preparation: list('preparation'),

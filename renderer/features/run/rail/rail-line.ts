@@ -5,7 +5,6 @@ import type { DayFormat } from '../../../../shared/domain/calendar/time-format.t
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { itemEstimate, type PlannedSlot } from '../../../../shared/domain/plan/plan-times.ts';
-import { startAfterWait } from '../../../../shared/domain/run/item-spans.ts';
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../../shared/domain/run/run-length.ts';
 import { isOpen, type RunState } from '../../../../shared/domain/run/run-state.ts';
@@ -65,11 +64,9 @@ export function railLine(facts: RailFacts): RailLine {
     return { ...plain, state: 'cancelled', length: '', note };
   }
   const done = state.done.get(item.id);
-  const began = (start: Instant): string =>
-    format.time(startAfterWait({ start, end: done?.end ?? null }, state.pauses));
   if (item.id === state.item && state.startedAt !== null)
-    return { ...plain, state: 'live', time: began(done?.start ?? state.startedAt) };
-  if (done && !isOpen(state, item.id)) return { ...plain, state: 'done', time: began(done.start) };
+    return { ...plain, state: 'live', time: format.time(done?.start ?? state.startedAt) };
+  if (done && !isOpen(state, item.id)) return { ...plain, state: 'done', time: format.time(done.start) };
   if (facts.endedAt) return { ...plain, state: 'done', time: format.time(facts.endedAt) };
   if (facts.wasDiscussed) return { ...plain, state: 'done' };
   if (passed.has(item.id)) {

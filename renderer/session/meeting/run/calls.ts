@@ -45,7 +45,7 @@ export function untilNextCall(starts: ReadonlyMap<ItemId, Instant>, now: Instant
   );
 }
 
-/** When the items to come of the running day are likely to start; none while no day runs. */
+/** When the items to come of the running day are likely to start; none while no day runs. Next never goes to a skipped one. */
 export function startsToCome(
   { days, run }: Pick<Meeting, 'days' | 'run'>,
   zone: TimeZone,
@@ -57,7 +57,7 @@ export function startsToCome(
   const { items } = projectDay(found.live.day, found.plan, state, zone, now, usualPace(days, state));
   return new Map(
     [...items].flatMap(([id, { start, reached, isOpenEnded }]) =>
-      reached && !isOpenEnded ? [[id, start.low] as const] : [],
+      reached && !isOpenEnded && !state.skipped.has(id) ? [[id, start.low] as const] : [],
     ),
   );
 }

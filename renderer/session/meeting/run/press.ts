@@ -13,13 +13,13 @@ import type { EventId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { Correctable } from '../../../../shared/domain/run/corrections.ts';
+import { itemAfterSkip } from '../../../../shared/domain/run/next-item.ts';
 import type { Move } from '../../../../shared/domain/run/off-plan.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { pressTime } from '../../../../shared/domain/run/run-log.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
 import type { RunStep } from '../../../../shared/domain/run/run-steps.ts';
 import { reversalOf, standingIds } from '../../../../shared/domain/run/run-steps.ts';
-import { type LiveSkip, liveSkipPresses } from '../../../../shared/domain/run/skip-live.ts';
 import { isGoneOnFrom } from '../../../../shared/domain/run/went-on.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { Services } from '../../services.tsx';
@@ -80,20 +80,25 @@ export function makeMove(
   }, LOCAL);
 }
 
-/** Skips the live item for now, as one step to undo. False if it cannot be skipped. */
+/**
+ * Skips the live item for now. After the day's last item, `to` is `null` and the one before it is live again. False if it cannot
+ * be skipped.
+ */
 export function skipLive(
-  { doc, sync }: Pressed,
-  { newId, me }: Presser,
-  how: Pick<LiveSkip, 'to' | 'isAfterGap'>,
+  open: Pressed,
+  services: Presser,
+  how: { readonly to: ItemId | null; readonly isAfterGap?: boolean },
 ): boolean {
-  const skip = { ...how, now: sync.clock.now(), by: me.name, id: newId() as EventId };
-  const presses = liveSkipPresses(readRun(runOf(doc)), skip);
-  return presses !== null && appendRunEvents(doc, presses, me.user);
+  const run = deriveRun(readRun(runOf(open.doc)));
+  const [from, to, turn] = [run.item, itemAfterSkip(run, how.to), run.startEvent];
+  if (from === null || to === null || turn === null) return false;
+  appendPress(open, services, { type: 'skip-to', from, to, turn, ...(how.isAfterGap && { afterGap: true }) });
+  return true;
 }
 
 /**
  * Has a turn count from `to`, as one step to undo. Attendance follows a corrected start or end. That is written rather than
- * derived, so that minutes which an earlier release corrected and published stay as they are.
+ * derived, because stored corrections that left attendance alone must keep doing so.
  */
 export function correctTime(
   open: Pressed,

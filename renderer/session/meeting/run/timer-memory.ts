@@ -13,7 +13,7 @@ export interface Slot<T> {
 
 const finite = v.pipe(v.number(), v.finite());
 const CLOCK = v.object({ offset: finite, at: finite, isSource: v.boolean() });
-/** Up to 0.5.0, a shared meeting stored fractions of a millisecond here, which Temporal refuses. */
+/** Stored times may have fractions of a millisecond, which Temporal refuses. */
 const EDITS = v.array(v.pipe(finite, v.transform(Math.round)));
 
 export const clockMemory = (id: MeetingId): Slot<ClockMemory> => slot(`quorum:clock:${id}`, CLOCK);

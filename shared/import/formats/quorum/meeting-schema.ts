@@ -111,6 +111,15 @@ const runEvent = v.variant('type', [
   }),
   v.object({ ...press, type: v.picklist(['next', 'back']), from: id, to: id }),
   v.object({ ...press, type: v.literal('skip'), item: id }),
+  v.object({
+    ...press,
+    type: v.literal('skip-to'),
+    from: id,
+    to: id,
+    turn: id,
+    afterGap: v.optional(v.literal(true)),
+    overruled: v.optional(v.literal(true)),
+  }),
   v.object({ ...press, type: v.literal('extend'), item: id, minutes }),
   v.object({
     ...press,
@@ -161,6 +170,7 @@ export const meetingSchema = v.object({
   attachments: list(attachment),
   next: list(next),
   publications: v.optional(list(publication), []),
+  withdrawnVersion: v.exactOptional(v.pipe(whole, v.minValue(1))),
   numbers: v.exactOptional(v.pipe(v.array(sent), v.maxLength(MOST_ENTRIES))),
   reviewNotes: v.exactOptional(
     v.pipe(v.array(v.object({ task: id, item: id, text: richDoc })), v.maxLength(MOST_ENTRIES)),

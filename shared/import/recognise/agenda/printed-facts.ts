@@ -27,7 +27,7 @@ const CANCELLED_IN_CELL = new RegExp(` ${CANCELLED}(?: ?: |$| ${TICKET})`);
 const TIMES = /^(?:\p{L}+ ){0,3}(?:\d\d? \S+ )?\d\d?:\d\d/u;
 const HOURS = /^\d\d?:\d\d(?:[ap]m)?(?:–\d\d?:\d\d(?:[ap]m)?)?$/;
 const STATE =
-  /^(?:Confidential|Vertraulich|Confidentiel|Confidencial|Not reached|Nicht behandelt|Non abordé|No tratado)$/;
+  /^(?:Confidential|Vertraulich|Confidentiel|Confidencial|Not reached|Nicht behandelt|Non abordé|No tratado|Not discussed|Nicht besprochen|Non discuté|No debatido)$/;
 
 export function withPrintedFacts(days: readonly DayDraft[], context: Context): DayDraft[] {
   return days.map((day) => ({

@@ -128,10 +128,10 @@ describe('free time before a fixed start', () => {
     expect(look([talk, pause, later], '09:58').warning).toBeNull();
   });
 
-  test('includes the time of an item that was skipped', () => {
+  test('does not include the time of an item that was skipped and is still open', () => {
     const items = [talk, item('x', { duration: '20' }), pause, later];
     expect(look(items, '10:08', skip('2', at('09:50'), 'x' as ItemId)).warning).toMatchObject({
-      behind: minutes(8),
+      behind: minutes(28),
     });
   });
 });

@@ -16,7 +16,7 @@ import {
   minutes,
   type TimeZone,
 } from '../../../../shared/domain/time.ts';
-import { A, B, back, C, extend, next, skip, start } from '../presses.ts';
+import { A, B, back, C, extend, next, pressed, skip, start } from '../presses.ts';
 
 const DATE = '2026-03-11' as CalendarDate;
 const ZONE = 'America/Phoenix' as TimeZone;
@@ -145,7 +145,7 @@ describe('where a day is heading', () => {
     });
   });
 
-  test('a skipped item takes no time, one that was left by going back the rest of its time', () => {
+  test('an item that was left by going back takes the rest of its time', () => {
     const presses = [
       start('1', at('11:00'), 'a' as ItemId),
       next('2', at('11:30'), 'a' as ItemId, 'b' as ItemId),
@@ -156,8 +156,21 @@ describe('where a day is heading', () => {
     const again = shown(deriveRun(presses));
     expect(again.behind).toBe(minutes(10));
     expect(clock(again.items.get('c' as ItemId)?.start.low ?? at('00:00'))).toBe('12:07');
-    const without = shown(deriveRun([...presses, skip('5', at('11:40'), 'c' as ItemId)]));
-    expect([...without.items.keys()]).toEqual(['b']);
+  });
+
+  test('a skipped item is expected after the others, so skipping it wins no time', () => {
+    const shown = (...presses: readonly RunEvent[]) =>
+      projectDay(three, planDay(three, ZONE), deriveRun(presses), ZONE, at('11:10'), PACE);
+    const begun = start('1', at('11:00'), A);
+    const ahead = shown(begun, skip('2', at('11:05'), B));
+    expect([...ahead.items.keys()]).toEqual([C, B]);
+    expect(ahead.end?.likely).toBe(shown(begun).end?.likely);
+    const waited = shown(
+      begun,
+      pressed('2', at('11:05'), { type: 'skip-to', from: A, to: B, turn: begun.id }),
+    );
+    expect([...waited.items.keys()]).toEqual([C, A]);
+    expect(waited).toMatchObject({ behind: minutes(5), dayOver: minutes(5) });
   });
 
   test('what was jumped over comes after the rest of the day, and is neither won nor lost', () => {

@@ -4,6 +4,7 @@ import { strFromU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import {
   appendPress,
+  correctTime,
   makeMove,
   type Press,
   resetPresses,
@@ -12,25 +13,34 @@ import {
 } from '../../../../../renderer/session/meeting/run/press.ts';
 import { entryWords, readTimerHistory } from '../../../../../renderer/session/meeting/run/timer-history.ts';
 import { addSlot, editItem } from '../../../../../shared/doc/commands/items.ts';
+import { editMeta } from '../../../../../shared/doc/commands/meeting.ts';
+import { appendRunEvents } from '../../../../../shared/doc/commands/run.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../../../shared/doc/record.ts';
 import { readRunSteps } from '../../../../../shared/doc/runners.ts';
 import { itemText, writeRichText } from '../../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
-import { pressesToReset } from '../../../../../shared/domain/run/corrections.ts';
+import { pressesToReset, turnsOf } from '../../../../../shared/domain/run/corrections.ts';
 import { liveLength } from '../../../../../shared/domain/run/fixed-starts.ts';
+import { heldTimes } from '../../../../../shared/domain/run/held-times.ts';
 import { itemSpans } from '../../../../../shared/domain/run/item-spans.ts';
 import { skippedItems } from '../../../../../shared/domain/run/left-for-later.ts';
 import { nextItem } from '../../../../../shared/domain/run/next-item.ts';
 import { runOrder } from '../../../../../shared/domain/run/run-order.ts';
+import { reportRun } from '../../../../../shared/domain/run/run-report.ts';
 import { deriveRun, elapsedAt } from '../../../../../shared/domain/run/run-state.ts';
 import { findRunners } from '../../../../../shared/domain/run/runners.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../../../shared/domain/time.ts';
+import { readMeetingJson } from '../../../../../shared/import/meeting-json.ts';
 import { type ExportHost, exportCopy } from '../../../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions } from '../../../../../shared/publish/publish-options.ts';
+import { writeMeetingJson } from '../../../../../shared/publish/write-meeting-json.ts';
+import { setOffline } from '../../../../../shared/text/crdt/write/context.ts';
 import { type Computer, createComputers } from '../../../../convergence/real-days/computers.ts';
 import { createScene, newId, present } from '../../../../shared/doc/peers.ts';
+import * as stored from '../../../../shared/domain/presses.ts';
 import { para, doc as richDoc } from '../../../../shared/publish/sample-record.ts';
+import { ofRevision } from '../../../../shared/publish/whole-meeting.ts';
 
 const MINUTE = 60_000;
 const UTC = 'UTC' as TimeZone;
@@ -101,7 +111,8 @@ describe('skipping the running item', () => {
   test('gives the next item its whole time, and the wait to no item', () => {
     const m = waitingForB();
     expect(m.skip()).toBe(true);
-    expect(m.story()).toBe('A 0+10, C 10+0 running, skipped B');
+    expect(m.story()).toBe('A 0+10, C 12+0 running, skipped B');
+    expect(readMeeting(m.mara.doc).run.map(({ type }) => type)).toEqual(['start', 'next', 'skip-to']);
   });
 
   test('dates the next item from the skip on, and the one before until its own end', () => {
@@ -125,25 +136,29 @@ describe('skipping the running item', () => {
     m.at(3);
     m.skip(m.ben);
     m.sync();
-    expect(m.story()).toBe('B 0+0 running, skipped A');
+    expect(m.story()).toBe('B 3+0 running, skipped A');
     const meeting = readMeeting(m.mara.doc);
+    expect([...heldTimes(meeting.days, m.run(), UTC).values()]).toMatchObject([{ start: m.moment(0) }]);
     const facts = { meeting, steps: readRunSteps(m.mara.doc), takeOvers: [], personOf: () => undefined };
     const today = present(meeting.days[0]).date;
     expect(findRunners({ ...facts, today, zone: UTC }, m.mara.services.me, false).includesMe).toBe(true);
     const open = { doc: m.mara.doc, meeting: m.mara.open.meeting } as never;
-    expect(readTimerHistory(open).map((entry) => entryWords(open, entry))).toEqual(['ben: Skipped Item A']);
+    expect(readTimerHistory(open).map((entry) => entryWords(open, entry))).toEqual([
+      'mara: Started Item A',
+      'ben: Skipped Item A',
+    ]);
   });
 
   test('returns to the item before if it is the last, where Take up offers it', () => {
     const m = waitingForB('AB');
     m.skip();
-    expect(m.story()).toBe('A 0+10 running, skipped B');
+    expect(m.story()).toBe('A 0+10, A 12+0 running, skipped B');
     const facts = { hasMinutes: () => false, isAdded: () => false };
     const day = present(readMeeting(m.mara.doc).days[0]);
     expect(skippedItems(day, m.run(), facts).map(({ item }) => item.title)).toEqual(['Item B']);
     m.at(15);
     m.next(m.mara, m.id('B'));
-    expect(m.story()).toBe('A 0+13, B 15+0 running');
+    expect(m.story()).toBe('A 0+10, A 12+3, B 15+0 running');
   });
 
   test('works twice in a row, and for an item that was taken up too early', () => {
@@ -151,12 +166,12 @@ describe('skipping the running item', () => {
     m.skip();
     m.at(13);
     m.skip();
-    expect(m.story()).toBe('A 0+10, D 10+0 running, skipped B, skipped C');
+    expect(m.story()).toBe('A 0+10, D 13+0 running, skipped B, skipped C');
     m.at(20);
     m.next(m.mara, m.id('B'));
     m.at(21);
     m.skip();
-    expect(m.story()).toBe('A 0+10, D 10+7 running, skipped B, skipped C');
+    expect(m.story()).toBe('A 0+10, D 13+7, D 21+0 running, skipped C, skipped B');
   });
 
   test('goes on within a round, slot by slot', () => {
@@ -184,14 +199,14 @@ describe('skipping the running item', () => {
     m.at(14);
     m.skip();
     m.at(15);
-    expect(m.story()).toBe('A 0+10, C 10+1 running, skipped B');
+    expect(m.story()).toBe('A 0+10, C 14+1 running, skipped B');
   });
 
-  test.each([7, 11])('keeps its start if that was corrected to minute %i', (minute) => {
+  test.each([7, 11])('keeps the end of the item before if that was corrected to minute %i', (minute) => {
     const m = waitingForB();
     m.press({ type: 'backdate', event: present(m.run().startEvent), to: m.moment(minute) });
     m.skip();
-    expect(m.story()).toBe(`A 0+${minute}, C ${minute}+0 running, skipped B`);
+    expect(m.story()).toBe(`A 0+${minute}, C 12+0 running, skipped B`);
   });
 
   test('counts the night for no item if the timer was left running', () => {
@@ -212,7 +227,7 @@ describe('skipping the running item', () => {
     m.start();
     m.at(6);
     m.skip();
-    expect(m.story()).toBe('B 5+0 running, skipped A');
+    expect(m.story()).toBe('B 6+0 running, skipped A');
   });
 
   test('is refused for the only item, and for one that has had time', () => {
@@ -230,7 +245,7 @@ describe('skipping the running item', () => {
 describe.each([
   ['the first item', 'ABC', 0, 'A 0+0 running', 'B 0+0 running, skipped A'],
   ['a middle item', 'ABC', 1, 'A 0+10, B 10+0 running', 'A 0+10, C 10+0 running, skipped B'],
-  ['the last item', 'AB', 1, 'A 0+10, B 10+0 running', 'A 0+10 running, skipped B'],
+  ['the last item', 'AB', 1, 'A 0+10, B 10+0 running', 'A 0+10, A 10+0 running, skipped B'],
 ])('a skip of %s, seconds after it began,', (_, titles, moves, before, after) => {
   function justBegun() {
     const m = meetingOf(titles);
@@ -281,6 +296,113 @@ describe.each([
   });
 });
 
+/** Stores the skip of the live item as 0.9.0 did. */
+function skipAsPause(m: ReturnType<typeof meetingOf>, to: ItemId): void {
+  const { item, startEvent, stays } = m.run();
+  const { at } = present(readMeeting(m.mara.doc).run.find(({ id }) => id === startEvent));
+  const after = (ms: number) => (at + ms) as Instant;
+  const [from, before] = [present(item), stays.at(-2)?.item];
+  appendRunEvents(m.mara.doc, [
+    stored.skip('skip', m.mara.now(), from),
+    stored.undo('undo', after(1), present(startEvent)),
+    stored.next('between', after(1), from, from),
+    before ? stored.next('move', after(2), before, to) : stored.start('move', after(2), to),
+    stored.plain('wait', after(3), 'pause', to),
+    stored.plain('resume', m.mara.now(), 'resume', to),
+  ]);
+}
+
+describe.each(['skip-to', 'a pause, as in 0.9.0'])('a skip that is stored as %s', (how) => {
+  /** The skip is made at minute 15, and its item was live since minute 10. */
+  function skipped(isFirst = false) {
+    const m = meetingOf();
+    m.at(isFirst ? 10 : 0);
+    m.start(isFirst ? 'B' : 'A');
+    m.at(10);
+    if (!isFirst) m.next();
+    m.at(15);
+    if (how === 'skip-to') m.skip();
+    else skipAsPause(m, m.id('C'));
+    m.at(25);
+    m.next(m.mara, null);
+    const meeting = () => readMeeting(m.mara.doc);
+    const turns = () => turnsOf(present(meeting().days[0]), meeting(), UTC, m.mara.now());
+    const minute = (at: Instant | null) => at && Math.round((at - m.moment(0)) / MINUTE);
+    return {
+      ...m,
+      turns: () =>
+        turns()
+          .map(({ at, isEnd }) => `${isEnd ? 'end' : 'start'} ${minute(at)}`)
+          .join(', '),
+      correct: (index: number, to: number) =>
+        correctTime(m.mara.open, m.mara.services, present(turns()[index]), m.moment(to)),
+      report: () => {
+        const { blocks, held } = present(reportRun(meeting().days, m.run(), UTC)[0]);
+        const starts = blocks.flatMap(({ lines }) => lines.map(({ start }) => minute(start)));
+        return {
+          starts,
+          from: minute(present(held).start),
+          paused: Math.round(present(held).paused / MINUTE),
+        };
+      },
+    };
+  }
+
+  test('starts the next item at the skip in Planned vs. actual and Correct a time', () => {
+    const m = skipped();
+    expect(m.report()).toEqual({ starts: [0, null, 15, null], from: 0, paused: 5 });
+    expect(m.turns()).toBe('start 0, end 10, start 15, end 25');
+  });
+
+  test('lets the next item’s start and the end of the one before be corrected apart', () => {
+    const m = skipped();
+    m.correct(2, 13);
+    expect(m.story()).toBe('A 0+10, C 13+12, skipped B');
+    m.correct(1, 8);
+    expect(m.story()).toBe('A 0+8, C 13+12, skipped B');
+    m.correct(1, 12);
+    m.correct(2, 17);
+    expect(m.story()).toBe('A 0+12, C 17+8, skipped B');
+  });
+
+  test('lets the start of a meeting whose first item was skipped be corrected', () => {
+    const m = skipped(true);
+    expect(m.turns()).toBe('start 10, start 15, end 25');
+    m.correct(0, 7);
+    expect(m.report()).toEqual({ starts: [null, null, 15, null], from: 7, paused: 8 });
+  });
+});
+
+test.each([
+  [6, /Item B Not reached.*Item C 10:10–10:25/, '10:10'],
+  [7, /Item B Not reached.*Item C 10:13–10:25/, '10:10'],
+  [8, /Item B Not discussed.*Item C 10:13–10:25/, '10:13'],
+])(
+  'a version of revision %i states a skip that 0.9.0 stored as it always did',
+  async (revision, items, started) => {
+    const m = waitingForB('ABC');
+    editMeta(m.mara.doc, { timeZone: UTC });
+    m.at(13);
+    skipAsPause(m, m.id('C'));
+    m.at(25);
+    m.next();
+    const options = { ...defaultPublishOptions('minutes', 0 as Instant), timesTable: true };
+    const { bytes } = await exportCopy('html', ofRevision(readRecord(m.mara.doc), revision), options, host);
+    const text = strFromU8(bytes).replace(/(<(script|style).*?<\/\2>|<[^>]*>|\s)+/gs, ' ');
+    expect(text).toMatch(items);
+    expect(text).toMatch(new RegExp(`${started} 3\\.? Item C 10 12`));
+  },
+);
+
+test('after two skips in a row, the next item’s start can be corrected to before both', () => {
+  const m = waitingForB();
+  m.skip();
+  m.at(13);
+  m.skip();
+  m.press({ type: 'backdate', event: present(m.run().startEvent), to: m.moment(11) });
+  expect(m.story()).toBe('A 0+10, D 11+2 running, skipped B, skipped C');
+});
+
 describe('a colleague who is offline', () => {
   test('skips the same item much later, and changes nothing', () => {
     const m = waitingForB();
@@ -292,7 +414,7 @@ describe('a colleague who is offline', () => {
     m.at(30);
     m.skip(m.ben);
     m.sync();
-    expect(m.story(m.ben)).toBe('A 0+10, C 10+8, D 20+5, B 25+5 running');
+    expect(m.story(m.ben)).toBe('A 0+10, C 12+8, D 20+5, B 25+5 running');
   });
 
   test('skips the same last item after it was taken up, and changes nothing', () => {
@@ -303,24 +425,84 @@ describe('a colleague who is offline', () => {
     m.at(20);
     m.skip(m.ben);
     m.sync();
-    expect(m.story(m.ben)).toBe('A 0+13, B 15+5 running');
+    expect(m.story(m.ben)).toBe('A 0+10, A 12+3, B 15+5 running');
   });
 
-  test('skips an item that the chair left with Next: the meeting stays where it is, and the chair can undo it', () => {
+  test.each([
+    ['Next', 11, 'A 0+10, B 10+1, C 11+9 running'],
+    ['Next', 20, 'A 0+10, B 10+10, C 20+0 running'],
+    ['End', 11, 'A 0+10, B 10+1'],
+    ['End', 20, 'A 0+10, B 10+10'],
+  ])(
+    'skips at minute 12 an item that the chair leaves with %s at minute %i, which stands',
+    (how, minute, story) => {
+      const m = waitingForB();
+      setOffline(m.ben.doc, true);
+      const steps = [
+        [12, () => m.skip(m.ben)],
+        [minute, () => m.next(m.mara, how === 'End' ? null : m.id('C'))],
+      ] as const;
+      for (const [at, step] of steps.toSorted(([a], [b]) => a - b)) {
+        m.at(at);
+        step();
+      }
+      m.at(20);
+      m.sync();
+      expect([m.story(), m.story(m.ben)]).toEqual([story, story]);
+      const record = readRecord(m.mara.doc);
+      expect(readMeetingJson(writeMeetingJson(record))).toMatchObject({ value: { run: record.run } });
+    },
+  );
+
+  test.each(['Next', 'End'])('skips an item, which stays live when the chair undoes a later %s', (how) => {
     const m = waitingForB();
+    setOffline(m.ben.doc, true);
     m.skip(m.ben);
-    m.next();
     m.at(20);
+    m.next(m.mara, how === 'End' ? null : m.id('C'));
+    m.sync();
+    m.mara.undo.undo();
+    expect(m.story()).toBe('A 0+10, B 10+10 running');
+  });
+
+  test('skips an item and undoes that, which does not take the chair’s Next along', () => {
+    const m = waitingForB();
+    setOffline(m.ben.doc, true);
+    m.skip(m.ben);
+    m.at(13);
+    m.next();
+    m.at(14);
+    m.ben.undo.undo();
+    m.sync();
+    expect(m.story()).toBe('A 0+10, B 10+3, C 13+1 running');
+  });
+
+  test('skips an item and times the rest of the meeting, which one late Next does not wipe out', () => {
+    const m = waitingForB();
+    setOffline(m.ben.doc, true);
+    m.skip(m.ben);
+    for (const minute of [20, 30]) {
+      m.at(minute);
+      m.next(m.ben);
+    }
+    m.at(35);
     m.next();
     m.sync();
-    expect(m.story()).toBe('A 0+10, C 10+8, D 20+0 running, skipped B');
-    takeBackStep(
-      m.mara.open,
-      m.mara.services,
-      present(readRunSteps(m.mara.doc).find(({ by }) => by === 'ben')),
-    );
-    expect(m.story()).toBe('A 0+10, B 10+2, C 12+8, D 20+0 running');
+    expect(m.story()).toBe('A 0+10, C 12+8, D 20+10, skipped B');
   });
+
+  test.each(['Next', 'End'])(
+    'presses %s in an item that the chair has skipped, and changes nothing',
+    (how) => {
+      const m = waitingForB();
+      setOffline(m.ben.doc, true);
+      m.skip();
+      m.at(20);
+      m.next(m.ben, how === 'End' ? null : m.id('C'));
+      m.sync();
+      expect(m.story()).toBe('A 0+10, C 12+8 running, skipped B');
+    },
+  );
 
   test('writes in the skipped item, and the minutes print those words', async () => {
     const m = waitingForB('ABC');
@@ -330,11 +512,11 @@ describe('a colleague who is offline', () => {
     m.next();
     m.sync();
     expect(await printed(m.mara)).toContain('Dana is late.');
-    expect(await printed(m.mara)).not.toContain('Not reached');
+    expect(await printed(m.mara)).not.toMatch(/Not (reached|discussed)/);
   });
 });
 
-test.each(['A', 'B', 'C'])('the minutes print the skipped item %s as not reached', async (title) => {
+test.each(['A', 'B', 'C'])('the minutes print the skipped item %s as not discussed', async (title) => {
   const m = meetingOf('ABC');
   m.start();
   for (let minute = 10; m.run().item !== null; minute += 10) {
@@ -343,7 +525,7 @@ test.each(['A', 'B', 'C'])('the minutes print the skipped item %s as not reached
     else m.next();
   }
   expect(await printed(m.mara)).toMatch(
-    new RegExp(`Item ${title} [^–]*Not reached|Not reached:? Item ${title}`),
+    new RegExp(`Item ${title} [^–]*Not discussed|Not discussed:? Item ${title}`),
   );
-  expect((await printed(m.mara, 'pdf')).match(/Not reached/g)).toHaveLength(1);
+  expect((await printed(m.mara, 'pdf')).match(/Not (discussed|reached)/g)).toEqual(['Not discussed']);
 });
