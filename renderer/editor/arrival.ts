@@ -3,6 +3,7 @@
 import { type Command, Extension } from '@tiptap/core';
 import { Plugin, Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { isDeletedType } from '../../shared/crdt/internals.ts';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../shared/text/crdt/read/text-index.ts';
 import { arrive, beginFreshLine, needsOwnLine } from './binding/own-line.ts';
@@ -75,7 +76,7 @@ export function arrival(): Extension {
       const { state } = this.editor;
       const { doc, selection } = state;
       const text = sharedTextOf(state);
-      if (!hasCaret || !text || text._item?.deleted) return;
+      if (!hasCaret || !text || isDeletedType(text)) return;
       const saved = !needsOwnLine(state) && saveSelection({ layout: layoutOf(text), doc }, selection);
       if (saved)
         carets.set(text, { saved, wasEmpty: selection.$head.parent.content.size === 0, isJustTyped });

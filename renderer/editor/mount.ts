@@ -4,6 +4,7 @@
 import { type AnyExtension, Editor } from '@tiptap/core';
 import { AllSelection, EditorState, Selection } from '@tiptap/pm/state';
 import type { Dispose } from '../../shared/base/disposer.ts';
+import { isDeletedType } from '../../shared/crdt/internals.ts';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
 import { layoutOf } from '../../shared/text/crdt/read/text-index.ts';
 import { toEditorDoc } from './binding/render.ts';
@@ -63,7 +64,7 @@ export function mountEditor(options: MountOptions): Mounted {
 }
 
 function findObstacle(text: SharedText): Obstacle | null {
-  if (text._item?.deleted) return 'removed';
+  if (isDeletedType(text)) return 'removed';
   // i18n-ignore: an internal name
   return layoutOf(text).unknown.some((name) => !name.startsWith('content of ')) ? 'unknown' : null;
 }

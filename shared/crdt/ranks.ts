@@ -5,6 +5,7 @@
 // an order within the tier, and a hash of its content. The loser is deleted like any overwritten value, so nothing needs repair.
 
 import * as Y from 'yjs';
+import { clockOf, type Keyed } from './internals.ts';
 
 const SESSION_CLIENTS = 2 ** 32;
 const [RANKED, TIER, ORDER] = [2 ** 52, 2 ** 48, 2 ** 24];
@@ -54,9 +55,6 @@ export function isRankedClient(client: number): boolean {
   return client >= RANKED;
 }
 
-/** A shared type with keys: a map, or the list of a text's strands. */
-export type Keyed = Pick<Y.Map<unknown>, '_map' | '_item' | 'doc'>;
-
 /** Adds an entry as if its key were unused, so that its client id alone decides. False if it lost. */
 export function putRanked(
   transaction: Y.Transaction,
@@ -65,7 +63,7 @@ export function putRanked(
   key: string,
   value: unknown,
 ): boolean {
-  const id = Y.createID(client, Y.getState(transaction.doc.store, client));
+  const id = Y.createID(client, clockOf(transaction.doc, client));
   const content = new Y.ContentAny([value]);
   const item = new Y.Item(id, null, null, null, null, type as Y.Map<unknown>, key, content);
   item.integrate(transaction, 0);

@@ -3,6 +3,7 @@
 // read. What a newer version added (fields, kinds, roots) is no problem, and a newer document is not judged at all.
 
 import * as Y from 'yjs';
+import { hadEarlierValue } from '../crdt/internals.ts';
 import type { FieldType } from '../domain/fields/field.ts';
 import { ALL_FIELDS, MEETING } from '../domain/fields/tables.ts';
 import { MAX_FROZEN } from '../domain/versions/frozen.ts';
@@ -79,7 +80,7 @@ function rootProblems(doc: Y.Doc, root: EntityRoot): DocProblem[] {
     if (value instanceof Y.Map) {
       for (const [kind, field] of entityProblems(root, value as Entity))
         problems.push({ kind, root, id, field });
-    } else if (map._map.get(id)?.left) {
+    } else if (hadEarlierValue(map, id)) {
       // Without something before it, it may be of a kind that a newer version knows.
       problems.push({ kind: 'replaced', root, id, field: null });
     }

@@ -1,7 +1,8 @@
 // Where lines went that were cut from one item and pasted into another. People go on writing in the gap, so a line there is
 // a stray (moved-lines.ts) only if the cutter had not seen an edit of it, and its writer had not seen the paste.
 
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
+import { clockOf, idOfType } from '../crdt/internals.ts';
 import type { ItemId } from '../domain/ids.ts';
 import { type CharId, keyOf } from '../text/crdt/char-ids.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
@@ -55,16 +56,17 @@ export function gapOf(text: SharedText, before: readonly Line[], drafts: readonl
     ends: order.filter(
       (id, i) => unchanged.has(id) && [i - 1, i + 1].some((at) => !unchanged.has(order[at] ?? id)),
     ),
-    known: Object.fromEntries(clients.map((client) => [client, Y.getState(index.doc.store, client)])),
+    known: Object.fromEntries(clients.map((client) => [client, clockOf(index.doc, client)])),
   };
 }
 
 /** Call this in the transaction of the paste. */
 export function noteCutPasted(source: SharedText, gap: Gap, target: SharedText): void {
   const [{ doc }, item] = [indexOf(target), placeOfText(target)?.item];
-  if (!item || !source._item) return;
+  const text = idOfType(source);
+  if (!item || !text) return;
   const id = keyOf(nextId({ doc }));
-  cutsOf(doc).set(id, { ...gap, text: keyOf(source._item.id), item });
+  cutsOf(doc).set(id, { ...gap, text: keyOf(text), item });
   cutsOf(doc).set(`${id} by ${doc.clientID}`, 0);
 }
 
@@ -125,9 +127,10 @@ function wasEditedUnseen(text: SharedText, { id, known }: Cut, segment: Segment)
   );
 }
 
-function readCuts({ doc, _item }: SharedText): readonly Cut[] {
-  if (!doc || !_item) return [];
-  const own = keyOf(_item.id);
+function readCuts(source: SharedText): readonly Cut[] {
+  const [{ doc }, made] = [source, idOfType(source)];
+  if (!doc || !made) return [];
+  const own = keyOf(made);
   return [...cutsOf(doc)].flatMap(([id, value]) => {
     const { text, item, inside, ends, known } = Object(value);
     const isCut = text === own && typeof item === 'string' && Array.isArray(inside) && Array.isArray(ends);

@@ -4,7 +4,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
-import { clientAt, type Keyed, putRanked } from '../crdt/ranks.ts';
+import { clockOf, entriesOf, idOfType, type Keyed, putType } from '../crdt/internals.ts';
+import { clientAt, putRanked } from '../crdt/ranks.ts';
 import { IMPORTED } from './origins.ts';
 
 /** How a copy of a document is being written: under the fields' own keys, over the seeds that it has, or as seeds of a rank. */
@@ -47,9 +48,9 @@ export type Entry = readonly [type: Keyed, key: string, value: unknown];
 
 /** Writes the entries at one rank. Making the same write again changes nothing. */
 export function writeRanked(doc: Y.Doc, rank: number, entries: readonly Entry[]): void {
-  const content = JSON.stringify(entries.map(([type, key, value]) => [type._item?.id, key, { value }]));
+  const content = JSON.stringify(entries.map(([type, key, value]) => [idOfType(type), key, { value }]));
   const client = clientAt(rank, hashOf(utf8ToBytes(content)));
-  if (Y.getState(doc.store, client) > 0) return;
+  if (clockOf(doc, client) > 0) return;
   const write = (transaction: Y.Transaction): void => {
     for (const [type, key, value] of entries) putRanked(transaction, client, type, key, value);
   };
@@ -58,15 +59,10 @@ export function writeRanked(doc: Y.Doc, rank: number, entries: readonly Entry[])
 
 /** Adds an empty text to an entity. Two people who do so while apart get the same text, and not one each. */
 export function addDerivedText(doc: Y.Doc, entity: Y.Map<unknown>, field: string): void {
-  const parent = entity._item?.id;
   // A field that was deleted leaves a tombstone, which the new text has to follow.
-  const left = entity._map.get(field) ?? null;
-  const client = clientAt(null, hashOf(utf8ToBytes(JSON.stringify([parent, field, left?.lastId]))));
-  doc.transact((transaction) => {
-    const id = Y.createID(client, Y.getState(doc.store, client));
-    const content = new Y.ContentType(new Y.XmlFragment());
-    new Y.Item(id, left, left?.lastId ?? null, null, null, entity, field, content).integrate(transaction, 0);
-  }, IMPORTED);
+  const place = [idOfType(entity), field, entriesOf(entity).get(field)?.lastId];
+  const client = clientAt(null, hashOf(utf8ToBytes(JSON.stringify(place))));
+  doc.transact((transaction) => putType(transaction, client, entity, field, new Y.XmlFragment()), IMPORTED);
 }
 
 function hashed(rank: number | null, writeAs: (client: number) => Uint8Array): Uint8Array {

@@ -2,6 +2,7 @@
 // but not moves, joins or formatting, and it may leave two versions of a line. So a person is asked to look (RULES.md, D46).
 
 import type * as Y from 'yjs';
+import { type Write, writesOfText } from '../crdt/internals.ts';
 import { isDerivedClient } from '../crdt/ranks.ts';
 import type { ItemId } from '../domain/ids.ts';
 import { indexOf } from '../text/crdt/read/text-index.ts';
@@ -29,7 +30,7 @@ function countEditsApart(doc: Y.Doc, id: ItemId): number {
   const slots = slotsOf(doc, id).filter((slot) => !isRemoved(slot));
   if (!round || slots.length === 0) return 0;
   const states = seenAtConversions(round);
-  const unseenOf = ({ id: { client, clock }, length }: Y.Item): number => {
+  const unseenOf = ({ id: { client, clock }, length }: Write): number => {
     if (isDerivedClient(client)) return 0;
     const seen = Math.min(...states.map((state) => state.get(client) ?? 0));
     // What a converter writes from then on is the conversion, its undo, or knows of it.
@@ -44,16 +45,7 @@ function countEditsApart(doc: Y.Doc, id: ItemId): number {
     );
     for (const { segments, texts } of list && moved.size > 0 ? indexOf(list).strands() : [])
       if (segments.some((segment) => moved.has(segment.id)))
-        for (const item of texts.flatMap(itemsOf)) count += unseenOf(item);
+        for (const item of texts.flatMap(writesOfText)) count += unseenOf(item);
   }
   return count;
-}
-
-/** Characters, formats and attributes, overwritten ones included. */
-function itemsOf(text: Y.Text): Y.Item[] {
-  const items: Y.Item[] = [];
-  for (let item = text._start; item; item = item.right) items.push(item);
-  for (const last of text._map.values())
-    for (let item: Y.Item | null = last; item; item = item.left) items.push(item);
-  return items;
 }

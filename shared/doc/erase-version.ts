@@ -2,12 +2,12 @@
 // adds no operation, so the version still merges into the meeting without changing it.
 
 import * as Y from 'yjs';
+import { clockOf, contentFor, deleteSetOf, findItem, keyOfType } from '../crdt/internals.ts';
 import { SEED } from '../crdt/ranks.ts';
 import type { FieldType } from '../domain/fields/field.ts';
 import { ALL_FIELDS } from '../domain/fields/tables.ts';
 import { isBareLength } from '../domain/versions/passages.ts';
 import { CONTEXT } from '../text/crdt/model.ts';
-import { findItem } from '../text/crdt/read/spans.ts';
 import { TYPED_FIELD } from '../text/crdt/withhold.ts';
 import { ENTITY_ROOTS, type Entity, metaOf, rootOf, updatesOf } from './schema.ts';
 import { layerOf } from './values.ts';
@@ -21,9 +21,9 @@ const CHOSEN = [
 ];
 
 export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
-  const deleted = Y.createDeleteSetFromStructStore(meeting.store);
+  const deleted = deleteSetOf(meeting);
   for (const [client, ranges] of deleted.clients) {
-    const end = Y.getState(version.store, client);
+    const end = clockOf(version, client);
     const known = ranges.filter(({ clock }) => clock < end);
     for (const range of known) range.len = Math.min(range.len, end - range.clock);
     if (known.length > 0) deleted.clients.set(client, known);
@@ -32,7 +32,7 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
   const roots = new Set<unknown>(ENTITY_ROOTS.map((root) => rootOf(version, root)));
   const [meta, updates] = [metaOf(version), updatesOf(version)];
   const isEntity = (type: Y.Item['parent']): boolean =>
-    type === meta || (type instanceof Y.Map && roots.has(type._item?.parent));
+    type === meta || (type instanceof Y.Map && roots.has(type.parent));
   version.transact((transaction) =>
     Y.iterateDeletedStructs(transaction, deleted, (item) => {
       if (!(item instanceof Y.Item) || item.deleted) return;
@@ -44,7 +44,7 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
       const name = key?.replace(SEED, '') ?? '';
       if (key === null || content instanceof Y.ContentType || !holdsText(value) || isBareLength(name, value))
         return;
-      const isTicket = item.parent instanceof Y.Map && item.parent._item?.parentSub === 'tickets';
+      const isTicket = item.parent instanceof Y.Map && keyOfType(item.parent) === 'tickets';
       const isUpdate = item.parent === updates && ['note', 'deferredTo'].includes(Object(value).field);
       const isTyped = isTicket || isUpdate || key[0] === CONTEXT || TYPED_FIELD.test(key);
       if (isEntity(item.parent) ? CHOSEN.includes(name) : !isTyped) return;
@@ -62,8 +62,5 @@ function holdsText(value: unknown): boolean {
 /** A copy of what the meeting has under that key now. */
 function successorOf(item: Y.Item, key: string, meeting: Y.Doc): Y.Item['content'] | null {
   const parent = findItem(meeting, item.id)?.parent;
-  const current =
-    parent instanceof Y.AbstractType ? parent._map.get(layerOf(parent as Entity, key)) : undefined;
-  if (!current || current.deleted || current.content instanceof Y.ContentType) return null;
-  return current.length === item.length ? current.content.copy() : null;
+  return parent instanceof Y.AbstractType ? contentFor(item, parent, layerOf(parent as Entity, key)) : null;
 }

@@ -1,5 +1,6 @@
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
 import type { Dispose } from '../base/disposer.ts';
+import { valuesWithIds } from '../crdt/internals.ts';
 import type { Instant } from '../domain/time.ts';
 import { erasuresOf } from './schema.ts';
 
@@ -10,12 +11,9 @@ export interface Erasure {
 }
 
 export function readErasures(doc: Y.Doc): readonly Erasure[] {
-  const erasures: Erasure[] = [];
-  for (let item = erasuresOf(doc)._start; item; item = item.right)
-    for (const [index, at] of (item.deleted ? [] : item.content.getContent()).entries())
-      if (typeof at === 'number' && at >= 0 && at < Date.UTC(9000, 0))
-        erasures.push({ id: Y.createID(item.id.client, item.id.clock + index), at: at as Instant });
-  return erasures;
+  return valuesWithIds(erasuresOf(doc)).flatMap(({ id, value: at }) =>
+    typeof at === 'number' && at >= 0 && at < Date.UTC(9000, 0) ? { id, at: at as Instant } : [],
+  );
 }
 
 /** The last one that a user asked for. The notes that finish it have the same time. */

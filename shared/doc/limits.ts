@@ -2,6 +2,7 @@
 
 import type * as Y from 'yjs';
 import { LimitError } from '../base/limit-error.ts';
+import { entriesOf } from '../crdt/internals.ts';
 import { BYTES_PER_LETTER, requireBytes } from '../text/crdt/size.ts';
 import { MAX_ENTRIES, valueProblem } from './check-document.ts';
 
@@ -23,5 +24,5 @@ export function requireEntries(count: number): void {
 
 /** A map's `size` takes a walk over it, so that is asked last. */
 export function isFull(map: Y.Map<unknown>): boolean {
-  return map._map.size >= MAX_ENTRIES && map.size >= MAX_ENTRIES;
+  return entriesOf(map).size >= MAX_ENTRIES && map.size >= MAX_ENTRIES;
 }

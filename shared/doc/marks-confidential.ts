@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import { keyOfType } from '../crdt/internals.ts';
 import { SEED } from '../crdt/ranks.ts';
 import { findSecrets } from './confidential.ts';
 import { SECRET } from './follow-up/review.ts';
@@ -15,7 +16,7 @@ export function marksConfidential({ doc, changed }: Y.Transaction): boolean {
       if (key?.startsWith(SECRET)) return true;
       if (!key || !(type instanceof Y.Map)) continue;
       if (key === 'confidential' && type.get(key) === true) return true;
-      if (LINKS.includes(key.replace(SEED, '')) && type.get(key)) moved.push(type._item?.parentSub ?? '');
+      if (LINKS.includes(key.replace(SEED, '')) && type.get(key)) moved.push(keyOfType(type) ?? '');
     }
   }
   if (moved.length === 0) return false;

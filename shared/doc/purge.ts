@@ -1,6 +1,7 @@
 // Erases text that was only hidden by a deletion (docs/text-model.md).
 
 import * as Y from 'yjs';
+import { collectDeleted, entriesOf } from '../crdt/internals.ts';
 import type { CharId } from '../text/crdt/char-ids.ts';
 import { DELETION } from '../text/crdt/model.ts';
 import { purgeText } from '../text/crdt/purge.ts';
@@ -21,7 +22,7 @@ export function purgeDeletedText(
   doc.transact(() => {
     settleVersions(doc);
     const notes = largeDeletionsOf(doc);
-    for (const [key, { id }] of notes._map) if (isDue(id)) notes.delete(key);
+    for (const [key, { id }] of entriesOf(notes)) if (isDue(id)) notes.delete(key);
     for (const { entity, text } of allTexts(doc))
       purgeText(text, { isDue, isRemoved: isRemoved(entity), inConflicts });
   }, PURGE);
@@ -44,11 +45,4 @@ export function endUndoAtPurge(manager: Y.UndoManager): void {
         stack.splice(0, stack.findLastIndex(({ insertions }) => Y.isDeleted(insertions, id)) + 1);
     });
   });
-}
-
-/** Yjs keeps deleted content that an undo may need, and sends it to whoever lacks it. */
-function collectDeleted({ store, gcFilter }: Y.Doc): void {
-  for (const structs of store.clients.values())
-    for (const struct of structs) if (struct instanceof Y.Item && struct.deleted) struct.keep = false;
-  Y.tryGc(Y.createDeleteSetFromStructStore(store), store, gcFilter);
 }

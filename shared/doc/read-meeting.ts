@@ -3,6 +3,7 @@
 
 import type * as Y from 'yjs';
 import type { Dispose } from '../base/disposer.ts';
+import { keyOfType } from '../crdt/internals.ts';
 import { rankOfSchema5 } from '../crdt/ranks.ts';
 import type { Meeting } from '../domain/meeting.ts';
 import { arrange } from './arrange.ts';
@@ -74,10 +75,10 @@ function locate(type: SharedType): {
   field: string | null;
 } {
   let [root, id, field]: [SharedType, string | null, string | null] = [type, null, null];
-  for (let item = root._item; item; item = root._item) {
+  for (let parent = root.parent; parent; parent = root.parent) {
     field = id;
-    id = item.parentSub;
-    root = item.parent as SharedType;
+    id = keyOfType(root);
+    root = parent;
   }
   return { root, id, field };
 }

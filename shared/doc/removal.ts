@@ -5,8 +5,8 @@
 // A seed (values.ts) neither keeps an entity that a person removed, nor removes one that a person has edited.
 
 import * as Y from 'yjs';
+import { everyPart, idOfType, type Write, writerOf } from '../crdt/internals.ts';
 import { isDerivedClient, isRankedClient, rankOf, SEED, seedEntry, seedOf, TIERS } from '../crdt/ranks.ts';
-import type { CharId } from '../text/crdt/char-ids.ts';
 import { CONTEXT, DELETION } from '../text/crdt/model.ts';
 import { recordId } from '../text/crdt/read/records.ts';
 import { derivationOf } from './derived-writes.ts';
@@ -17,11 +17,6 @@ import { isOwnValue, setSeed, writesSeed } from './values.ts';
 /** For each Yjs client the clock up to which its changes to the entity were known. */
 interface Tombstone {
   readonly seen: Readonly<Record<string, number>>;
-}
-
-interface Part {
-  readonly id: CharId;
-  readonly length: number;
 }
 
 function writeTombstone(entity: Entity, seen: Tombstone['seen']): void {
@@ -65,7 +60,7 @@ function isDropped(entity: Entity): boolean {
   if (entity.has(SEED + SHOWN) && !['order', 'date', 'name'].some((name) => entity.has(name))) return true;
   // A standing agenda of schema 5 has it, and a later one does not. People who joined, and slots, are derived alike.
   const isStanding = entity.has('day') || (entity.has('block') && !entity.get('parent'));
-  return isStanding && isDerivedClient(entity._item?.id.client ?? 0) && floorOf(entity.doc) > 0;
+  return isStanding && isDerivedClient(idOfType(entity)?.client ?? 0) && floorOf(entity.doc) > 0;
 }
 
 /** Whether a later seed than the one that added the entity lacks it, though none has removed it. */
@@ -101,7 +96,7 @@ export function isRemoved(entity: Entity): boolean {
 }
 
 /** Says which parts the entity's tombstone covers; `null` if it has none that counts. */
-function coverOf(entity: Entity): ((part: Part) => boolean) | null {
+function coverOf(entity: Entity): ((part: Write) => boolean) | null {
   const seen = seenBy(entity.get(REMOVED));
   if (!seen) return null;
   const isSeeded = seedEntry(entity, SHOWN) !== null;
@@ -118,16 +113,16 @@ function coverOf(entity: Entity): ((part: Part) => boolean) | null {
 export function decidedBy(entity: Entity): readonly number[] {
   const isCovered = coverOf(entity);
   const keeping = new Set<number>();
-  const note = (part: Part): true => {
+  const note = (part: Write): true => {
     if (isCovered && !isCovered(part)) keeping.add(part.id.client);
     return true;
   };
   eachPart(entity, note, true);
-  const mark = entity._map.get(REMOVED);
-  return keeping.size === 0 && mark ? [mark.id.client] : [...keeping];
+  const marker = writerOf(entity, REMOVED);
+  return keeping.size === 0 && marker !== undefined ? [marker] : [...keeping];
 }
 
-function isSeen({ id, length }: Part, seen: Readonly<Record<string, unknown>>): boolean {
+function isSeen({ id, length }: Write, seen: Readonly<Record<string, unknown>>): boolean {
   return id.clock + length <= Number(seen[id.client] ?? 0);
 }
 
@@ -152,22 +147,11 @@ function ownClock(entity: Entity): Record<string, number> {
 }
 
 /** Visits what stands in the entity now, the mark itself excepted, until `visit` says no; whether it never did. */
-function eachPart(entity: Entity, visit: (part: Part) => boolean, skipsKept = false): boolean {
-  const own = entity._item;
-  const stack: Y.Item[] = own ? [own] : [];
-  for (let part = stack.pop(); part; part = stack.pop()) {
-    if (!visit(part)) return false;
-    if (!(part.content instanceof Y.ContentType)) continue;
-    const type: Y.AbstractType<unknown> = part.content.type;
-    for (const [key, field] of type._map) {
-      if (field.deleted || (type === entity && (key === REMOVED || (skipsKept && key === KEPT)))) continue;
-      // A record that a purge wrote again is no new edit.
-      const isRewritten =
-        field.origin && type instanceof Y.Text && [DELETION, CONTEXT].includes(key[0] ?? '');
-      if (!isRewritten) stack.push(field);
-      else if (!visit({ id: recordId(key), length: 1 })) return false;
-    }
-    for (let child = type._start; child; child = child.right) if (!child.deleted) stack.push(child);
-  }
-  return true;
+function eachPart(entity: Entity, visit: (part: Write) => boolean, skipsKept = false): boolean {
+  return everyPart(entity, visit, (type, key, isOverwrite) => {
+    if (type === entity && (key === REMOVED || (skipsKept && key === KEPT))) return false;
+    // A record that a purge wrote again is no new edit.
+    const isRewritten = isOverwrite && type instanceof Y.Text && [DELETION, CONTEXT].includes(key[0] ?? '');
+    return !isRewritten || { id: recordId(key), length: 1 };
+  });
 }

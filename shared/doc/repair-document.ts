@@ -3,6 +3,7 @@
 // a good state goes back to what reading shows for it. The broken state is kept by the storage before this runs.
 
 import * as Y from 'yjs';
+import { valuesWithIds, writerOf } from '../crdt/internals.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { lettersOf, MAX_TEXT } from '../text/crdt/size.ts';
 import { checkDocument, type DocProblem, MAX_ENTRIES, META_FIELDS, valueProblem } from './check-document.ts';
@@ -110,22 +111,16 @@ function restoreText(entity: Entity, source: Entity | null, field: string): void
 /** Takes out what is not in the good state, of the clients with the most of it first, until there is room again. */
 function drain(map: Y.Map<unknown>, good: Y.Map<unknown> | null): void {
   const foreign = [...map.keys()].filter((key) => !good?.has(key));
-  const clientOf = (key: string) => map._map.get(key)?.id.client ?? 0;
+  const clientOf = (key: string) => writerOf(map, key) ?? 0;
   for (const key of floodOf(foreign, clientOf, map.size)) map.delete(key);
 }
 
 function drainRun(doc: Y.Doc, good: Y.Doc | null): void {
   const run = runOf(doc);
   const known = new Set(good ? runOf(good).toArray().map(idOf) : []);
-  const entries: { readonly index: number; readonly client: number }[] = [];
-  let index = 0;
-  for (let item = run._start; item; item = item.right) {
-    if (item.deleted || !item.countable) continue;
-    for (const entry of item.content.getContent()) {
-      if (!known.has(idOf(entry))) entries.push({ index, client: item.id.client });
-      index += 1;
-    }
-  }
+  const entries = valuesWithIds(run).flatMap(({ id: { client }, value }, index) =>
+    known.has(idOf(value)) ? [] : { index, client },
+  );
   const flood = floodOf(entries, ({ client }) => client, run.length);
   // From the end, a stretch at a time, so that indexes stay true.
   for (let end = flood.length; end > 0; ) {

@@ -1,10 +1,10 @@
 // Titles, names and other short fields keep one of two values that people set apart. This finds the ones that lost.
 
 import type * as Y from 'yjs';
+import { entriesOf, followsFrom } from '../crdt/internals.ts';
 import { type Field, type FieldType, namesWhere } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
-import { findItem } from '../text/crdt/read/spans.ts';
 import { isRemoved } from './removal.ts';
 import { ENTITY_ROOTS, type Entity, entityOf, metaOf, rootOf } from './schema.ts';
 import { fieldOf, isOwnValue } from './values.ts';
@@ -38,7 +38,7 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
   const noted = [meta, ...entities].flatMap(({ entity, fields }) =>
     fields.flatMap((field) => {
       if (!entity || !isOwnValue(entity, field)) return [];
-      const [was, write] = [wordsOf(entity, field), entity._map.get(field)?.lastId];
+      const [was, write] = [wordsOf(entity, field), entriesOf(entity).get(field)?.lastId];
       return typeof was === 'string' && was !== '' && write ? { entity, field, was, write } : [];
     }),
   );
@@ -53,17 +53,4 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
       const number = NUMBERS.find((name) => name === field);
       return isLost && !isRemoved(entity) ? { was, now, ...(number && { field: number }) } : [];
     });
-}
-
-/** A map entry's origin is the value that its writer overwrote. */
-function followsFrom(entity: Entity, field: string, write: Y.ID): boolean {
-  let id = entity._map.get(field)?.lastId;
-  while (id && entity.doc) {
-    const item = findItem(entity.doc, id);
-    if (!item) break;
-    // Yjs merges one writer's consecutive values into one item, of which only those up to `id` were seen.
-    if (id.client === write.client && item.id.clock <= write.clock && write.clock <= id.clock) return true;
-    id = item.origin ?? undefined;
-  }
-  return false;
 }

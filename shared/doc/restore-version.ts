@@ -2,6 +2,7 @@
 // What is written down is restored; what happened (presses, attendance, comments) is not (RULES.md, D100 ff.).
 
 import * as Y from 'yjs';
+import { entriesOf } from '../crdt/internals.ts';
 import { SEED } from '../crdt/ranks.ts';
 import { namesWhere } from '../domain/fields/field.ts';
 import { MEETING } from '../domain/fields/tables.ts';
@@ -146,7 +147,8 @@ function spokenOf(record: MeetingRecord): ReadonlySet<string> {
 /** Nothing of it is left to bring back. A day or block may still hold something. */
 function isErased(root: EntityRoot, entity: Entity): boolean {
   const isDeleted = (name: string): boolean =>
-    fieldOf(entity, name) === undefined && [name, SEED + name].some((key) => entity._map.get(key)?.deleted);
+    fieldOf(entity, name) === undefined &&
+    [name, SEED + name].some((key) => entriesOf(entity).get(key)?.deleted);
   return root !== 'days' && root !== 'blocks' && ['title', 'name', 'value'].some(isDeleted);
 }
 

@@ -3,6 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
+import { clockOf } from '../crdt/internals.ts';
 import { isDerivedClient } from '../crdt/ranks.ts';
 import type { ItemId } from '../domain/ids.ts';
 import type { AgendaItem } from '../domain/meeting.ts';
@@ -117,7 +118,7 @@ export function seenAtConversions(round: Entity): Map<number, number>[] {
 /** Notes the clocks at which `convert` starts and ends, each before a peer can see what follows. No undo takes that back. */
 export function noteConversion(doc: Y.Doc, round: Entity, convert: () => void): void {
   const note = (): void => {
-    const clocks = [...conversionClocks(round, doc.clientID), Y.getState(doc.store, doc.clientID)];
+    const clocks = [...conversionClocks(round, doc.clientID), clockOf(doc, doc.clientID)];
     doc.transact(() => round.set(conversionKey(doc.clientID), clocks), IMPORTED);
   };
   const seen = [...Y.decodeStateVector(Y.encodeStateVector(doc))].filter(

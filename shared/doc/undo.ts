@@ -3,6 +3,7 @@
 // their identity, what others wrote keeps the entity, and redo brings all of it back.
 
 import * as Y from 'yjs';
+import { idOfType } from '../crdt/internals.ts';
 import type { EventId } from '../domain/ids.ts';
 import { registerUndo, type UndoStep, undoInsertion } from '../text/crdt/write/undo.ts';
 import { LOCAL } from './origins.ts';
@@ -46,7 +47,7 @@ export function createUndoManager(
       const isMark = item.parent === part.entity && item.parentSub === REMOVED;
       // What is left on the stack tells which step is being undone.
       const step = steps[(undo.undoing ? undo.undoStack : undo.redoStack).length];
-      if (step && Y.isDeleted(step.insertions, part.item.id)) {
+      if (step && Y.isDeleted(step.insertions, part.id)) {
         if (isMark) markTakenBack(part.entity);
         return isMark;
       }
@@ -73,10 +74,10 @@ export function createUndoManager(
 
 /** Whether an item that an undone step had added is still shown, for what others put into it. */
 export function isItemKept(doc: Y.Doc, { insertions }: UndoStep): boolean {
-  return [...rootOf(doc, 'items').values()].some(
-    (item) =>
-      item instanceof Y.Map && item._item && Y.isDeleted(insertions, item._item.id) && !isRemoved(item),
-  );
+  return [...rootOf(doc, 'items').values()].some((item) => {
+    const made = item instanceof Y.Map && idOfType(item);
+    return made && Y.isDeleted(insertions, made) && !isRemoved(item);
+  });
 }
 
 /** Undoing a conversion gives the list back, and must not take away the notes that were written in its slots since. */
@@ -86,16 +87,11 @@ function isWrittenSlot(entity: Entity): boolean {
 }
 
 /** The entity an item of the document is part of. */
-function entityPart(item: Y.Item, roots: readonly Y.Map<unknown>[]): { entity: Entity; item: Y.Item } | null {
-  for (
-    let part: Y.Item | null = item;
-    part;
-    part = part.parent instanceof Y.AbstractType ? part.parent._item : null
-  ) {
-    const isEntity = roots.some((root) => part?.parent === root);
-    if (isEntity && part.content instanceof Y.ContentType && part.content.type instanceof Y.Map) {
-      return { entity: part.content.type, item: part };
-    }
+function entityPart(item: Y.Item, roots: readonly Y.Map<unknown>[]): { entity: Entity; id: Y.ID } | null {
+  const inner = item.content instanceof Y.ContentType ? item.content.type : item.parent;
+  for (let type = inner instanceof Y.AbstractType ? inner : null; type; type = type.parent) {
+    const id = idOfType(type);
+    if (id && type instanceof Y.Map && roots.includes(type.parent as Entity)) return { entity: type, id };
   }
   return null;
 }

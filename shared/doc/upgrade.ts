@@ -2,7 +2,8 @@
 // the document alone: two peers who upgrade at once then write the same, and nothing gets in twice. It must not add to
 // lists or make sets, texts or entities.
 
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
+import { clockOf } from '../crdt/internals.ts';
 import { putRanked, rankOf, TIERS } from '../crdt/ranks.ts';
 import { UPGRADE } from './origins.ts';
 import { ENTITY_ROOTS, metaOf, rootOf, runOf, SCHEMA_VERSION } from './schema.ts';
@@ -56,7 +57,7 @@ export function upgrade(doc: Y.Doc, migrations: readonly Migration[] = UPGRADES)
 export function writeSchema(doc: Y.Doc, version: number = SCHEMA_VERSION): void {
   const [meta, client] = [metaOf(doc), rankOf(TIERS.anchor) + version];
   doc.transact((transaction) => {
-    if (Y.getState(doc.store, client) === 0) putRanked(transaction, client, meta, 'schema', version);
+    if (clockOf(doc, client) === 0) putRanked(transaction, client, meta, 'schema', version);
     // A repair has written an older version over it.
     if (meta.get('schema') !== version) meta.set('schema', version);
   }, UPGRADE);

@@ -6,6 +6,7 @@
 // counts only where there is no seed.
 
 import * as Y from 'yjs';
+import { entriesOf, idOfType, writerOf } from '../crdt/internals.ts';
 import { isDerivedClient, putRanked, rankOf, SEED, seedEntry, seedOf, TIERS } from '../crdt/ranks.ts';
 import { derivationOf, writeRanked } from './derived-writes.ts';
 import { type Entity, REMOVED } from './schema.ts';
@@ -19,7 +20,7 @@ export function isSeedable(name: string): boolean {
 
 /** Whether a person has set the field. */
 export function isOwnValue(entity: Entity, name: string): boolean {
-  const item = entity._map.get(name);
+  const item = entriesOf(entity).get(name);
   return item !== undefined && !item.deleted && !isDerivedClient(item.id.client);
 }
 
@@ -31,6 +32,11 @@ export function fieldOf(entity: Entity | null | undefined, name: string): unknow
 /** The key that a field is read from. */
 export function layerOf(entity: Entity, name: string): string {
   return isOwnValue(entity, name) || !seedEntry(entity, name) ? name : SEED + name;
+}
+
+/** The Yjs client that wrote the value that is shown. */
+export function writerOfField(entity: Entity | null, name: string): number | undefined {
+  return entity ? writerOf(entity, layerOf(entity, name)) : undefined;
 }
 
 /** Writes to the writer's layer. `undefined` clears the field. */
@@ -76,9 +82,9 @@ export function setSeed(entity: Entity, name: string, value: unknown): void {
  * that arrives later would replace it, since their client ids are higher.
  */
 function anchor(entity: Entity, name: string): void {
-  const [made, last] = [entity._item ?? entity._map.get('createdAt'), entity._map.get(name)];
-  if (!entity.doc || !made || !isDerivedClient(made.id.client)) return;
-  if (!last || isDerivedClient(last.id.client))
+  const [maker, last] = [idOfType(entity)?.client ?? writerOf(entity, 'createdAt'), writerOf(entity, name)];
+  if (!entity.doc || maker === undefined || !isDerivedClient(maker)) return;
+  if (last === undefined || isDerivedClient(last))
     writeRanked(entity.doc, rankOf(TIERS.anchor), [[entity, name, undefined]]);
 }
 
@@ -89,8 +95,8 @@ export type Members = ReadonlyMap<string, string>;
 export function membersIn(entity: Entity, name: string, { isSeedOnly = false } = {}): Members {
   const [set, seed] = [entity.get(name), seedOf(entity, name)];
   const members = new Map(Array.isArray(seed) ? seed.filter(isMember) : []);
-  for (const [id, item] of set instanceof Y.Map ? set._map : []) {
-    const [isDerived, key] = [isDerivedClient(item.id.client), item.content.getContent().at(-1)];
+  for (const [id, item] of set instanceof Y.Map ? entriesOf(set) : []) {
+    const [isDerived, key] = [isDerivedClient(item.id.client), (set as Entity).get(id)];
     if (!isDerived && (isSeedOnly || item.deleted)) continue;
     if (item.deleted || key === false) members.delete(id);
     else if (!isDerived || !seed) members.set(id, typeof key === 'string' ? key : '~');

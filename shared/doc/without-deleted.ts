@@ -1,6 +1,7 @@
 // A meeting's history without what was deleted from it, for a file that still merges (RULES.md, D131 and D132).
 
 import * as Y from 'yjs';
+import { entriesOf } from '../crdt/internals.ts';
 import { SEED } from '../crdt/ranks.ts';
 import { foldName } from '../domain/people/person-search.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
@@ -86,7 +87,7 @@ export function withholdDeleted(copy: Y.Doc, doc: Y.Doc, { inShownTexts = true }
       );
       // Yjs keeps the key of a deleted entry, and a ticket is a key.
       const tickets = entity.get('tickets');
-      return [...withheld, !(tickets instanceof Y.Map) || [...tickets._map.keys()].every(isShown)];
+      return [...withheld, !(tickets instanceof Y.Map) || [...entriesOf(tickets).keys()].every(isShown)];
     }),
   );
   return outcomes.every(Boolean);

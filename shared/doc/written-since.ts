@@ -2,6 +2,7 @@
 // in, never who took something out. Clients become names by writers.ts.
 
 import * as Y from 'yjs';
+import { entriesOf } from '../crdt/internals.ts';
 import { fieldWriter, lineAttrs, type TextLineRef } from '../text/crdt/lines.ts';
 import { charsOf } from '../text/crdt/model.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
@@ -26,14 +27,14 @@ export function clientsBetween(from: Clocks, to: Clocks): readonly number[] {
 }
 
 /** Clients that set something since: fields and sets of an entity or a root; no words. */
-export function fieldClients(map: Pick<Y.Map<unknown>, '_map'>, since: Clocks): ReadonlySet<number> {
+export function fieldClients(map: Y.Map<unknown>, since: Clocks): ReadonlySet<number> {
   const clients = new Set<number>();
-  for (const part of map._map.values()) {
+  for (const [key, part] of entriesOf(map)) {
     // Whoever took a value out is not known.
     if (part.deleted) continue;
     const { client, clock } = part.id;
     if (clock + part.length > (since.get(client) ?? 0)) clients.add(client);
-    const type = part.content instanceof Y.ContentType ? part.content.type : null;
+    const type = map.get(key);
     if (type instanceof Y.Map) for (const inner of fieldClients(type, since)) clients.add(inner);
   }
   return clients;

@@ -10,6 +10,7 @@ export interface Source {
   /** Path from the project's root, with `/`. */
   readonly file: string;
   readonly lines: number;
+  readonly text: string;
   /** Other files of the project, as paths from its root. */
   readonly imports: readonly string[];
   /** Packages and Node modules, by package name (`react`, `@tiptap/core`, `node:fs`). */
@@ -33,7 +34,7 @@ function readSource(file: string): Source {
     if (name.startsWith('.')) imports.push(posix.join(posix.dirname(file), name).replace(/\?.*$/, ''));
     else packages.push(packageName(name));
   }
-  return { file, lines: text.split('\n').length, imports, packages };
+  return { file, text, lines: text.split('\n').length, imports, packages };
 }
 
 function packageName(specifier: string): string {

@@ -1,5 +1,9 @@
 // The dependency rules (docs/architecture.md): who may import whom, which package lives where, no cycles.
 import { describe, expect, test } from 'vitest';
+import { PLAN_ROOTS, VALUE_FIELDS } from '../../shared/doc/schema.ts';
+import { isSeedable } from '../../shared/doc/values.ts';
+import { namesWhere } from '../../shared/domain/fields/field.ts';
+import { MEETING } from '../../shared/domain/fields/tables.ts';
 import { findCycles, readSources, type Source } from './imports.ts';
 
 const sources = readSources();
@@ -105,6 +109,23 @@ function forbidden({ file, imports }: Source): readonly string[] {
   });
 }
 
+const YJS_INTERNALS =
+  /\b_(map|item|start|length|first|transaction\w*|observers|searchMarker|prelim\w*|d?EH|eH)\b|\bstore\.clients\b|\bpending(Structs|Ds)\b|\bY\.(getState|getItem\w*|findIndexSS|tryGc|createDeleteSetFromStructStore)\b|\bnew Y\.Item\b/g;
+
+/** The fields that may have a seed (shared/doc/values.ts). */
+const SEEDED = {
+  meta: [...namesWhere(MEETING, ({ carried }) => carried), 'seriesLanguage'].filter(isSeedable),
+  entity: PLAN_ROOTS.flatMap((root) => VALUE_FIELDS[root]).filter(isSeedable),
+};
+
+/** Finds calls such as `entity.get('title')`, which miss one of the field's two layers. */
+function rawFieldCalls({ file, text }: Source): readonly string[] {
+  const calls = [...text.matchAll(/(\bmeta|\bmetaOf\(\w+\))?\??\.(get|set)\('(\w+)'/g)];
+  return calls
+    .filter(([, meta, , name = '']) => SEEDED[meta ? 'meta' : 'entity'].includes(name))
+    .map(([, , method, name]) => `${file}: ${method} ${name}`);
+}
+
 describe('the house', () => {
   test('has sources in every room that the rules name', () => {
     expect(sources.length).toBeGreaterThan(50);
@@ -139,6 +160,21 @@ describe('the house', () => {
     expect(breaches).toEqual([]);
   });
 
+  test('reads the internals of Yjs only in shared/crdt and shared/text/crdt', () => {
+    const breaches = sources
+      .filter(({ file }) => !within(file, 'shared/crdt') && !within(file, 'shared/text/crdt'))
+      .flatMap(({ file, text }) => (text.match(YJS_INTERNALS) ?? []).map((found) => `${file}: ${found}`));
+    expect(breaches).toEqual([]);
+  });
+
+  test('reads and writes a field that may have a seed only through values.ts', () => {
+    const withEntities = sources.filter(
+      ({ file, imports }) => within(file, 'shared/doc') || imports.includes('shared/doc/schema.ts'),
+    );
+    // This one asks where a standing agenda of schema 5 put an item.
+    expect(withEntities.flatMap(rawFieldCalls)).toEqual(['shared/doc/removal.ts: get parent']);
+  });
+
   test('keeps Node and Electron out of the page, and Electron out of the command line and the relay', () => {
     const breaches = sources.filter(
       ({ file, packages }) =>
@@ -161,6 +197,7 @@ describe('the house', () => {
       imports,
       packages: [],
       lines: 1,
+      text: '',
     });
     expect(findCycles([source('a', 'b'), source('b', 'c'), source('c', 'a')])).toEqual([
       ['a', 'b', 'c', 'a'],

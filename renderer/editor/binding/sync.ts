@@ -1,5 +1,6 @@
 import { type Command, Extension } from '@tiptap/core';
 import { Plugin } from '@tiptap/pm/state';
+import { isDeletedType } from '../../../shared/crdt/internals.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { Composition } from '../input/composition.ts';
 import { followInput, takeText } from '../input/text-input.ts';
@@ -71,7 +72,7 @@ export function syncWith(text: SharedText): Extension {
     dispatchTransaction: ({ transaction, next }) =>
       composition ? composition.intercept(transaction, next) : next(transaction),
     onDestroy: () => {
-      if (!text._item?.deleted) composition?.confirm();
+      if (!isDeletedType(text)) composition?.confirm();
     },
     addCommands: () => ({ undo: command('undo'), redo: command('redo') }),
     addProseMirrorPlugins: () => [plugin, sizeGuard(text), ownLine(), wordGap()],

@@ -3,6 +3,7 @@
 
 import { createStore } from 'zustand/vanilla';
 import { createDisposer } from '../../../shared/base/disposer.ts';
+import { isEmptyDocument } from '../../../shared/crdt/internals.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
@@ -61,7 +62,7 @@ async function exchange(
   const summary = createSummaryKeeper(stored, doc, now);
   const mirror = watchMeeting(doc, (next) => meeting.setState(next, true));
   const meeting = createStore<Meeting>(() => mirror.current);
-  const isEmpty = doc.store.clients.size === 0;
+  const isEmpty = isEmptyDocument(doc);
   const quarantined = !isEmpty && checkDocument(doc).length > 0;
   const replica = await openReplica(hub, pass.relay, { room: pass.room, stored, meeting, me, quarantined });
   const files = followFiles({ shelf: hub.library.shelf(id), meeting, memory, keeper });

@@ -4,6 +4,7 @@
 import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { hasGaps } from '../../../shared/crdt/internals.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { whenIdle } from '../when-idle.ts';
@@ -49,7 +50,7 @@ export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (probl
 
   function look(): void {
     // Yjs holds back what builds on something that has not come.
-    const isComing = doc.store.pendingStructs !== null && performance.now() - since < PATIENCE;
+    const isComing = hasGaps(doc) && performance.now() - since < PATIENCE;
     if (isComing) lookSoon();
     else whenIdle(check);
   }

@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import { clientsOf, clockOf } from '../../../shared/crdt/internals.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import { renewClient } from '../../../shared/doc/own-clients.ts';
 
@@ -7,8 +8,8 @@ import { renewClient } from '../../../shared/doc/own-clients.ts';
  * `kept`, as after a restore: later updates would build on what is not stored.
  */
 export function reuseDocument(kept: Y.Doc, loaded: Y.Doc): Y.Doc {
-  const isStored = (client: number) => Y.getState(kept.store, client) <= Y.getState(loaded.store, client);
-  if (![...kept.store.clients.keys()].every(isStored)) return loaded;
+  const isStored = (client: number) => clockOf(kept, client) <= clockOf(loaded, client);
+  if (!clientsOf(kept).every(isStored)) return loaded;
   Y.applyUpdate(kept, Y.encodeStateAsUpdate(loaded, Y.encodeStateVector(kept)), LOADED);
   renewClient(kept, loaded.clientID);
   loaded.destroy();

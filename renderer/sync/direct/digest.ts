@@ -1,8 +1,9 @@
 // A 16-byte checksum of a document, updated with each change: equal documents have equal digests. It detects accidents,
 // not forgery. Released apps compute the same bytes.
 
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { clientsOf, clockOf, everyWrite } from '../../../shared/crdt/internals.ts';
 
 export interface Digest {
   /** 16 bytes: 8 for the state vector, 8 for what is deleted. */
@@ -38,17 +39,16 @@ export function createDigest(doc: Y.Doc): Digest {
 
   /** Everything in the store that has not been counted yet, as it stands now. */
   const addNew = () => {
-    for (const [client, structs] of doc.store.clients) {
+    for (const client of clientsOf(doc)) {
       const from = known.get(client) ?? 0;
-      const to = Y.getState(doc.store, client);
+      const to = clockOf(doc, client);
       if (to === from) continue;
       known.set(client, to);
       addState(client, from, to);
-      for (let index = Y.findIndexSS(structs, from); index < structs.length; index += 1) {
-        const struct = structs[index];
-        if (!struct?.deleted) continue;
-        addDeleted(client, Math.max(from, struct.id.clock), struct.id.clock + struct.length);
-      }
+      everyWrite(doc, { client, clock: from }, ({ id, length, deleted }) => {
+        if (deleted) addDeleted(client, Math.max(from, id.clock), id.clock + length);
+        return true;
+      });
     }
   };
 

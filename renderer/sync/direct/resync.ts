@@ -3,6 +3,7 @@
 
 import { equalBytes } from '@noble/ciphers/utils.js';
 import type * as Y from 'yjs';
+import { isEmptyDocument } from '../../../shared/crdt/internals.ts';
 import type { BanList } from '../validation/ban-list.ts';
 import type { UpdateValidator } from '../validation/update-validator.ts';
 import type { Digest } from './digest.ts';
@@ -87,9 +88,7 @@ export function createResync({ doc, digest, peers, validator, banList, request }
   function isDue(peer: Peer, state: Progress): boolean {
     // An empty document is fetched from one peer at a time, so that not everyone sends all of it.
     if (state.requestedAt === null)
-      return (
-        doc.store.clients.size > 0 || ![...peers.values()].some((each) => isOpen(each) && isReceiving(each))
-      );
+      return !isEmptyDocument(doc) || ![...peers.values()].some((each) => isOpen(each) && isReceiving(each));
     if (!isOpen(peer) || isReceiving(peer) || peer.connection.queuedBytes > 0) return false;
     return lacksDependencies(peer, state) || staysUnequal(peer, state);
   }

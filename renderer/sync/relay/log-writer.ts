@@ -10,6 +10,7 @@
 import * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { isEmptyDocument } from '../../../shared/crdt/internals.ts';
 import { finishErasure } from '../../../shared/doc/erase.ts';
 import { readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor, Refusal } from '../../../shared/relay/protocol.ts';
@@ -80,7 +81,7 @@ export function writeLog(
   /** The room's quota is used up, and a snapshot may free the space of the records that it replaces. */
   let needsSpace = false;
   /** A newcomer's first upload holds nothing that was written apart, so the others need not treat it as a merge. */
-  let isNewcomer = doc.store.clients.size === 0;
+  let isNewcomer = isEmptyDocument(doc);
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;

@@ -3,6 +3,7 @@
 
 import * as Y from 'yjs';
 import { bisect } from '../../../shared/base/sorted.ts';
+import { clockOf, findItem } from '../../../shared/crdt/internals.ts';
 import type { Id, Place, UpdateFacts } from './read-update.ts';
 
 /** Reading a text ends at 512 (shared/text/rich-text-check.ts); Yjs's recursions end from 2,000 on. */
@@ -23,7 +24,7 @@ function levelOf(doc: Y.Doc, places: UpdateFacts['places'], levels: Map<Place, n
   const way: Place[] = [];
   let level = 0;
   for (let at: Id | null = id; at; ) {
-    const state = Y.getState(doc.store, at.client);
+    const state = clockOf(doc, at.client);
     const place = placeOf(places.get(at.client) ?? [], at.clock);
     // What is there already stands where it stands, whatever is said of it now; and so does the rest of it.
     if (at.clock < state || (place && place.clock < state)) {
@@ -52,12 +53,14 @@ function placeOf(places: readonly Place[], clock: number): Place | null {
   return found && found.clock <= clock ? found : null;
 }
 
-function levelInDocument({ store }: Y.Doc, { client, clock }: Id): number {
+function levelInDocument(doc: Y.Doc, id: Id): number {
+  const parent = findItem(doc, id)?.parent;
   let level = 0;
-  let struct: Y.Item | Y.GC | null = Y.getItem(store, Y.createID(client, clock));
-  while (struct instanceof Y.Item && struct.parent instanceof Y.AbstractType && level < MAX_LEVELS) {
-    struct = struct.parent._item;
-    if (struct) level += 1;
-  }
+  for (
+    let type = parent instanceof Y.AbstractType ? parent.parent : null;
+    type && level < MAX_LEVELS;
+    type = type.parent
+  )
+    level += 1;
   return level;
 }

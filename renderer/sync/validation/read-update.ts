@@ -3,7 +3,8 @@
 // half of the update in the document.
 
 import * as decoding from 'lib0/decoding';
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
+import { clockOf, everyWrite } from '../../../shared/crdt/internals.ts';
 import { count, readContent, skipString, TYPE } from './read-content.ts';
 
 /** Clocks `from` to before `to` of one client. */
@@ -146,9 +147,9 @@ function later(clock: number, length: number): number {
 }
 
 /** Everything it builds on is in the document: Yjs takes all of it in at once. */
-export function isReady({ store }: Y.Doc, { runs, deletes, needs }: UpdateFacts): boolean {
+export function isReady(doc: Y.Doc, { runs, deletes, needs }: UpdateFacts): boolean {
   const reach = new Map<number, number>();
-  const reachOf = (client: number) => reach.get(client) ?? Y.getState(store, client);
+  const reachOf = (client: number) => reach.get(client) ?? clockOf(doc, client);
   for (const { client, from, to } of runs) {
     if (from > reachOf(client)) return false;
     reach.set(client, Math.max(to, reachOf(client)));
@@ -158,19 +159,12 @@ export function isReady({ store }: Y.Doc, { runs, deletes, needs }: UpdateFacts)
 }
 
 /** Something of it is not in the document yet. */
-export function bringsNews(
-  { store }: Y.Doc,
-  { runs, deletes }: Pick<UpdateFacts, 'runs' | 'deletes'>,
-): boolean {
-  if (runs.some(({ client, to }) => to > Y.getState(store, client))) return true;
+export function bringsNews(doc: Y.Doc, { runs, deletes }: Pick<UpdateFacts, 'runs' | 'deletes'>): boolean {
+  if (runs.some(({ client, to }) => to > clockOf(doc, client))) return true;
   return deletes.some(({ client, from, to }) => {
-    const structs = store.clients.get(client);
-    if (!structs || from >= Y.getState(store, client)) return to > from;
-    for (let index = Y.findIndexSS(structs, from); index < structs.length; index += 1) {
-      const struct = structs[index];
-      if (!struct || struct.id.clock >= to) return false;
-      if (!struct.deleted) return true;
-    }
-    return to > Y.getState(store, client);
+    if (from >= clockOf(doc, client)) return to > from;
+    return (
+      to > clockOf(doc, client) || !everyWrite(doc, { client, clock: from }, ({ deleted }) => deleted, to)
+    );
   });
 }

@@ -3,6 +3,7 @@
 // such changes cost 10 s), and would send it on with everything.
 
 import * as Y from 'yjs';
+import { clockOf, watchGaps } from '../../../shared/crdt/internals.ts';
 import type { BanList } from './ban-list.ts';
 import { isTooDeep } from './nesting.ts';
 import type { PeerChange } from './peer-change.ts';
@@ -72,8 +73,7 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
     if (!hasRoomFor(update.byteLength) && !hasRoomFor(newBytes(doc, update)))
       return banList.refuse('document full');
     onChange(change);
-    const { store } = doc;
-    const { pendingStructs, pendingDs } = store;
+    const dropGaps = watchGaps(doc);
     let failed = false;
     try {
       doc.transact(() => {
@@ -95,12 +95,7 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
     }
     since += update.byteLength;
     // A copy that was read from a damaged disk answers with gaps, honestly. Otherwise everything was there to build on.
-    const left = (pendingStructs === null && store.pendingStructs) || (pendingDs === null && store.pendingDs);
-    if (left && !asked) {
-      store.pendingStructs = pendingStructs;
-      store.pendingDs = pendingDs;
-      failed = true;
-    }
+    if (!asked && dropGaps()) failed = true;
     if (failed) banList.strike(change.from, 'failing update');
     else done();
   };
@@ -166,6 +161,6 @@ function newBytes(doc: Y.Doc, update: Uint8Array): number {
   }
 }
 
-function isPartlyHere({ store }: Y.Doc, { runs }: UpdateFacts): boolean {
-  return runs.some(({ client, from }) => from < Y.getState(store, client));
+function isPartlyHere(doc: Y.Doc, { runs }: UpdateFacts): boolean {
+  return runs.some(({ client, from }) => from < clockOf(doc, client));
 }

@@ -30,7 +30,7 @@ import {
   type TextName,
 } from '../slot-sources.ts';
 import { fragment, itemText, writeRichText } from '../texts.ts';
-import { fieldOf } from '../values.ts';
+import { fieldOf, setField } from '../values.ts';
 import type { PlaceFields } from './item-places.ts';
 import { editItem } from './items.ts';
 
@@ -140,7 +140,7 @@ function seedOf(id: ItemId, slot: NewSlot, place: PlaceFields, lines: readonly S
     hashedUpdate(base, (to) => edit(entityIn(to, 'items', id)));
   const parts = [
     write([shell], (entity) => patchEntity(entity, { kind: 'topic', title: slot.title })),
-    write([shell], (entity) => entity.set('duration', slot.duration)),
+    write([shell], (entity) => setField(entity, 'duration', slot.duration)),
     write([shell], (entity) => setMembers(entity, 'presenters', slot.presenters)),
     write([shell], (entity) => patchEntity(entity, place)),
     ...ITEM_TEXTS.map((name) =>

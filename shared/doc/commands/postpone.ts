@@ -1,6 +1,7 @@
 // What becomes of an agenda item that its day has no time for.
 
 import type * as Y from 'yjs';
+import { entriesOf } from '../../crdt/internals.ts';
 import { pick } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
@@ -92,7 +93,7 @@ export function takeBackReturn(doc: Y.Doc, item: ItemId): void {
   const meeting = readMeeting(doc);
   const isUntouched =
     copied.length === shown.length &&
-    [...entity._map.values()].every((field) => isAsMade(field.id)) &&
+    [...entriesOf(entity).values()].every((field) => isAsMade(field.id)) &&
     meeting.proposals.some((each) => each.id === id && each.state === 'open') &&
     !meeting.comments.some((comment) => comment.proposal === id);
   const added = copied.flatMap(({ segments: [first] }) =>

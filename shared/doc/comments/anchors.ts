@@ -1,6 +1,7 @@
 // What ties a comment to its words: the ids of their characters, kept with the comment (RULES.md, D160).
 
 import type * as Y from 'yjs';
+import { keyOfType } from '../../crdt/internals.ts';
 import { MAX_COMMENT, type Passage } from '../../domain/comments/comment.ts';
 import type { ItemId } from '../../domain/ids.ts';
 import { type IdRange, isTuples } from '../../text/crdt/char-ids.ts';
@@ -87,8 +88,8 @@ export function selectWords(text: Y.XmlFragment, ranges: Passage['ranges']): Sel
 
 /** The item and field of a text; `null` for any other text. */
 export function placeOfText(text: Y.XmlFragment): Pick<Passage, 'item' | 'field'> | null {
-  const field = text._item?.parentSub;
-  const item = text.parent?._item?.parentSub;
+  const field = keyOfType(text);
+  const item = keyOfType(text.parent);
   const isOfItem = text.doc && item && entityOf(text.doc, 'items', item) === text.parent;
   return isOfItem && (field === 'prep' || field === 'minutes') ? { item: item as ItemId, field } : null;
 }

@@ -1,9 +1,9 @@
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
+import { clockOf, findItem } from '../../crdt/internals.ts';
 import { MAX_COMMENT } from '../../domain/comments/comment.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import type { IdRange } from '../../text/crdt/char-ids.ts';
 import { findIds, wordsIn } from '../../text/crdt/passages.ts';
-import { findItem } from '../../text/crdt/read/spans.ts';
 import { layoutOf } from '../../text/crdt/read/text-index.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { isRemoved } from '../removal.ts';
@@ -39,8 +39,7 @@ export function standingWords(doc: Y.Doc, [item, field, ids]: Anchor): string {
 export function eraseLateQuotes(doc: Y.Doc): boolean {
   const isErased = ([client, first, length]: IdRange): boolean => {
     for (let clock = first; clock < first + Math.min(length, MAX_COMMENT); clock += 1)
-      if (clock < Y.getState(doc.store, client) && findItem(doc, { client, clock })?.deleted !== false)
-        return true;
+      if (clock < clockOf(doc, client) && findItem(doc, { client, clock })?.deleted !== false) return true;
     return false;
   };
   const late = [...rootOf(doc, 'comments').keys()]

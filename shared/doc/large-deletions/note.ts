@@ -1,6 +1,7 @@
 // Writes the notes of large deletions. Everything here is to be called in the transaction that deletes.
 
 import type * as Y from 'yjs';
+import { keyOfType } from '../../crdt/internals.ts';
 import type { ItemId } from '../../domain/ids.ts';
 import { type CharId, keyOf } from '../../text/crdt/char-ids.ts';
 import { hiddenLines, shownLines, sideEffects } from '../../text/crdt/deletion.ts';
@@ -67,7 +68,7 @@ export function noteDeletion({ text, first, before }: DeletionStart, isCut = fal
     doc,
     changed.filter((line) => isGone(line, layout)),
   );
-  const [id, field] = [text.parent?._item?.parentSub, text._item?.parentSub];
+  const [id, field] = [keyOfType(text.parent), keyOfType(text)];
   if (!(hitsOthers || isMuch(shownLines({ lines: changed }), true)) || !id || !field) return;
   const deletion = { ...PLAIN, ...first, until: nextId(index).clock, ...sideEffects(index, before) };
   const hidden = hiddenLines(index, deletion);

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import type * as Y from 'yjs';
+import { writerOf } from '../../crdt/internals.ts';
 import type { ItemId } from '../../domain/ids.ts';
 import { isCount } from '../../text/crdt/char-ids.ts';
 import { type Deletion, hiddenLines, LEAF, shownLines } from '../../text/crdt/deletion.ts';
@@ -78,7 +79,7 @@ export function textOfNote(doc: Y.Doc, { place }: DeletionNote): SharedText | nu
 export function removedItems(doc: Y.Doc, { items, client }: DeletionNote): ItemId[] {
   return (items as ItemId[]).filter((id) => {
     const item = entityOf(doc, 'items', id);
-    return item?._map.get(REMOVED)?.id.client === client && isRemoved(item);
+    return item && writerOf(item, REMOVED) === client && isRemoved(item);
   });
 }
 

@@ -71,7 +71,7 @@ function writeRow(doc: Y.Doc, row: Row, was: Row | undefined): void {
     if (
       fields.title !== undefined &&
       meta.get('kind') === 'series' &&
-      (meta.get('series') ?? '') === was?.fields.title
+      (fieldOf(meta, 'series') ?? '') === was?.fields.title
     )
       setField(meta, 'series', fields.title);
     write(meta);

@@ -5,7 +5,7 @@ import type * as Y from 'yjs';
 import { compare } from '../../base/sorted.ts';
 import { keysKeeping } from '../order-key.ts';
 import { entityOf, PLAN_ROOTS, rootOf } from '../schema.ts';
-import { fieldOf } from '../values.ts';
+import { fieldOf, setField } from '../values.ts';
 
 /** The order keys of a document's entities, by `root/id`. */
 export type OrderKeys = ReadonlyMap<string, unknown>;
@@ -23,15 +23,15 @@ export function keepOrderKeys(doc: Y.Doc, known: OrderKeys): void {
   for (const root of PLAN_ROOTS) {
     const rows = [...rootOf(doc, root).keys()].flatMap((id) => {
       const entity = entityOf(doc, root, id);
-      return entity?.has('order') ? { id, entity, order: String(entity.get('order')) } : [];
+      return entity?.has('order') ? { id, entity, order: String(fieldOf(entity, 'order')) } : [];
     });
     rows.sort((a, b) => compare(a.order, b.order));
     const lists = Map.groupBy(rows, ({ entity }) =>
-      ['day', 'block', 'parent'].map((name) => entity.get(name)).join(),
+      ['day', 'block', 'parent'].map((name) => fieldOf(entity, name)).join(),
     );
     for (const list of lists.values()) {
       const keys = keysKeeping(list.map(({ id }) => ({ id, key: known.get(`${root}/${id}`) })));
-      for (const [at, { entity }] of list.entries()) entity.set('order', keys[at]);
+      for (const [at, { entity }] of list.entries()) setField(entity, 'order', keys[at]);
     }
   }
 }

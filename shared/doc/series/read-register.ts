@@ -1,6 +1,7 @@
 // What lists and series need to know of a document beyond its record.
 
 import type * as Y from 'yjs';
+import { isOverwrite } from '../../crdt/internals.ts';
 import { commentLines } from '../../domain/comments/notifications.ts';
 import { labelDisputes } from '../../domain/disputes.ts';
 import { sensitiveTranscripts } from '../../domain/files/confidential-quotes.ts';
@@ -217,7 +218,6 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
   ];
 }
 
-/** A map entry has an origin if it replaced an earlier value. */
 function wasUnmarked(entity: Entity): boolean {
-  return entity.get('confidential') === false && Boolean(entity._map.get('confidential')?.origin);
+  return entity.get('confidential') === false && isOverwrite(entity, 'confidential');
 }

@@ -1,8 +1,9 @@
 // When a series repeats, as a multi-value register: a change replaces the versions that its writer has seen, so changes that
 // were made apart stand side by side until somebody chooses.
 
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
 import { compare } from '../../base/sorted.ts';
+import { clockOf } from '../../crdt/internals.ts';
 import {
   formatRecurrence,
   isNewRule,
@@ -68,7 +69,7 @@ export function setRules(doc: Y.Doc, rules: readonly RulePeriod[]): true {
   const version = { revision, periods, ...(Object.keys(newPeriods).length > 0 && { newPeriods }) };
   command(doc, () => {
     versions.clear();
-    versions.set(`${doc.clientID}-${Y.getState(doc.store, doc.clientID)}`, version);
+    versions.set(`${doc.clientID}-${clockOf(doc, doc.clientID)}`, version);
   });
   return true;
 }

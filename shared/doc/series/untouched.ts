@@ -1,4 +1,5 @@
 import type * as Y from 'yjs';
+import { clientsOf, clockOf } from '../../crdt/internals.ts';
 import { isDerivedClient, SEED } from '../../crdt/ranks.ts';
 import { metaOf } from '../schema.ts';
 import { fieldOf } from '../values.ts';
@@ -20,7 +21,7 @@ export function isInSeries(doc: Y.Doc): boolean {
 
 /** A document that only derived writes have made. */
 export function isUntouched(doc: Y.Doc): boolean {
-  return [...doc.store.clients.keys()].every(isDerivedClient);
+  return clientsOf(doc).every(isDerivedClient);
 }
 
 export function followsSeries(doc: Y.Doc): boolean {
@@ -29,8 +30,5 @@ export function followsSeries(doc: Y.Doc): boolean {
 
 /** A number that grows with every change of a series document. */
 export function revisionOf(series: Y.Doc): number {
-  return [...series.store.clients.values()].reduce((sum, structs) => {
-    const last = structs.at(-1);
-    return sum + (last ? last.id.clock + last.length : 0);
-  }, 0);
+  return clientsOf(series).reduce((sum, client) => sum + clockOf(series, client), 0);
 }

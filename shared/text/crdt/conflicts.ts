@@ -2,6 +2,7 @@
 // ordinary edit.
 
 import type * as Y from 'yjs';
+import { findItem } from '../../crdt/internals.ts';
 import { keyOf } from './char-ids.ts';
 import { ALL_DETAILS } from './merge/fields.ts';
 import {
@@ -17,7 +18,6 @@ import {
   type Segment,
   type SharedText,
 } from './model.ts';
-import { findItem } from './read/spans.ts';
 import { indexOf, isStrandText, type TextIndex } from './read/text-index.ts';
 import { spansOf } from './units.ts';
 import { disputedDeletion, keepAction } from './write/actions.ts';

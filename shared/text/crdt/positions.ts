@@ -1,11 +1,12 @@
 // Carets: between a place in a layout and a Y.RelativePosition, which follows its character through splits, joins and moves.
 
 import * as Y from 'yjs';
+import { findItem } from '../../crdt/internals.ts';
 import { textOf } from '../runs.ts';
 import { type CharId, keyOf } from './char-ids.ts';
 import { originalId } from './legacy/overlay.ts';
 import { charsOf, isVisible, type Layout, offsetOf, type Segment, type Strand } from './model.ts';
-import { findItem, markerOf } from './read/spans.ts';
+import { markerOf } from './read/spans.ts';
 import { isStrandText, strandIdOf, type TextIndex } from './read/text-index.ts';
 
 export interface Place {

@@ -1,8 +1,10 @@
+import { idOfType } from '../../../../shared/crdt/internals.ts';
 import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRunSteps } from '../../../../shared/doc/runners.ts';
 import { entityOf, rootOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
+import { writerOfField } from '../../../../shared/doc/values.ts';
 import { readWriters } from '../../../../shared/doc/writers.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
@@ -25,7 +27,8 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
   const items = agendaItems(days).map(({ id }) => id);
   const ticks = [...rootOf(doc, 'attendance').keys()].flatMap((id) => {
     const span = entityOf(doc, 'attendance', id);
-    return span?._item ? { id, client: span._item.id.client, entry: span.get('person') } : [];
+    const made = span && idOfType(span);
+    return made ? { id, client: made.client, entry: span.get('person') } : [];
   });
   const byClient = Map.groupBy(ticks, ({ client }) => client);
   return {
@@ -36,9 +39,7 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
         return [id, { client, name, entry, isOnlyOwn }];
       }),
     ),
-    kindWriters: new Map(
-      people.map(({ id }) => [id, entityOf(doc, 'people', id)?._map.get('kind')?.id.client]),
-    ),
+    kindWriters: new Map(people.map(({ id }) => [id, writerOfField(entityOf(doc, 'people', id), 'kind')])),
     me: personOf(me.user, me.name),
     presses: readRunSteps(doc).flatMap(({ user, by, at, presses }) => {
       const person =

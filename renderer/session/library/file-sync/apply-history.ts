@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import { clockOf } from '../../../../shared/crdt/internals.ts';
 import { checkDocument } from '../../../../shared/doc/check-document.ts';
 import { checkVersion, upgrade } from '../../../../shared/doc/upgrade.ts';
 import { restoreWithheld } from '../../../../shared/doc/without-deleted.ts';
@@ -38,7 +39,7 @@ export function applyHistory(doc: Y.Doc, state: Uint8Array): Applied {
   if (!seen.accepted || version === 'empty' || version === 'broken' || checkDocument(doc).length > 0)
     return 'invalid';
   upgrade(doc);
-  const clock = Y.getState(doc.store, doc.clientID);
+  const clock = clockOf(doc, doc.clientID);
   restoreWithheld(doc, [before, state]);
-  return seen.changed || Y.getState(doc.store, doc.clientID) > clock ? 'changed' : 'unchanged';
+  return seen.changed || clockOf(doc, doc.clientID) > clock ? 'changed' : 'unchanged';
 }

@@ -2,6 +2,7 @@
 
 import * as Y from 'yjs';
 import { fail, ok, type Result } from '../../../../shared/base/result.ts';
+import { clientsOf, clockOf } from '../../../../shared/crdt/internals.ts';
 import { withListedFiles } from '../../../../shared/doc/pasted-files.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { checkVersion } from '../../../../shared/doc/upgrade.ts';
@@ -121,7 +122,7 @@ function dryRun(doc: Y.Doc, state: Uint8Array): Applied | 'unrelated' {
   try {
     const alone = applyHistory(theirs, state);
     if (alone !== 'changed') return alone;
-    if (![...theirs.store.clients.keys()].some((client) => doc.store.clients.has(client))) return 'unrelated';
+    if (!clientsOf(theirs).some((client) => clockOf(doc, client) > 0)) return 'unrelated';
     Y.applyUpdate(merged, Y.encodeStateAsUpdate(doc));
     return applyHistory(merged, state);
   } finally {

@@ -3,6 +3,7 @@
 import { Awareness } from 'y-protocols/awareness';
 import type * as Y from 'yjs';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { clientsOf, everyWrite } from '../../../../shared/crdt/internals.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import { createExchange } from '../../../sync/blobs/exchange.ts';
 import { PROTOCOL } from '../../../sync/direct/messages.ts';
@@ -173,9 +174,12 @@ function watchSize(doc: Y.Doc): { readonly bytes: number; readonly dispose: Disp
 const PART_BYTES = 20;
 
 /** About. Encoding the document would tell exactly, and hold up the window of a large one for a moment. */
-function countBytes({ store }: Y.Doc): number {
+function countBytes(doc: Y.Doc): number {
   let bytes = 0;
-  for (const parts of store.clients.values())
-    for (const part of parts) bytes += PART_BYTES + (part.deleted ? 0 : part.length);
+  for (const client of clientsOf(doc))
+    everyWrite(doc, { client, clock: 0 }, ({ deleted, length }) => {
+      bytes += PART_BYTES + (deleted ? 0 : length);
+      return true;
+    });
   return bytes;
 }

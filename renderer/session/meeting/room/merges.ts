@@ -3,6 +3,7 @@
 import * as Y from 'yjs';
 import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { isEmptyDocument } from '../../../../shared/crdt/internals.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { type Replaced, watchValues } from '../../../../shared/doc/replaced-values.ts';
 import { readWriters } from '../../../../shared/doc/writers.ts';
@@ -76,7 +77,7 @@ export function watchMerges(options: MergeOptions): Dispose {
     begin: ({ session, user: other, name }) => {
       const parted = apartFrom(other);
       // The first copy of a joined meeting is no merge.
-      if (!parted || doc.store.clients.size === 0) return;
+      if (!parted || isEmptyDocument(doc)) return;
       const { since, wasAway } = parted;
       const apart = since === null ? SOON : now() - since;
       const areNew = since === null && !wasAway && (open?.areNew ?? true);

@@ -1,9 +1,11 @@
 import * as Y from 'yjs';
 import { type Delayed, debounce, throttle } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { keyOfType } from '../../../../shared/crdt/internals.ts';
 import { mergeSlots } from '../../../../shared/doc/merge-slots.ts';
 import { rootOf } from '../../../../shared/doc/schema.ts';
 import { convertedRounds } from '../../../../shared/doc/slot-sources.ts';
+import { fieldOf } from '../../../../shared/doc/values.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 
 /** Milliseconds without an edit, so that a line does not move while it is typed. */
@@ -28,7 +30,7 @@ export function keepSlotsMerged(doc: Y.Doc, mayEdit: () => boolean): { isWaiting
       rounds = new Set(convertedRounds(doc));
     for (const type of rounds.size > 0 ? changedParentTypes.keys() : []) {
       if (!(type instanceof Y.Map) || type.parent !== items) continue;
-      for (const id of [type._item?.parentSub, type.get('parent')] as ItemId[]) if (rounds.has(id)) later(id);
+      for (const id of [keyOfType(type), fieldOf(type, 'parent')] as ItemId[]) if (rounds.has(id)) later(id);
     }
   };
   for (const round of rounds) later(round);

@@ -3,10 +3,10 @@
 
 import * as Y from 'yjs';
 import { bisect } from '../../../base/sorted.ts';
+import { findItem } from '../../../crdt/internals.ts';
 import { type CharId, indexInRanges } from '../char-ids.ts';
 import { originalId } from '../legacy/overlay.ts';
 import { type Context, type Edit, offsetOf, type Span } from '../model.ts';
-import { findItem } from '../read/spans.ts';
 import { lastOf, spansOf } from '../units.ts';
 import { type Epoch, toEpoch } from './history.ts';
 

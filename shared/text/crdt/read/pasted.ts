@@ -1,6 +1,7 @@
 // Words that are cut into another text are copied. Where somebody edited the original meanwhile, the copy is disputed too.
 
 import * as Y from 'yjs';
+import { findItem } from '../../../crdt/internals.ts';
 import { textOf } from '../../runs.ts';
 import { idInRanges, indexInRanges, keyOf } from '../char-ids.ts';
 import {
@@ -12,7 +13,6 @@ import {
   type SharedText,
   type Strand,
 } from '../model.ts';
-import { findItem } from './spans.ts';
 
 export interface Original {
   readonly paste: Paste;

@@ -57,10 +57,3 @@ export function indexInText(text: Pick<Y.Text, '_start'>, { client, clock }: Cha
   }
   return -1;
 }
-
-/** The Yjs item that holds an id, which may come from outside. */
-export function findItem(doc: Y.Doc, { client, clock }: CharId): Y.Item | null {
-  if (!(clock >= 0 && clock < Y.getState(doc.store, client))) return null;
-  const item: unknown = Y.getItem(doc.store, Y.createID(client, clock));
-  return item instanceof Y.Item ? item : null;
-}

@@ -1,13 +1,14 @@
 // Inserts, formats and erases characters, and splits a strand between two of them. Characters are named by id.
 
 import * as Y from 'yjs';
+import { findItem } from '../../../crdt/internals.ts';
 import { sameValue } from '../../flatten.ts';
 import { type Formats, type Run, textOf } from '../../runs.ts';
 import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
 import { storedId } from '../legacy/overlay.ts';
 import { runsTogether } from '../merge/words.ts';
 import { type Char, charsOf, isVisible, offsetOf, type Segment } from '../model.ts';
-import { findItem, indexInText } from '../read/spans.ts';
+import { indexInText } from '../read/spans.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { isTyping, noteContext } from './context.ts';
 import { addOverlay, writableText } from './strands.ts';

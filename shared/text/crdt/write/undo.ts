@@ -2,10 +2,10 @@
 // back characters, splits and other records, and lines are blanked, so that what others wrote there keeps its place.
 
 import * as Y from 'yjs';
+import { findItem } from '../../../crdt/internals.ts';
 import type { CharId } from '../char-ids.ts';
 import { isPartOfCopy, overlayOf } from '../legacy/overlay.ts';
 import { CONTEXT, charsOf, DELETION, type Layout, RESTORATION, type SharedText } from '../model.ts';
-import { findItem } from '../read/spans.ts';
 import { cachedIndexOf, isStrandText, strandIdOf } from '../read/text-index.ts';
 import { keepCopies } from './context.ts';
 import { writeDeletion } from './deletions.ts';
