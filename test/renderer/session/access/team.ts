@@ -13,6 +13,7 @@ import { createRelayService } from '../../../../renderer/session/access/relay-se
 import { startBackgroundSync } from '../../../../renderer/session/access/start-background.ts';
 import { createSyncHub } from '../../../../renderer/session/access/sync-hub.ts';
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
+import type { Act } from '../../../../renderer/session/library/lock.ts';
 import { unsentIn } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { readMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { keepFiles } from '../../../../renderer/session/meeting/files/attach-files.ts';
@@ -148,7 +149,8 @@ export async function startDevice(
       if (!decoded.ok) throw new Error(decoded.error.code);
       return joinByInvite(services, decoded.value);
     },
-    edit: editStored(services),
+    /** Like `write`, this stands for a person's own edit in the meeting's page. */
+    edit: (id: MeetingId, act: Act) => editStored(services)(id, act, 'correction'),
     /** Returns the file's hash. */
     attach: async (open: OpenMeeting, file: File): Promise<string> => {
       await keepFiles(open, { ...services, ownZone: 'UTC' as TimeZone }, [file], null);
@@ -158,7 +160,7 @@ export async function startDevice(
     },
     /** Adds a person by that name, as a change that is easy to recognise. */
     write: (id: MeetingId, word: string) =>
-      editStored(services)(id, (doc) => Boolean(addPerson(doc, newId, { name: word }))),
+      editStored(services)(id, (doc) => Boolean(addPerson(doc, newId, { name: word })), 'correction'),
     /** From the disk. `null` while the meeting has not arrived. */
     words: (id: MeetingId): Promise<string | null> =>
       library.read(id).then(
