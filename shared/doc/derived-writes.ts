@@ -38,8 +38,12 @@ export function writeDerived(doc: Y.Doc, edit: (doc: Y.Doc) => unknown, rank: nu
     return;
   }
   const [state, before] = [Y.encodeStateAsUpdate(doc), Y.encodeStateVector(doc)];
-  // Yjs changes the client id of a transaction that also applies an update, as a seed does for a new entity.
-  const run = rank === null ? (copy: Y.Doc) => copy.transact(() => edit(copy)) : edit;
+  const run = (copy: Y.Doc): void =>
+    copy.transact((transaction) => {
+      edit(copy);
+      // Adding a derived entity applies an update, after which Yjs would take these writes for somebody else's.
+      transaction.local = true;
+    });
   const update = hashed(rank, (client) => written([state], client, rank ?? 'over-seeds', run, before));
   Y.applyUpdate(doc, update, IMPORTED);
 }
