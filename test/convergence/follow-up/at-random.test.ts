@@ -192,6 +192,9 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
   expect(first.days[0]?.blocks[0]?.items.map(({ minutes }) => minutes)).toEqual(agreed);
   expect(reader.printed(1, { confidential: true })).not.toMatch(/ZZ|\[x\]|due /);
   expect(latestPublished(first)?.isAmended ?? false).toBe(false);
-  const onDevice = guest.bytes(1) + JSON.stringify(readRecord(guest.doc(1)).publications.map(thaw));
+  // A version is searched unpacked: its base64 may spell one of the words by chance.
+  const { publications } = readRecord(guest.doc(1));
+  const rest = publications.reduce((bytes, { frozen = '' }) => bytes.replace(frozen, ''), guest.bytes(1));
+  const onDevice = rest + JSON.stringify(publications.map(thaw));
   expect(wordsIn(onDevice).filter((word) => !ofGuest.has(word))).toEqual([]);
 });
