@@ -2,6 +2,7 @@
 // Made by open-meeting.ts, always there: a meeting that was never shared has `room: null` and is `alone`.
 
 import type { StoreApi } from 'zustand/vanilla';
+import type { Dispose } from '../../shared/base/disposer.ts';
 import type { Replaced } from '../../shared/doc/replaced-values.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { PeerColour } from '../../shared/domain/people/peer-colour.ts';
@@ -153,6 +154,8 @@ export interface Merge {
   readonly changes: readonly MergedChange[];
   /** Values of this computer that lost against one set apart. */
   readonly replaced?: readonly Replaced[];
+  /** It happened in background sync. Only the changes that replaced a value of this user are listed. */
+  readonly wasClosed?: boolean;
   /** False when small and soon: under 5 changes after less than a minute, and none replaced. */
   readonly worthAStrip: boolean;
 }
@@ -187,6 +190,8 @@ export interface MeetingSync {
   readonly status: StoreApi<SyncStatus>;
   readonly people: StoreApi<People>;
   readonly merges: StoreApi<{ readonly merges: readonly Merge[] }>;
+  /** Adds this user's values that lost in background sync to `merges`, once. Whoever shows the notice calls it. */
+  reportLostValues(): Dispose;
   readonly log: StoreApi<{ readonly lines: readonly LogLine[] }>;
   readonly clock: SharedClock;
   /** Makes a room for a meeting that has none, reachable over `relays`; otherwise adds the relays to its room. */

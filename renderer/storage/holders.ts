@@ -56,6 +56,10 @@ const HOLDERS = {
     erase: ({ db, id, doc, isNew }) => eraseFromEntries(db, id, doc, isNew),
     purge: ({ id }) => forgetEntries(id),
   },
+  lostValues: {
+    erase: ({ db, id }) => db.settings.delete(`lostValues.${id}`),
+    purge: { reason: 'They are among the settings of the meeting.' },
+  },
   // Before the summary is purged, which names the meeting's series.
   settings: {
     tables: ['settings'],

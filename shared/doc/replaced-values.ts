@@ -1,7 +1,7 @@
 // Titles, names and other short fields keep one of two values that people set apart. This finds the ones that lost.
 
 import type * as Y from 'yjs';
-import { entriesOf, followsFrom } from '../crdt/internals.ts';
+import { entriesOf, followsFrom, keyOfType, writerOf } from '../crdt/internals.ts';
 import { type Field, type FieldType, namesWhere } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
@@ -9,12 +9,22 @@ import { isRemoved } from './removal.ts';
 import { ENTITY_ROOTS, type Entity, entityOf, metaOf, rootOf } from './schema.ts';
 import { fieldOf, isOwnValue } from './values.ts';
 import { NUMBERS } from './vote-notes.ts';
+import { readWriters } from './writers.ts';
 
 export interface Replaced {
   readonly was: string;
   readonly now: string;
   /** The field's name if it is a headcount, since a bare number would not say what it counts. */
-  readonly field?: (typeof NUMBERS)[number];
+  readonly field?: (typeof NUMBERS)[number] | undefined;
+}
+
+interface Lost extends Replaced {
+  /** The id of the write that lost. */
+  readonly write: string;
+  /** The id of its entity; '' for the meeting itself. */
+  readonly entity: string;
+  /** The name of whoever set the value that won; '' if it is unknown. */
+  readonly by: string;
 }
 
 /** The types that a user enters, besides typed text. */
@@ -30,6 +40,17 @@ function wordsOf(entity: Entity, field: string): unknown {
 
 /** Notes the values as they are. The result lists those that were overwritten since by somebody who had not seen them. */
 export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
+  const findLost = watch(doc, () => true);
+  return () => findLost().map(({ was, now, field }) => ({ was, now, ...(field && { field }) }));
+}
+
+/** Watches only the values that one user set. */
+export function watchValuesOf(doc: Y.Doc, user: string): () => readonly Lost[] {
+  const writers = readWriters(doc);
+  return watch(doc, (client) => writers.get(client)?.user === user);
+}
+
+function watch(doc: Y.Doc, isWatched: (client: number) => boolean): () => readonly Lost[] {
   const entities = ENTITY_ROOTS.flatMap((root) => {
     const fields = namesWhere(TABLES[root], isEntered);
     return [...rootOf(doc, root).keys()].map((id) => ({ entity: entityOf(doc, root, id), fields }));
@@ -39,7 +60,9 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
     fields.flatMap((field) => {
       if (!entity || !isOwnValue(entity, field)) return [];
       const [was, write] = [wordsOf(entity, field), entriesOf(entity).get(field)?.lastId];
-      return typeof was === 'string' && was !== '' && write ? { entity, field, was, write } : [];
+      return typeof was === 'string' && was !== '' && write && isWatched(write.client)
+        ? { entity, field, was, write }
+        : [];
     }),
   );
   return () =>
@@ -51,6 +74,12 @@ export function watchValues(doc: Y.Doc): () => readonly Replaced[] {
         isOwnValue(entity, field) &&
         !followsFrom(entity, field, write);
       const number = NUMBERS.find((name) => name === field);
-      return isLost && !isRemoved(entity) ? { was, now, ...(number && { field: number }) } : [];
+      if (!isLost || isRemoved(entity)) return [];
+      return {
+        ...{ was, now, ...(number && { field: number }) },
+        write: `${write.client}:${write.clock}`,
+        entity: keyOfType(entity) ?? '',
+        by: readWriters(doc).get(writerOf(entity, field) ?? -1)?.name ?? '',
+      };
     });
 }

@@ -11,6 +11,7 @@ import {
   CHECKPOINT,
   type Checkpoint,
   HEX_32,
+  LOST_VALUES,
   MEMBER,
   normalizeMemory,
   PERSONAL_ROOM,
@@ -37,6 +38,8 @@ const MEETING = {
   'safety.erasing.*': or(v.number(), 0),
   /** Changes that a relay refused, and when. This device lacks them, unless they are its own. */
   'refused:*': REFUSED_CHANGES,
+  /** The lost values of which the user has yet to be told. */
+  'lostValues.*': LOST_VALUES,
   /** The large deletions whose notice the user has dismissed. */
   'deletions.dismissed.*': STRINGS,
   /** Unsubmitted lines by field, and how many erasures they have followed. */

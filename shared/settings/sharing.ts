@@ -133,6 +133,17 @@ export function normalizeMemory(memory: RoomMemory, meeting: MeetingId): RoomMem
   return room ? { ...rest, room: { ...room, invite: { ...room.invite, meeting } } } : memory;
 }
 
+/** The values of this user that lost in background sync (shared/doc/replaced-values.ts), the latest first. */
+export const LOST_VALUES = listOf(
+  v.object({
+    ...{ write: v.string(), entity: v.string(), was: v.string(), now: v.string(), by: NAME },
+    field: maybe(v.string()),
+  }),
+  200,
+);
+
+export type LostValue = v.InferOutput<typeof LOST_VALUES>[number];
+
 /** A change of access whose key rotation is not finished. */
 export const ACCESS_CHANGE = fields({
   /** The meeting that the change was made from, with the keys from before it. */

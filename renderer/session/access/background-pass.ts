@@ -13,6 +13,7 @@ import { createExchange } from '../../sync/blobs/exchange.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { RelayChange } from '../../sync/validation/peer-change.ts';
 import { followFiles } from '../library/files/files.ts';
+import { keepLostValues } from '../library/rooms/lost-values.ts';
 import { keepMemory } from '../library/rooms/memory-keeper.ts';
 import { unsentIn } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
@@ -66,6 +67,7 @@ async function exchange(
   const quarantined = !isEmpty && checkDocument(doc).length > 0;
   const replica = await openReplica(hub, pass.relay, { room: pass.room, stored, meeting, me, quarantined });
   const files = followFiles({ shelf: hub.library.shelf(id), meeting, memory, keeper });
+  const finishLostValues = keepLostValues(hub.library.settings, stored, me().user);
   const off = createDisposer();
   let hasNews = false;
   let quietMs: number = QUIET_MS.backlog;
@@ -102,7 +104,7 @@ async function exchange(
     return succeeded && !quarantined && state === 'saved';
   } finally {
     off.dispose();
-    await Promise.all([replica.close(), summary.finish(), keeper.flush()]);
+    await Promise.all([replica.close(), summary.finish(), keeper.flush(), finishLostValues()]);
   }
 }
 

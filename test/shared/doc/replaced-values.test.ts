@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
-import { watchValues } from '../../../shared/doc/replaced-values.ts';
+import { watchValues, watchValuesOf } from '../../../shared/doc/replaced-values.ts';
 import { changePlan } from '../../../shared/doc/series/change-plan.ts';
 import { rowsOf } from '../../../shared/doc/series/plan-rows.ts';
+import { noteWriter } from '../../../shared/doc/writers.ts';
 import { at } from '../publish/sample-record.ts';
 import { createScene, fork, itemOf, meet } from './peers.ts';
 
@@ -22,6 +23,21 @@ test('of two titles given apart, the one that loses is reported to its writer al
   const now = itemOf(ana, id).title;
   const was = now === 'Finances' ? 'Budget 2027' : 'Finances';
   expect(watches.flatMap((find) => find())).toEqual([{ was, now }]);
+});
+
+test('a user who only held a copy of the title that lost has no loss of their own', () => {
+  const { ana, ben, id } = start();
+  [ben.clientID, ana.clientID] = [1, 2];
+  noteWriter(ana, 2, { user: 'ana', name: 'Ana' });
+  noteWriter(ben, 1, { user: 'ben', name: 'Ben' });
+  editItem(ana, id, { title: 'Budget 2027' });
+  editItem(ben, id, { title: 'Finances' });
+  const watches = ['ben', 'cara'].map((user) => watchValuesOf(ben, user));
+  meet(ana, ben);
+  expect(watches.map((find) => find())).toMatchObject([
+    [{ was: 'Finances', now: 'Budget 2027', entity: id, by: 'Ana' }],
+    [],
+  ]);
 });
 
 test('a title that was changed by somebody who saw it is not, however often', () => {

@@ -26,6 +26,7 @@ import { isUntouched } from '../../../shared/doc/series/untouched.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import { upgrade } from '../../../shared/doc/upgrade.ts';
+import { writerOfField } from '../../../shared/doc/values.ts';
 import { decode, encodeWithoutDeleted } from '../../../shared/doc/without-deleted.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
@@ -309,4 +310,12 @@ describe('D151 occurrences of schema 5', () => {
     for (const doc of [fresh, upgraded])
       expect([metaOf(doc).get('schema'), isUntouched(doc)]).toEqual([SCHEMA_VERSION, true]);
   });
+});
+
+test('the writer of a field is that of the layer that is shown', () => {
+  const doc = derived(1);
+  const writer = () => writerOfField(entityOf(doc, 'items', A), 'title');
+  expect(writer()).toBeGreaterThan(2 ** 52);
+  editItem(doc, A, { title: 'Budget' });
+  expect(writer()).toBe(doc.clientID);
 });

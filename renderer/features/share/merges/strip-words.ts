@@ -33,22 +33,23 @@ export function stripWords(strip: SyncStrip, isViewer = false): StripWords {
         text: nextStep(strip.unreachable ?? null, isViewer),
       };
     case 'merged': {
-      const { authors, returned, changes: list } = strip.merge;
+      const { authors, returned, changes: list, wasClosed } = strip.merge;
 
       // Where they are the ones who came back, it is clear whose changes these are.
       const people = authors.length > returned.length ? authors.length : 0;
       const merged = t('share.notice.merged', { count: list.length, people });
       const [disputed, replaced] = [strip.disputed ?? [], strip.merge.replaced ?? []];
+      const lead =
+        returned.length > 0
+          ? t(strip.merge.areNew ? 'share.notice.joined' : 'share.notice.returned', {
+              names: nameList(returned),
+              count: returned.length,
+            })
+          : t('share.notice.backOnline');
       return {
-        lead:
-          returned.length > 0
-            ? t(strip.merge.areNew ? 'share.notice.joined' : 'share.notice.returned', {
-                names: nameList(returned),
-                count: returned.length,
-              })
-            : t('share.notice.backOnline'),
+        lead: wasClosed ? '' : lead,
         text: [
-          merged,
+          ...(wasClosed ? [] : [merged]),
           ...(disputed.length > 0 ? [t('share.notice.conflicts', { items: nameList(disputed) })] : []),
           ...replaced.slice(0, MAX_REPLACED).map(({ was, now, field }) =>
             t('share.notice.replaced', {

@@ -13,6 +13,10 @@ const SHOWN_FOR = 12_000;
 const TICK = 500;
 const ORDER: readonly SyncStrip['kind'][] = ['offline', 'merged', 'dropped', 'version'];
 
+/** A lost value is reported only once, so its strip is not replaced, and its time runs only while it is the first. */
+const hasLoss = (strip: SyncStrip): boolean =>
+  strip.kind === 'merged' && Boolean(strip.merge.replaced?.length);
+
 export interface ShownStrip {
   readonly strip: SyncStrip | null;
   /** The time stands still while the strip is hovered or has the focus. */
@@ -30,10 +34,12 @@ export function useSyncStrip(): ShownStrip {
     const end = (kind: SyncStrip['kind']) =>
       setDue((list) => list.filter(({ strip }) => strip.kind !== kind));
     const begin = (strip: SyncStrip) => {
-      setDue((list) => [
-        ...list.filter((other) => other.strip.kind !== strip.kind),
-        { strip, left: SHOWN_FOR },
-      ]);
+      setDue((list) =>
+        [
+          ...list.filter((other) => other.strip.kind !== strip.kind || hasLoss(other.strip)),
+          { strip, left: SHOWN_FOR },
+        ].sort((a, b) => ORDER.indexOf(a.strip.kind) - ORDER.indexOf(b.strip.kind)),
+      );
       // Of being offline the chip speaks, once it lasts.
       const { lead, text } = stripWords(strip);
       if (strip.kind !== 'offline') announce(`${lead} ${text}`.trim());
@@ -66,15 +72,17 @@ export function useSyncStrip(): ShownStrip {
     const timer = setInterval(() => {
       if (held.current) return;
       setDue((list) =>
-        list.map((entry) => ({ ...entry, left: entry.left - TICK })).filter((entry) => entry.left > 0),
+        list
+          .map((entry, index) =>
+            index > 0 && hasLoss(entry.strip) ? entry : { ...entry, left: entry.left - TICK },
+          )
+          .filter((entry) => entry.left > 0),
       );
     }, TICK);
     return () => clearInterval(timer);
   }, [waiting]);
 
-  const strip =
-    due.map((entry) => entry.strip).toSorted((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))[0] ??
-    null;
+  const strip = due[0]?.strip ?? null;
   const hold = useCallback((now: boolean) => {
     held.current = now;
   }, []);
@@ -117,6 +125,7 @@ function watchSync(
       const disputed = disputedTitles();
       if (merge.worthAStrip || disputed.length > 0) begin({ kind: 'merged', merge, disputed });
     }),
+    sync.reportLostValues(),
     sync.people.subscribe(({ people }, was) => {
       const other = people.find(
         ({ user, version, liveness }) =>

@@ -13,6 +13,7 @@ import { waitsForSeries } from '../../access/series-link.ts';
 import { watchSeriesRefusals } from '../../access/series-refusals.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
 import { followFiles, type MeetingFiles } from '../../library/files/files.ts';
+import { mergeOfLost, takeLostValues } from '../../library/rooms/lost-values.ts';
 import { keepMemory } from '../../library/rooms/memory-keeper.ts';
 import { type RoomMemory, sameInvite } from '../../library/rooms/room-memory.ts';
 import { readMemory } from '../../library/rooms/shared-meetings.ts';
@@ -87,6 +88,11 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   });
   off.add(monitor.dispose);
 
+  function onMerge(merge: Merge): void {
+    merges.setState({ merges: [...merges.getState().merges, merge].slice(-MERGES_KEPT) });
+    log.add(mergeWords(merge));
+  }
+
   const lifecycle = createConnectionLifecycle({
     source: { stored, meeting },
     relays: services.relays,
@@ -100,10 +106,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     monitor,
     waiting,
     beforeMerge: options.beforeMerge,
-    onMerge: (merge) => {
-      merges.setState({ merges: [...merges.getState().merges, merge].slice(-MERGES_KEPT) });
-      log.add(mergeWords(merge));
-    },
+    onMerge,
     onFailure: (words) => log.add(words),
   });
 
@@ -177,6 +180,10 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     status: monitor.status,
     people: monitor.people,
     merges,
+    reportLostValues: () =>
+      takeLostValues(library.settings, id, (lost) =>
+        onMerge({ id: newId(), at: clock.shared.now(), ...mergeOfLost(meeting.getState(), lost) }),
+      ),
     log: log.store,
     clock: clock.shared,
     share: async (relays) => {

@@ -84,6 +84,7 @@ export function fakeSync(
     setPlace: () => {},
     setCaret: () => {},
     noteTyping: () => {},
+    reportLostValues: () => () => {},
     details: () => details,
     setDetails: (next) => {
       details = { ...details, ...next };

@@ -294,7 +294,7 @@ describe('a reconnect', () => {
 
   test('names a title of this computer that lost against one given apart', async () => {
     const { open, mesh } = await (await start()).openShared();
-    const theirs = Object.assign(new Y.Doc(), { clientID: 2 ** 32 });
+    const theirs = Object.assign(new Y.Doc(), { clientID: 2 ** 32 - 1 });
     Y.applyUpdate(theirs, Y.encodeStateAsUpdate(open.doc));
     editMeta(theirs, { title: 'Theirs' });
     editMeta(open.doc, { title: 'Mine' });
