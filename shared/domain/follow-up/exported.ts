@@ -16,7 +16,7 @@ import { type ActionUpdate, detailsOf } from './updates.ts';
 function named(task: Task, ids: readonly PersonId[], own?: MeetingRegister): readonly NamedPerson[] {
   return ids.flatMap((id) =>
     rosterOf(task, id).people.flatMap((each) =>
-      each.id === id ? { id, name: (own && lineOf(own, id)?.name) || (each.currentName ?? each.name) } : [],
+      each.id === id ? { id, name: (own ? lineOf(own, id)?.name : each.currentName) || each.name } : [],
     ),
   );
 }

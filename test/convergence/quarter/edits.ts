@@ -139,7 +139,7 @@ export const assign: Editor = (open, word) => {
   if (!item || !person) return null;
   return {
     told: `gives ${person.name} the action item "${word}" under ${item.id}`,
-    values: inItem(item.id, `line ${item.id} ${word}`, 'written'),
+    values: { ...inItem(item.id, `line ${item.id} ${word}`, 'written'), [`person ${person.id}`]: ANY },
     act: () => appendAction(open.doc, () => word, item.id, { text: word, assignees: [person.id], due: null }),
   };
 };

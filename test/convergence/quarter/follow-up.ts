@@ -22,7 +22,7 @@ import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { isPast, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { between, pick } from './chance.ts';
 import type { Device } from './device.ts';
-import { ANY, type Oracle } from './oracle.ts';
+import { ANY, asParticipant, type Oracle } from './oracle.ts';
 
 interface Quarter {
   readonly oracle: Oracle;
@@ -120,7 +120,7 @@ export function followUpInReview(quarter: Quarter, device: Device, open: OpenMee
   if (!entry) return;
   const { told, change } = someChange(quarter, device, entry, false);
   quarter.tell(device, `${told} in the review`, open);
-  quarter.oracle.edit(open, { [`review ${entry.id}`]: ANY }, () =>
+  quarter.oracle.edit(open, { ...asParticipant(device, open), [`review ${entry.id}`]: ANY }, () =>
     editIn(device, entries, own)([change], told),
   );
 }

@@ -2,6 +2,7 @@
 // - What an ended meeting says depends on nothing but the edits that a device has, fact by fact.
 // - A fact that edits have set has the value of one that no later edit replaced.
 
+import { readClaims } from '../../../shared/doc/people/read-claims.ts';
 import * as Y from 'yjs';
 import { todayIn } from '../../../renderer/session/series/series-services.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -18,6 +19,12 @@ import { difference, type Facts, factsOf, itemsOf, print } from './facts.ts';
 export const ANY = Symbol('any value');
 /** By fact; `undefined` removes it. */
 export type Values = Readonly<Record<string, string | undefined | typeof ANY>>;
+
+/** Whoever writes in the minutes took part, even if the chair was offline and had not heard of them. */
+export function asParticipant({ services }: Device, { doc }: { doc: Y.Doc }): Values {
+  const own = readClaims(doc)[services.me.user]?.person;
+  return own ? { [`person ${own}`]: ANY } : {};
+}
 
 interface Edit {
   readonly step: number;

@@ -33,7 +33,7 @@ import { type Device, settle, startDevice } from './device.ts';
 import { assign, CORRECTING, type Editor, PLANNING, PREPARED, reword, takeNote } from './edits.ts';
 import { MINUTES } from './facts.ts';
 import { followUpInActions, followUpInList, followUpInReview } from './follow-up.ts';
-import { ANY, Oracle } from './oracle.ts';
+import { ANY, asParticipant, Oracle } from './oracle.ts';
 
 const DATES = Array.from({ length: 6 }, (_, index) => addDays(date('2027-01-05'), 21 * index));
 /** The meetings after these are only planned. */
@@ -214,7 +214,8 @@ export class Quarter {
     const change = editor(open, this.word());
     if (!change) return;
     this.tell(device, change.told, open);
-    this.oracle.edit(open, change.values, change.act);
+    const writer = [takeNote, assign].includes(editor) ? asParticipant(device, open) : {};
+    this.oracle.edit(open, { ...writer, ...change.values }, change.act);
     await new Promise((resolve) => setTimeout(resolve, 50));
     const spreads = open.repeats.offer.getState().parts.length > 0 && chance(45);
     // While the series is being set up, its first meeting needs no offer.

@@ -175,6 +175,10 @@ describe('D151 seeds', () => {
       ['Read the report', 'Old wording'],
       ['Read the report', 'New wording'],
     ],
+    [
+      ['Read the report', 'His wording', 'Bring figures'],
+      ['Read the report', 'His wording', 'Bring figures'],
+    ],
   ])(
     'a reworded preparation line is there once, with what was typed into a stale copy: %j',
     (typed, expected) => {

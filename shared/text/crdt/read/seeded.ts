@@ -1,6 +1,6 @@
 // Which lines of a seeded text are shown. Each version of a standing item's preparation notes brings its own strands, and the
 // seed with the highest rank lists the ones that count. A line of another version stays only if a person has edited it, and then
-// takes the place of the line with the same words.
+// takes the place of its twin: the line with the same words, or else the new wording at its position.
 
 import * as Y from 'yjs';
 import { isDerivedClient, isRankedClient, SEED, seedOf } from '../../../crdt/ranks.ts';
@@ -22,25 +22,43 @@ export function childrenOf(text: SharedText): readonly Y.Item[] {
   const listed = [...new Set(ids)].flatMap((id) => byId.get(id) ?? []);
   /** For each listed line, and before the first, what is shown in its place. */
   const places: Y.Item[][] = [[], ...listed.map((child) => [child])];
-  const unmatched = new Map<number, (string | null)[]>();
+  const others = children.filter((child) => isDerivedClient(child.id.client) && !listed.includes(child));
+  const versions = [...Map.groupBy(others, ({ id }) => id.client).values()];
+  const twins = new Map(versions.flatMap((lines) => findTwins(lines, listed)));
   let at = 0;
   for (const child of children) {
-    const { client, clock } = child.id;
-    if (!isDerivedClient(client)) places[at]?.push(child);
+    const twin = twins.get(child);
+    if (twin) at = twin.at + 1;
     else if (listed.includes(child)) at = listed.indexOf(child) + 1;
-    else {
-      const words = unmatched.get(client) ?? listed.map(seededWords);
-      const twin = words.indexOf(seededWords(child));
-      unmatched.set(client, twin < 0 ? words : words.with(twin, null));
-      // A line without a twin was reworded or removed, and stood after the one before it.
-      at = twin < 0 ? Math.min((clock === 0 ? 0 : at) + 1, listed.length) : twin + 1;
-      const [place, replaced] = [places[at] ?? [], listed[twin]];
-      if (!isEdited(child)) continue;
-      if (replaced && place[0] === replaced && !isEdited(replaced)) place[0] = child;
-      else place.push(child);
-    }
+    if (listed.includes(child) || (twin && !isEdited(child))) continue;
+    const [place, replaced] = [places[at] ?? [], listed[at - 1]];
+    if (twin?.isTwin && replaced && place[0] === replaced && !isEdited(replaced)) place[0] = child;
+    else place.push(child);
   }
   return places.flat();
+}
+
+interface Twin {
+  /** The index of a listed line. Without a twin, it is that of the line before. */
+  readonly at: number;
+  readonly isTwin: boolean;
+}
+
+function findTwins(lines: readonly Y.Item[], listed: readonly Y.Item[]): (readonly [Y.Item, Twin])[] {
+  const unmatched: (string | null)[] = listed.map(seededWords);
+  const same = lines.map((line) => {
+    const at = unmatched.indexOf(seededWords(line));
+    if (at >= 0) unmatched[at] = null;
+    return at;
+  });
+  let at = -1;
+  return lines.map((line, index) => {
+    const twin = same[index] ?? -1;
+    const isReworded = twin < 0 && typeof unmatched[at + 1] === 'string';
+    if (isReworded) unmatched[++at] = null;
+    else if (twin >= 0) at = twin;
+    return [line, { at, isTwin: twin >= 0 || isReworded }];
+  });
 }
 
 /** The ids of the derived strands that are shown now. */
