@@ -6,7 +6,7 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
 import { clockOf, entriesOf, idOfType, type Keyed, putType } from '../crdt/internals.ts';
 import { clientAt, putRanked } from '../crdt/ranks.ts';
-import { IMPORTED } from './origins.ts';
+import { IMPORTED, WRITER } from './origins.ts';
 
 /** How a copy of a document is being written: under the fields' own keys, over the seeds that it has, or as seeds of a rank. */
 export type Derivation = 'plain' | 'over-seeds' | number;
@@ -58,7 +58,7 @@ export function writeRanked(doc: Y.Doc, rank: number, entries: readonly Entry[])
   const write = (transaction: Y.Transaction): void => {
     for (const [type, key, value] of entries) putRanked(transaction, client, type, key, value);
   };
-  Y.transact(doc, write, IMPORTED, false);
+  doc.transact(write, WRITER);
 }
 
 /** Adds an empty text to an entity. Two people who do so while apart get the same text, and not one each. */

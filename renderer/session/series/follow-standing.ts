@@ -1,13 +1,10 @@
 // Lets an open occurrence follow its series while nobody has touched it, and fixes its plan once it is being held.
 
-import { keepAssignees } from '../../../shared/doc/people/keep-assignees.ts';
-import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
-import { restateFields } from '../../../shared/doc/values.ts';
-import { writeAsSeed } from '../../../shared/doc/series/seeds.ts';
 import type * as Y from 'yjs';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { WRITER } from '../../../shared/doc/origins.ts';
+import { keepAssignees } from '../../../shared/doc/people/keep-assignees.ts';
 import { readClaims } from '../../../shared/doc/people/read-claims.ts';
 import { keepSeeded } from '../../../shared/doc/removal.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
@@ -18,6 +15,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { isOwnEdit } from '../library/rooms/unsent.ts';
@@ -57,9 +55,7 @@ export function fixWhenHeld(
 ): Dispose {
   function fix(startedAt: Instant | null): void {
     const [{ meta }, { all }] = [meeting.getState(), registerStoreOf(services.library).getState()];
-    const series = all && seriesOfMeeting(all, id, meta.seriesId)?.document?.series;
-    if (series && series !== meta.series) writeAsSeed(doc, (to) => restateFields(metaOf(to), { series }));
-    fixPlan(doc, startedAt);
+    fixPlan(doc, startedAt, all ? seriesOfMeeting(all, id, meta.seriesId)?.document?.series : '');
     // They took part, even if somebody else has started the meeting without having heard of them.
     const own = readClaims(doc)[services.me.user]?.person;
     if (own) doc.transact(() => keepSeeded(entityOf(doc, 'people', own)), WRITER);

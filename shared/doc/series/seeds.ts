@@ -15,7 +15,7 @@ import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import { STRANDS, seededStrands } from '../../text/crdt/read/seeded.ts';
 import { type Entry, hashedUpdate, writeDerived, writeRanked } from '../derived-writes.ts';
 import { addEntity } from '../entity.ts';
-import { IMPORTED } from '../origins.ts';
+import { IMPORTED, WRITER } from '../origins.ts';
 import { readClaims } from '../people/read-claims.ts';
 import { writeRecord } from '../record.ts';
 import { DROPPED, FLOOR, floorOf, isRemoved, SHOWN } from '../removal.ts';
@@ -39,7 +39,7 @@ import { followsSeries, isInSeries, STANDING } from './untouched.ts';
 
 const META = [...namesWhere(MEETING, ({ carried }) => carried), 'seriesLanguage'];
 /** A seed may delete a person's value in these (`restateFields`), so that value is fixed as well. */
-const RESTATED = ['series', 'voting', 'name', 'kind', 'start'];
+const RESTATED = ['voting', 'name', 'kind', 'start'];
 
 /** The state of a series from which a meeting is derived. */
 export interface Standing {
@@ -146,14 +146,25 @@ export function isPlanFixed(doc: Y.Doc): boolean {
   return floorOf(doc) >= rankOf(TIERS.minuted);
 }
 
-/** Fixes the plan and the people as they are shown. Of two starts that were made apart, the earlier one counts. */
-export function fixPlan(doc: Y.Doc, startedAt: Instant | null = null): void {
+/**
+ * Fixes the plan and the people as they are shown, and the name that the series has by now. Of two starts that were made apart,
+ * the earlier one counts.
+ */
+export function fixPlan(doc: Y.Doc, startedAt: Instant | null = null, seriesName = ''): void {
   const tier = startedAt === null ? TIERS.minuted : Math.max(TIERS.started, tierOf(floorOf(doc)) + 1);
   const order = startedAt === null ? 0 : 2 ** 24 - 1 - (Math.floor(startedAt / MINUTE) % 2 ** 24);
   const meta = metaOf(doc);
+  const series = seriesName || fieldOf(meta, 'series');
+  if (isOwnValue(meta, 'series') && meta.get('series') !== series)
+    doc.transact(() => meta.delete('series'), WRITER);
   writeRanked(doc, rankOf(tier, order), [
     seed(meta, FLOOR, rankOf(tier)),
-    ...valueSeeds(meta, meta, META),
+    ...valueSeeds(
+      meta,
+      meta,
+      META.filter((name) => name !== 'series'),
+    ),
+    seed(meta, 'series', series),
     ...entitiesOf(doc).flatMap(({ root, entity }) => fixedSeeds(root, entity, rankOf(tier))),
   ]);
 }

@@ -2,9 +2,9 @@
 // - What an ended meeting says depends on nothing but the edits that a device has, fact by fact.
 // - A fact that edits have set has the value of one that no later edit replaced.
 
-import { readClaims } from '../../../shared/doc/people/read-claims.ts';
 import * as Y from 'yjs';
 import { todayIn } from '../../../renderer/session/series/series-services.ts';
+import { readClaims } from '../../../shared/doc/people/read-claims.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
