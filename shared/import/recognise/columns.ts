@@ -40,6 +40,22 @@ export function headerOf(row: PageRow): Columns | null {
   return known >= 2 && (known * 2 >= filled.length || isHead) ? withoutDoubles(roles) : null;
 }
 
+const UNIT =
+  /^[([]?(?:in |en )?(h|hrs?|hours?|std|stunden|heures|horas|min(?:s|ute[ns]?|utos)?|h?h:mm)\.?[)\]]?$/i;
+
+/** Joins a heading row and the row of units or subheadings under it. Returns `null` if `row` is no such row. */
+export function joinHeadings(above: PageRow, row: PageRow): PageRow | null {
+  const hasUnits = filledCells(row).every(({ text }) => UNIT.test(text) || /^[-–—]+$/.test(text));
+  if (!hasUnits && !headerOf(row)) return null;
+  const cells = Array.from({ length: Math.max(above.cells.length, row.cells.length) }, (_, i) => {
+    const [upper, lower] = [above.cells[i], row.cells[i]];
+    if (!hasUnits) return (lower?.text ? lower : (upper ?? lower)) ?? [];
+    const unit = UNIT.exec(lower?.text ?? '')?.[1];
+    return upper && unit ? { ...upper, text: `${upper.text} (${unit})` } : (upper ?? []);
+  });
+  return { ...row, cells: cells.flat() };
+}
+
 /** "3", "3.1", "24/101", "b)" */
 export function isNumberCell(text: string): boolean {
   return /^(?:\p{Lu}{0,4}\d{1,4}(?:[./]\d{1,4}){0,2}[.)]?|\(?[a-z][.)])$/u.test(text);

@@ -1,6 +1,9 @@
 // Minutes and tasks that are kept in tables and sheets.
 
 import { expect, test } from 'vitest';
+import { parseEstimate } from '../../../shared/domain/plan/estimate.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { MINUTE } from '../../../shared/domain/time.ts';
 import { importDocument, summaryOf } from './documents.ts';
 import { excelFile } from './office-files.ts';
 
@@ -198,5 +201,31 @@ test.each([
     'attendee false',
     'absent true',
     'absent false',
+  ]);
+});
+
+test.each([
+  ['a title', ['Garden club,,', ',,', 'Topic,Presenter,Minutes'], [1, 2]],
+  ['export details', ['# Exported: 2017-06-27', '# Source: Planner', 'Topic,Presenter,Minutes'], [1, 2]],
+  ['group names', ['Details,,Values', 'Topic,Presenter,Minutes'], [1, 2]],
+  ['dashes', ['Topic,Presenter,Minutes', ',,-'], [1, 2]],
+  ['the unit minutes', ['Topic,Presenter,Time', '-,,min'], [1, 2]],
+  ['the unit hours', ['Topic,Presenter,Duration', ',,(hours)'], [60, 120]],
+])('a row with %s beside the column headings is no item', async (_, head, minutes) => {
+  const { record } = await importDocument('a.csv', [...head, 'Rota,Ann Lee,1', 'Roof,Bo Ek,2'].join('\n'));
+  expect(
+    agendaItems(record.days).map(({ title, duration }) => [title, parseEstimate(duration)?.low]),
+  ).toEqual(['Rota', 'Roof'].map((title, i) => [title, Number(minutes[i]) * MINUTE]));
+});
+
+test.each([
+  ['Time,,Topic,Presenter', 'Start,End,,'],
+  ['Time,,Agenda item,', 'Start,End,Topic,Presenter'],
+  ['Start,End,Topic,Presenter', 'hh:mm,hh:mm,,'],
+])('the heading rows "%s" and "%s" name the columns together', async (...head) => {
+  const { record } = await importDocument('a.csv', [...head, '9:00,9:10,Rota,Ann Lee'].join('\n'));
+  expect(record.people).toMatchObject([{ name: 'Ann Lee' }]);
+  expect(agendaItems(record.days)).toMatchObject([
+    { title: 'Rota', duration: '10', presenters: [record.people[0]?.id] },
   ]);
 });

@@ -12,6 +12,7 @@ import {
   guessColumns,
   hasTasksOfTopics,
   headerOf,
+  joinHeadings,
   withLengths,
   withNumbers,
 } from '../columns.ts';
@@ -35,11 +36,13 @@ export function createTableReader(
   let columns: Columns = [];
   let heads: readonly string[] = [];
   let list = listOfRows([]);
+  let headerAbove: PageRow | null = null;
   return readTable;
 
   function readTable(piece: PageTable): void {
     const table = piece.written ?? piece;
     list = listOfRows(table.rows);
+    headerAbove = null;
     const isWider = ({ cells }: PageRow): boolean =>
       cells.slice(columns.length).some(({ text }) => text !== '');
     if (findHeader(table) === null && table.rows.some(isWider)) {
@@ -64,12 +67,15 @@ export function createTableReader(
     const { line } = row;
     const [first, second, third] = filledCells(row);
     if (!first) return;
-    const header = headerOf(row);
+    const joined = headerAbove && joinHeadings(headerAbove, row);
+    headerAbove = null;
+    const header = (joined && headerOf(joined)) ?? headerOf(row);
     const day = second ? null : readDayLabel(first.text);
     if (header) {
       columns = withLengths(withNumbers(header, table), table);
-      heads = row.cells.map((cell) => cell.text);
-      for (const head of heads) report.read(line, head, 'column heading');
+      heads = (joined ?? row).cells.map((cell) => cell.text);
+      for (const { text } of row.cells) report.read(line, text, 'column heading');
+      headerAbove = joined ?? row;
     } else if (!second && moderatorLabel(first.text) > 0) builder.startModerators(first.nodes, line);
     else if (second && !third && MODERATOR.test(first.text) && namesChair(row)) {
       report.read(line, first.text, 'moderator');
