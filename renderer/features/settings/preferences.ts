@@ -1,6 +1,7 @@
 // The user's preferences on this device, as a store that saves each change.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { currentRegion, setRegion } from '../../../shared/domain/calendar/region.ts';
 import { readSetting, type SettingValue } from '../../../shared/settings/settings.ts';
@@ -39,7 +40,7 @@ export async function loadPreferences(
   // What is heard while writes are under way is older than what was typed since.
   let writing = 0;
   values.watch(KEY, (next) => {
-    if (writing > 0 || same(next, store.getState())) return;
+    if (writing > 0 || shallow(next, store.getState())) return;
     following = true;
     store.setState(next);
     following = false;
@@ -55,10 +56,6 @@ export async function loadPreferences(
       });
   });
   return store;
-}
-
-function same(a: Preferences, b: Preferences): boolean {
-  return (Object.keys(a) as (keyof Preferences)[]).every((key) => a[key] === b[key]);
 }
 
 /** Sets the regional formats, and puts the look on the root element, where tokens.css reads it. */

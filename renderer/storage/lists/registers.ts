@@ -1,6 +1,7 @@
 // The registers of all meetings, live: what is kept beside the documents, without those that were deleted. A change of one
 // meeting reads its register alone; those of the others stay the same objects, for screens to tell by.
 
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { withCurrentNames } from '../../../shared/domain/people/current-names.ts';
@@ -114,10 +115,5 @@ function listed(held: ReadonlyMap<MeetingId, Held>): Registers {
 }
 
 function isSame(a: AllRegisters, b: AllRegisters): boolean {
-  const [first, second] = [a, b].map(({ registers, series }) => [...registers, ...series]);
-  return (
-    a.missing === b.missing &&
-    first?.length === second?.length &&
-    (first ?? []).every((register, at) => register === second?.[at])
-  );
+  return a.missing === b.missing && shallow(a.registers, b.registers) && shallow(a.series, b.series);
 }

@@ -1,6 +1,7 @@
 // Joins the editor of a text with the presence of the meeting: other people's carets in, one's own out.
 
 import { useMemo } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { CaretSource, PeerCaret } from '../../../editor/carets/caret-source.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
@@ -27,10 +28,7 @@ export function useCaretSource(item: ItemId, field: Caret['field']): CaretSource
         const offs = [
           sync.people.subscribe(({ people }, was) => {
             const [next, before] = [here(people), here(was.people)];
-            if (
-              next.length !== before.length ||
-              next.some((caret, index) => !sameCaret(caret, before[index]))
-            )
+            if (next.length !== before.length || next.some((caret, index) => !shallow(caret, before[index])))
               listener();
           }),
           follow.state.subscribe(listener),
@@ -50,10 +48,4 @@ export function useCaretSource(item: ItemId, field: Caret['field']): CaretSource
     };
     return source;
   }, [sync, follow, item, field]);
-}
-
-function sameCaret(one: PeerCaret, other: PeerCaret | undefined): boolean {
-  return (
-    other !== undefined && (Object.keys(one) as (keyof PeerCaret)[]).every((key) => one[key] === other[key])
-  );
 }

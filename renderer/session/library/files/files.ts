@@ -1,6 +1,7 @@
 // What this computer knows of the bytes of a meeting's attachments: which are here, which come, and which are missing and
 // why. The document only names them, by the SHA-256 of what is in them (lowercase hex). Small ones come by themselves.
 
+import { equalityDeep } from 'lib0/function';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer, type Dispose } from '../../../../shared/base/disposer.ts';
 import { isSha256, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
@@ -161,7 +162,7 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
       [...listed.keys()].map((sha256) => [sha256, stateOf(sha256, all.has(sha256), isConnected)]),
     );
     markLost(next);
-    if (!sameStates(before, next)) states.setState(next, true);
+    if (!equalityDeep(before, next)) states.setState(next, true);
   };
 
   const update = (): void => {
@@ -259,15 +260,4 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
 
 function isSmall({ size, type }: Attachment): boolean {
   return size !== null && size <= (type.startsWith('image/') ? SMALL_PICTURE : SMALL_FILE);
-}
-
-function sameStates(a: ReadonlyMap<string, FileState>, b: ReadonlyMap<string, FileState>): boolean {
-  const same = (one: FileState | undefined, other: FileState) =>
-    one !== undefined &&
-    one.here === other.here &&
-    one.isLost === other.isLost &&
-    one.copies === other.copies &&
-    one.fetched === other.fetched &&
-    one.problem === other.problem;
-  return a.size === b.size && [...b].every(([sha256, state]) => same(a.get(sha256), state));
 }

@@ -1,5 +1,6 @@
 // What other people do, in words: "writing here", "reading Archive formats", "last seen 8 s ago, reconnecting". Pure.
 
+import { equalBytes } from '../../../../shared/base/equal-bytes.ts';
 import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
@@ -17,9 +18,7 @@ export function itemOf({ caret, item }: WhereAbouts): ItemId | null {
 
 export function doingOf({ caret }: WhereAbouts): Doing {
   if (!caret) return 'reading';
-  const { anchor, head } = caret;
-  const same = anchor.length === head.length && anchor.every((byte, index) => byte === head[index]);
-  return same ? 'writing' : 'selecting';
+  return equalBytes(caret.anchor, caret.head) ? 'writing' : 'selecting';
 }
 
 const VIEWS = ['plan', 'run', 'actions', 'publish', 'history'] as const;

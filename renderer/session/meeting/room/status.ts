@@ -1,6 +1,7 @@
 // From what the connections say to what is true for the person: pure, time is passed in. Honest before it is hopeful:
 // nobody is called live before something was exchanged, nor after nothing was heard for a few seconds.
 
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
 import type { ProxyProblem } from '../../../../shared/relay/probe.ts';
@@ -118,7 +119,7 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
     lacksChanges: facts.lacksChanges,
     isRefusedElsewhere: facts.isRefusedElsewhere,
   };
-  return { ...memory, status: sameStatus(before.status, status) ? before.status : status };
+  return { ...memory, status: shallow(before.status, status) ? before.status : status };
 }
 
 interface Around {
@@ -244,8 +245,4 @@ function sinceWhen(before: SyncStatus, state: SyncState, now: Instant): Instant 
   if (state === 'alone' || state === 'live' || state === 'looking') return null;
   if (before.since !== null) return before.since;
   return state === 'degraded' && before.state === 'live' ? null : now;
-}
-
-function sameStatus(a: SyncStatus, b: SyncStatus): boolean {
-  return (Object.keys(b) as (keyof SyncStatus)[]).every((key) => a[key] === b[key]);
 }
