@@ -19,10 +19,10 @@ import {
   session,
   shell,
 } from 'electron';
+import { IMPORT_EXTENSIONS } from '../shared/import/import-formats.ts';
 import { DEFAULT_FOLDER_NAME } from './backups/backup-files.ts';
 import { startCalendar } from './calendar/start-calendar.ts';
 import { backupHandlers } from './ipc/backup-handlers.ts';
-import { MEETING_EXTENSIONS } from './ipc/file-filters.ts';
 import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
 import { folderHandlers } from './ipc/folder-handlers.ts';
 import { handleRequests } from './ipc/handle.ts';
@@ -112,7 +112,7 @@ async function boot(): Promise<void> {
     main?.show();
   });
   app.on('second-instance', (_event, argv, folder) => {
-    handed.add(filesInArguments(argv.slice(1), folder, MEETING_EXTENSIONS));
+    handed.add(filesInArguments(argv.slice(1), folder, IMPORT_EXTENSIONS));
     showFor(argv);
   });
   app.on('web-contents-created', (_event, contents) => {
@@ -133,7 +133,7 @@ async function boot(): Promise<void> {
   app.on('window-all-closed', () => {
     if (process.platform !== 'darwin') app.quit();
   });
-  handed.add(filesInArguments(process.argv.slice(1), process.cwd(), MEETING_EXTENSIONS));
+  handed.add(filesInArguments(process.argv.slice(1), process.cwd(), IMPORT_EXTENSIONS));
 
   const [dictionaries] = await Promise.all([dictionarySource(log.writeError), app.whenReady()]);
   // First, because a session starts looking for dictionaries as soon as it exists.

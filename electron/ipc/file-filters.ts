@@ -16,11 +16,8 @@ const FILTERS: ReadonlyMap<string, MessageKey> = new Map([
   ['txt', 'desktop.filter.txt'],
 ]);
 
-/** What the import dialog offers. The extensions are also those that the system hands over at a double click. */
-export const MEETING_EXTENSIONS: readonly string[] = IMPORT_EXTENSIONS;
-
 export const openFilters = (): FileFilter[] => [
-  { name: t('desktop.filter.supported'), extensions: [...MEETING_EXTENSIONS] },
+  { name: t('desktop.filter.supported'), extensions: [...IMPORT_EXTENSIONS] },
   { name: t('desktop.filter.all'), extensions: ['*'] },
 ];
 

@@ -16,7 +16,6 @@ import { eraseEverywhere, type Purge, purgeEverywhere } from './holders.ts';
 import { adoptSigningKeys, readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { derive, derivedTables, putDerived } from './lists/derived.ts';
-import { updateIndex } from './lists/indexer.ts';
 import { readLogEnd, refreshIndex, watchMeetings } from './lists/meeting-index.ts';
 import type { MeetingSummary } from './lists/meeting-summary.ts';
 import { type AllRegisters, watchRegisters } from './lists/registers.ts';
@@ -89,8 +88,6 @@ export interface Library extends Deletions {
   /** After the database was cleared, stores what this window and the copies still have. Nothing is saved until then. */
   storeAgain(): Promise<void>;
   readonly holdRoom: MemoryCopy['holdRoom'];
-  /** Makes the list anew from the documents. */
-  rebuildIndex(): Promise<void>;
   close(): void;
 }
 
@@ -319,7 +316,6 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     reconnect,
     storeAgain,
     holdRoom: memory.holdRoom,
-    rebuildIndex: () => updateIndex(db, now()),
     close: () => {
       connection.stop();
       memory.stop();

@@ -115,17 +115,3 @@ export function valueProblem(field: string, value: unknown): 'field' | 'too-long
     ? 'too-long'
     : null;
 }
-
-const WORDS: Readonly<Record<DocProblem['kind'], string>> = {
-  version: 'its version could not be read',
-  replaced: 'parts of it were replaced by something else',
-  text: 'texts were missing or replaced by something else',
-  field: 'fields held what they cannot hold',
-  'too-long': 'texts were far too long',
-  'too-many': 'it was flooded with entries',
-};
-
-/** For people: "its version could not be read, it was flooded with entries". */
-export function problemWords(problems: readonly DocProblem[]): string {
-  return [...new Set(problems.map(({ kind }) => WORDS[kind]))].join(', ');
-}

@@ -1,5 +1,4 @@
 import { answerJob } from '../worker-job.ts';
-import type { IndexJob } from './indexer.ts';
-import { rebuildIndex, refreshIndex } from './meeting-index.ts';
+import { refreshIndex } from './meeting-index.ts';
 
-answerJob((db, { anew }: IndexJob) => (anew === null ? refreshIndex(db) : rebuildIndex(db, anew)));
+answerJob((db) => refreshIndex(db));

@@ -73,33 +73,6 @@ async function isBehind(db: LibraryDb, id: MeetingId, through: number): Promise<
   return !cached || cached.through < through || cached.form !== DERIVED_FORM;
 }
 
-/** Throws the caches away and makes them from the documents, those included whose meeting row is lost. */
-export async function rebuildIndex(db: LibraryDb, now: Instant): Promise<void> {
-  await Promise.all(derivedTables(db).map((table) => table.clear()));
-  for (const id of await findDocuments(db)) {
-    await db.transaction('rw', db.meetings, async () => {
-      if (!(await db.meetings.get(id))) await db.meetings.add({ id, createdAt: now, deletedAt: null });
-    });
-  }
-  await refreshIndex(db);
-}
-
-async function findDocuments(db: LibraryDb): Promise<ReadonlySet<MeetingId>> {
-  const ids = new Set<MeetingId>();
-  for (const [table, index] of [
-    [db.updates, '[meeting+seq]'],
-    [db.snapshots, '[meeting+through]'],
-  ] as const) {
-    // From one meeting to the next, without reading the rows between.
-    let row = await table.orderBy(index).first();
-    while (row) {
-      ids.add(row.meeting);
-      row = await table.where(index).above([row.meeting, Number.POSITIVE_INFINITY]).first();
-    }
-  }
-  return ids;
-}
-
 export async function readLogEnd(
   db: LibraryDb,
   id: MeetingId,

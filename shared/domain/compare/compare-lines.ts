@@ -23,11 +23,6 @@ const MAX_PAIRS = 10_000;
 /** How alike two lines have to be to be one line that was changed; 0 to 1. */
 const ALIKE = 0.4;
 
-/** In the order of `after`; what was removed stands where it had been. */
-export function compareLines(before: readonly Line[], after: readonly Line[]): Change[] {
-  return linesChanged(alignLines(before, after));
-}
-
 export function linesChanged(pairs: readonly LinePair[]): Change[] {
   return pairs.flatMap(({ before: old, after: now }) => {
     if (old === null) return { kind: 'added', before: '', after: now.words } as const;
@@ -36,7 +31,7 @@ export function linesChanged(pairs: readonly LinePair[]): Change[] {
   });
 }
 
-/** All lines of both lists, those that are the same among them, in the order of `compareLines`. */
+/** All lines of both lists, in the order of `after`. A removed line stands where it had been. */
 export function alignLines<L extends Line>(before: readonly L[], after: readonly L[]): LinePair<L>[] {
   let start = 0;
   let [endBefore, endAfter] = [before.length, after.length];

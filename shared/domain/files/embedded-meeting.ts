@@ -1,10 +1,7 @@
 // A PDF that can be reopened carries a `.quorum` bundle as an embedded file. The bundle is a zip archive and is stored
 // without a filter, so finding it takes no PDF parser.
 
-import { BUNDLE_TYPE } from './file-kinds.ts';
-
 export const EMBEDDED_NAME = 'meeting.quorum';
-export const EMBEDDED_TYPE: string = BUNDLE_TYPE;
 
 /** Without the signs that a PDF name may escape. Earlier releases wrote `application/x-quorum`. */
 const SUBTYPES = ['vnd.quorum', 'x-quorum'].map((name) =>

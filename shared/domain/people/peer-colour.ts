@@ -6,11 +6,6 @@ export function initials(name: string): string {
   return (first + last).toLocaleUpperCase();
 }
 
-/** The name with an English fallback. The interface uses the translated one in shared/i18n. */
-export function shownName(name: string): string {
-  return name.trim() === '' ? 'Somebody' : name;
-}
-
 export type PeerColour = 1 | 2 | 3 | 4 | 5 | 6;
 
 const COLOURS: readonly PeerColour[] = [1, 2, 3, 4, 5, 6];

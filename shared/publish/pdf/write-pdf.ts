@@ -2,7 +2,8 @@
 // with its WebAssembly build in a worker.
 
 import { strToU8 } from 'fflate';
-import { EMBEDDED_NAME, EMBEDDED_TYPE } from '../../domain/files/embedded-meeting.ts';
+import { EMBEDDED_NAME } from '../../domain/files/embedded-meeting.ts';
+import { BUNDLE_TYPE } from '../../domain/files/file-kinds.ts';
 import type { Instant } from '../../domain/time.ts';
 import type { Exported, ExportWarning } from '../exported.ts';
 import { cleanText } from '../html-text.ts';
@@ -97,7 +98,7 @@ async function typeset(
     font: fonts.textFont,
     width,
     height,
-    embedded: embedded && { name: EMBEDDED_NAME, type: EMBEDDED_TYPE },
+    embedded: embedded && { name: EMBEDDED_NAME, type: BUNDLE_TYPE },
     logo: await data.blocks(doc.logo ? [doc.logo] : [], LOGO_ROOM),
     masthead: await mapInOrder(doc.masthead, line),
     footer: { lines: await mapInOrder(doc.footer, line), page: t('page'), pageOf: t('pageOf'), pagesAfter },

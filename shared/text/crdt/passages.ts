@@ -58,15 +58,6 @@ function spansOf(layout: Layout, client: number): readonly (readonly [Placed, nu
   return spansByClient.get(layout)?.get(client) ?? [];
 }
 
-/** What stands between two places, line by line. */
-export function rangesBetween({ lines }: Layout, start: Place, end: Place): LineRange[] {
-  return lines.slice(start.line, end.line + 1).flatMap(({ spans }, i): LineRange[] => {
-    const line = start.line + i;
-    const [from, to] = [i === 0 ? start.offset : 0, line === end.line ? end.offset : textOf(spans).length];
-    return from < to ? [[line, from, to]] : [];
-  });
-}
-
 export function idsIn({ lines }: Layout, ranges: readonly LineRange[]): IdRange[] {
   const chars = ranges.flatMap(([line, from, to]) => charsOf(lines[line]?.spans ?? [], from, to));
   return toRanges(chars.filter(({ ghost }) => ghost !== 'seam').map(storedId));

@@ -6,6 +6,7 @@ import { doubtedTime } from '../../../renderer/storage/doubted-time.ts';
 import { type Library, openLibrary } from '../../../renderer/storage/library.ts';
 import { type DatabasePlace, LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { derive } from '../../../renderer/storage/lists/derived.ts';
+import { updateIndex } from '../../../renderer/storage/lists/indexer.ts';
 import type { MeetingSummary } from '../../../renderer/storage/lists/meeting-summary.ts';
 import { compact } from '../../../renderer/storage/log/compaction.ts';
 import type { StoredMeeting } from '../../../renderer/storage/log/stored-meeting.ts';
@@ -409,7 +410,8 @@ describe('a meeting that was joined', () => {
     await expect(library.duplicate(JOINED)).rejects.toThrow(/hasn’t synced yet/);
     expect(await compact(db, JOINED, { minRows: 0 })).toBe('not-needed');
     const before = await nextList(library, (list) => list.length === 1);
-    await library.rebuildIndex();
+    await db.summaries.clear();
+    await updateIndex(db);
     expect(await nextList(library, (list) => list.length === 1)).toEqual(before);
   });
 
@@ -550,13 +552,13 @@ describe('the index', () => {
 
   test('can be made anew from the documents alone', async () => {
     const { library, db } = await openTestLibrary();
-    const [one, two] = [await library.create(initMeeting('One')), await library.create(initMeeting('Two'))];
+    await library.create(initMeeting('One'));
+    const two = await library.create(initMeeting('Two'));
     await compact(db, two, { minRows: 1 });
     await compact(db, two, { minRows: 0 });
     const before = await nextList(library, (list) => list.length === 2);
     await db.summaries.clear();
-    await db.meetings.delete(one);
-    await library.rebuildIndex();
+    await updateIndex(db);
     expect(await nextList(library, (list) => list.length === 2)).toEqual(before);
   });
 });

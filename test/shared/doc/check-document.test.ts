@@ -6,7 +6,6 @@ import {
   MAX_ENTRIES,
   MAX_FIELD,
   META_FIELDS,
-  problemWords,
 } from '../../../shared/doc/check-document.ts';
 import { duplicateItem } from '../../../shared/doc/commands/duplicate-item.ts';
 import { removeItem } from '../../../shared/doc/commands/items.ts';
@@ -184,16 +183,4 @@ describe('checking a document', () => {
     for (const way of reading) expect(way).not.toHaveBeenCalled();
     vi.restoreAllMocks();
   }, 30_000);
-
-  test('says in words what it found, each once', () => {
-    const problem = { root: 'items', id: 'x', field: 'title' } as const;
-    const found: DocProblem[] = [
-      { kind: 'field', ...problem },
-      { kind: 'field', ...problem },
-      { kind: 'text', ...problem },
-    ];
-    expect(problemWords(found)).toBe(
-      'fields held what they cannot hold, texts were missing or replaced by something else',
-    );
-  });
 });

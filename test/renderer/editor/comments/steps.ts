@@ -5,8 +5,11 @@ import { selectWords } from '../../../../shared/doc/comments/anchors.ts';
 import { readThreads } from '../../../../shared/doc/comments/read-threads.ts';
 import type { CommentId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
-import { rangesBetween } from '../../../../shared/text/crdt/passages.ts';
+import type { Layout } from '../../../../shared/text/crdt/model.ts';
+import type { LineRange } from '../../../../shared/text/crdt/passages.ts';
+import type { Place } from '../../../../shared/text/crdt/positions.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import { textOf } from '../../../../shared/text/runs.ts';
 import { newId, present } from '../../../shared/doc/peers.ts';
 import type { Peer } from '../merge/peer.ts';
 
@@ -15,6 +18,15 @@ export const signed = ({ doc }: Peer, at = 1) => ({
   at: at as Instant,
   author: `peer${doc.clientID}` as PersonId,
 });
+
+/** What stands between two places, line by line. */
+function rangesBetween({ lines }: Layout, start: Place, end: Place): LineRange[] {
+  return lines.slice(start.line, end.line + 1).flatMap(({ spans }, i): LineRange[] => {
+    const line = start.line + i;
+    const [from, to] = [i === 0 ? start.offset : 0, line === end.line ? end.offset : textOf(spans).length];
+    return from < to ? [[line, from, to]] : [];
+  });
+}
 
 /** On the selection. */
 export function comment(peer: Peer, fields: { text?: string; replacement?: string } = {}): CommentId {

@@ -176,7 +176,6 @@ test('meetings that have not arrived are counted once, and those deleted here no
   await edit(id, (doc) => setMembership(doc, [unshared, listed], true));
   for (const each of [listed, linked, foreign, taskListId(id)]) await library.join(each, '', (kept) => kept);
   await library.remove(first);
-  await library.rebuildIndex();
   expect(missingCount(id, (await find(id)).all, (each) => each !== foreign)).toBe(3);
 });
 

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compareLines } from '../../../../shared/domain/compare/compare-lines.ts';
+import { alignLines, type Line, linesChanged } from '../../../../shared/domain/compare/compare-lines.ts';
 
+const compareLines = (before: readonly Line[], after: readonly Line[]) =>
+  linesChanged(alignLines(before, after));
 const lines = (words: readonly string[]) => words.map((word) => ({ words: word, id: null }));
 const compare = (before: readonly string[], after: readonly string[]) =>
   compareLines(lines(before), lines(after)).map(({ kind, before: from, after: to }) =>

@@ -6,8 +6,8 @@ import {
   peerColour,
   peerMarks,
   pickColour,
-  shownName,
 } from '../../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
 
 describe('an avatar', () => {
   test('shows the first letters of the first and the last name', () => {
