@@ -155,7 +155,7 @@ export function fixPlan(doc: Y.Doc, startedAt: Instant | null = null, seriesName
   const order = startedAt === null ? 0 : 2 ** 24 - 1 - (Math.floor(startedAt / MINUTE) % 2 ** 24);
   const meta = metaOf(doc);
   const series = seriesName || fieldOf(meta, 'series');
-  if (isOwnValue(meta, 'series') && meta.get('series') !== series)
+  if (isOwnValue(meta, 'series') && fieldOf(meta, 'series') !== series)
     doc.transact(() => meta.delete('series'), WRITER);
   writeRanked(doc, rankOf(tier, order), [
     seed(meta, FLOOR, rankOf(tier)),

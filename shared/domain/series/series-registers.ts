@@ -108,3 +108,11 @@ export function nextDates(
 export function isPast({ isOver, lastDay }: MeetingRegister, today: CalendarDate): boolean {
   return isOver === true || (lastDay ?? today) < today;
 }
+
+/** Minutes keep the name that their series had when the meeting was held. */
+export function keepsSeriesName(
+  { isPublished, isHeld, firstDay }: MeetingRegister,
+  today: CalendarDate,
+): boolean {
+  return isPublished === true || (isHeld === true && (firstDay ?? today) <= today);
+}

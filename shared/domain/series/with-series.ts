@@ -15,7 +15,7 @@ import { advance, formatRecurrence } from './recurrence.ts';
 import { type ReviewedTask, reviewOf } from './review.ts';
 import { seriesCalls } from './series-calls.ts';
 import { currentRule, EMPTY_PLAN } from './series-plan.ts';
-import type { Series } from './series-registers.ts';
+import { keepsSeriesName, type Series } from './series-registers.ts';
 import { scheduleOfSeries } from './series-schedule.ts';
 
 /**
@@ -42,13 +42,12 @@ export function withSeries(
   const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own);
   const followUp = exportedFollowUp(own, series, tasks);
   const calls = seriesCalls(own, series);
-  const isHeld = own.isPublished || (own.isHeld && (own.firstDay ?? today) <= today);
   return {
     ...withApprovals(result, own, series),
     meta: {
       ...record.meta,
-      // Minutes keep the name that the series had when the meeting was held.
-      series: (isHeld && record.meta.series) || series.document?.series || record.meta.series,
+      series:
+        (keepsSeriesName(own, today) && record.meta.series) || series.document?.series || record.meta.series,
       ...(repeat && { repeat }),
       ...(tracker !== undefined && { tracker }),
     },

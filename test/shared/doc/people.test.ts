@@ -194,7 +194,7 @@ test('D143: somebody who was removed stays so when they return, answer or rename
   expect(names(doc)).toEqual([]);
 });
 
-test('D144: references follow a merge, and return when it is undone or taken back', () => {
+test('D144 D145: references follow a merge, and return when it is undone or taken back', () => {
   const { doc, talk, assign, mention } = scene();
   const [bob, robert] = [addPerson(doc, newId, { name: 'Bob', email: 'bob@example.org' }), mention('Robert')];
   setPresenters(doc, talk, [bob]);

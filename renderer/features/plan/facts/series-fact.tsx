@@ -1,11 +1,14 @@
 import { ChevronDown, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
+import { keepsSeriesName } from '../../../../shared/domain/series/series-registers.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { leaveSeries, nameSeries } from '../../../session/series/repeat.ts';
 import { useEditableDocument, useEditableSeries, useSeriesOf } from '../../../session/series/use-series.ts';
+import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
-import { IconButton } from '../../../ui/controls/button.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -22,6 +25,7 @@ export function SeriesFact(): ReactNode {
   const meta = useMeeting((meeting) => meeting.meta);
   const series = useSeriesOf(open.id, meta.seriesId);
   const document = useEditableDocument(series);
+  const today = useToday(meta.timeZone);
   const warn = (error: unknown): void => show({ text: errorText(error), tone: 'warn' });
   const names = [...new Set(useEditableSeries().flatMap((each) => each.series || []))];
   const join = (name: string): void => void nameSeries(services, open, name).catch(warn);
@@ -52,6 +56,10 @@ export function SeriesFact(): ReactNode {
       </Fact>
     );
   const name = series.document.series || t('common.untitledMeeting');
+  const own = series.all.find(({ meeting }) => meeting === open.id);
+  const { series: current } = series.document;
+  const hasFormerName =
+    own && keepsSeriesName(own, today) && meta.series && current && meta.series !== current;
   const leave = async (): Promise<void> => {
     const back = await leaveSeries(services, series.id, open);
     show({ text: t('plan.series.left', { name }), subject: 'meeting', undo: () => void back().catch(warn) });
@@ -70,6 +78,16 @@ export function SeriesFact(): ReactNode {
           />
         )}
       </span>
+      {hasFormerName && (
+        <span className={styles.rest}>
+          <span className={styles.hint}>{t('plan.series.formerName', { name: meta.series })}</span>
+          {!readOnly && (
+            <Button size="sm" variant="quiet" onPress={() => editMeta(open.doc, { series: current })}>
+              {t('plan.series.useNewName')}
+            </Button>
+          )}
+        </span>
+      )}
     </Fact>
   );
 }

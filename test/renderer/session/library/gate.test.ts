@@ -43,24 +43,27 @@ async function deskWith(record: MeetingRecord = weekly('2026-10-27', {}, [PAY]))
   return { ...desk, write: (act: Act, why?: Exception) => editStored(desk.services)(FIRST, act, why) };
 }
 
-test.each(['ended', 'past', 'imported'])('minutes that are %s take only a named exception', async (how) => {
-  const desk = await deskWith({
-    ...weekly('2026-10-27', {}, [PAY]),
-    ...(how === 'imported' && { isReviewWritten: true }),
-  });
-  if (how === 'past') desk.clock.today = '2026-10-28';
-  if (how === 'ended') {
-    const open = await desk.open(FIRST);
-    desk.start(open);
-    desk.end(open);
-    await open.dispose();
-  }
-  const before = await desk.library.read(FIRST);
-  for (const [name, act] of Object.entries(CHANGES)) expect(await desk.write(act), name).toEqual(OVER);
-  expect(await desk.library.read(FIRST)).toEqual(before);
-  for (const [name, act] of Object.entries(CHANGES))
-    expect((await desk.write(act, 'correction')).ok, name).toBe(true);
-});
+test.each(['ended', 'past', 'imported'])(
+  'D138 minutes that are %s take only a named exception',
+  async (how) => {
+    const desk = await deskWith({
+      ...weekly('2026-10-27', {}, [PAY]),
+      ...(how === 'imported' && { isReviewWritten: true }),
+    });
+    if (how === 'past') desk.clock.today = '2026-10-28';
+    if (how === 'ended') {
+      const open = await desk.open(FIRST);
+      desk.start(open);
+      desk.end(open);
+      await open.dispose();
+    }
+    const before = await desk.library.read(FIRST);
+    for (const [name, act] of Object.entries(CHANGES)) expect(await desk.write(act), name).toEqual(OVER);
+    expect(await desk.library.read(FIRST)).toEqual(before);
+    for (const [name, act] of Object.entries(CHANGES))
+      expect((await desk.write(act, 'correction')).ok, name).toBe(true);
+  },
+);
 
 test('a meeting that is still to come takes every write', async () => {
   const { write } = await deskWith();

@@ -79,10 +79,14 @@ test('a closed meeting that cannot be saved is reported, and holds the window', 
   const { library, host, now, id } = await startTestSession();
   guardWindow(host, library.failures);
   const allow = refuseWrites('QuotaExceededError');
-  await editStored({ library, now, newId, me: ME })(id, (doc) => {
-    editMeta(doc, { title: 'From the task report' });
-    return true;
-  });
+  await editStored({ library, now, newId, me: ME })(
+    id,
+    (doc) => {
+      editMeta(doc, { title: 'From the task report' });
+      return true;
+    },
+    'correction',
+  );
   expect(library.failures.store.getState()).toMatchObject([{ problem: { code: 'disk-full' } }]);
   expect([host.told, await host.closing()]).toEqual([[true], false]);
   allow();
