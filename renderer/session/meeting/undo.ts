@@ -5,7 +5,7 @@ import * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { takeOversOf } from '../../../shared/doc/runners.ts';
-import { runOf } from '../../../shared/doc/schema.ts';
+import { rootOf, runOf } from '../../../shared/doc/schema.ts';
 import { createUndoManager, isItemKept } from '../../../shared/doc/undo.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import { isNextInText, takeStep } from '../../../shared/text/crdt/write/undo.ts';
@@ -154,6 +154,10 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
   manager.on('stack-item-added', tell);
   manager.on('stack-item-popped', tell);
   manager.on('stack-cleared', tell);
+  // Undo ends at a published version. Whoever tried to take that back would otherwise reopen the meeting.
+  rootOf(doc, 'publications').observe(({ keys }) => {
+    if ([...keys.values()].some(({ action }) => action === 'add')) manager.clear();
+  });
   const undo: Omit<Undo, 'dispose'> = {
     undo: (step) => (step ? take('undo', step) === 'done' : takeLast('undo')),
     add: (takeThere) => {

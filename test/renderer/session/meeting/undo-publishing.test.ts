@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { openUndo } from '../../../../renderer/session/meeting/undo.ts';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
+import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { publicationOf } from '../../../../shared/publish/published.ts';
+import { NOW, sampleRecord } from '../../../shared/publish/sample-record.ts';
+
+test('Undo takes back what was done after publishing, and nothing from before', () => {
+  const doc = new Y.Doc();
+  writeRecord(doc, sampleRecord());
+  const undo = openUndo(doc, () => true);
+  editMeta(doc, { title: 'As published' });
+  publishMinutes(doc, () => 'v1', { at: NOW, by: 'Ana', ...publicationOf(readRecord(doc)) });
+  editMeta(doc, { title: 'Corrected' });
+  expect([undo.undo(), undo.undo(), undo.state.getState().canUndo]).toEqual([true, false, false]);
+  expect(readRecord(doc).meta.title).toBe('As published');
+});
