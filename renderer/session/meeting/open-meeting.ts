@@ -243,7 +243,7 @@ function startSession(
   const { saving, dispose } = watchSaveState(stored);
   off.add(dispose);
 
-  const undo = openUndo(doc, takeBack);
+  const undo = openUndo(doc, takeBack, now);
   off.add(undo.dispose);
   off.add(hurryWhenHidden(stored));
 

@@ -4,10 +4,13 @@
 import * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
+import { readRun } from '../../../shared/doc/read-run.ts';
 import { takeOversOf } from '../../../shared/doc/runners.ts';
 import { rootOf, runOf } from '../../../shared/doc/schema.ts';
 import { createUndoManager, isItemKept } from '../../../shared/doc/undo.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { MINUTE } from '../../../shared/domain/time.ts';
 import { isNextInText, takeStep } from '../../../shared/text/crdt/write/undo.ts';
 import { undoNotices } from '../../stores/undo-notices.ts';
 import { isLocked } from '../library/lock.ts';
@@ -64,6 +67,11 @@ const REVERSE = 'reverse';
 /** The user who took this step of the timer after a take-over. It is theirs to undo only while that stands. */
 const TAKEN_OVER = 'takenOver';
 
+/** When the step ended the meeting. */
+const ENDED_AT = 'endedAt';
+/** Undo ends at an End that is older than this. Resuming an item still reopens the meeting. */
+const UNDO_END_WITHIN = 15 * MINUTE;
+
 type Outcome = 'done' | 'nothing' | 'refused';
 
 /** Takes presses of the run back by others; false when they have to stay. */
@@ -72,13 +80,13 @@ type TakeBack = (presses: readonly EventId[]) => boolean;
 const histories = new WeakMap<Y.Doc, (takeBack: TakeBack) => Undo>();
 
 /** Goes on from where the document's last session left off. */
-export function openUndo(doc: Y.Doc, takeBack: TakeBack): Undo {
-  const resume = histories.get(doc) ?? createHistory(doc);
+export function openUndo(doc: Y.Doc, takeBack: TakeBack, now: () => number = Date.now): Undo {
+  const resume = histories.get(doc) ?? createHistory(doc, now);
   histories.set(doc, resume);
   return resume(takeBack);
 }
 
-function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
+function createHistory(doc: Y.Doc, now: () => number): (takeBack: TakeBack) => Undo {
   let takeBack: TakeBack | null = null;
   let pressed: Outcome = 'nothing';
   const manager = createUndoManager(doc, (presses) => {
@@ -113,6 +121,11 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
   };
   const take = (way: 'undo' | 'redo', step: UndoStep): Outcome => {
     if (!manager[`${way}Stack`].includes(step)) return 'nothing';
+    if (way === 'undo' && step.meta.has(ENDED_AT) && now() - step.meta.get(ENDED_AT) > UNDO_END_WITHIN) {
+      manager.undoStack.splice(0, manager.undoStack.indexOf(step) + 1);
+      tell();
+      return 'refused';
+    }
     if (isLocked(doc) && !step.meta.get(LOCKED)) return 'refused';
     if (step.meta.has(TAKEN_OVER) && !takeOversOf(doc).has(step.meta.get(TAKEN_OVER))) {
       manager[`${way}Stack`] = manager[`${way}Stack`].filter((other) => other !== step);
@@ -149,6 +162,7 @@ function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
     const run = runOf(doc);
     if (!changedParentTypes.has(run as never)) return;
     const { user } = Object(run.get(run.length - 1));
+    if (deriveRun(readRun(run)).phase === 'ended') stackItem.meta.set(ENDED_AT, now());
     if (takeOversOf(doc).has(user)) stackItem.meta.set(TAKEN_OVER, user);
   });
   manager.on('stack-item-added', tell);

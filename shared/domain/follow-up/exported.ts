@@ -1,7 +1,6 @@
 // What an export of one meeting takes from the updates of its series.
 
 import type { PersonId } from '../ids.ts';
-import { lineOf } from '../people/claims.ts';
 import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { noteKey } from '../registers/registers.ts';
@@ -12,11 +11,10 @@ import type { Series } from '../series/series-registers.ts';
 import { type PlacedUpdate, rankOf, UNREVIEWED } from './history.ts';
 import { type ActionUpdate, detailsOf } from './updates.ts';
 
-/** A review calls people what its meeting `own` does, so that nobody is printed as two people and a later name changes no minutes. */
-function named(task: Task, ids: readonly PersonId[], own?: MeetingRegister): readonly NamedPerson[] {
+function named(task: Task & Partial<ReviewedTask>, ids: readonly PersonId[]): readonly NamedPerson[] {
   return ids.flatMap((id) =>
     rosterOf(task, id).people.flatMap((each) =>
-      each.id === id ? { id, name: (own ? lineOf(own, id)?.name : each.currentName) || each.name } : [],
+      each.id === id ? { id, name: task.reviewed?.names.get(id) ?? each.currentName ?? each.name } : [],
     ),
   );
 }
@@ -36,7 +34,7 @@ export function exportedTask(task: ReviewedTask, own: MeetingRegister): Exported
   const notes = [...(old.notes ?? []), ...printedNotes(task, own)];
   return {
     ...{ id, meeting: of.meeting, ...originOf(task), text },
-    ...{ assignees: named(task, left.assignees, own), helpers: named(task, left.helpers, own) },
+    ...{ assignees: named(task, left.assignees), helpers: named(task, left.helpers) },
     ...{ due: left.due, status: left.status, confidential },
     ...(reworded && { reworded }),
     ...(closedOn && { closedOn }),

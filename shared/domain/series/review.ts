@@ -28,6 +28,8 @@ export interface Reviewed {
   /** The updates that these minutes print: the review's own, and those since the meeting before. */
   readonly updates: readonly PlacedUpdate[];
   readonly conflicts: readonly (readonly PlacedUpdate[])[];
+  /** What this meeting calls each person, or else the latest one before it. A later name changes no minutes. */
+  readonly names: ReadonlyMap<string, string>;
   /** What releases up to 0.5 noted in this review. */
   readonly old: Pick<ExportedTask, 'notes' | 'reworded'>;
 }
@@ -64,6 +66,10 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
   const seen = new Set<string>(own.actions.map(({ id }) => id));
   const recorded = new Set(all.slice(0, all.indexOf(own)).flatMap((of) => of.seenUpdates ?? []));
   const unrecorded = new Set<string>();
+  const people = all.slice(0, all.indexOf(own) + 1).flatMap((of) => of.people);
+  const names = new Map(
+    people.flatMap(({ id, aliases = [], name }) => [id, ...aliases].map((each) => [each, name] as const)),
+  );
   const tasks = agreedTasks(all).flatMap((agreed): ReviewedTask[] => {
     const { id, of, origin } = agreed;
     const entry = Object.hasOwn(review, id) ? review[id] : undefined;
@@ -95,7 +101,7 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
       left: stateAfter(known),
       lineStatus: stateAfter([]).status,
       conflicts: conflictsIn(known).filter(([first]) => first?.rank === rank),
-      ...{ updates, old },
+      ...{ updates, names, old },
     };
     return [{ ...withHistory(agreed, history), reviewed }];
   });

@@ -64,7 +64,7 @@ function useRows(
         const [entry, current] = [reviewEntry(task), now.entries[index]];
         if (!current) return entry;
         const isFixed = isReviewedAfter(own, task, { today, registers: series.all });
-        return { ...entry, current, statusNow: current.status, isFixed };
+        return { ...entry, current, statusNow: current.status, asOf: own.firstDay, isFixed };
       }),
     [tasks, now.entries, own, series, today],
   );

@@ -30,6 +30,8 @@ export interface ActionEntry extends Task {
   readonly statusNow?: ActionStatus;
   /** In the minutes of a past review: the action item as it is now, which takes the tick. Changing the row corrects them. */
   readonly current?: ActionEntry;
+  /** In the minutes of a past review: its date, which says what was overdue. */
+  readonly asOf?: CalendarDate | null;
   /** A later review has built on the row's values, so they are no longer corrected. */
   readonly isFixed?: boolean;
 }
@@ -94,19 +96,20 @@ export function isOpen({ status }: Pick<ActionLine, 'status'>): boolean {
   return status === 'open' || status === 'in-progress';
 }
 
-export function isOverdue(entry: Pick<ActionLine, 'status' | 'due'>, today: CalendarDate): boolean {
-  return isOpen(entry) && entry.due !== null && entry.due < today;
+export function isOverdue(entry: Pick<ActionEntry, 'status' | 'due' | 'asOf'>, today: CalendarDate): boolean {
+  return isOpen(entry) && entry.due !== null && entry.due < (entry.asOf ?? today);
 }
 
 /** In the order given; who is no longer listed in the meeting is said to be so. */
 export function namesOf(
-  entry: Pick<ActionEntry, 'of' | 'later' | 'history'>,
+  entry: Pick<ActionEntry, 'of' | 'later' | 'history' | 'reviewed'>,
   ids: readonly PersonId[],
 ): readonly string[] {
   return ids.map((id) => {
     const people = [...rosterOf(entry, id).people, ...(entry.later?.of.people ?? [])];
     const person = people.find((one) => one.id === id);
-    return person ? shownName(person.currentName ?? person.name) : t('actions.formerParticipant');
+    const name = entry.reviewed?.names.get(id) ?? person?.currentName ?? person?.name;
+    return name !== undefined ? shownName(name) : t('actions.formerParticipant');
   });
 }
 

@@ -15,7 +15,7 @@ import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meet
 import { useReview } from '../../../../renderer/session/meeting/use-review.ts';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
 import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
-import { removePerson } from '../../../../shared/doc/commands/people.ts';
+import { editPerson, removePerson } from '../../../../shared/doc/commands/people.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
@@ -117,7 +117,7 @@ async function threeWeeks() {
   await hold(dana, second, '2026-11-03');
   await hold(dana, third, '2026-11-10');
   const minutes = () => Promise.all([FIRST, second, third].map((id) => printed(dana, id)));
-  return { dana, second, minutes, fourth: occurrenceId(series, date('2026-11-17')) };
+  return { dana, series, second, third, minutes, fourth: occurrenceId(series, date('2026-11-17')) };
 }
 
 function Review({ standsAlone }: { readonly standsAlone: boolean }): ReactNode {
@@ -160,6 +160,15 @@ test('a new name is printed in no earlier review', async () => {
   const before = await minutes();
   await dana.rename('Dana Kovac');
   expect(await minutes()).toEqual(before);
+});
+
+test('a review names somebody whom it does not list as the latest meeting before it did', async () => {
+  const { dana, series, third, fourth } = await threeWeeks();
+  await dana.edit(third, (doc) => editPerson(doc, DANA, { name: 'Dana Kovac' }));
+  await dana.edit(series, (doc) => removePerson(doc, DANA));
+  await hold(dana, fourth, '2026-11-17');
+  await dana.edit(FIRST, (doc) => editPerson(doc, DANA, { name: 'Dee' }));
+  expect(await printed(dana, fourth)).toMatch(/Dana Kovac.*Pay the rent/);
 });
 
 test('an assignee who is removed from the people keeps their name in the minutes', async () => {

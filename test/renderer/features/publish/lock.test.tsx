@@ -18,6 +18,7 @@ import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { editAction, noteProgress } from '../../../../shared/doc/commands/actions.ts';
 import { commentOnPassage } from '../../../../shared/doc/commands/comments.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { approveMinutes, publishMinutes } from '../../../../shared/doc/commands/publish.ts';
 import { rewordAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { selectWords } from '../../../../shared/doc/comments/anchors.ts';
@@ -148,15 +149,19 @@ test.each(['open', 'stored'])(
   },
 );
 
-test('Undo stops at the approval, and goes on only while amending', async () => {
+test('Undo stops at the approval, and takes an amendment back only while amending', async () => {
   const { open, doc } = await approved();
   editAction(doc, NEWS, PAY.attrs.id, { status: 'done' });
   expect([open.undo.undo(), open.undo.redo(), open.undo.undo()]).toEqual([true, true, true]);
   expect([open.undo.undo(), isAmended(doc)]).toEqual([false, false]);
   amend(open);
-  expect([open.undo.undo(), isAmended(doc)]).toEqual([true, true]);
+  editMeta(doc, { title: 'Amended' });
   amend(open, false);
-  expect([open.undo.redo(), isAmended(doc)]).toEqual([false, true]);
+  expect([open.undo.undo(), isAmended(doc)]).toEqual([false, true]);
+  amend(open);
+  expect([open.undo.undo(), isAmended(doc)]).toEqual([true, false]);
+  amend(open, false);
+  expect([open.undo.redo(), isAmended(doc)]).toEqual([false, false]);
 });
 
 test('a suggestion is accepted into approved minutes only while amending', async () => {

@@ -3,6 +3,7 @@ import * as Y from 'yjs';
 import { openUndo } from '../../../../renderer/session/meeting/undo.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { publicationOf } from '../../../../shared/publish/published.ts';
 import { NOW, sampleRecord } from '../../../shared/publish/sample-record.ts';
@@ -16,4 +17,22 @@ test('Undo takes back what was done after publishing, and nothing from before', 
   editMeta(doc, { title: 'Corrected' });
   expect([undo.undo(), undo.undo(), undo.state.getState().canUndo]).toEqual([true, false, false]);
   expect(readRecord(doc).meta.title).toBe('As published');
+});
+
+test.each([
+  [5, true],
+  [20, false],
+])('%i minutes after End, Undo reopens the meeting: %s', (minutes, reopens) => {
+  const doc = new Y.Doc();
+  writeRecord(doc, sampleRecord());
+  let now: number = NOW;
+  const undo = openUndo(
+    doc,
+    () => true,
+    () => now,
+  );
+  editMeta(doc, { title: 'As held' });
+  appendRunEvent(doc, { id: 'over', type: 'end', at: NOW, by: '' } as never);
+  now += minutes * 60_000;
+  expect([undo.undo(), undo.state.getState().canUndo]).toEqual([reopens, reopens]);
 });
