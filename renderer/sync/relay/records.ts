@@ -75,7 +75,7 @@ export function writeMemberRecord(keys: RelayKeys, device: Signer, { key, ...res
   return signRecord(author, keys.room, { kind: 'member', body });
 }
 
-/** As `member` records, which no snapshot replaces. */
+/** Grants are stored as `member` records, which no snapshot replaces. */
 export function writeGrants(
   keys: RelayKeys,
   owner: Signer,

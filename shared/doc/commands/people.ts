@@ -51,7 +51,7 @@ export function isNamedInTexts(doc: Y.Doc, id: PersonId): boolean {
   return Boolean(person && idsOf(person).some((each) => texts.includes(`"${each}"`) || isAssigned(each)));
 }
 
-/** With the entries that were merged into them. Somebody whom the texts name stays as mentioned, and loses their attendance. */
+/** Removes a person and the entries merged into them. Somebody whom the texts name stays as mentioned, without attendance. */
 export function removePerson(doc: Y.Doc, id: PersonId): boolean {
   const { people, attendance } = readMeeting(doc);
   const person = findPerson(people, id);

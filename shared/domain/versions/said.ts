@@ -94,7 +94,7 @@ export function hasOtherApprovals(today: MeetingRecord, version: MeetingRecord):
   return today.approved !== undefined && said(today) !== said(version);
 }
 
-/** With sorted keys, and without `ignored` fields and those that say nothing. Progress notes stay only `withNotes`. */
+/** A copy with sorted keys, and without `ignored` fields and those that say nothing. Progress notes stay only `withNotes`. */
 export function canonical(value: unknown, ignored: readonly string[], withNotes = false): unknown {
   if (Array.isArray(value))
     return value
