@@ -1,6 +1,7 @@
 import type { EditorState } from '@tiptap/pm/state';
 import * as Y from 'yjs';
 import { endUndoAtPurge } from '../../shared/doc/purge.ts';
+import { endUndoAtVersion } from '../../shared/doc/undo.ts';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
 import { OTHER_TEXT, registerUndo, type UndoStep, undoInsertion } from '../../shared/text/crdt/write/undo.ts';
 import { sharedTextOf, syncKey } from './binding/sync-state.ts';
@@ -29,6 +30,7 @@ export function undoManagerOf(text: SharedText): Y.UndoManager {
       made.undoStack.at(-1)?.meta.set(OTHER_TEXT, other);
   });
   endUndoAtPurge(made);
+  endUndoAtVersion(made);
   registerUndo(made);
   managers.set(text, made);
   return made;

@@ -72,6 +72,13 @@ export function createUndoManager(
   return undo;
 }
 
+/** Undo ends at a published version. Whoever tried to take that back would otherwise reopen the meeting, or delete its minutes. */
+export function endUndoAtVersion(manager: Y.UndoManager): void {
+  rootOf(manager.doc, 'publications').observe(({ keys }) => {
+    if ([...keys.values()].some(({ action }) => action === 'add')) manager.clear();
+  });
+}
+
 /** Whether an item that an undone step had added is still shown, for what others put into it. */
 export function isItemKept(doc: Y.Doc, { insertions }: UndoStep): boolean {
   return [...rootOf(doc, 'items').values()].some((item) => {

@@ -6,8 +6,8 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { readRun } from '../../../shared/doc/read-run.ts';
 import { takeOversOf } from '../../../shared/doc/runners.ts';
-import { rootOf, runOf } from '../../../shared/doc/schema.ts';
-import { createUndoManager, isItemKept } from '../../../shared/doc/undo.ts';
+import { runOf } from '../../../shared/doc/schema.ts';
+import { createUndoManager, endUndoAtVersion, isItemKept } from '../../../shared/doc/undo.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
@@ -168,10 +168,7 @@ function createHistory(doc: Y.Doc, now: () => number): (takeBack: TakeBack) => U
   manager.on('stack-item-added', tell);
   manager.on('stack-item-popped', tell);
   manager.on('stack-cleared', tell);
-  // Undo ends at a published version. Whoever tried to take that back would otherwise reopen the meeting.
-  rootOf(doc, 'publications').observe(({ keys }) => {
-    if ([...keys.values()].some(({ action }) => action === 'add')) manager.clear();
-  });
+  endUndoAtVersion(manager);
   const undo: Omit<Undo, 'dispose'> = {
     undo: (step) => (step ? take('undo', step) === 'done' : takeLast('undo')),
     add: (takeThere) => {

@@ -1,16 +1,16 @@
 // "This and following": makes a change of one meeting in its series, and in the later meetings that have their own plan.
 
-import { metaOf } from '../../../shared/doc/schema.ts';
-import { restateFields } from '../../../shared/doc/values.ts';
-import { writeAsSeed } from '../../../shared/doc/series/seeds.ts';
 import type * as Y from 'yjs';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { IMPORTED } from '../../../shared/doc/origins.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
+import { metaOf } from '../../../shared/doc/schema.ts';
 import { changePlan } from '../../../shared/doc/series/change-plan.ts';
 import { setInboxSince } from '../../../shared/doc/series/plan.ts';
 import { firstDate, type PlanChange } from '../../../shared/doc/series/plan-rows.ts';
 import { setRules } from '../../../shared/doc/series/rules.ts';
+import { writeAsSeed } from '../../../shared/doc/series/seeds.ts';
+import { restateFields } from '../../../shared/doc/values.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { hasOwnAgenda } from '../../../shared/domain/series/own-agenda.ts';
 import { occurrences } from '../../../shared/domain/series/schedule.ts';

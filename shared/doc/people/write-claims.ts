@@ -1,8 +1,6 @@
 // Puts users on the list of a meeting or series. These writes are the app's own: no step to undo, and an untouched
 // occurrence stays untouched (RULES.md, D141 to D143).
 
-import { isInSeries } from '../series/untouched.ts';
-import { isOwnValue } from '../values.ts';
 import type * as Y from 'yjs';
 import type { Person, PersonKind } from '../../domain/meeting.ts';
 import { findPerson } from '../../domain/people/aliases.ts';
@@ -20,8 +18,8 @@ import { isLeftOut, isRemoved, keepSeeded } from '../removal.ts';
 import { entityOf } from '../schema.ts';
 import { entityIn, seedEntity } from '../seed-record.ts';
 import { isPlanFixed, seedJoined } from '../series/seeds.ts';
-import { followsSeries } from '../series/untouched.ts';
-import { restateFields, setField } from '../values.ts';
+import { followsSeries, isInSeries } from '../series/untouched.ts';
+import { isOwnValue, restateFields, setField } from '../values.ts';
 import { makeGuest } from './make-guest.ts';
 import { claimsOf, readClaim, readClaims } from './read-claims.ts';
 
