@@ -142,10 +142,10 @@ async function plan(page: Page): Promise<void> {
 async function invite(page: Page, guest: App): Promise<Page> {
   await frame(page, 1200, 800);
   await button(page, 'Share').click();
-  await button(page, 'Copy link').click();
+  await button(page, 'Copy team link').click();
   const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.mouse.move(0, 0);
-  await button(page, 'Copy link').waitFor();
+  await button(page, 'Copy team link').waitFor();
   // Inside its rounded corners.
   await save('share', page, [page.getByRole('dialog')], -4);
   await page.keyboard.press('Escape');

@@ -36,7 +36,7 @@ async function measure(weeks: number): Promise<number> {
     await page.goto(`${served.url}#/m/${occurrenceId(SERIES_ID, addDays(today, -3))}/plan`);
     await page.reload();
     await press(page, 'Share');
-    await press(page, 'Copy link');
+    await press(page, 'Copy team link');
     const guest = await member.open();
     await guest.goto(await page.getByRole('textbox', { name: 'Invite link' }).inputValue());
     await guest.getByLabel('Your name').fill('Ben');

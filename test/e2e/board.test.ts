@@ -53,7 +53,7 @@ async function choose(page: Page, field: RegExp, name: string | RegExp): Promise
 }
 
 async function copyLink(page: Page): Promise<string> {
-  await button(page, 'Copy link').click();
+  await button(page, 'Copy team link').click();
   return new URL(await page.getByRole('textbox', { name: 'Invite link' }).inputValue()).hash;
 }
 

@@ -70,7 +70,7 @@ test('each PDF says what happened in its own meeting, through a drop', { timeout
   await button(ann, 'Save').click();
   await button(ann, /^Repeat: Weekly/).waitFor();
   await button(ann, 'Share').click();
-  await button(ann, 'Copy link').click();
+  await button(ann, 'Copy team link').click();
   const link = await ann.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await ann.keyboard.press('Escape');
   const ben = await apps[1].open(new URL(link).hash);

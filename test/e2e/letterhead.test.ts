@@ -39,7 +39,7 @@ test('a colleague gets the letterhead and changes it, but gets no switch that re
   await button(host, 'Save').click();
   await button(host, /^Repeat: Weekly/).waitFor();
   await button(host, 'Share').click();
-  await button(host, 'Copy link').click();
+  await button(host, 'Copy team link').click();
   const link = await host.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await host.keyboard.press('Escape');
   const guest = await apps[1].open(new URL(link).hash);

@@ -30,7 +30,7 @@ beforeAll(async () => {
   await button(ann, 'Save').click();
   await button(ann, /^Repeat: Weekly/).waitFor();
   await button(ann, 'Share').click();
-  await button(ann, 'Copy link').click();
+  await button(ann, 'Copy team link').click();
   const link = await ann.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await ann.keyboard.press('Escape');
   await go(ann, '#/');

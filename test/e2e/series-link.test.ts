@@ -50,9 +50,7 @@ test('Join shows the title and asks for a name, and shows the invite and its ser
   await ana.getByRole('option', { name: 'Can view' }).click();
   links.view = await copyLink(ana);
   await button(ana, 'Share').click();
-  await button(ana, /The series/).click();
-  await ana.getByRole('option', { name: 'This meeting' }).click();
-  links.single = await copyLink(ana);
+  links.single = await copyLink(ana, 'Copy guest link');
 
   const vic = await apps.vic.open(links.view);
   await vic.getByText('You can view', { exact: true }).waitFor();

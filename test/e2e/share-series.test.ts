@@ -24,8 +24,8 @@ async function startMeeting(): Promise<Page> {
   return page;
 }
 
-async function copyLink(page: Page): Promise<string> {
-  await button(page, 'Copy link').click();
+async function copyLink(page: Page, name: string): Promise<string> {
+  await button(page, name).click();
   const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.keyboard.press('Escape');
   return new URL(link).hash;
@@ -35,7 +35,7 @@ async function openSeries(page: Page): Promise<void> {
   await page.locator('a[href^="#/series/"]').first().click();
 }
 
-test('a repeating meeting shares its series by default, and the earlier meetings on request', async () => {
+test('the team link shares the series, and the earlier meetings on request', async () => {
   const host = await startMeeting();
   await button(host, 'Repeat: Does not repeat').click();
   await button(host, 'Save').click();
@@ -46,13 +46,15 @@ test('a repeating meeting shares its series by default, and the earlier meetings
     .first()
     .click();
   await button(host, 'Share').click();
-  await button(host, /^The series.*Gives access to|Gives access to.*The series/).waitFor();
+  await button(host, 'Copy guest link').waitFor();
+  expect(await host.getByRole('textbox', { name: 'Invite link' }).count()).toBe(0);
+  await button(host, 'Copy team link').click();
   const hidden = host.getByText(
     '1 meeting of this series is private. Your colleagues can’t see 1 open action item.',
   );
   await hidden.waitFor();
   expect(await axeViolations(host)).toEqual([]);
-  const guest = await apps[1].open(await copyLink(host));
+  const guest = await apps[1].open(await copyLink(host, 'Copy team link'));
   await join(guest, 'Ben');
 
   await openSeries(host);
@@ -73,14 +75,16 @@ test('a link to the next meeting says what it lacks, and its review shares the e
   await host.getByText('1 open action item', { exact: true }).waitFor();
   const review = new URL(host.url()).hash.replace(/plan$/, 'run/review');
   await button(host, 'Share').click();
+  await button(host, 'Copy guest link').click();
   await host.getByText(/^This link lacks the earlier meetings/).waitFor();
-  const guest = await apps[1].open(await copyLink(host));
+  const guest = await apps[1].open(await copyLink(host, 'Copy guest link'));
   await button(guest, 'Join').click();
   await go(host, review);
   await host.getByText('Ben has only this meeting, and can’t see this action item.').waitFor();
   await button(host, 'Share earlier meetings…').click();
   const meetings = host.getByRole('list', { name: 'Meetings to share' }).getByRole('listitem');
   await expect.poll(() => meetings.count()).toBe(2);
+  await host.getByText('Share the series with Ben').click();
   await button(host, 'Share all').click();
   await go(guest, review);
   await guest.getByRole('checkbox', { name: /renew the lease/ }).waitFor();
@@ -90,7 +94,7 @@ test('a link to the next meeting says what it lacks, and its review shares the e
 test('Repeat brings the members of a shared meeting along', async () => {
   const host = await startMeeting();
   await button(host, 'Share').click();
-  const guest = await apps[1].open(await copyLink(host));
+  const guest = await apps[1].open(await copyLink(host, 'Copy link'));
   await button(guest, 'Join').click();
   await button(host, 'Repeat: Does not repeat').click();
   await expect
@@ -114,7 +118,7 @@ test('the link in the open dialog does not widen when a series arrives, or when 
   await button(other, 'Repeat: Does not repeat').click();
   await button(other, 'Save').click();
   await button(other, 'Share').click();
-  await button(other, /The series/).waitFor();
+  await button(other, 'Copy team link').waitFor();
   await host.bringToFront();
   await host.locator('summary', { hasText: 'Manage' }).click();
   await button(host, 'Reset links…').click();
@@ -124,18 +128,18 @@ test('the link in the open dialog does not widen when a series arrives, or when 
     .poll(() =>
       host.getByRole('region', { name: 'Invite' }).locator('[aria-haspopup=listbox]').allInnerTexts(),
     )
-    .toEqual(['Can view', 'This meeting']);
+    .toEqual(['Can view']);
+  await host.getByText('A guest’s link, to this meeting only.').waitFor();
 
   // Whoever joins by it is listed with that meeting, and is told that their own list may lack the series' members.
-  const guest = await apps[1].open(await copyLink(host));
+  const guest = await apps[1].open(await copyLink(host, 'Copy guest link'));
   await button(guest, 'Join').click();
   await button(guest, 'Share').click();
   await guest
     .getByText(/^If its series is shared, the members of the series may have this meeting too/)
     .waitFor();
   await button(host, 'Share').click();
-  await button(host, /The series/).waitFor();
-  await button(host, 'Copy link').click();
+  await button(host, 'Copy team link').click();
   await host
     .getByRole('listitem')
     .filter({ hasText: 'Ben' })

@@ -100,7 +100,7 @@ test('week 1: the default link shares the series, and who joins by name attends'
   await button(host, 'Save').click();
   await button(host, /^Repeat: Weekly/).waitFor();
   await button(host, 'Share').click();
-  await button(host, 'Copy link').click();
+  await button(host, 'Copy team link').click();
   const invite = await host.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await host.keyboard.press('Escape');
 

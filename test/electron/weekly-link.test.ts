@@ -38,7 +38,7 @@ test.runIf(SHELL_RUNS_ON === 'electron')(
     await button(host, 'Share').click();
     await button(host, 'Share on this network').click();
     await host.getByRole('textbox', { name: 'Your name' }).fill('Ana');
-    await button(host, 'Copy link').click();
+    await button(host, 'Copy team link').click();
     const link = new URL(await host.getByRole('textbox', { name: 'Invite link' }).inputValue());
     await host.keyboard.press('Escape');
     const browser = await startApp({

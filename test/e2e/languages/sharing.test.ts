@@ -40,10 +40,9 @@ test('sharing, joining and removing', async () => {
   await press(page, 'share.link.copy');
   await check(page, 'unnamed', 'share.members.empty');
   await byRole(page, 'textbox', 'common.yourName').fill(own('Ana Lima'));
-  await byRole(page, 'button', 'share.link.scope').click();
-  await byRole(page, 'option', 'share.link.series').waitFor();
+  await press(page, 'share.link.series.offer');
+  await press(page, 'share.link.series.copy');
   await checkScreen(page, 'share-scope');
-  await byRole(page, 'option', 'share.link.series').click();
 
   const { page: guest } = await startTour({ served: { url: app.url, close: async () => {} } });
   await guest.goto(`${app.url}#/join`);

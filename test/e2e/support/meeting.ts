@@ -34,9 +34,14 @@ export async function appendToMinutes(page: Page, text: string): Promise<void> {
   await page.keyboard.type(text);
 }
 
+/** In a series, the team's link. */
 export async function inviteLink(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const invite = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
+  const field = page.getByRole('textbox', { name: 'Invite link' });
+  const team = page.getByRole('button', { name: 'Copy team link' });
+  await field.or(team).first().waitFor();
+  if (await team.isVisible()) await team.click();
+  const invite = await field.inputValue();
   await page.keyboard.press('Escape');
   return invite;
 }

@@ -23,8 +23,8 @@ export async function startWeekly(page: Page, words: string): Promise<void> {
 }
 
 /** In the open Share dialog, which it closes. Returns the link's fragment. */
-export async function copyLink(page: Page): Promise<string> {
-  await button(page, 'Copy link').click();
+export async function copyLink(page: Page, name = 'Copy team link'): Promise<string> {
+  await button(page, name).click();
   const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.keyboard.press('Escape');
   return new URL(link).hash;

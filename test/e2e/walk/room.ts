@@ -125,13 +125,12 @@ export async function shareSeries({ url, pages }: Room, hasAgenda: boolean): Pro
   await ana.locator('a[href^="#/series/"]').first().waitFor();
   await button(ana, 'Share').click();
   await ana.getByRole('textbox', { name: 'Your name' }).fill('Ana');
-  await button(ana, /^The series.*Gives access to|Gives access to.*The series/).waitFor();
   for (const who of ['Ben', 'Vi'] as const) {
     if (who === 'Vi') {
       await button(ana, /Anyone with this link/).click();
       await ana.getByRole('option', { name: /^Can view/ }).click();
     }
-    await button(ana, /^Cop(y link|ied)/).click();
+    await button(ana, 'Copy team link').click();
     await pages[who].goto(await ana.getByRole('textbox', { name: 'Invite link' }).inputValue());
     await join(pages[who], who);
   }

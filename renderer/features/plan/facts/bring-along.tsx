@@ -22,8 +22,10 @@ export function useBringAlong(): { readonly offer: ReactNode; readonly bring: ()
   // A guest is known by their claim, which may arrive after their membership.
   useClaims();
   const room = useStore(sync.room, (state) => (state.room?.ended ? null : state.room));
-  const [isOn, setOn] = useState(true);
   const { series, owner } = room?.invite ?? {};
+  const seriesId = useMeeting(({ meta }) => meta.seriesId);
+  // In a series that exists already, whoever has only this meeting came by a guest's link.
+  const [isOn, setOn] = useState(!series && !seriesId);
   const inSeries = useSeriesMembers(series).filter(({ key }) => key !== room?.self);
   const isOwner = owner !== undefined && bytesToHex(owner) === room?.self;
   const outsiders = withoutGuests(doc, people, isOwner ? (room?.members ?? []) : []).filter(

@@ -1,5 +1,6 @@
 import { Check, Copy } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { whenSettled } from '../../../../shared/base/disposer.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../../shared/invite/invite.ts';
@@ -29,7 +30,7 @@ import type { SeriesChoice } from './use-series-choice.ts';
 
 const COPIED_MS = 2_500;
 
-/** The link to hand out, and what it allows. */
+/** The links to hand out, and what they allow. In a series, none is shown until the user has copied one. */
 export function InvitePart(props: {
   readonly room: Room;
   readonly own: OwnPage | null;
@@ -42,9 +43,14 @@ export function InvitePart(props: {
   const hosted = useLan().state;
   const { withCurrent } = useRelayTokens();
   const { role, scope, choose } = props.choice;
-  const { invite, problem } = useInvite(room.invite, role, scope);
+  const isInSeries = series.scopes.includes('series');
+  const made = {
+    meeting: useInvite(room.invite, role, 'meeting'),
+    series: useInvite(room.invite, role, isInSeries || scope === 'series' ? 'series' : null),
+  };
+  const problem = made.meeting.problem || made.series.problem;
   const [failure, setFailure] = useState('');
-  /** A preselected series link gives nothing away until it is handed out. */
+  /** The series' link is made in advance, and gives nothing away until it is handed out. */
   const handOut = (what = scope): void => {
     if (what === 'series')
       sync.inviteFor({ role, scope: what }).then(
@@ -53,40 +59,91 @@ export function InvitePart(props: {
       );
   };
   const sender = servedAt(room.invite, hosted?.peer);
-  const link = invite ? addressOfInvite(withCurrent(withSender(invite, sender)), own) : '';
+  const linkTo = (what: LinkChoice['scope'] | null): string => {
+    const invite = what && made[what].invite;
+    return invite ? addressOfInvite(withCurrent(withSender(invite, sender)), own) : '';
+  };
+  const link = linkTo(scope);
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
+  const id = useId();
   const [copied, setCopied] = useState<string | null>(null);
   const [refused, setRefused] = useState(false);
   useDebouncedEffect(copied, COPIED_MS, () => setCopied(null));
-  const copy = async () => {
-    handOut();
-    const done = await copyText(link);
+  const copy = async (what: LinkChoice['scope']): Promise<void> => {
+    // The field must hold this link before it can be selected.
+    flushSync(() => choose({ scope: what }));
+    handOut(what);
+    const done = await copyText(linkTo(what));
     setRefused(!done);
     if (!done) return field.current?.select();
-    setCopied(link);
+    setCopied(linkTo(what));
     announce(t('share.link.copiedAnnouncement'));
+  };
+  const copyButton = (what: LinkChoice['scope']) => (
+    <Button
+      variant={isInSeries ? 'secondary' : 'primary'}
+      icon={copied === linkTo(what) ? <Check /> : <Copy />}
+      isDisabled={!made[what].invite}
+      {...(isInSeries && { 'aria-describedby': id + what })}
+      // The button that offered the team's link is gone.
+      autoFocus={what === 'series' && series.isAsked}
+      className={styles.copy}
+      onPress={() => void copy(what)}
+    >
+      {copied === linkTo(what)
+        ? t('share.link.copied')
+        : t(isInSeries ? `share.link.${what}.copy` : 'share.link.copy')}
+    </Button>
+  );
+  const gives = {
+    meeting: t('share.link.gives.meeting'),
+    series: `${t(`share.link.gives.${series.reach}`)} ${series.addsMeeting ? t('share.link.addsMeeting') : ''}`,
   };
   return (
     <section aria-label={t('share.invite')} className={styles.invite}>
-      <div className={styles.linkRow} onCopy={() => handOut()}>
-        <TextField
-          label={t('share.link.label')}
-          value={link}
-          isReadOnly
-          inputRef={field}
-          onFocus={() => field.current?.select()}
-          className={styles.linkField}
-        />
-        <Button
-          variant="primary"
-          icon={copied === link ? <Check /> : <Copy />}
-          isDisabled={!invite}
-          className={styles.copy}
-          onPress={() => void copy()}
-        >
-          {copied === link ? t('share.link.copied') : t('share.link.copy')}
-        </Button>
-      </div>
+      <Select
+        label={t('share.link.role')}
+        items={[
+          { id: 'edit', label: t('share.role.edit') },
+          { id: 'view', label: t('share.role.view') },
+        ]}
+        value={role}
+        isDisabled={roleOf(room.invite) === 'view'}
+        onChange={(next) => choose({ role: next })}
+      />
+      {isInSeries && (
+        <div className={styles.choices}>
+          {series.scopes.map((what) => (
+            <div key={what} className={styles.choice}>
+              {copyButton(what)}
+              <p id={id + what} className={styles.wayText}>
+                {gives[what]}
+              </p>
+            </div>
+          ))}
+        </div>
+      )}
+      {scope && (
+        <div className={styles.linkRow} onCopy={() => handOut()}>
+          <TextField
+            label={t('share.link.label')}
+            value={link}
+            description={isInSeries ? t(`share.link.${scope}.shown`) : undefined}
+            isReadOnly
+            inputRef={field}
+            onFocus={() => field.current?.select()}
+            className={styles.linkField}
+          />
+          {!isInSeries && copyButton(scope)}
+        </div>
+      )}
+      {series.offerTeamLink && (
+        <p className={styles.wayText}>
+          <button type="button" className={styles.inlineLink} onClick={series.offerTeamLink}>
+            {t('share.link.series.offer')}
+          </button>
+        </p>
+      )}
       {(refused || problem || failure) && (
         <p className={styles.refused} role="status">
           {problem || failure || t('share.link.copyBlocked', { keys: keyNames('Ctrl C') })}
@@ -98,41 +155,15 @@ export function InvitePart(props: {
         ))}
       </div>
       <LinkWarning relays={room.invite.relays} />
-      <div className={styles.choices}>
-        <Select
-          label={t('share.link.role')}
-          items={[
-            { id: 'edit', label: t('share.role.edit') },
-            { id: 'view', label: t('share.role.view') },
-          ]}
-          value={role}
-          isDisabled={roleOf(room.invite) === 'view'}
-          onChange={(next) => choose({ role: next })}
-        />
-        <Select
-          label={t('share.link.scope')}
-          items={[
-            { id: 'meeting', label: t('share.link.meeting') },
-            { id: 'series', label: t('share.link.series') },
-          ]}
-          value={scope ?? 'meeting'}
-          isDisabled={!series.canChoose}
-          onChange={(next) => {
-            choose({ scope: next });
-            handOut(next);
-          }}
-        />
-      </div>
       <p className={styles.wayText}>
-        {t('share.link.confidential')} {scope === 'series' && `${t(`share.link.gives.${series.reach}`)} `}
-        {scope === 'series' && series.addsMeeting && `${t('share.link.addsMeeting')} `}
+        {t('share.link.confidential')}{' '}
         {roleOf(room.invite) === 'edit' && (
           <button type="button" className={styles.inlineLink} onClick={props.onErase}>
             {t('app.menu.erase')}
           </button>
         )}
       </p>
-      {scope === 'meeting' && series.seriesId && <LackedReview canChoose={series.canChoose} />}
+      {scope === 'meeting' && series.seriesId && <LackedReview />}
       {scope === 'series' && series.seriesId && (
         <ArchiveOffer
           seriesId={series.seriesId}
@@ -144,13 +175,13 @@ export function InvitePart(props: {
           }}
         />
       )}
-      {!isOnlyLocal(room.invite) && (
+      {scope && !isOnlyLocal(room.invite) && (
         <details
           className={styles.disclosure}
           onToggle={({ currentTarget }) => currentTarget.open && handOut()}
         >
           <summary>{t('share.link.qr')}</summary>
-          {invite && <QrCode text={link} label={t('share.link.qrLabel')} />}
+          {link && <QrCode text={link} label={t('share.link.qrLabel')} />}
         </details>
       )}
     </section>
@@ -158,12 +189,12 @@ export function InvitePart(props: {
 }
 
 /** A link to one meeting lacks the action items that it reviews, which are stored in the earlier ones. */
-function LackedReview({ canChoose }: { readonly canChoose: boolean }) {
+function LackedReview() {
   const count = useReview()?.tasks.length ?? 0;
   return (
     count > 0 && (
       <Strip boxed role="status">
-        {t('share.link.lacksReview', { count })} {canChoose && t('share.link.chooseSeries')}
+        {t('share.link.lacksReview', { count })}
       </Strip>
     )
   );

@@ -94,7 +94,7 @@ function BringQuestion(props: {
   const memoryOf = useSharingStates();
   // Somebody who joins while the question is open was not asked about.
   const [outsiders] = useState(props.outsiders);
-  const [chosen, setChosen] = useState(outsiders.map(({ user }) => user));
+  const [chosen, setChosen] = useState<readonly string[]>([]);
   const documents = documentsOf(useKeptMeetings()?.all ?? [], props.seriesId);
   const outside = outsideLink(documents, memoryOf, link ?? room);
   const given = documents.filter(

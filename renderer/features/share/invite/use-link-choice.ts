@@ -5,7 +5,7 @@ import type { SeriesChoice } from './use-series-choice.ts';
 
 export interface ChosenLink {
   readonly role: LinkChoice['role'];
-  /** `null` until the series is known. */
+  /** In a series, `null` until the user has chosen a link. */
   readonly scope: LinkChoice['scope'] | null;
   choose(change: Partial<LinkChoice>): void;
 }
@@ -16,6 +16,7 @@ export function useLinkChoice(room: Room | null, series: SeriesChoice): ChosenLi
   const choose: ChosenLink['choose'] = (change) => setChosen((before) => ({ ...before, ...change }));
   const isViewer = room !== null && roleOf(room.invite) === 'view';
   if (isViewer && chosen.role !== 'view') choose({ role: 'view' });
-  if (room && series.isKnown && series.scope === 'meeting' && !chosen.scope) choose({ scope: 'meeting' });
-  return { role: chosen.role ?? 'edit', scope: chosen.scope ?? series.scope, choose };
+  const only = series.scopes[0] === 'meeting' ? 'meeting' : null;
+  if (room && series.isKnown && only && !chosen.scope) choose({ scope: only });
+  return { role: chosen.role ?? 'edit', scope: chosen.scope ?? only, choose };
 }

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
 import { reachOfLink } from '../../../session/access/series-parts.ts';
@@ -11,11 +12,14 @@ import type { LinkChoice, Room } from '../../../session/sync-types.ts';
 
 /** What the Share dialog may offer of the open meeting's series. */
 export interface SeriesChoice {
-  /** What is preselected; `null` until the series is known. */
-  readonly scope: LinkChoice['scope'] | null;
+  /** The links that this device can give out. Empty until the series is known. */
+  readonly scopes: readonly LinkChoice['scope'][];
   /** The library has been read. */
   readonly isKnown: boolean;
-  readonly canChoose: boolean;
+  /** Adds the team's link to a meeting that is in no series yet, for those that will be planned from it. */
+  readonly offerTeamLink: (() => void) | null;
+  /** The user has called `offerTeamLink`. */
+  readonly isAsked: boolean;
   readonly seriesId: MeetingId | undefined;
   /** The room that carries the series link, if there is one. */
   readonly link: Room | null;
@@ -39,13 +43,21 @@ export function useSeriesChoice(room: Room | null): SeriesChoice {
   const link = room?.invite.series ? room : findLink(documents, memoryOf);
   const mayGive = room !== null && (link !== null || isOwner(room));
   const plan = documents.find((each) => each.id === seriesId)?.plan;
-  const repeats = meta.kind !== undefined || (plan !== undefined && currentRule(plan) !== null);
+  const [isAsked, setAsked] = useState(false);
+  const isInSeries =
+    isAsked || link !== null || documents.length > 1 || (plan !== undefined && currentRule(plan) !== null);
+  const scopes = (): SeriesChoice['scopes'] => {
+    if (!isKnown && meta.seriesId) return [];
+    if (mayGive && meta.kind) return ['series'];
+    return mayGive && isInSeries ? ['series', 'meeting'] : ['meeting'];
+  };
   const outside = room && mayGive ? outsideLink(documents, memoryOf, link ?? room) : [];
   const joining = new Set(own && sharedWith(own, outside, { isNewLink: !link, now: now() }));
   return {
-    scope: !isKnown && meta.seriesId ? null : mayGive && repeats ? 'series' : 'meeting',
+    scopes: scopes(),
     isKnown,
-    canChoose: mayGive && !meta.kind,
+    offerTeamLink: mayGive && isKnown && !isInSeries && !meta.kind ? () => setAsked(true) : null,
+    isAsked,
     seriesId,
     link,
     reach: reachOfLink(documents, memoryOf, link?.invite.series),
