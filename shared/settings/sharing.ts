@@ -138,6 +138,7 @@ export const LOST_VALUES = listOf(
   v.object({
     ...{ write: v.string(), entity: v.string(), was: v.string(), now: v.string(), by: NAME },
     field: maybe(v.string()),
+    place: maybe(v.string()),
   }),
   200,
 );

@@ -302,7 +302,7 @@ test('a replaced value is reported when it was its writer’s second in a row, u
   const finders = [doc, informed].map(watchValues);
   for (const each of [apart, informed]) editItem(each, ITEM, { title: 'Roof' });
   meet(doc, apart);
-  expect(finders.map((find) => find())).toEqual([[{ was: 'Garden', now: 'Roof' }], []]);
+  expect(finders.map((find) => find())).toEqual([[{ was: 'Garden', now: 'Roof', field: 'title' }], []]);
 });
 
 test('a round goes back to the proposals with its minutes and slots, and a confidential slot stays withheld', () => {

@@ -22,7 +22,7 @@ test('of two titles given apart, the one that loses is reported to its writer al
   meet(ana, ben);
   const now = itemOf(ana, id).title;
   const was = now === 'Finances' ? 'Budget 2027' : 'Finances';
-  expect(watches.flatMap((find) => find())).toEqual([{ was, now }]);
+  expect(watches.flatMap((find) => find())).toEqual([{ was, now, field: 'title' }]);
 });
 
 test('a user who only held a copy of the title that lost has no loss of their own', () => {
@@ -59,7 +59,7 @@ test('a title and a time that lose to a change of the following meetings are rep
   const find = watchValues(ben);
   meet(ana, ben);
   expect(find()).toEqual([
-    { was: 'Finances', now: 'Costs' },
-    { was: '16:00', now: '11:00' },
+    { was: 'Finances', now: 'Costs', field: 'title' },
+    { was: '16:00', now: '11:00', field: 'start', place: 'Costs' },
   ]);
 });

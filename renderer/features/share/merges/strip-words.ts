@@ -1,3 +1,5 @@
+import type { Replaced } from '../../../../shared/doc/replaced-values.ts';
+import { ALL_FIELDS } from '../../../../shared/domain/fields/tables.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -51,12 +53,7 @@ export function stripWords(strip: SyncStrip, isViewer = false): StripWords {
         text: [
           ...(wasClosed ? [] : [merged]),
           ...(disputed.length > 0 ? [t('share.notice.conflicts', { items: nameList(disputed) })] : []),
-          ...replaced.slice(0, MAX_REPLACED).map(({ was, now, field }) =>
-            t('share.notice.replaced', {
-              was: field ? `${t(`voting.headcount.${field}`)} ${was}` : was,
-              now,
-            }),
-          ),
+          ...replaced.slice(0, MAX_REPLACED).map(replacedWords),
         ].join(' '),
       };
     }
@@ -68,4 +65,14 @@ export function stripWords(strip: SyncStrip, isViewer = false): StripWords {
     case 'version':
       return { lead: '', text: t(`share.notice.version.${strip.version}`, { name: shownName(strip.name) }) };
   }
+}
+
+/** Names the entity and the field first, as History does: “20” alone could be any item's duration. */
+function replacedWords({ was, now, field, place }: Replaced): string {
+  const [label = field === 'name' ? 'common.name' : null] = ALL_FIELDS.flatMap(([name, { compared }]) =>
+    name === field && compared && compared !== 'name' ? compared : [],
+  );
+  const where = [place, label && t(label)].filter(Boolean).join(' · ');
+  const value = t('share.notice.replaced', { was, now });
+  return where ? t('history.labelled', { label: where, value }) : value;
 }

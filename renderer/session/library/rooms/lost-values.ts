@@ -6,7 +6,6 @@ import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { findItem } from '../../../../shared/doc/locate.ts';
 import { watchValuesOf } from '../../../../shared/doc/replaced-values.ts';
 import { erasuresOf } from '../../../../shared/doc/schema.ts';
-import { NUMBERS } from '../../../../shared/doc/vote-notes.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
@@ -75,11 +74,7 @@ export function mergeOfLost(meeting: Meeting, lost: readonly LostValue[]): Omit<
       const item = findItem(meeting, entity);
       return { item: item?.id ?? null, place: item?.title ?? '', kind: 'changed', before: was, after: now };
     }),
-    replaced: lost.map(({ was, now, field }) => ({
-      was,
-      now,
-      field: NUMBERS.find((name) => name === field),
-    })),
+    replaced: lost.map(({ was, now, field, place }) => ({ was, now, field, place })),
     wasClosed: true,
     worthAStrip: true,
   };

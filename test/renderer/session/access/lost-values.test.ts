@@ -52,7 +52,7 @@ test('a title that lost in background sync is reported once when its writer next
   const his = await restarted.open(id);
   const stop = his.sync.reportLostValues();
   await eventually(() => noticesIn(his)).toEqual([
-    { lead: '', text: '“Finances” was replaced by “Costs”, which someone entered without seeing it.' },
+    { lead: '', text: 'Title: “Finances” was replaced by “Costs”, which someone entered without seeing it.' },
   ]);
   stop();
   expect(his.sync.merges.getState().merges).toMatchObject([

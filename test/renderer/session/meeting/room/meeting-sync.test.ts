@@ -8,7 +8,7 @@ import { encodeClock } from '../../../../../renderer/session/meeting/room/clock-
 import { joinByInvite } from '../../../../../renderer/session/meeting/room/join-meeting.ts';
 import type { Room } from '../../../../../renderer/session/sync-types.ts';
 import { createMeeting, editMeta } from '../../../../../shared/doc/commands/meeting.ts';
-import { addPerson } from '../../../../../shared/doc/commands/people.ts';
+import { addPerson, editPerson } from '../../../../../shared/doc/commands/people.ts';
 import { repairDocument } from '../../../../../shared/doc/repair-document.ts';
 import { metaOf, SCHEMA_VERSION } from '../../../../../shared/doc/schema.ts';
 import { noteWriter, readWriters } from '../../../../../shared/doc/writers.ts';
@@ -294,17 +294,21 @@ describe('a reconnect', () => {
 
   test('names a title of this computer that lost against one given apart', async () => {
     const { open, mesh } = await (await start()).openShared();
+    const sam = addPerson(open.doc, newId, { name: 'Sam' });
     const theirs = Object.assign(new Y.Doc(), { clientID: 2 ** 32 - 1 });
     Y.applyUpdate(theirs, Y.encodeStateAsUpdate(open.doc));
     editMeta(theirs, { title: 'Theirs' });
     editMeta(open.doc, { title: 'Mine' });
+    editPerson(theirs, sam, { role: 'Clerk' });
+    editPerson(open.doc, sam, { role: 'Treasurer' });
     mesh.catchUp.begin(here('ines'));
     Y.applyUpdate(open.doc, Y.encodeStateAsUpdate(theirs));
     mesh.catchUp.end(here('ines'));
     const notices = open.sync.merges
       .getState()
       .merges.map((merge) => stripWords({ kind: 'merged', merge }).text);
-    expect(notices).toEqual([expect.stringContaining('“Mine” was replaced by “Theirs”')]);
+    expect(notices).toEqual([expect.stringContaining('Title: “Mine” was replaced by “Theirs”')]);
+    expect(notices[0]).toContain('Sam · Role: “Treasurer” was replaced by “Clerk”');
   });
 
   test('tells what came in, from whom, all who came back together', async () => {
