@@ -30,7 +30,7 @@ export function TopicFacts(props: {
 }
 
 function topicOrigin(
-  { id, kind, of, requestedBy: name, isUntimed, day }: InboxTopic,
+  { id, kind, of, requestedBy: name, isUntimed, wasSkipped, day }: InboxTopic,
   today: CalendarDate,
   dayOf: DayOf,
 ): string {
@@ -42,5 +42,6 @@ function topicOrigin(
   if (kind === 'proposal')
     return name ? t('series.inbox.proposedBy', { name, date }) : t('series.inbox.proposed', { date });
   if (of.isSkipped) return t('series.inbox.skipped', { date });
+  if (wasSkipped) return t('series.inbox.notDiscussed', { date });
   return t(isUntimed ? 'series.inbox.noMinutes' : 'series.inbox.notReached', { date });
 }

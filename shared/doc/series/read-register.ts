@@ -206,6 +206,7 @@ function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly 
         ...topic('items', item.id, hidden.has(item.id)),
         ...{ kind: 'item', title: item.title, estimate: item.duration, ...(took && { took }) },
         ...(isUntimed && { isUntimed }),
+        ...(run.skipped.has(item.id) && { wasSkipped: true }),
         ...(day && { day }),
         isOpen:
           item.kind === 'topic' &&

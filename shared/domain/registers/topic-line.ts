@@ -18,6 +18,8 @@ export interface TopicLine {
   readonly day?: CalendarDate;
   /** The timer never ran, so an open item is only known to have no minutes. */
   readonly isUntimed?: true;
+  /** The meeting reached the item and skipped it. */
+  readonly wasSkipped?: true;
   /** The topic's planned length, as written. */
   readonly estimate?: string;
   /** Who asked for a proposal. */
