@@ -7,6 +7,7 @@ import { addEmptyDay, startWithoutAgenda } from '../../../shared/doc/commands/qu
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { message, UserError } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { deleteMeeting, restoreMeeting } from '../../session/library/delete-meeting.ts';
@@ -73,18 +74,14 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
     const isInSeries = async (id: MeetingId): Promise<boolean> =>
       (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
     const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
-      const isMember = await isInSeries(id);
-      if (isMember) await (await import('../../session/series/follow-up.ts')).keepUpdates(services, id);
-      const keepsMarks =
-        !isMember || (await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id));
+      if (await isInSeries(id)) {
+        if (!(await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id)))
+          throw new UserError(message('library.failed.marksNeeded'));
+        await (await import('../../session/series/follow-up.ts')).keepUpdates(services, id);
+      }
       const unsent = await deleteMeeting(services, id);
       const undo = told(() => library.restore(id).then(moveBack), t('library.failed.restore'));
-      const deleted = t('library.toast.deleted', { title, unsent });
-      show(
-        keepsMarks
-          ? { text: deleted, undo }
-          : { text: t('library.toast.marksLost', { deleted }), tone: 'warn', undo },
-      );
+      show({ text: t('library.toast.deleted', { title, unsent }), undo });
     };
     const remove = (id: MeetingId, name: string) =>
       told(async () => {

@@ -68,3 +68,16 @@ export function marksOnlyIn(
     return marked.has(entity) && !isInherited && !isTakenOff ? entity : [];
   });
 }
+
+/** Whether an item would lose its mark without `meeting`: in a later meeting that has not taken it over, or in those to come. */
+export function dependsOnMarksOf(meeting: MeetingId, series: Series, today: CalendarDate): boolean {
+  const rest = { ...series, all: series.all.filter((each) => each.meeting !== meeting) };
+  const marksIn = (within: Series): readonly string[] => [
+    ...confidentialStanding(within),
+    ...rest.all.flatMap((of) =>
+      of.kind ? [] : lateMarks(of, within, today).map((id) => `${of.meeting}/${id}`),
+    ),
+  ];
+  const kept = new Set(marksIn(rest));
+  return marksIn(series).some((mark) => !kept.has(mark));
+}

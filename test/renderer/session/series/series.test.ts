@@ -273,8 +273,11 @@ test.each(['deleted', 'taken out'])('D130: a mark outlasts its meeting when that
   expect(locked((await on('2026-11-03')).doc)).toEqual(['budget']);
 });
 
-test('a viewer cannot pass a mark on, and is told', async () => {
-  const { id, edit, services, library } = await team();
+test('a viewer keeps a meeting until a later one has taken over its confidential mark', async () => {
+  const { id, on, edit, services, library } = await team();
+  const second = await on('2026-11-03');
+  editItem(second.doc, NEWS, { title: 'Updates' });
+  await second.dispose();
   await edit(FIRST, (doc) => editItem(doc, BUDGET, { confidential: true }));
   const key = new Uint8Array(32).fill(7);
   const invite = {
@@ -287,6 +290,8 @@ test('a viewer cannot pass a mark on, and is told', async () => {
   };
   await updateMemory(library, id, () => ({ room: { invite, joinedAt: services.now(), offline: true } }));
   expect(await keepMarks(services, FIRST)).toBe(false);
+  await edit(second.id, (doc) => editItem(doc, BUDGET, { confidential: true }));
+  expect(await keepMarks(services, FIRST)).toBe(true);
 });
 
 test('a task of the series does not have the number of a meeting’s own', async () => {
