@@ -16,12 +16,12 @@ export function createExportHost(files: FileSource, progress: Progress): ExportH
   scaled.set(files, pictures);
   return {
     readAttachment: async (hash) => {
-      const blob = await files.read(hash);
+      const blob = await files.read(hash, progress.signal);
       return blob ? new Uint8Array(await blob.arrayBuffer()) : null;
     },
     readPicture: async ({ name, sha256 }) => {
       if (sha256 === null || previewOf(name) !== 'image') return null;
-      const blob = pictures.has(sha256) ? null : await files.read(sha256);
+      const blob = pictures.has(sha256) ? null : await files.read(sha256, progress.signal);
       if (blob && !pictures.has(sha256))
         pictures.set(sha256, fitForPrint(new Blob([blob], { type: mediaType(name) })));
       return pictures.get(sha256) ?? null;

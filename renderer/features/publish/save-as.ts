@@ -67,7 +67,7 @@ export async function saveAs(
 }
 
 /** Of Blobs, because attachments may be larger than memory. */
-async function streamBundle(whole: MeetingRecord, { files, history }: SaveParts): Promise<Written> {
+async function streamBundle(whole: MeetingRecord, { files, history, progress }: SaveParts): Promise<Written> {
   const today = withoutLaterReviews(whole);
   const record = completeRecord(today, history?.omitDeleted);
   // Before anything is awaited, while the document still says what the record does. The edit history has the versions whole.
@@ -77,7 +77,7 @@ async function streamBundle(whole: MeetingRecord, { files, history }: SaveParts)
     history && edits.length === 0 ? [{ code: 'no-history', subject: '' }] : [];
   for (const { sha256, name } of keptFiles(record)) {
     if (!sha256 || entries.has(sha256)) continue;
-    const bytes = await files.read(sha256);
+    const bytes = await files.read(sha256, progress.signal);
     if (bytes) entries.set(sha256, { path: attachmentEntry(sha256), bytes, date: ENTRY_DATE });
     else warnings.push({ code: 'file-missing', subject: name });
   }

@@ -3,6 +3,7 @@
 
 import { equalityDeep } from 'lib0/function';
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import { createDisposer, type Dispose } from '../../../../shared/base/disposer.ts';
 import { isSha256, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
 import type { Attachment, Meeting } from '../../../../shared/domain/meeting.ts';
@@ -37,8 +38,8 @@ export interface MeetingFiles {
   /** Asks the others for it, and goes on through drops and restarts. Small files are asked for without it. */
   fetch(sha256: string): void;
   cancel(sha256: string): void;
-  /** `null` when it is not here, or damaged. */
-  read(sha256: string): Promise<Blob | null>;
+  /** `null` when it is not here, or damaged. With `wait`, a file that a connected device has is fetched first, until that aborts. */
+  read(sha256: string, wait?: AbortSignal): Promise<Blob | null>;
 }
 
 export interface FollowedFiles {
@@ -69,6 +70,8 @@ const MB = 1024 * 1024;
  */
 const SMALL_FILE = 2 * MB;
 const SMALL_PICTURE = 10 * MB;
+/** Milliseconds without any news of a file, after which an export goes on without it. */
+const PATIENCE = 8_000;
 
 export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): FollowedFiles {
   const states = createStore<ReadonlyMap<string, FileState>>(() => new Map());
@@ -90,6 +93,9 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
   const sizes = new Map<string, number>();
   let exchange: Exchange | null = null;
   let offKept: Dispose = () => {};
+  /** Until somebody on this connection says which files they have, a missing file may be about to come. */
+  let expectsOffers = false;
+  const waiting = new Set<() => void>();
 
   const remember = (change: (kept: RoomMemory) => Partial<RoomMemory>): void => {
     keeper.change((kept) => ({ ...kept, ...change(kept) }), 'soon').catch(console.error);
@@ -163,6 +169,7 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     );
     markLost(next);
     if (!equalityDeep(before, next)) states.setState(next, true);
+    for (const check of [...waiting]) check();
   };
 
   const update = (): void => {
@@ -170,6 +177,38 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     exchange?.update({ listed, here: kept.whole, wanted: wanted() });
     show();
   };
+
+  /** Resolves once the file is here, or nothing suggests that it will come. */
+  const arrival = (sha256: string, signal: AbortSignal): Promise<void> =>
+    new Promise((resolve) => {
+      let fetched: number | null | undefined;
+      const end = (): void => {
+        giveUp.cancel();
+        waiting.delete(check);
+        signal.removeEventListener('abort', end);
+        resolve();
+      };
+      const giveUp = debounce(() => {
+        expectsOffers = false;
+        end();
+      }, PATIENCE);
+      const check = (): void => {
+        if (!isKnown) return;
+        const state = states.getState().get(sha256);
+        const offers = [...(exchange?.devices().values() ?? [])];
+        if (!state || state.here || !exchange || declined.has(sha256) || signal.aborted) end();
+        else if (offers.some((has) => has.has(sha256)) && !wanted().includes(sha256)) {
+          want(sha256, true);
+          update();
+        } else if (state.fetched === null && (offers.length > 0 || !expectsOffers)) end();
+        else if (state.fetched !== fetched) giveUp();
+        fetched = state?.fetched;
+      };
+      waiting.add(check);
+      signal.addEventListener('abort', end);
+      giveUp();
+      check();
+    });
 
   /** What a relay had before this device did. */
   const fromOthers = (offered: ReadonlySet<string>): ReadonlySet<string> =>
@@ -241,12 +280,14 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
         want(sha256, false);
         update();
       },
-      read: shelf.get,
+      read: (sha256, wait) =>
+        wait ? arrival(sha256, wait).then(() => shelf.get(sha256)) : shelf.get(sha256),
     },
     connect: (start) => {
       const room = () => [...sizes.values()].reduce((left, size) => left - size, MAX_MEETING_FILES);
       const started = start({ shelf, room, onChange: onExchange });
       exchange = started;
+      expectsOffers = true;
       update();
       return () => {
         started.dispose();

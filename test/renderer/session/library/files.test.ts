@@ -1,6 +1,8 @@
 // The bytes of attachments as the screens see them: a real document and a real library here, another computer over there,
 // and the line between them in the hands of the test.
+
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { createExportHost } from '../../../../renderer/features/publish/export-host.ts';
 import { attachAgain } from '../../../../renderer/session/meeting/files/attach-files.ts';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
 import { writeFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';
@@ -82,6 +84,21 @@ describe('the bytes of attachments', () => {
     line.end?.connect(ana);
     open.files.fetch(large);
     await until(() => state(open, large)?.here);
+  });
+
+  test('are fetched for an export that asks before anybody has offered them, if somebody has them', async () => {
+    const session = await startTestSession();
+    const { ana, small, large } = await otherComputer();
+    const open = await session.open();
+    await open.sync.share([RELAY]);
+    addAttachment(open.doc, newId, { name: 'small.txt', sha256: small, size: SMALL.length });
+    addAttachment(open.doc, newId, { name: 'large.txt', sha256: large, size: LARGE.length });
+    addAttachment(open.doc, newId, { name: 'notes.pdf', sha256: ELSEWHERE });
+    await until(() => state(open, small)?.problem);
+    const host = createExportHost(open.files, { signal: new AbortController().signal, onStage: () => {} });
+    const reading = Promise.all([small, large, ELSEWHERE].map((hash) => host.readAttachment(hash)));
+    line.end?.connect(ana);
+    expect((await reading).map((bytes) => bytes?.length)).toEqual([SMALL.length, LARGE.length, undefined]);
   });
 
   test('that are damaged here are said to be so once they are read, and come again', async () => {
