@@ -9,6 +9,7 @@ import {
   isDateQuestion,
   isLeftOut,
   isQuestion,
+  isUnseen,
 } from '../../shared/import/report/fidelity-report.ts';
 import { terminalLine } from './terminal-line.ts';
 
@@ -35,7 +36,7 @@ export function describeImport(record: MeetingRecord, report: FidelityReport | n
     isDateQuestion(finding) || finding.kind === 'structure' ? 0 : 1;
   const questions = findings.filter(isQuestion).sort((a, b) => rank(a) - rank(b));
   const remarks = findings.filter((finding) => !isQuestion(finding) && !isLeftOut(finding));
-  const left = findings.filter(isLeftOut);
+  const left = findings.filter((finding) => isLeftOut(finding) && !isUnseen(finding));
   const sections = [
     [`Please check: ${count(countQuestions(questions), 'warning')}.`, questions],
     [`For information: ${count(remarks.length, 'remark')}.`, remarks],
@@ -46,6 +47,14 @@ export function describeImport(record: MeetingRecord, report: FidelityReport | n
     for (const key of new Set(own.map(({ reason }) => reason.key)))
       lines.push(describeFindings(own.filter(({ reason }) => reason.key === key)));
   }
+  const unseen = findings.filter(isUnseen);
+  if (unseen.length > 0) lines.push(`Comments and hidden text: ${count(unseen.length, 'passage')} left out.`);
+  for (const same of Map.groupBy(unseen, ({ message }) => message).values())
+    lines.push(
+      ...same
+        .slice(0, MOST_LINES)
+        .map((one, i) => describeFindings(i < MOST_LINES - 1 ? [one] : same.slice(i))),
+    );
   if (record.meta.timeZone === null) lines.push('The time zone is not stated; give it with --zone.');
   return `${lines.join('\n')}\n`;
 }

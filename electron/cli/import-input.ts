@@ -1,9 +1,9 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { canKeepSource } from '../../shared/domain/files/import-source.ts';
 import { inEnglish, message } from '../../shared/i18n/message.ts';
 import { type PackedDocument, unpackDocuments } from '../../shared/import/formats/zip-documents.ts';
 import { importFile } from '../../shared/import/import-file.ts';
 import type { ImportProblem } from '../../shared/import/import-problem.ts';
+import { keptSource } from '../../shared/import/kept-source.ts';
 import type { OpenedFile } from '../../shared/import/open-file.ts';
 import type { ImportOptions } from '../../shared/import/recognise/read-record.ts';
 import { loadPdf } from './load-pdf.ts';
@@ -35,8 +35,8 @@ export async function importInput(
   const opened = await importFile(document.name, document.bytes, options, loadPdf);
   if (!opened.ok) return opened;
   const { earlier = [], ...newest } = opened.value;
-  const source =
-    newest.kind === 'page' && earlier.length === 0 && canKeepSource(document.bytes) ? document : undefined;
+  const kept = earlier.length === 0 && keptSource(newest, document.bytes);
+  const source = kept ? { ...document, bytes: kept } : undefined;
   const all = [newest, ...earlier];
   const { date } = options;
   const chosen = date ? all.find(({ record }) => record.days.some((day) => day.date === date)) : newest;

@@ -3,27 +3,15 @@
 import { isStruck, marksOfCss, STYLE_TAGS } from '../../../shared/text/marks.ts';
 import type { StyleOf } from '../../../shared/text/style-sheets.ts';
 import { fontOf, inFont } from '../../../shared/text/symbol-fonts.ts';
-import { isUnseen, trackedChange } from '../../../shared/text/unseen-html.ts';
+import { type Ink, inkOf, PLAIN_INK, trackedChange, unseenAs } from '../../../shared/text/unseen-html.ts';
 import { attributesOf, rename, styleOf, wrap } from './elements.ts';
 
-/** An imported page may rely on a script to show these, but a clipboard holds what was on screen. */
-const OUT_OF_SIGHT =
-  /(?:^|;)(?:mso-hide:all|opacity:0(?![.\d])|clip:rect\([01]px|clip:rect\(0[ ,])|^(?=.*overflow:hidden)(?=(?:.*;)?(?:max-)?height:0(?![.\d]))/i;
-
-const NO_COLOR = /^(?:transparent|#(?:\w{3}0|\w{6}00)|(?:rgb|hsl)a?\((?:(?:[^,]*,){3}|[^/]*\/) ?0%?\))$/i;
-/** These draw letters that have no color of their own. */
-const PAINTED = /background-clip:text|background:[^;]* text\b|text-(?:shadow|stroke|fill-color):(?!none)/i;
-
-interface Look {
+interface Look extends Ink {
   readonly font: string;
   readonly isUpperCase: boolean;
-  readonly isClear: boolean;
-  readonly isPainted: boolean;
   /** Collects the text that has no color. */
   readonly clear: Text[];
   readonly isStruck: boolean;
-  readonly isInvisible: boolean;
-  readonly hasNoSize: boolean;
 }
 
 export function applyStyles(page: Document, cascade: StyleOf): void {
@@ -33,8 +21,7 @@ export function applyStyles(page: Document, cascade: StyleOf): void {
     if (style !== '') element.setAttribute('data-style', style);
   }
   const clear: Text[] = [];
-  const plain = { isStruck: false, isInvisible: false, hasNoSize: false, isClear: false, isPainted: false };
-  showChildren(page.body, { ...plain, font: '', isUpperCase: false, clear });
+  showChildren(page.body, { ...PLAIN_INK, isStruck: false, font: '', isUpperCase: false, clear });
   // Where all of it is clear, it lay over a picture of the same words, as in a PDF viewer.
   const size = (nodes: readonly Node[]): number =>
     nodes
@@ -74,29 +61,18 @@ function showChildren(parent: Element, look: Look): boolean {
 function show(element: Element, around: Look): boolean {
   const [tag, attrs, style] = [element.localName, attributesOf(element), styleOf(element)];
   const change = trackedChange(tag, attrs);
-  if (
-    isUnseen(tag, attrs) ||
-    OUT_OF_SIGHT.test(style) ||
-    (tag === 'o:p' && element.textContent.trim() === '')
-  ) {
+  if (unseenAs(tag, attrs, style) || (tag === 'o:p' && element.textContent.trim() === '')) {
     element.remove();
     return change === 'del';
   }
-  const [visibility, size] = [/(?:^|;)visibility:([vhc])/i, /(?:^|;)font-size:([\d.]+|\w)/i].map(
-    (pattern) => pattern.exec(style)?.[1],
-  );
   if (tag === 'details' && attrs.open === undefined)
     element.replaceChildren([...element.children].find((child) => child.localName === 'summary') ?? '');
-  const color = /(?:^|;)color:(?!inherit)([^;]*)/i.exec(style)?.[1] ?? attrs.color;
   const hasDeletion = showChildren(element, {
     font: fontOf(style, attrs.face) ?? around.font,
     isUpperCase: /text-transform:/i.test(style) ? /text-transform:upper/i.test(style) : around.isUpperCase,
-    isClear: color ? NO_COLOR.test(color) : around.isClear && tag !== 'a',
-    isPainted: around.isPainted || PAINTED.test(style),
+    ...inkOf(tag, attrs, style, around),
     clear: around.clear,
     isStruck: around.isStruck || isStruck(tag, style),
-    isInvisible: visibility ? !/v/i.test(visibility) : around.isInvisible,
-    hasNoSize: size ? Number(size) === 0 : around.hasNoSize,
   });
   if (hasDeletion && /^(?:p|li|h\d)$/.test(tag) && isEmptied(element)) element.remove();
   // Google Docs wraps what is copied in a `b` that is not bold. Struck text has its own element by now.

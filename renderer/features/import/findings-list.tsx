@@ -82,6 +82,12 @@ export function FindingsList(props: FindingsListProps) {
           <Findings {...props} findings={group.findings} />
         </section>
       ))}
+      {sorted.unseen.length > 0 && (
+        <section className={styles.group}>
+          <h3>{t('import.unseen', { count: sorted.unseen.length })}</h3>
+          <Findings {...props} findings={sorted.unseen} source={undefined} />
+        </section>
+      )}
       {sorted.remarks.length > 0 && (
         <details className={styles.leftovers}>
           <summary>{t('import.remarks', { count: sorted.remarks.length })}</summary>

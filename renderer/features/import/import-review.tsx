@@ -11,7 +11,7 @@ import { datesOfMeeting } from '../../../shared/domain/run/held-dates.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
-import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
+import { isDateQuestion, isUnseen } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { isSameDay } from '../../session/library/duplicates.ts';
 import { useServices } from '../../session/services.tsx';
@@ -112,7 +112,13 @@ export function ImportReview(props: {
         <MeetingPreview record={record} isDated={questions === 0}>
           {questions > 0 ? t('import.confirmDate') : lines > 0 && t('import.linesToReview', { count: lines })}{' '}
           {opened.kind === 'page' &&
-            t(canKeepSource(source.bytes) ? 'import.originalKept' : 'import.originalTooLarge')}
+            t(
+              opened.report.findings.some(isUnseen)
+                ? 'import.originalUnseen'
+                : canKeepSource(source.bytes)
+                  ? 'import.originalKept'
+                  : 'import.originalTooLarge',
+            )}
         </MeetingPreview>
       </ReviewPanes>
     </ImportPage>

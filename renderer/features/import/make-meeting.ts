@@ -2,10 +2,11 @@ import { writeCarriedUpdates } from '../../../shared/doc/follow-up/review.ts';
 import { writeRecord } from '../../../shared/doc/record.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
-import { canKeepSource, importSource, sourceType } from '../../../shared/domain/files/import-source.ts';
+import { importSource, sourceType } from '../../../shared/domain/files/import-source.ts';
 import type { AttachmentId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Attachment, MeetingMeta, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
+import { keptSource } from '../../../shared/import/kept-source.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { applyHistory } from '../../session/library/file-sync/apply-history.ts';
@@ -31,7 +32,8 @@ export async function makeMeeting(
   const id = history?.meeting ?? (newId() as MeetingId);
   const shelf = library.shelf(id);
   await keepAttachments(shelf, opened);
-  const original = opened.kind === 'page' && source ? await keepOriginal(services, shelf, source) : [];
+  const bytes = source && keptSource(opened, source.bytes);
+  const original = bytes ? await keepOriginal(services, shelf, { ...source, bytes }) : [];
   const from = opened.history?.meeting;
   const isCopy =
     isSecondCopy ||
@@ -80,13 +82,11 @@ async function keep(
   }
 }
 
-/** Only pages are kept: a file of Quorum's own format is in the meeting completely. */
 async function keepOriginal(
   { newId, now, ownZone }: Services,
   shelf: MeetingShelf,
   { name, bytes }: OpenedFile,
 ): Promise<readonly Attachment[]> {
-  if (!canKeepSource(bytes)) return [];
   const stored = await keep(shelf, name, bytes, sourceType(name));
   return [
     importSource({ ...stored, id: newId() as AttachmentId, name, date: wallTime(now(), ownZone).date }),

@@ -5,6 +5,7 @@ import {
   type FindingKind,
   isLeftOut,
   isQuestion,
+  isUnseen,
 } from '../../../shared/import/report/fidelity-report.ts';
 import { findingText } from './finding-text.ts';
 
@@ -17,8 +18,10 @@ export interface SortedFindings {
   readonly groups: readonly FindingGroup[];
   /** What needs no decision. */
   readonly remarks: readonly Finding[];
-  /** Text that is in no place of the meeting; the original page keeps it. */
+  /** Text that is in no place of the meeting. */
   readonly leftOut: readonly Finding[];
+  /** Comments and hidden text, which the meeting has in no form. */
+  readonly unseen: readonly Finding[];
 }
 
 const GROUPS: readonly { readonly id: FindingGroup['id']; readonly kinds: readonly FindingKind[] }[] = [
@@ -39,7 +42,8 @@ export function sortFindings(findings: readonly Finding[]): SortedFindings {
       findings: kept.filter((finding) => kinds.includes(finding.kind)),
     })).filter((group) => group.findings.length > 0),
     remarks: findings.filter((finding) => !isQuestion(finding) && !isLeftOut(finding)),
-    leftOut: findings.filter(isLeftOut),
+    leftOut: findings.filter((finding) => isLeftOut(finding) && !isUnseen(finding)),
+    unseen: findings.filter(isUnseen),
   };
 }
 

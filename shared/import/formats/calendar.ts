@@ -13,7 +13,7 @@ import { givenNameFirst } from '../recognise/people/person-entries.ts';
 import type { ImportOptions } from '../recognise/read-record.ts';
 import { splitCall } from '../recognise/split-call.ts';
 import { zoneOf } from '../recognise/vocabulary.ts';
-import { createFinding } from '../report/fidelity-report.ts';
+import { createFinding, isUnseen } from '../report/fidelity-report.ts';
 import { oneLine, textOf } from '../tree/html-text.ts';
 import { MAX_NODES, type TreeBudget } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
@@ -183,6 +183,7 @@ function eventPage(
     ...(repeat && { repeat }),
     findings: [
       ...notices.flatMap((reason) => (reason ? createFinding('date', null, title, reason) : [])),
+      ...(body.findings ?? []).filter(isUnseen),
       ...embedded.map((name) => createFinding('image', null, name, message('import.finding.eventFile'))),
       ...invalid.map((line) => createFinding('leftover', null, line, message('import.finding.calendarLine'))),
     ],

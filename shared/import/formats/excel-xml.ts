@@ -1,7 +1,10 @@
-// What read-excel-file leaves out: comments, and the 5% that Excel shows where a cell stores 0.05.
+// What read-excel-file leaves out: comments, what is hidden, symbol fonts, and the 5% that Excel shows where a cell stores 0.05.
 
+import { decodeXML } from 'entities/decode';
+import { escapeUTF8 } from 'entities/escape';
 import { strFromU8 } from 'fflate';
 import { format, isDateFormat, isValidFormat } from 'numfmt';
+import { inFont } from '../../text/symbol-fonts.ts';
 import { textOfHtml } from './office-package.ts';
 
 const BUILT_IN: readonly [string, string][] = [
@@ -13,7 +16,7 @@ const NUMBER_CELL = /<c ([^<>]{1,200})>(?:<f\b[^<]*(?:<\/f>)?)?<v>([-\d.E+]{1,30
 
 /** Excel's formats have at most 255 characters. */
 const attribute = (tag: string, name: string): string =>
-  new RegExp(`\\b${name}="([^"]{0,255})"`).exec(tag)?.[1] ?? '';
+  new RegExp(`\\b${name}=(["'])(.{0,255}?)\\1`).exec(tag)?.[2] ?? '';
 
 /** Turns each number with a unit in a sheet's XML into the text that Excel shows. */
 export function showUnits(styles: string): (sheet: string) => string {
@@ -43,31 +46,56 @@ export function showUnits(styles: string): (sheet: string) => string {
 export const columnNumber = (letters: string): number =>
   [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
 
+/** Gives the words of a cell that are in a symbol font the signs that it draws. */
+export function withSigns(xml: string): string {
+  return xml.replace(
+    /(<rFont val="([^"]*)"\/>(?:<[^<>]*\/>){0,20}<\/rPr><t(?: [^<>]*)?>)([^<]*)/g,
+    (_, tags: string, font: string, text: string) =>
+      tags + escapeUTF8(inFont(decodeXML(text), font.toLowerCase())),
+  );
+}
+
+/** Rows and columns count from 1. */
+export interface SheetView {
+  readonly isHidden: boolean;
+  readonly comments: readonly { readonly row: number; readonly column: number; readonly text: string }[];
+  hides(row: number, column: number): boolean;
+  fontOf(row: number, column: number): string;
+}
+
+const MOST_COLUMNS = 16_384;
+
+/** The XML from the attributes of each such element up to the next one. */
+const elements = (xml: string, tag: string): string[] =>
+  xml.split(new RegExp(`<(?:\\w+:)?${tag}(?=[\\s/>])`)).slice(1);
+/** The attributes of each such element. */
+const startTags = (xml: string, tag: string): string[] =>
+  elements(xml, tag).map((one) => one.split('<', 1)[0] ?? '');
+const isCollapsed = (tag: string): boolean => /\s(?:hidden=["'](?:1|true)|(?:ht|width)=["']0["'])/.test(tag);
+
 /** By the names of the sheets. */
-export function readComments(
-  parts: ReadonlyMap<string, Uint8Array>,
-): Map<string, { row: number; column: number; text: string }[]> {
+export function readViews(parts: ReadonlyMap<string, Uint8Array>): Map<string, SheetView> {
   const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
   const unread = new Map([...parts].map(([path, xml]) => [baseOf(path), xml]));
   // Each part is read once, however many sheets refer to it.
-  const take = (name: string, tag: string): string[] => {
+  const take = (name = ''): string => {
     const xml = strFromU8(unread.get(name) ?? new Uint8Array());
     unread.delete(name);
-    return xml.split(`<${tag} `).slice(1);
+    return xml;
   };
   const targets = (name = '') =>
     new Map(
-      take(`${name}.rels`, 'Relationship').map((tag) => [
+      startTags(take(`${name}.rels`), 'Relationship').map((tag) => [
         attribute(tag, 'Id'),
         baseOf(attribute(tag, 'Target')),
       ]),
     );
   const files = targets('workbook.xml');
+  const styles = cellStyles(take('styles.xml'));
   return new Map(
-    take('workbook.xml', 'sheet').map((sheet) => {
-      const own = [...targets(files.get(attribute(sheet, 'r:id'))).values()].flatMap((name) =>
-        take(name, 'comment'),
-      );
+    startTags(take('workbook.xml'), 'sheet').map((sheet) => {
+      const file = files.get(attribute(sheet, 'id'));
+      const own = [...targets(file).values()].flatMap((name) => elements(take(name), 'comment'));
       const comments = own.map((xml) => {
         const [, letters = '', row = '1'] = /^([A-Z]{1,3})(\d{1,7})$/.exec(attribute(xml, 'ref')) ?? [];
         return {
@@ -76,7 +104,41 @@ export function readComments(
           text: textOfHtml(`<${xml}`.replace(/<[^<>]*>/g, '')),
         };
       });
-      return [textOfHtml(attribute(sheet, 'name')), comments];
+      const isHidden = /hidden/i.test(attribute(sheet, 'state'));
+      return [decodeXML(attribute(sheet, 'name')), { isHidden, comments, ...readGrid(take(file), styles) }];
     }),
   );
+}
+
+/** `isBlank`: the number format ";;;" shows nothing of a cell. */
+function cellStyles(xml: string): { readonly font: string; readonly isBlank: boolean }[] {
+  const fonts = elements(xml, 'font').map((font) => attribute(startTags(font, 'name')[0] ?? '', 'val'));
+  const blank = startTags(xml, 'numFmt').filter((tag) => attribute(tag, 'formatCode') === ';;;');
+  const blankIds = new Set(blank.map((tag) => attribute(tag, 'numFmtId')));
+  return startTags(elements(xml, 'cellXfs')[0] ?? '', 'xf').map((tag) => ({
+    font: fonts[Number(attribute(tag, 'fontId'))]?.toLowerCase() ?? '',
+    isBlank: blankIds.has(attribute(tag, 'numFmtId')),
+  }));
+}
+
+function readGrid(xml: string, styles: ReturnType<typeof cellStyles>): Pick<SheetView, 'hides' | 'fontOf'> {
+  const columns = new Uint8Array(MOST_COLUMNS + 1);
+  for (const tag of startTags(xml, 'col').filter(isCollapsed))
+    columns.fill(1, Number(attribute(tag, 'min')), Number(attribute(tag, 'max')) + 1);
+  const rows = new Set<number>();
+  let row = 0;
+  for (const tag of startTags(xml, 'row')) {
+    row = Number(attribute(tag, 'r')) || row + 1;
+    if (isCollapsed(tag)) rows.add(row);
+  }
+  const cells = new Map(
+    startTags(xml, 'c').map((tag) => [
+      attribute(tag, 'r').replace(/^[A-Z]+/, (letters) => `${columnNumber(letters)} `),
+      styles[Number(attribute(tag, 's'))],
+    ]),
+  );
+  return {
+    hides: (y, x) => rows.has(y) || columns[x] === 1 || cells.get(`${x} ${y}`)?.isBlank === true,
+    fontOf: (y, x) => cells.get(`${x} ${y}`)?.font ?? '',
+  };
 }

@@ -1,16 +1,19 @@
-// Excel workbooks, through read-excel-file. Every sheet is read; a finding's line is the number of its row.
+// Excel workbooks, through read-excel-file. Every sheet that shows is read; a finding's line is the number of its row.
 
 import { strFromU8, strToU8 } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
 import { daysBetween } from '../../domain/calendar/zones.ts';
 import { MINUTE } from '../../domain/time.ts';
+import { inFont } from '../../text/symbol-fonts.ts';
+import type { Row } from '../../text/table-cells.ts';
 import { zoneOfTable } from '../recognise/columns.ts';
 import { datesOf, LONGEST_MEETING } from '../recognise/dates/read-dates.ts';
-import { createFinding } from '../report/fidelity-report.ts';
 import { TooComplex } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
 import { headingPart, partText } from '../tree/sections.ts';
-import { columnNumber, readComments, showUnits } from './excel-xml.ts';
+import type { Unseen } from '../tree/unseen-nodes.ts';
+import { columnNumber, readViews, type SheetView, showUnits, withSigns } from './excel-xml.ts';
+import { unseenFindings } from './margins.ts';
 import { packXml, unpackXml } from './office-package.ts';
 import { sheetParts } from './sheet-page.ts';
 
@@ -23,30 +26,25 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   if (cells > LARGEST_GRID) throw new TooComplex('too many cells');
   const withUnits = showUnits(strFromU8(parts.get('xl/styles.xml') ?? new Uint8Array()));
   for (const [name, xml] of parts)
-    if (name.includes('/worksheets/')) parts.set(name, strToU8(withUnits(strFromU8(xml))));
-  const comments = readComments(parts);
-  const sheets = (await readWorkbook(packXml(parts)))
-    .filter(({ data }) => data.length > 0)
-    .map(({ sheet, data }) => {
-      const own = sheetParts(data.map((row, i) => ({ line: i + 1, cells: row.map(cellText) })));
-      const head = own
-        .filter(({ kind }) => kind === 'text')
-        .slice(0, 4)
-        .map(partText);
-      const findings = (comments.get(sheet) ?? []).map(({ row, column, text }) => {
-        const cells = (data[row - 1] ?? []).map((cell) => cellText(cell).replace(/(?<=^.{40}).+/su, '…'));
-        const about = [...new Set([cells.find(Boolean), cells[column - 1]])].filter(Boolean).join(' › ');
-        return createFinding('leftover', row, about ? `${about}: ${text}` : text, {
-          key: 'import.finding.comment',
-        });
-      });
-      return {
-        sheet,
-        own,
-        findings,
-        date: [...head, sheet].map((text) => datesOf(text).first).find(Boolean),
-      };
-    });
+    if (/\/worksheets\/|sharedStrings/.test(name))
+      parts.set(name, strToU8(withSigns(withUnits(strFromU8(xml)))));
+  const views = readViews(parts);
+  const all = (await readWorkbook(packXml(parts))).map(({ sheet, data }) => {
+    const { rows, unseen } = asShown(sheet, data, views.get(sheet));
+    const own = sheetParts(rows);
+    const head = own
+      .filter(({ kind }) => kind === 'text')
+      .slice(0, 4)
+      .map(partText);
+    return {
+      sheet,
+      own,
+      findings: unseenFindings(unseen),
+      date: [...head, sheet].map((text) => datesOf(text).first).find(Boolean),
+    };
+  });
+  const sheets = all.filter(({ own }) => own.length > 0);
+  const blank = all.filter(({ own }) => own.length === 0);
   // A sheet for each meeting. Any other sheet goes with the newest.
   const dated = sheets
     .filter(({ date }) => date)
@@ -68,9 +66,40 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
       return own.toSpliced(index === 0 ? -1 : 0, 0, headingPart(sheet, 2, 1));
     });
   return [
-    { title: titleOf(dated[0]), parts: read, findings: newest.flatMap(({ findings }) => findings) },
+    {
+      title: titleOf(dated[0]),
+      parts: read,
+      findings: [...newest, ...blank].flatMap(({ findings }) => findings),
+    },
     ...earlier.map((one) => ({ title: titleOf(one), parts: one.own, findings: one.findings })),
   ];
+}
+
+/** The rows without their hidden cells, which are listed with the comments. */
+function asShown(
+  sheet: string,
+  data: readonly unknown[][],
+  view?: SheetView,
+): { rows: Row[]; unseen: Unseen[] } {
+  const written = data.map((row, y) =>
+    row.map((cell, x) => inFont(cellText(cell), (cell ? view?.fontOf(y + 1, x + 1) : '') ?? '')),
+  );
+  const unseen = (view?.comments ?? []).map(({ row, column, text }): Unseen => {
+    const cells = (written[row - 1] ?? []).map((cell) => cell.replace(/(?<=^.{40}).+/su, '…'));
+    const about = [...new Set([cells.find(Boolean), cells[column - 1]])].filter(Boolean).join(' › ');
+    return { kind: 'comment', line: row, text: about ? `${about}: ${text}` : text };
+  });
+  const hide = (line: number | null, cells: readonly string[]): void => {
+    const text = cells.filter(Boolean).join(' | ');
+    if (text !== '') unseen.push({ kind: 'hidden', line, text: `${sheet}: ${text}` });
+  };
+  if (view?.isHidden) hide(null, written.flat());
+  const rows = (view?.isHidden ? [] : written).map((cells, y) => {
+    const isHidden = (cell: string, x: number): boolean => cell !== '' && view?.hides(y + 1, x + 1) === true;
+    hide(y + 1, cells.filter(isHidden));
+    return { line: y + 1, cells: cells.map((cell, x) => (isHidden(cell, x) ? '' : cell)) };
+  });
+  return { rows, unseen };
 }
 
 function hasHeader(parts: readonly PagePart[]): boolean {

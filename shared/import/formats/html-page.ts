@@ -4,6 +4,7 @@ import { charactersOf, parseHtmlDocument, type TreeBudget } from '../tree/html-t
 import { type Page, partsOf } from '../tree/page.ts';
 import { fromStorage, isConfluenceStorage, storageAsHtml } from './confluence.ts';
 import { readFrontMatter } from './front-matter.ts';
+import { unseenFindings } from './margins.ts';
 import { readMarkdownPage } from './markdown-page.ts';
 import { withSemanticTags } from './styled-html.ts';
 
@@ -15,15 +16,18 @@ export function readHtmlPage(text: string, budget: TreeBudget): Page {
   const html =
     '\n'.repeat(Math.max(front.start - 1, 0)) + text.slice(head.slice(0, front.start).join('\n').length);
   const isStorage = isConfluenceStorage(html);
-  const { title, body } = parseHtmlDocument(isStorage ? storageAsHtml(html) : html, budget);
+  const { styleOf } = readStyles(sheetsOf(html));
+  const styled = parseHtmlDocument(isStorage ? storageAsHtml(html) : html, budget, styleOf);
+  // Style sheets that hide all of a page wait for its script.
+  const isBlank = styled.unseen.length > 0 && textOf(styled.body) === '';
+  const { title, body, unseen } =
+    isBlank && html.includes('<script') ? parseHtmlDocument(html, budget) : styled;
   const most = textOf(body).length * 0.8;
   return {
     title: front.title || title,
+    findings: unseenFindings(unseen),
     parts: front.parts.concat(
-      partsOf(
-        withSemanticTags(isStorage ? body.flatMap(fromStorage) : body, readStyles(sheetsOf(html)).styleOf),
-        1,
-      ).flatMap((part) => {
+      partsOf(withSemanticTags(isStorage ? body.flatMap(fromStorage) : body, styleOf), 1).flatMap((part) => {
         // A page that is hardly more than one preformatted block is plain text.
         const [block] = part.kind === 'text' ? part.nodes : [];
         if (

@@ -8,7 +8,9 @@ import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
 import { continues, fullLines, mayBeApart } from '../tree/line-ends.ts';
 import { type Page, type PageRow, pageCell, partsOf } from '../tree/page.ts';
+import type { Unseen } from '../tree/unseen-nodes.ts';
 import { readFrontMatter } from './front-matter.ts';
+import { unseenFindings } from './margins.ts';
 import { keepFigures } from './markdown-figures.ts';
 import { escapeMentionedTags } from './mentioned-tags.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
@@ -50,11 +52,12 @@ export function readMarkdownPage(
   const isFull = fullLines(lines);
   const showMentioned = escapeMentionedTags(isPlain ? [] : lines, isTextFile);
   const markdown = createMarkdown(isPlain, lines, isFull, { keepsLines: isTextFile, showMentioned });
+  const unseen: Unseen[] = [];
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
     const html = markdown.render(outdentLists(prose).join('\n'), { offset: first - 1 });
-    for (const part of partsOf(parseHtmlFragment(html, first, budget), first)) parts.push(part);
+    for (const part of partsOf(parseHtmlFragment(html, first, budget, unseen), first)) parts.push(part);
     prose = [];
   };
   let rows: PageRow[] = [];
@@ -83,12 +86,12 @@ export function readMarkdownPage(
       const isMarkdown =
         cell.length <= LONGEST_PARAGRAPH && (isPiped || (cell.includes('](') && !cell.includes('<')));
       const html = isMarkdown || (isPlain && !isPiped) ? markdown.renderInline(cell) : showMentioned(cell);
-      return pageCell(parseHtmlFragment(html, index + 1, budget), index + 1, isPiped && opens);
+      return pageCell(parseHtmlFragment(html, index + 1, budget, unseen), index + 1, isPiped && opens);
     });
     rows.push({ line: index + 1, cells });
   }
   flush(lines.length);
-  return { title, parts, findings: isPlain ? doubtfulJoins(lines, isFull) : [] };
+  return { title, parts, findings: isPlain ? doubtfulJoins(lines, isFull) : unseenFindings(unseen) };
 }
 
 /** Lines that a task or decision may have taken by mistake. */

@@ -17,7 +17,9 @@ import {
   spanOf,
 } from '../tree/html-tree.ts';
 import { type Page, partsOf } from '../tree/page.ts';
-import { marginFindings } from './margins.ts';
+import type { Unseen } from '../tree/unseen-nodes.ts';
+import { marginFindings, unseenFindings } from './margins.ts';
+import { asShown } from './odt-shown.ts';
 import { unpackXml } from './office-package.ts';
 import { collectPictures } from './pictures.ts';
 
@@ -50,12 +52,17 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
   const styles = findAll([...common, ...content], /^(?:style:style|text:(?:list|outline)-style)$/);
   const { pictures, take } = collectPictures(bytes, newId);
   const named = new Map(styles.map((style) => [style.attrs['style:name'] ?? 'Outline', style]));
-  const nodes = createReader(named, take)(body.children);
+  const unseen: Unseen[] = [];
+  const shown = ({ children }: HtmlElement): HtmlNode[] =>
+    asShown(children, (name) => propertiesOf(lineageIn(named, name)), unseen);
+  const nodes = createReader(named, take)(shown(body));
   const margins = findAll(common, /^style:(?:header|footer)(?:-left|-first)?$/);
   const findings = marginFindings(
-    margins.map(({ children }) => textOf(createReader(named, () => ({}))(children))),
+    margins.map((margin) => textOf(createReader(named, () => ({}))(shown(margin)))),
   );
-  return [{ title: '', parts: partsOf(nodes, 1), pictures, findings }];
+  return [
+    { title: '', parts: partsOf(nodes, 1), pictures, findings: [...findings, ...unseenFindings(unseen)] },
+  ];
 }
 
 /** Names with a prefix mean nothing to an HTML parser, which then only needs every end tag. */
@@ -70,6 +77,18 @@ function findAll(nodes: readonly HtmlNode[], tag: RegExp): HtmlElement[] {
   );
 }
 
+/** A style and those that it is based on, the nearest first. */
+function lineageIn(styles: Styles, name: string | undefined, depth = 0): HtmlElement[] {
+  const style = depth < 10 ? styles.get(name) : undefined;
+  return style ? [style, ...lineageIn(styles, style.attrs['style:parent-style-name'], depth + 1)] : [];
+}
+
+/** The text properties that these styles set. The first style wins. */
+function propertiesOf(look: readonly HtmlElement[]): HtmlElement['attrs'] {
+  const all = look.flatMap(({ children }) => findAll(children, /^style:text-properties$/));
+  return all.reduce((won, { attrs }) => Object.assign({}, attrs, won), {});
+}
+
 function createReader(
   styles: Styles,
   takePicture: (path: string) => Record<string, string>,
@@ -78,12 +97,6 @@ function createReader(
   const counters = new Map<string | undefined, number[]>();
   const outline = { style: styles.get('Outline'), counts: [] };
   const text = (words: string): HtmlNode => ({ type: 'text', text: words });
-
-  /** A style and those that it is based on, the nearest first. */
-  const lineage = (name: string | undefined, depth = 0): HtmlElement[] => {
-    const style = depth < 10 ? styles.get(name) : undefined;
-    return style ? [style, ...lineage(style.attrs['style:parent-style-name'], depth + 1)] : [];
-  };
 
   const list = ({ attrs, children }: HtmlElement, around?: Numbering): HtmlNode => {
     const name = attrs['text:style-name'];
@@ -104,7 +117,7 @@ function createReader(
 
   const paragraph = ({ tag, attrs, children }: HtmlElement, label?: string): HtmlNode => {
     const at = ++line;
-    const own = lineage(attrs['text:style-name']);
+    const own = lineageIn(styles, attrs['text:style-name']);
     if (own.some((style) => style.attrs['style:name'] === 'Title')) return element('h1', read(children), at);
     if (tag === 'text:p') return element('p', read(children, own), at);
     const level = Math.min(Math.max(Number.parseInt(attrs['text:outline-level'] ?? '', 10) || 1, 1), 10);
@@ -127,14 +140,13 @@ function createReader(
         case 'text:list':
           return list(node, around);
         case 'text:span':
-          return read(children, [...lineage(attrs['text:style-name']), ...look]);
+          return read(children, [...lineageIn(styles, attrs['text:style-name']), ...look]);
         case 'text:s':
         case 'text:tab':
           return text(' ');
         case 'text:a':
           return element('a', inner(), line, { href: attrs['xlink:href'] ?? '' });
         case 'text:note':
-        case 'office:annotation':
           return text(` [${textOf(read(findAll(children, /^text:[ph]$/)))}] `);
         case 'draw:frame': {
           // Its images are one picture in several formats.
@@ -163,8 +175,8 @@ function createReader(
 }
 
 function marksOf(look: readonly HtmlElement[]): string[] {
-  const properties = look.flatMap(({ children }) => findAll(children, /^style:text-properties$/));
-  const value = (name: string): string => properties.find(({ attrs }) => name in attrs)?.attrs[name] ?? '';
+  const properties = propertiesOf(look);
+  const value = (name: string): string => properties[name] ?? '';
   const css = ['font-weight', 'font-style', 'background-color'].map(
     (name) => `${name}:${value(`fo:${name}`)}`,
   );

@@ -8,7 +8,8 @@ import type { ImportOptions } from '../recognise/read-record.ts';
 import { createFinding } from '../report/fidelity-report.ts';
 import { TooComplex } from '../tree/html-tree.ts';
 import { type Page, partsOf } from '../tree/page.ts';
-import { marginFindings } from './margins.ts';
+import type { Unseen } from '../tree/unseen-nodes.ts';
+import { marginFindings, unseenFindings } from './margins.ts';
 import { type PdfLine, paragraphsOf, splitMargins } from './pdf-paragraphs.ts';
 import { withinSizeLimit } from './pdf-size.ts';
 import { readTags, type TaggedPage } from './pdf-tags.ts';
@@ -32,23 +33,28 @@ const TEXT_ONLY = {
   useSystemFonts: false,
   verbosity: 0,
 };
+/** Annotations whose text is no comment: it shows on the page, describes a link or field, or repeats another's. */
+const ON_PAGE = /^(?:FreeText|Link|Widget|Popup)$/;
 const MOST_PAGES = 500;
 const MOST_CHARACTERS = 2_000_000;
 
 export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOptions): Promise<Page[]> {
   if (!loadPdf) throw new Refusal('no-meeting', message('import.error.pdf'));
   const task = await loadPdf({ ...TEXT_ONLY, data: withinSizeLimit(bytes) });
-  const { pages, tagged } = await task.promise
+  const { pages, tagged, comments } = await task.promise
     .then(readLines, (error: Error) => {
       throw error.name === 'PasswordException'
         ? new Refusal('encrypted', message('import.error.password'))
         : error;
     })
     .finally(() => task.destroy());
-  if (tagged.length > 0 && tagged.length === pages.length) return [readOwnPdf(tagged)];
+  if (tagged.length > 0 && tagged.length === pages.length) {
+    const own = readOwnPdf(tagged);
+    return [{ ...own, findings: [...(own.findings ?? []), ...unseenFindings(comments)] }];
+  }
   const blank = pages.filter((lines) => lines.length === 0).length;
   const told = (reason: ReturnType<typeof message>) => createFinding('pdf', null, '', reason);
-  if (blank === pages.length && !canKeepSource(bytes))
+  if (blank === pages.length && (comments.length > 0 || !canKeepSource(bytes)))
     throw new Refusal('no-meeting', message('import.error.noText'));
   if (blank === pages.length)
     return [
@@ -59,16 +65,20 @@ export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOption
     told(message('import.finding.pdf')),
     ...(blank > 0 ? [told(message('import.finding.scannedPages', { count: blank }))] : []),
     ...marginFindings(margins),
+    ...unseenFindings(comments),
   ];
   return [{ title: '', parts: partsOf(paragraphsOf(body), 1), findings }];
 }
 
 /** Reads the tags only of Quorum's own PDFs. The attached pages of a pack have none. */
-async function readLines(pdf: PDFDocumentProxy): Promise<{ pages: PdfLine[][]; tagged: TaggedPage[] }> {
+async function readLines(
+  pdf: PDFDocumentProxy,
+): Promise<{ pages: PdfLine[][]; tagged: TaggedPage[]; comments: Unseen[] }> {
   if (pdf.numPages > MOST_PAGES)
     throw new Refusal('too-large', message('import.error.tooManyPages', { limit: MOST_PAGES }));
   const pages: PdfLine[][] = [];
   const tagged: TaggedPage[] = [];
+  const comments: Unseen[] = [];
   const isOwn = isOwnPdf({ ...(await pdf.getMetadata()).info });
   let characters = 0;
   for (let number = 1; number <= pdf.numPages; number += 1) {
@@ -87,9 +97,12 @@ async function readLines(pdf: PDFDocumentProxy): Promise<{ pages: PdfLine[][]; t
     pages.push(await linesOf(page, items));
     const tags = isOwn && (await readTags(page, items, (font) => isBoldFont(page, font)));
     if (tags) tagged.push(tags);
+    for (const { subtype, contentsObj } of await page.getAnnotations())
+      if (contentsObj?.str && !ON_PAGE.test(subtype))
+        comments.push({ kind: 'comment', line: null, text: contentsObj.str });
     page.cleanup();
   }
-  return { pages, tagged };
+  return { pages, tagged, comments };
 }
 
 function isBoldFont({ commonObjs }: PDFPageProxy, font: string): boolean {

@@ -12,11 +12,11 @@ const LONGEST_LABEL = 100;
 /** Noncharacters, which carry a label through mammoth as text. */
 const [OPEN, CLOSE] = ['\ufdd0', '\ufdd1'];
 
-const readValue = (xml: string | undefined, tag: string): string | undefined =>
+export const readValue = (xml: string | undefined, tag: string): string | undefined =>
   new RegExp(`<w:${tag} w:val="([^"]*)"`).exec(xml ?? '')?.[1];
 
 /** The XML of each such element, by its `key` attribute. */
-function elementsBy(
+export function elementsBy(
   xml: string | undefined,
   tag: string,
   key: string,

@@ -4,16 +4,17 @@ import { strFromU8, strToU8 } from 'fflate';
 import mammoth from 'mammoth';
 import { saysConfidential } from '../confidential-copy.ts';
 import type { ImportOptions } from '../recognise/read-record.ts';
-import { createFinding } from '../report/fidelity-report.ts';
 import { MAX_NODES } from '../tree/html-tree.ts';
 import type { Page } from '../tree/page.ts';
+import type { Unseen } from '../tree/unseen-nodes.ts';
 import { readHtmlPage } from './html-page.ts';
-import { marginFindings } from './margins.ts';
+import { marginFindings, unseenFindings } from './margins.ts';
 import { packXml, textOfHtml, unpackXml } from './office-package.ts';
 import { collectPictures } from './pictures.ts';
 import { isOwnExport, OWN_STYLES, withoutRepeats } from './quorum/own-export.ts';
 import { zipDirectory } from './unzip.ts';
 import { labelsAsAttributes, withLabels } from './word-numbers.ts';
+import { asShown, readLooks, wordsOf } from './word-runs.ts';
 
 const STYLES = [
   "p[style-name='Title'] => h1:fresh",
@@ -22,28 +23,37 @@ const STYLES = [
   "p[style-name='List Number'] => ol > li:fresh",
   'u => u',
   'highlight => mark',
-  'comment-reference => sup',
   "p[style-name='Footer'] => footer:fresh",
 ];
 
 /** A body paragraph in the footer's style. Quorum's own exports start with one, whose date is not the meeting's. */
 const MARGIN_LINE = /<footer>.*?<\/footer>/gs;
 
-/** mammoth lists the comments below the text, where they would read as part of its last section. */
-const COMMENT = /<dt id="comment-.*?<\/dd>/gs;
-
 export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Promise<Page[]> {
   const { pictures, take } = collectPictures(bytes, newId);
   const parts = unpackXml(bytes);
   const xml = (name: string): string => strFromU8(parts.get(`word/${name}.xml`) ?? new Uint8Array());
+  const styles = xml('styles');
+  const lookOfStyle = readLooks(styles);
+  const unseen = [...parts].flatMap(([name, part]): Unseen[] => {
+    if (/^word\/comments\d*\.xml$/.test(name))
+      return strFromU8(part)
+        .split('<w:comment ')
+        .slice(1)
+        .map((one) => ({ kind: 'comment', line: null, text: wordsOf(one) }));
+    if (!/^word\/(?:document|footnotes|endnotes|header|footer)\d*\.xml$/.test(name)) return [];
+    const shown = asShown(strFromU8(part), lookOfStyle);
+    parts.set(name, strToU8(shown.xml));
+    return shown.unseen;
+  });
   if (parts.has('word/document.xml'))
-    parts.set('word/document.xml', strToU8(withLabels(xml('document'), xml('numbering'), xml('styles'))));
+    parts.set('word/document.xml', strToU8(withLabels(xml('document'), xml('numbering'), styles)));
   // mammoth tells only the content of a picture, so that is its path.
   for (const path of zipDirectory(bytes).keys()) if (!parts.has(path)) parts.set(path, strToU8(path));
   const archive = packXml(parts);
   // Its Node build reads the first, its browser build the second.
   const input = { buffer: archive, arrayBuffer: archive };
-  const isOwn = isOwnExport(xml('styles'));
+  const isOwn = isOwnExport(styles);
   const converted = await mammoth.convertToHtml(input, {
     styleMap: isOwn ? [...STYLES, ...OWN_STYLES] : STYLES,
     includeEmbeddedStyleMap: false,
@@ -56,7 +66,7 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
   const { html: value, findings: repeats } = isOwn
     ? withoutRepeats(converted.value)
     : { html: converted.value, findings: [] };
-  const html = labelsAsAttributes(value).replace(MARGIN_LINE, '\n').replace(COMMENT, '');
+  const html = labelsAsAttributes(value).replace(MARGIN_LINE, '\n');
   const page = readHtmlPage(html.replace(/<\/(?:p|h\d|li)>/g, '$&\n'), { nodes: MAX_NODES });
   // mammoth skips page headers and footers.
   const margins = [...parts]
@@ -64,19 +74,14 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
     .map(([, xml]) => wordsOf(strFromU8(xml)));
   const inBody = (value.match(MARGIN_LINE) ?? []).map(textOfHtml);
   const findings = marginFindings([...inBody, ...margins], isOwn ? 'furniture' : 'leftover');
-  for (const comment of value.match(COMMENT) ?? [])
-    findings.push(
-      createFinding('leftover', null, textOfHtml(comment).replace(/ ↑$/, ''), {
-        key: 'import.finding.comment',
-      }),
-    );
   const isConfidential = isOwn && inBody.some(saysConfidential);
-  return [{ ...page, pictures, isOwn, isConfidential, findings: [...repeats, ...findings] }];
-}
-
-function wordsOf(xml: string): string {
-  const runs = [...xml.matchAll(/<w:t(?: [^<>]*)?>([^<]*)|<\/w:p>|<w:tab\/>/g)].map(
-    ([, text]) => text ?? ' ',
-  );
-  return textOfHtml(runs.join(''));
+  return [
+    {
+      ...page,
+      pictures,
+      isOwn,
+      isConfidential,
+      findings: [...repeats, ...findings, ...unseenFindings(unseen)],
+    },
+  ];
 }

@@ -47,6 +47,8 @@ export type FindingKind =
   | 'contents'
   /** Words of the wiki around the page: buttons, placeholders, derived reports. */
   | 'furniture'
+  /** Comments, hidden text and tracked deletions. A document that has any is not kept with the meeting. */
+  | 'unseen'
   /** Text that found no place in the meeting. */
   | 'leftover';
 
@@ -100,12 +102,14 @@ export interface FidelityReport {
   readonly readings: readonly Reading[];
 }
 
-const LEFT_OUT: readonly FindingKind[] = ['contents', 'furniture', 'leftover'];
+const LEFT_OUT: readonly FindingKind[] = ['contents', 'furniture', 'unseen', 'leftover'];
 
 /** True for text that is in the report only, not in the record. */
 export function isLeftOut(finding: Finding): boolean {
   return LEFT_OUT.includes(finding.kind);
 }
+
+export const isUnseen = ({ kind }: Finding): boolean => kind === 'unseen';
 
 const TOLD_KINDS: readonly FindingKind[] = [
   'unplaced',

@@ -5,8 +5,10 @@ import { type DefaultTreeAdapterTypes, defaultTreeAdapter, parse, parseFragment 
 import { fieldText, formulaText } from '../../text/html-as-text.ts';
 import { LIST_LABEL, listLabels } from '../../text/list-numbers.ts';
 import { scriptText } from '../../text/scripts.ts';
-import { isUnseen, trackedChange } from '../../text/unseen-html.ts';
+import { readStyles, type StyleOf } from '../../text/style-sheets.ts';
+import { trackedChange } from '../../text/unseen-html.ts';
 import type { Corrected } from './corrected.ts';
+import { attributesOf, NO_TEXT, removeUnseen, type Unseen } from './unseen-nodes.ts';
 
 export type HtmlNode = HtmlText | HtmlElement;
 
@@ -51,18 +53,32 @@ const MAX_ATTRIBUTES = 500;
 /** In HTML and OpenDocument. A cell counts for every place that it fills. */
 const SPAN = /^(?:col|row)span$|-(?:spanned|repeated)$/;
 
-const INVISIBLE = new Set(
-  'head script style template noscript iframe object embed svg canvas audio video datalist'.split(' '),
-);
+const INLINE_STYLE = readStyles('').styleOf;
 
-export function parseHtmlDocument(html: string, budget: TreeBudget): { title: string; body: HtmlNode[] } {
+/** `styleOf` knows the page's style sheets. */
+export function parseHtmlDocument(
+  html: string,
+  budget: TreeBudget,
+  styleOf: StyleOf = INLINE_STYLE,
+): { title: string; body: HtmlNode[]; unseen: Unseen[] } {
   const document = parse(html, { treeAdapter: limited(budget), sourceCodeLocationInfo: true });
-  return { title: titleOf(document)?.replace(/\s+/g, ' ').trim() ?? '', body: convert(document, 1) };
+  const unseen = removeUnseen(document, styleOf);
+  return { title: titleOf(document)?.replace(/\s+/g, ' ').trim() ?? '', body: convert(document, 1), unseen };
 }
 
-/** Elements are at `line`, or at the one their attribute `data-line` or that of an element around them says. */
-export function parseHtmlFragment(html: string, line: number, budget: TreeBudget): HtmlNode[] {
-  return convert(parseFragment(html, { treeAdapter: limited(budget) }), line);
+/**
+ * Elements are at `line`, or at the one their attribute `data-line` or that of an element around them says.
+ * What is left out as unseen goes into `unseen`.
+ */
+export function parseHtmlFragment(
+  html: string,
+  line: number,
+  budget: TreeBudget,
+  unseen: Unseen[] = [],
+): HtmlNode[] {
+  const fragment = parseFragment(html, { treeAdapter: limited(budget) });
+  for (const one of removeUnseen(fragment, INLINE_STYLE)) unseen.push(one);
+  return convert(fragment, line);
 }
 
 function limited(budget: TreeBudget): typeof defaultTreeAdapter {
@@ -95,8 +111,8 @@ function convert(parent: DefaultTreeAdapterTypes.ParentNode, line: number, depth
     if (defaultTreeAdapter.isTextNode(child)) {
       if (child.value !== '') nodes.push({ type: 'text', text: child.value.replaceAll('\0', '') });
     } else if (defaultTreeAdapter.isElementNode(child)) {
-      const attrs = Object.fromEntries(child.attrs.map(({ name, value }) => [name, value]));
-      if (INVISIBLE.has(child.tagName) || isUnseen(child.tagName, attrs)) continue;
+      if (NO_TEXT.has(child.tagName)) continue;
+      const attrs = attributesOf(child);
       const own = (Number(attrs['data-line']) || child.sourceCodeLocation?.startLine) ?? line;
       const children = convert(child, own, depth + 1);
       const isInserted = trackedChange(child.tagName, attrs) === 'ins';

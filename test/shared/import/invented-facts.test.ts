@@ -72,7 +72,7 @@ test('a tick emoji marks a task only in a list of tasks', () => {
   expect(summary(text).actions).toEqual([expect.stringMatching(/^done : Oil the crane/)]);
 });
 
-test('Word comments are details, not lines of the last section', async () => {
+test('a Word comment is reported, and is no line of the last section', async () => {
   const task = new Paragraph({
     children: [new TextRun('Oil the crane'), new TextRun({ children: [new CommentReference(0)] })],
   });
@@ -82,7 +82,10 @@ test('Word comments are details, not lines of the last section', async () => {
   });
   const opened = await importDocument('quay.docx', await Packer.toBuffer(file));
   expect(summaryOf(opened).actions).toHaveLength(1);
-  expect(JSON.stringify(opened.record.logistics)).toContain('Which crane?');
+  expect(JSON.stringify(opened.record)).not.toContain('Which crane?');
+  expect(opened.report.findings).toContainEqual(
+    expect.objectContaining({ kind: 'unseen', text: 'Which crane?' }),
+  );
 });
 
 test('a raised ending in capitals belongs to its day', () => {

@@ -75,7 +75,7 @@ test('lists keep their numbers, also where they go on after a paragraph', async 
   expect(plainText(minutes)).toContain('2.a) Lead-free');
 });
 
-test('deleted text is left out; notes, comments and text boxes are kept', async () => {
+test('deleted text and comments are left out; notes and text boxes are kept', async () => {
   const body = `<text:tracked-changes><text:changed-region><text:deletion>${p('Gone')}</text:deletion></text:changed-region></text:tracked-changes>${p(
     `Worn<text:note><text:note-citation>1</text:note-citation><text:note-body>${p('since May')}</text:note-body></text:note>out<office:annotation><dc:creator>Mira</dc:creator>${p('Really?')}</office:annotation>`,
   )}<draw:frame><draw:text-box>${p('Boxed.')}</draw:text-box></draw:frame>`;
@@ -83,7 +83,7 @@ test('deleted text is left out; notes, comments and text boxes are kept', async 
     plainText(await minutesOf(body))
       .split(/\s+/)
       .join(' '),
-  ).toBe('Worn [since May] out [Really?] Boxed.');
+  ).toBe('Worn [since May] out Boxed.');
 });
 
 test('a file with a password says so', async () => {

@@ -111,7 +111,7 @@ test('a workbook keeps its numbers as they are shown', async () => {
   for (const words of ['"5%"', '£1,250.50', '36:00', '0042']) expect(json).toContain(words);
 });
 
-test('a comment stays with the meeting of its sheet', async () => {
+test('a comment is reported with the meeting of its sheet', async () => {
   const sheets = ['2025-05-05', '2025-06-05'].map((day) => [
     ['Date', day],
     ['Topic', 'Notes'],
@@ -123,9 +123,9 @@ test('a comment stays with the meeting of its sheet', async () => {
     'xl/comments7.xml':
       '<comments><comment ref="B3"><text><t>Coal &amp; wood</t></text></comment></comments>',
   });
-  const { record, earlier } = await importDocument('a.xlsx', file);
-  expect(JSON.stringify(record)).not.toContain('Coal');
-  expect(JSON.stringify(earlier?.[0]?.record)).toContain('Cold: Coal & wood');
+  const { record, report, earlier } = await importDocument('a.xlsx', file);
+  expect(JSON.stringify([record, report, earlier?.[0]?.record])).not.toContain('Coal');
+  expect(JSON.stringify(earlier?.[0]?.report)).toContain('Cold: Coal & wood');
 });
 
 test.each([
