@@ -14,6 +14,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { NameField } from '../../ui/controls/name-field.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { InvitedMeeting, isBlocked } from './invited-meeting.tsx';
 import styles from './join-view.module.css';
@@ -40,6 +41,7 @@ export function JoinView(props: JoinViewProps) {
   useEffect(prefetchConnection, []);
   const services = useServices();
   const { host, me } = services;
+  const { show } = useToasts();
   const isExposed = props.given.startsWith(EXPOSED);
   const given = isExposed ? props.given.slice(EXPOSED.length) : props.given;
   const [text, setText] = useState(given);
@@ -65,7 +67,8 @@ export function JoinView(props: JoinViewProps) {
     if (!invite) return inviteField.current?.focus();
     if (noName) return nameField.current?.focus();
     await submit(async () => {
-      if (copy !== 'ended') await joinByInvite(services, invite);
+      const declined = copy !== 'ended' && (await joinByInvite(services, invite));
+      if (declined) show({ text: t(`share.join.declined.${declined}`) });
       // Then only: the disk writes one after the other, and the meeting waits for its place on it.
       if (name.trim() !== me.name) props.onName(name.trim());
       retireFirstForm();

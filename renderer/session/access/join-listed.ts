@@ -85,6 +85,11 @@ export async function joinListed(
     // After a split, the user has opened the other group's link.
     if (room?.rival && room.invite.series && roomOf(room.invite.series) !== roomOf(series))
       return wasOwned(room.invite);
+    // A view link or a dead link to this meeting was opened before the series had brought it.
+    if (room?.guest && !room.invite.series && wasOwned(room.invite)) {
+      if (room.ended === 'expired' && (await library.logEnd(meeting)) === 0) return true;
+      if (room.invite.writeKey && !access.writeKey && roomOf(room.invite) === roomOf(access)) return true;
+    }
     if (room?.lostSeries && !room.invite.series) return roomOf(room.invite) === roomOf(access);
     if (room)
       return (

@@ -25,7 +25,10 @@ export function withInvite(
   const series = held && invite.series ? stronger(held, invite.series) : (invite.series ?? held);
   if (room && isSameRoom(room.invite, invite)) {
     const offered = invite.relays.map((relay) => asKnown(relay, room.invite.relays));
-    const relays = [...new Set([...offered, ...room.invite.relays])].slice(0, MAX_RELAYS);
+    const all = [...new Set([...offered, ...room.invite.relays])];
+    // Where there are too many, the relay that is in use stays.
+    const isInUse = room.logRelay !== undefined && all.indexOf(room.logRelay) >= MAX_RELAYS;
+    const relays = all.filter((relay, at) => at < MAX_RELAYS - Number(isInUse) || relay === room.logRelay);
     const merged = { ...stronger(room.invite, invite), title: invite.title, relays };
     const isPromoted = room.invite.writeKey && !merged.writeKey;
     const promotion = { newRole: 'edit', hasUnsendable: undefined } as const;

@@ -1,8 +1,10 @@
 // Joining by an invite, before the meeting is opened: a place for it on this computer, and its room.
 
-import { type Invite, withSeries } from '../../../../shared/invite/invite.ts';
+import type { Invite } from '../../../../shared/invite/invite.ts';
 import { noteToken } from '../../access/relay-tokens.ts';
+import type { Declined, Vetted } from '../../access/vet-invite.ts';
 import { withInvite } from '../../access/with-invite.ts';
+import { sameInvite } from '../../library/rooms/room-memory.ts';
 import { readMemory } from '../../library/rooms/shared-meetings.ts';
 import type { Services } from '../../services.tsx';
 import { fetchConnection } from './connection-code.ts';
@@ -18,21 +20,26 @@ export function fetchEarlierRooms(): Promise<typeof import('../../access/earlier
 }
 
 /**
- * Moves a meeting that is here already to the room of the invite. In the same room, the invite adds its relays. A link to an
- * earlier room changes nothing but the token to try.
+ * Moves a meeting that is here already to the room of the invite. In the same room, the invite adds its relays. A link that
+ * would lower this device's access changes nothing but the token to try, and the reason is returned.
  */
 export async function joinByInvite(
-  { library, now }: Pick<Services, 'library' | 'now'>,
-  invite: Invite,
-): Promise<void> {
-  const id = invite.meeting;
-  const earlier = (await readMemory(library, id)).room && (await fetchEarlierRooms());
-  if (earlier) for (const relay of invite.relays) await noteToken(library.settings, relay, 'offered');
-  const room: Parameters<typeof library.join>[2] = (kept, had) => {
-    if (kept.room && earlier?.isEarlierRoom(kept.room, invite)) return kept;
-    const isStale = kept.room && invite.series && earlier?.isEarlierSeries(kept.room, invite.series);
-    const memory = withInvite(kept, isStale ? withSeries(invite, undefined) : invite, { had, now: now() });
-    return { ...memory, room: memory.room && { ...memory.room, offline: false } };
+  { library, now, relays }: Pick<Services, 'library' | 'now' | 'relays'>,
+  offered: Invite,
+): Promise<Declined | undefined> {
+  const id = offered.meeting;
+  const [{ room: held }, logEnd] = await Promise.all([readMemory(library, id), library.logEnd(id)]);
+  if (held) for (const relay of offered.relays) await noteToken(library.settings, relay, 'offered');
+  const vetting = held || logEnd > 0 ? await import('../../access/vet-invite.ts') : null;
+  const { invite, declined }: Vetted = (await vetting?.vetInvite(library, () => relays?.hub(), offered)) ?? {
+    invite: offered,
   };
-  return library.join(id, invite.title, room);
+  await library.join(id, offered.title, (kept, had) => {
+    // The keys may have been rotated while the relays were asked.
+    const hasMoved = held && kept.room && !sameInvite(held.invite, kept.room.invite);
+    if (!invite || hasMoved) return kept;
+    const memory = withInvite(kept, invite, { had, now: now() });
+    return { ...memory, room: memory.room && { ...memory.room, offline: false } };
+  });
+  return declined;
 }
