@@ -4,6 +4,8 @@
 import * as Y from 'yjs';
 import { LimitError } from '../base/limit-error.ts';
 import { compare } from '../base/sorted.ts';
+import { entriesOf } from '../crdt/internals.ts';
+import { derivationOf, hashedUpdate } from './derived-writes.ts';
 import { isFull, requireEntries, requireFields } from './limits.ts';
 import { keyBetween, keysFor } from './order-key.ts';
 import { LOCAL } from './origins.ts';
@@ -11,11 +13,13 @@ import {
   type Entity,
   type EntityRoot,
   entityOf,
+  PLAN_ROOTS,
   REMOVED,
   rootOf,
   SET_FIELDS,
   TEXT_FIELDS,
 } from './schema.ts';
+import { isOccurrence } from './series/untouched.ts';
 import { checkVersion } from './upgrade.ts';
 import { fieldOf, type Members, membersIn, setField, writeMembers } from './values.ts';
 
@@ -32,13 +36,37 @@ export function command<T>(doc: Y.Doc, run: () => T): T {
 export function addEntity(doc: Y.Doc, root: EntityRoot, id: string, fields: object): Entity {
   if (isFull(rootOf(doc, root))) throw new LimitError('entries');
   requireFields(doc, fields);
-  const entity: Entity = new Y.Map();
-  rootOf(doc, root).set(id, entity);
+  const shell = maySeedLater(doc, root, id) && addShell(doc, root, id);
+  const entity: Entity = shell || rootOf(doc, root).set(id, new Y.Map());
   for (const [name, value] of Object.entries(fields)) if (value !== undefined) entity.set(name, value);
-  for (const name of SET_FIELDS[root]) entity.set(name, new Y.Map());
-  for (const name of TEXT_FIELDS[root]) entity.set(name, emptyText());
+  for (const name of shell ? [] : SET_FIELDS[root]) entity.set(name, new Y.Map());
+  for (const name of shell ? [] : TEXT_FIELDS[root]) entity.set(name, emptyText());
   entity.set(REMOVED, false);
   return entity;
+}
+
+/** An entity with empty sets and texts. Its bytes must be the same in every release. */
+export function shellOf(root: EntityRoot, id: string): Uint8Array {
+  return hashedUpdate([], (to) => addEntity(to, root, id, {}));
+}
+
+/**
+ * What a person adds to a regular meeting may become part of the series. A device that has the series, but not this addition,
+ * then derives the same entity, and one of the two would replace the other with all that was written in it.
+ */
+function maySeedLater(doc: Y.Doc, root: EntityRoot, id: string): boolean {
+  const isNew = !entriesOf(rootOf(doc, root)).has(id);
+  return isNew && PLAN_ROOTS.some((each) => each === root) && derivationOf(doc) === null && isOccurrence(doc);
+}
+
+function addShell(doc: Y.Doc, root: EntityRoot, id: string): Entity | null {
+  doc.transact((transaction) => {
+    const { local } = transaction;
+    Y.applyUpdate(doc, shellOf(root, id));
+    // Applying an update makes Yjs take the whole transaction for a peer's.
+    transaction.local = local;
+  }, LOCAL);
+  return entityOf(doc, root, id);
 }
 
 export function emptyText(): Y.XmlFragment {

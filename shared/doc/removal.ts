@@ -70,7 +70,10 @@ export function isLeftOut(entity: Entity): boolean {
 
 /** The mark of an addition that is taken back: whatever anybody else put into the entity keeps it. */
 export function markTakenBack(entity: Entity): void {
-  writeTombstone(entity, ownClock(entity));
+  // In a regular meeting, the addition began with a derived write (entity.ts).
+  const maker = idOfType(entity)?.client ?? 0;
+  const shell = isDerivedClient(maker) && { [maker]: clocksIn(entity)[maker] ?? 0 };
+  writeTombstone(entity, { ...shell, ...ownClock(entity) });
 }
 
 /** Undo and redo write anew what they bring back; a mark that comes back with it has to cover that. */
@@ -86,7 +89,7 @@ export function isEdited(part: Entity | Y.AbstractType<unknown>): boolean {
 
 /** Somebody or a seed removed it, whether or not it is still shown for what others put into it. */
 export function isMarked(entity: Entity): boolean {
-  return seenBy(entity.get(REMOVED)) !== null || isDropped(entity);
+  return seenBy(entity.get(REMOVED)) !== null || (isDropped(entity) && !isOwnValue(entity, REMOVED));
 }
 
 export function isRemoved(entity: Entity): boolean {

@@ -8,7 +8,7 @@ import { ALL_FIELDS } from '../domain/fields/tables.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { hashedUpdate } from './derived-writes.ts';
-import { addEntity, membersOf, patchEntity, setMembers } from './entity.ts';
+import { membersOf, patchEntity, setMembers, shellOf } from './entity.ts';
 import { IMPORTED } from './origins.ts';
 import { writeRecord } from './record.ts';
 import {
@@ -99,11 +99,6 @@ function partsOf(root: EntityRoot, from: Entity): readonly ((to: Entity) => unkn
     const isEmpty = value === null || value === false || (value === '' && !MAY_BE_EMPTY.includes(name));
     return isEmpty || name === REMOVED || PLACE_FIELDS.includes(name) ? [] : [(to) => to.set(name, value)];
   });
-}
-
-/** An entity with empty sets and texts. Its bytes must be the same in every release. */
-export function shellOf(root: EntityRoot, id: string): Uint8Array {
-  return hashedUpdate([], (to) => addEntity(to, root, id, {}));
 }
 
 export function entityIn(doc: Y.Doc, root: EntityRoot, id: string): Entity {

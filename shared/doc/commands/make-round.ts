@@ -13,13 +13,13 @@ import { sameValue } from '../../text/flatten.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
 import { followWords } from '../comments/follow-words.ts';
 import { hashedUpdate } from '../derived-writes.ts';
-import { command, patchEntity, replaceFields, setMembers } from '../entity.ts';
+import { command, patchEntity, replaceFields, setMembers, shellOf } from '../entity.ts';
 import { keyBetween } from '../order-key.ts';
 import { IMPORTED } from '../origins.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { isRemoved, markRemoved } from '../removal.ts';
 import { type Entity, entityOf, REMOVED } from '../schema.ts';
-import { entityIn, shellOf } from '../seed-record.ts';
+import { entityIn } from '../seed-record.ts';
 import {
   ITEM_TEXTS,
   madeByKey,

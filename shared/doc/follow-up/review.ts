@@ -1,6 +1,6 @@
 // What a meeting stores of its review: a note under each action item, and the map `review`, whose keys are
 //   ID               An action item that the review listed (a `ReviewEntry`).
-//   /seen/ID         An update from between meetings that the review has seen.
+//   /seen/ID         An entry of the record's `seenUpdates`.
 //   /secret/ID       A reviewed action item is confidential by now, which a guest of this meeting could not know otherwise.
 //   /written         The record's `isReviewWritten`.
 //   ID/DATE/RANK...  The notes of release 0.5 (old-notes.ts).
@@ -47,7 +47,7 @@ function readEntry(value: unknown): ReviewEntry | null {
   return { meeting: meeting as MeetingId, status, ...(isEdited === true && { isEdited }) };
 }
 
-/** Records that the review lists these tasks, and that it has seen these updates from between meetings. */
+/** Records that the review lists these tasks, and that it has seen these updates. */
 export function recordReview(
   doc: Y.Doc,
   tasks: readonly ReviewedTask[],

@@ -2,6 +2,7 @@
 // occurrence stays untouched (RULES.md, D141 to D143).
 
 import type * as Y from 'yjs';
+import type { PersonId } from '../../domain/ids.ts';
 import type { Person, PersonKind } from '../../domain/meeting.ts';
 import { findPerson } from '../../domain/people/aliases.ts';
 import type { Claim } from '../../domain/people/claim.ts';
@@ -17,7 +18,7 @@ import { readMeeting } from '../read-meeting.ts';
 import { isLeftOut, isRemoved, keepSeeded } from '../removal.ts';
 import { entityOf } from '../schema.ts';
 import { entityIn, seedEntity } from '../seed-record.ts';
-import { isPlanFixed, seedJoined } from '../series/seeds.ts';
+import { isPlanFixed, seedJoined, writeAsSeed } from '../series/seeds.ts';
 import { followsSeries, isInSeries } from '../series/untouched.ts';
 import { isOwnValue, restateFields, setField } from '../values.ts';
 import { makeGuest } from './make-guest.ts';
@@ -72,6 +73,7 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
   const ownEntry = entityOf(doc, 'people', own);
   // Answering the question is no way back onto the list.
   if (!listing.isRemoved && !(ownEntry && isRemoved(ownEntry))) addAttendee(doc, listing);
+  let renamed: PersonId | undefined;
   writeUnattended(doc, (to) => {
     const isNew = !before || !ids.includes(before.person);
     if (before && isNew) release(to, user, before);
@@ -88,11 +90,19 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
       isInSeries(to) &&
       isOwnValue(entityIn(to, 'people', person.id), 'name') &&
       ![claim.was?.name, before?.name, before?.listedAs].includes(person.name);
-    if (name !== '' && !isRetyped && (isNew || before.name !== claim.name)) restate(to, person.id, { name });
+    if (name !== '' && !isRetyped && (isNew || before.name !== claim.name) && person.name !== name)
+      renamed = person.id;
     const given = isNew && person.id !== own && entityOf(to, 'people', own);
     if (given && !isRemoved(given)) setField(given, 'mergedInto', person.id);
   });
+  if (renamed) rename(doc, renamed, name);
   return true;
+}
+
+/** In a series the name is a seed, so that it stays out of a meeting that a colleague has held meanwhile. */
+function rename(doc: Y.Doc, id: PersonId, name: string): void {
+  const write = isInSeries(doc) ? writeAsSeed : writeUnattended;
+  write(doc, (to) => restate(to, id, { name }));
 }
 
 function restate(doc: Y.Doc, id: string, fields: Partial<Pick<Person, 'name' | 'kind'>>): void {

@@ -4,12 +4,11 @@ import * as Y from 'yjs';
 import type { PersonId } from '../../domain/ids.ts';
 import { change, removeEntity } from '../change.ts';
 import { removePerson } from '../commands/people.ts';
-import { command, patchEntity, replaceFields, setMembers } from '../entity.ts';
+import { command, patchEntity, replaceFields, setMembers, shellOf } from '../entity.ts';
 import { keysKeeping } from '../order-key.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { markShown } from '../removal.ts';
 import { type Entity, entityOf, metaOf } from '../schema.ts';
-import { shellOf } from '../seed-record.ts';
 import { fieldOf, isOwnValue, restateFields, setField, writesSeed } from '../values.ts';
 import {
   changedFields,

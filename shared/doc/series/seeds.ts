@@ -14,7 +14,7 @@ import { type Instant, MINUTE } from '../../domain/time.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import { STRANDS, seededStrands } from '../../text/crdt/read/seeded.ts';
 import { type Entry, hashedUpdate, writeDerived, writeRanked } from '../derived-writes.ts';
-import { addEntity } from '../entity.ts';
+import { addEntity, shellOf } from '../entity.ts';
 import { IMPORTED, WRITER } from '../origins.ts';
 import { readClaims } from '../people/read-claims.ts';
 import { writeRecord } from '../record.ts';
@@ -29,7 +29,7 @@ import {
   SET_FIELDS,
   VALUE_FIELDS,
 } from '../schema.ts';
-import { entityIn, shellOf } from '../seed-record.ts';
+import { entityIn } from '../seed-record.ts';
 import { hasSources } from '../slot-sources.ts';
 import { fragment, writeRichText } from '../texts.ts';
 import { writeSchema } from '../upgrade.ts';

@@ -57,7 +57,10 @@ export interface ReviewNote {
 export interface StoredFollowUp {
   readonly updates?: readonly ActionUpdate[];
   readonly reviewNotes?: readonly ReviewNote[];
-  /** The ids of the updates from between meetings that the review has seen. */
+  /**
+   * The ids of the updates from before the meeting that the review has seen. The id of an action item says that none of its
+   * updates is missing here; up to release 0.9, those of earlier reviews were.
+   */
   readonly seenUpdates?: readonly string[];
   /** The progress notes that releases up to 0.5 added to the lines after the meeting. Its minutes leave them out. */
   readonly laterNotes?: readonly LaterNote[];

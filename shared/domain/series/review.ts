@@ -9,7 +9,7 @@ import {
   rankOf,
 } from '../follow-up/history.ts';
 import { asReviewedIn } from '../follow-up/old-notes.ts';
-import { type Details, detailsOf } from '../follow-up/updates.ts';
+import { type Details, detailsOf, keyOf } from '../follow-up/updates.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { agreedTasks, isClosed, type Task, withHistory } from '../registers/tasks.ts';
 import { timeOfId } from '../run/line-time.ts';
@@ -44,7 +44,7 @@ export interface Review {
   readonly tasks: readonly ReviewedTask[];
   /** Reviewed tasks that were deleted afterwards, or whose meetings are not in the series on this device. */
   readonly missing: number;
-  /** The ids of the updates from between meetings that this review takes into account, and has yet to record. */
+  /** What this review has yet to add to its `seenUpdates`. */
   readonly unrecorded: readonly string[];
 }
 
@@ -65,7 +65,7 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
   const [historyOf, rank] = [historiesIn(all, own), rankOf(own)];
   const seen = new Set<string>(own.actions.map(({ id }) => id));
   const recorded = new Set(all.slice(0, all.indexOf(own)).flatMap((of) => of.seenUpdates ?? []));
-  const unrecorded = new Set<string>();
+  const [saw, unrecorded] = [new Set(seenUpdates), new Set<string>()];
   const people = all.slice(0, all.indexOf(own) + 1).flatMap((of) => of.people);
   const names = new Map(
     people.flatMap(({ id, aliases = [], name }) => [id, ...aliases].map((each) => [each, name] as const)),
@@ -75,17 +75,28 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
     const entry = Object.hasOwn(review, id) ? review[id] : undefined;
     const history = historyOf(id, of, origin.of);
     if (seen.has(id) || (!entry && history.length === 0 && (isFinal || isClosed(agreed)))) return [];
-    const known = history.filter((each) => each.rank <= rank);
+    // A change that was made before this meeting, but reached its note-taker afterwards, stays out of its minutes.
+    const isMissed = ({ update, of }: PlacedUpdate): boolean =>
+      isFinal === true &&
+      saw.has(id) &&
+      !saw.has(update.id) &&
+      keyOf(update) !== null &&
+      !(of === own && update.inReview);
+    const known = history.filter((each) => each.rank <= rank && !isMissed(each));
     const updates = known.filter((each) => each.rank === rank);
     const isListed =
       entry !== undefined ||
       updates.some(({ update }) => update.field !== 'wording') ||
       (!isFinal && !isReviewWritten && !isClosed(fold(agreed, of, known)) && aroseBefore(agreed, register));
     // Those of a listed task are recorded again, so that these minutes do not depend on an earlier review's record.
-    for (const { update } of known)
-      if (!update.inReview && !update.copyOf && (isListed || !recorded.has(update.id)))
+    for (const { update, of } of known) {
+      const isBetween = !update.inReview && !update.copyOf;
+      const isEarlier = of !== own && keyOf(update) !== null;
+      if (isListed ? isBetween || isEarlier : isBetween && !recorded.has(update.id))
         unrecorded.add(update.id);
+    }
     if (!isListed) return [];
+    unrecorded.add(id);
     seen.add(id);
     const old = asReviewedIn(own, agreed, all);
     const stateAfter = (some: readonly PlacedUpdate[]): Details => {
