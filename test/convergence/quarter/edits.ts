@@ -3,7 +3,7 @@
 import type * as Y from 'yjs';
 import type { OpenMeeting } from '../../../renderer/session/meeting/open-meeting.ts';
 import { appendAction, appendBlocks } from '../../../shared/doc/commands/append-action.ts';
-import { editItem, moveItem, removeItem } from '../../../shared/doc/commands/items.ts';
+import { addItem, editItem, moveItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { addPerson, editPerson, mergePeople, removePerson } from '../../../shared/doc/commands/people.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
@@ -89,6 +89,18 @@ const reorder: Editor = (open) => {
     act: () => moveItem(open.doc, item.id, { block: block.id, index }),
     moved: item.id,
   };
+};
+
+const add: Editor = ({ doc, meeting }, title) => {
+  const block = meeting.getState().days[0]?.blocks[0];
+  const id = title as ItemId;
+  return (
+    block && {
+      told: `adds the item "${title}"`,
+      values: inItem(id, `heading ${id}`, title),
+      act: () => addItem(doc, () => id, block.id, { title, duration: '5' }),
+    }
+  );
 };
 
 const deleteItem: Editor = (open) => {
@@ -177,7 +189,7 @@ const merge: Editor = (open) => {
   if (!from || !into || from === into || peopleIn(open).length < 3) return null;
   return {
     told: `merges ${from.name} into ${into.name}`,
-    values: { [`person ${from.id}`]: ANY, [`person ${into.id}`]: ANY },
+    values: { [`person ${from.id}`]: ANY, [`person ${into.id}`]: ANY, merged: ANY },
     act: () => mergePeople(open.doc, from.id as PersonId, into.id),
   };
 };
@@ -192,6 +204,7 @@ export const PLANNING: readonly Editor[] = [
     changeDuration,
     reorder,
     reorder,
+    add,
     deleteItem,
   ],
   ...[reword, prepare, prepare, invite, renamePerson, leave, merge],

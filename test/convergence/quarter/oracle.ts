@@ -152,14 +152,20 @@ export class Oracle {
     return copies;
   }
 
-  #checkValues(device: Device, id: MeetingId, { edits }: Copy, facts: Facts): void {
+  #checkValues(device: Device, id: MeetingId, { edits, read }: Copy, facts: Facts): void {
+    const aliases =
+      read?.register.people.flatMap(({ aliases = [] }) => aliases.map((each) => `person ${each}`)) ?? [];
     for (const fact of new Set(edits.flatMap(({ values }) => Object.keys(values)))) {
       // Whether an item or a person may be missing is a fact of its own.
       if (itemsOf(fact).some((item) => !facts.has(`item ${item}`))) continue;
       if (fact.startsWith('name') && !facts.has(fact)) continue;
-      const all = edits.filter(({ values }) => fact in values);
+      // A merged entry is still there, under the other's name.
+      if (fact.startsWith('person') && aliases.includes(fact)) continue;
+      // A later move places its item among the ones that its writer saw, and anywhere among the others.
+      const moves = fact.startsWith('order') ? itemsOf(fact).map((item) => `moved ${item}`) : [];
+      const all = edits.filter(({ values }) => [fact, ...moves].some((each) => each in values));
       const latest = all.filter((edit) => !all.some(({ after }) => after.includes(edit)));
-      const allowed = latest.map(({ values }) => values[fact]);
+      const allowed = latest.map(({ values }) => (fact in values ? values[fact] : ANY));
       if (allowed.includes(ANY) || allowed.includes(facts.get(fact))) continue;
       // Two moves, or two rewordings, that were made apart may give a third result.
       if (latest.length > 1 && /^(order|wording)/.test(fact)) continue;
@@ -183,7 +189,9 @@ export class Oracle {
     if (!registers) {
       for (const [fact, value] of read.facts) {
         const items = itemsOf(fact).flatMap((item) => (fact.startsWith('order') ? `moved ${item}` : []));
-        this.#same(device, id, `changed ${fact}`, about(edits, fact, ...items), value);
+        // Whoever merges two people in this meeting says that their action items are one person's.
+        const merges = fact.startsWith('task') ? ['merged'] : [];
+        this.#same(device, id, `changed ${fact}`, about(edits, fact, ...items, ...merges), value);
       }
       // Whatever is listed now and was not at the end, or the other way round, needs an edit of its own.
       const listed = new Set([...ending.facts.keys(), ...read.facts.keys()]);

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { removeEntity } from '../../../shared/doc/change.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
-import { editItem, moveItem } from '../../../shared/doc/commands/items.ts';
+import { addItem, editItem, moveItem } from '../../../shared/doc/commands/items.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { setPresenters } from '../../../shared/doc/commands/people.ts';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
@@ -12,7 +12,7 @@ import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
 import { writeDerived } from '../../../shared/doc/derived-writes.ts';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { eraseFromVersion } from '../../../shared/doc/erase-version.ts';
-import { addAttendee } from '../../../shared/doc/people/write-claims.ts';
+import { addAttendee, applyClaim } from '../../../shared/doc/people/write-claims.ts';
 import { readMeeting, watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { restoreVersion } from '../../../shared/doc/restore-version.ts';
@@ -216,6 +216,55 @@ describe('D151 seeds', () => {
     fixPlan(ana, NOW);
     addAttendee(ana, { ids: ['nils' as never], name: 'Nils Berg', kind: 'attendee' });
     expect(merged(ana, derived(2)).people).toEqual(['Marco', 'Olga', 'Nils Berg']);
+  });
+
+  test('an added item that became a standing one keeps the notes of both its author and a colleague who derived it', () => {
+    const [author, colleague] = [derived(1), derived(2)];
+    const block = readMeeting(author).days[0]?.blocks[0]?.id as never;
+    addItem(author, () => 'd', block, { title: 'Typed' });
+    writeRichText(itemText(author, 'd' as never, 'minutes') as never, notes('From the author'));
+    writeRichText(itemText(colleague, 'd' as never, 'minutes') as never, notes('From the colleague'));
+    expect(merged(author, colleague).items.at(-1)).toMatch(/^Typed/);
+    const minutes = plainText(agendaItems(readRecord(author).days).at(-1)?.minutes as never);
+    expect(minutes.split('\n').filter(Boolean).sort()).toEqual(['From the author', 'From the colleague']);
+  });
+
+  test('Undo takes back an item that was added to a regular meeting, and Redo brings it back', () => {
+    const doc = derived(1);
+    const [undo, before] = [createUndoManager(doc), planOf(doc).items];
+    addItem(doc, () => 'new', readMeeting(doc).days[0]?.blocks[0]?.id as never, { title: 'Typed' });
+    for (let round = 0; round < 2; round += 1) {
+      undo.undo();
+      expect(planOf(doc).items).toEqual(before);
+      undo.redo();
+      expect(planOf(doc).items).toEqual([...before, 'Typed ']);
+    }
+  });
+
+  test('a user’s new name stays out of a meeting that a colleague has held meanwhile', () => {
+    const [held, renamed] = [derived(1), derived(1)];
+    editMeta(renamed, { title: 'Touched' });
+    const claim = {
+      person: OLGA,
+      also: [],
+      revision: 1,
+      answer: 'given',
+      name: 'Olga Wik',
+      listedAs: 'Olga',
+      was: null,
+    };
+    applyClaim(renamed, {
+      user: 'u',
+      claim,
+      ids: [OLGA],
+      name: 'Olga Wik',
+      kind: 'attendee',
+      isRemoved: false,
+    } as never);
+    expect(planOf(renamed).people).toEqual(['Marco', 'Olga Wik']);
+    start(held);
+    fixPlan(held, NOW);
+    expect(merged(held, renamed).people).toEqual(['Marco', 'Olga']);
   });
 
   test('a version that is restored reads as it did, also where the newest seed differs', () => {

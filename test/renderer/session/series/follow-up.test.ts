@@ -3,6 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { movePrivateNotes } from '../../../../renderer/session/library/private-notes.ts';
+import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
 import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { homeOfUpdates, keepUpdates } from '../../../../renderer/session/series/follow-up.ts';
@@ -18,6 +19,7 @@ import { writeRichText } from '../../../../shared/doc/texts.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
 import { REVIEW_ID } from '../../../../shared/domain/series/standing.ts';
 import { withSeries } from '../../../../shared/domain/series/with-series.ts';
 import { versionsOf } from '../../../../shared/domain/versions/versions.ts';
@@ -122,7 +124,7 @@ test('Start records the updates that it has seen, and taking it back forgets the
     )
     .toBe(true);
   desk.start(open);
-  expect(readRecord(open.doc).seenUpdates).toEqual(['tick']);
+  expect(readRecord(open.doc).seenUpdates).toEqual(['pay', 'tick']);
   appendRunEvent(open.doc, {
     id: newId(),
     at: desk.services.now(),
@@ -131,6 +133,25 @@ test('Start records the updates that it has seen, and taking it back forgets the
     event: readRecord(open.doc).run[0]?.id,
   } as never);
   expect(reviewEntriesOf(open.doc).size).toBe(0);
+});
+
+test('a tick from an earlier review that arrives after End stays out of the later minutes', async () => {
+  const { desk, series, open, add } = await secondWeek();
+  await open.dispose();
+  desk.clock.today = '2026-11-10';
+  const third = await desk.open(occurrenceId(series, date('2026-11-10')));
+  desk.start(third);
+  desk.end(third);
+  await desk.edit(open.id, add({ inReview: true }));
+  expect(await desk.tasks()).toMatchObject([{ status: 'done' }]);
+  const found = seriesOfMeeting(await readRegisters(desk.library), third.id, series);
+  const { review } = withSeries(
+    readRecord(third.doc),
+    readRegister(third.id, third.doc),
+    found,
+    date('2026-11-10'),
+  );
+  expect(review?.tasks).toMatchObject([{ id: 'pay', status: 'open' }]);
 });
 
 test('minutes that are published while the timer runs keep their updates, and a later mark reaches their guests', async () => {
@@ -151,7 +172,7 @@ test('minutes that are published while the timer runs keep their updates, and a 
   const own = readRegister(open.id, open.doc);
   const record = withSeries(readRecord(open.doc), own, await desk.series(series), today);
   publishMinutes(open.doc, newId, freezeVersion(record, { by: '', options }));
-  expect(readRecord(open.doc).seenUpdates).toEqual(['note']);
+  expect(readRecord(open.doc).seenUpdates).toEqual(['note', 'pay']);
   await open.dispose();
   const first = await desk.open(FIRST);
   const printedByGuest = async () => {
