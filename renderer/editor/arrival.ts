@@ -1,6 +1,7 @@
 // The commands with which the app takes a writer into a text, back to it and out of it.
 
 import { type Command, Extension } from '@tiptap/core';
+import type { Node } from '@tiptap/pm/model';
 import { Plugin, Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { isDeletedType } from '../../shared/crdt/internals.ts';
@@ -23,6 +24,8 @@ declare module '@tiptap/core' {
       restoreCaret: () => ReturnType;
       /** Opens a new line for a command of the toolbar, if the user has chosen no line for it. */
       ensureLine: () => ReturnType;
+      /** Changes nothing. For `can()`: whether the next word would be the first of a new line. */
+      beginLine: () => ReturnType;
       /** Reads the line that was just typed as Enter would, and arrives. */
       finishLine: () => ReturnType;
     };
@@ -40,6 +43,7 @@ const carets = new WeakMap<SharedText, KeptCaret>();
 export function arrival(): Extension {
   let hasCaret = false;
   let isJustTyped = false;
+  let hasJustAdded = false;
   let isFinishing = false;
   let ownsLastLine = false;
   return Extension.create({
@@ -68,6 +72,7 @@ export function arrival(): Extension {
       if (isRemote(tr) || !(tr.docChanged || tr.selectionSet)) return;
       hasCaret = true;
       isJustTyped = tr.getMeta(JUST_TYPED) ?? (tr.docChanged && !isFromDocument(tr));
+      hasJustAdded = isJustTyped && tr.doc.nodeSize > tr.before.nodeSize;
     },
     onFocus: () => {
       hasCaret = true;
@@ -93,6 +98,14 @@ export function arrival(): Extension {
         if (!hasCaret) arrive(view);
         beginFreshLine(view);
       }),
+      beginLine:
+        () =>
+        ({ editor: { state } }) => {
+          const { $from, empty } = state.selection;
+          // After Enter in mid-line, the rest of that line follows the caret.
+          const isAtStart = isBreak($from.nodeBefore) || $from.nodeBefore?.text?.endsWith('\n') === true;
+          return needsOwnLine(state) || (empty && isAtStart && (hasJustAdded || isBreak($from.nodeAfter)));
+        },
       finishLine: onView((view) => {
         // An address becomes a link once something follows it.
         const { nodeBefore, nodeAfter } = view.state.selection.$head;
@@ -109,6 +122,8 @@ export function arrival(): Extension {
     }),
   });
 }
+
+const isBreak = (node: Node | null): boolean => !node || node.type.name === 'hardBreak';
 
 /** Makes a command of a function that dispatches its own transactions. */
 function onView(act: (view: EditorView) => unknown): () => Command {

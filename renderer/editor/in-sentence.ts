@@ -1,12 +1,21 @@
 import type { Editor } from '@tiptap/core';
 
 const SENTENCE_END = /\p{Sentence_Terminal}[\p{Pe}\p{Pf}\p{Pi}"'\s]*$/u;
+/** Milliseconds without a key after which a line counts as written. "Dr." goes on sooner than either. */
+const PAUSE = { afterSentence: 3_000, inSentence: 60_000 } as const;
 
-/** Whether `field` is an editor with the focus, and its caret follows the beginning of an unfinished sentence. */
-export function isInSentence(field: (Element & { readonly editor?: Editor }) | null): boolean {
-  if (field !== document.activeElement || !field?.editor) return false;
-  const { parent, parentOffset } = field.editor.state.selection.$head;
+/** Whether the editor's caret follows the beginning of an unfinished sentence. */
+export function isInSentence(editor: Editor | undefined): boolean {
+  if (!editor) return false;
+  const { parent, parentOffset } = editor.state.selection.$head;
   // A mention has no text of its own, but begins a sentence too.
   const before = parent.textBetween(0, parentOffset, '', '@');
   return before.trim() !== '' && !SENTENCE_END.test(before);
+}
+
+/** Whether the next word belongs to another line than the last, when the writer has paused for `pause` milliseconds. */
+export function isLineOver(editor: Editor, pause: number): boolean {
+  if (editor.view.composing) return false;
+  const isFinished = !editor.state.selection.$head.nodeAfter && !isInSentence(editor);
+  return editor.can().beginLine() || pause >= PAUSE[isFinished ? 'afterSentence' : 'inSentence'];
 }

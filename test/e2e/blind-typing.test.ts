@@ -50,12 +50,11 @@ async function choose(page: Page, item: string) {
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: item }).click();
 }
 
-test('an attendee’s mute key lands nowhere, until she clicks the blank page', async () => {
-  await choose(mia, 'Discussion');
-  await mia.keyboard.press('Escape');
-  await mia.keyboard.type('m');
-  await mia.mouse.click(500, 700);
-  await mia.keyboard.type('Hello');
+test('an invited editor chooses Run and types into the minutes, where a lone space writes nothing', async () => {
+  await openView(mia, 'Plan');
+  await openView(mia, 'Run');
+  await minutes(mia, 'Discussion').waitFor();
+  await mia.keyboard.type(' Hello');
   await expectLines(rob, 'Discussion', ['Hello']);
 });
 
@@ -76,10 +75,11 @@ test('a sentence goes on after Plan, attendance and Tab', async () => {
   await expectLines(rob, 'Discussion', ['Hello', 'Alex: the rules overlap']);
 });
 
-test('somebody who leaves by Escape and Tab keeps the control’s keys', async () => {
-  for (const key of ['Escape', 'Tab', 'x']) await rob.keyboard.press(key);
+test('somebody who leaves by Escape and Tab reaches a control, and their next letter returns to the sentence', async () => {
+  for (const key of ['Escape', 'Tab']) await rob.keyboard.press(key);
   await rob.locator('button:focus').waitFor();
-  await expectLines(rob, 'Discussion', ['Hello', 'Alex: the rules overlap']);
+  await rob.keyboard.type('s');
+  await expectLines(rob, 'Discussion', ['Hello', 'Alex: the rules overlaps']);
 });
 
 test('the Decision button converts the sentence, and Next reads the last line', async () => {

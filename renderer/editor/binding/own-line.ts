@@ -32,7 +32,10 @@ export function ownLine(): Plugin<Waiting> {
     },
     props: {
       handleTextInput: (view, from, to, text) =>
-        beginFreshLine(view, text) || (from === to && beginOwnLine(view, text)),
+        // A lone space may have been meant to scroll, or to unmute a call.
+        (text === ' ' && key.getState(view.state) === ARRIVED) ||
+        beginFreshLine(view, text) ||
+        (from === to && beginOwnLine(view, text)),
       handleKeyDown: (view, event) => {
         if (lostLineOf(view.state) && needsLine(event)) return true;
         if (/^(?:Arrow|Home|End|Page)/.test(event.key)) placeCaret(view);

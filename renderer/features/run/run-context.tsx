@@ -13,6 +13,7 @@ import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts'
 import type { Runners } from '../../../shared/domain/run/runners.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useWithheld } from '../../session/meeting/people/use-withheld.ts';
+import { isOver } from '../../session/meeting/run/moment-words.ts';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
@@ -25,6 +26,7 @@ import { useStable } from '../../ui/use-stable.ts';
 import { useSkippableLive } from './controls/use-live-skip.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { useTypingFocus } from './controls/use-typing-focus.ts';
+import { useFollowConfidential } from './use-follow-confidential.ts';
 import { useFollowLive } from './use-follow-live.ts';
 import { useShownAnnounced } from './use-shown-announced.ts';
 import { useStartWith } from './use-start-with.ts';
@@ -108,10 +110,14 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     if (shown && shown.item.id !== props.item) redirect(`/m/${id}/run/${shown.item.id}`);
   }, [id, shown, props.item, redirect]);
   const withheld = useWithheld();
-  useFollowLive(state.item, shownId, show, withheld);
+  useFollowLive(state.item, shownId, show, withheld, confidential);
+  const isOnPublic = !readOnly && shownId !== null && !confidential.has(shownId);
+  const isSecret = state.item !== null && confidential.has(state.item) && !withheld.includes(state.item);
+  // Its key listener has to come before that of `useTypingFocus`.
+  useFollowConfidential(state.item, shownId, isOnPublic && isSecret ? state.item : null);
   useShownAnnounced(shown?.item, state.item, confidential);
   const canControl = !readOnly && runners.includesMe;
-  useTypingFocus(shownId, canControl, show);
+  useTypingFocus(shownId, { canControl, hasEnded: isOver(inOrder) }, show);
   const facts = useStartWith(inOrder, shownId, typedIn);
   const skippable = useSkippableLive(facts, canControl);
   const controls = useRunControls({ facts, runners, previous, show, ask });

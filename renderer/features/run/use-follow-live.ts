@@ -2,6 +2,7 @@
 // selecting stays, and so does a reader of All notes who has scrolled away.
 // A guest waits out a confidential item, and goes on with the next public one.
 
+import type { TiptapEditorHTMLElement } from '@tiptap/core';
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { isInSentence } from '../../editor/in-sentence.ts';
@@ -16,9 +17,12 @@ export function useFollowLive(
   shown: ItemId | null,
   show: (item: ItemId) => void,
   withheld: readonly ItemId[],
+  confidential: ReadonlySet<ItemId>,
 ): void {
   const typedAt = useRef(Number.NEGATIVE_INFINITY);
-  const typedIn = useRef<{ readonly field: Element | null; readonly item: ItemId | null }>(null);
+  const typedIn = useRef<{ readonly field: TiptapEditorHTMLElement | null; readonly item: ItemId | null }>(
+    null,
+  );
   const previous = useRef(live);
   /** The last item that the page did not follow into. A guest may have gone there by hand. */
   const skipped = useRef<ItemId | null>(null);
@@ -28,14 +32,17 @@ export function useFollowLive(
 
   const onInput = (): void => {
     typedAt.current = performance.now();
-    typedIn.current = { field: document.activeElement, item: shown };
+    typedIn.current = { field: document.activeElement as HTMLElement | null, item: shown };
   };
   useListen(window, Object.fromEntries(TYPING_EVENTS.map((name) => [name, onInput])), { capture: true });
 
   const follow = useEffectEvent((from: ItemId | null, to: ItemId) => {
+    const field = typedIn.current?.field;
+    // The rest of a confidential sentence must not be typed into another item, also after a click elsewhere.
+    const mayGoOn = field === document.activeElement || (shown !== null && confidential.has(shown));
     const isWriting =
       typedIn.current?.item === shown &&
-      (performance.now() - typedAt.current < TYPING_PAUSE || isInSentence(typedIn.current.field));
+      (performance.now() - typedAt.current < TYPING_PAUSE || (mayGoOn && isInSentence(field?.editor)));
     const isBusy =
       isWriting ||
       getSelection()?.isCollapsed === false ||

@@ -2,6 +2,7 @@
 // Typing without looking: where the first word goes in a text, and what becomes of the last line. "^" shows the caret.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { isLineOver } from '../../../renderer/editor/in-sentence.ts';
 import { addAttachment, attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
@@ -16,7 +17,44 @@ const run = (peer: Peer, command: 'arrive' | 'restoreCaret' | 'finishLine') => {
   return peer;
 };
 
+describe('a writer’s line', () => {
+  const writing = (text: string, ...keys: string[]) =>
+    open('')
+      .type(text)
+      .press(...keys);
+
+  test.each([
+    ['Enter', () => writing('Roof', 'Enter')],
+    ['Enter in a list', () => writing('- Roof', 'Enter')],
+    ['Enter in a decision', () => writing('d: Mend it', 'Enter')],
+    ['Enter in mid-line', () => open('one two').after('one').press('Enter')],
+    ['Shift Enter', () => writing('Roof', 'Shift-Enter')],
+    ['the shortcut for a new decision', () => writing('Roof', 'Ctrl-Shift-d')],
+    ['arriving below a colleague’s line', () => run(open('Roof'), 'arrive')],
+  ])('is over at once after %s', (_, write) => expect(isLineOver(write().editor, 0)).toBe(true));
+
+  test('goes on while its first word is corrected', () => {
+    expect(isLineOver(open('oof').before('oof').editor, 0)).toBe(false);
+  });
+
+  test.each([
+    ['We asked Dr.', 500, false],
+    ['We agreed.', 3_000, true],
+    ['We agreed that', 30_000, false],
+    ['We agreed that', 60_000, true],
+  ])('"%s" with a pause of %i ms is over: %s', (text, pause, isOver) => {
+    expect(isLineOver(writing(text).editor, pause)).toBe(isOver);
+  });
+});
+
 describe('after arriving in a text', () => {
+  test('a lone space writes nothing, and the next word still begins a line', () => {
+    const peer = open('Roof');
+    const before = peer.saved.update;
+    expect(run(peer, 'arrive').type(' ').saved.update).toEqual(before);
+    expect(shown(peer.type('a b'))).toBe('Roof¶a b');
+  });
+
   test.each([
     [['! Mend the roof'], '! Mend the roof¶^'],
     [['- a', '  - b'], '- a¶  - b¶^'],

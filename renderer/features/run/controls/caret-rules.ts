@@ -2,6 +2,10 @@ import type { Reason } from '../../../editor/open-minutes.ts';
 
 export type Grant = 'anybody' | 'note-taker' | 'nobody';
 
+/** These keys begin no sentence, and a reader has other uses for them, such as scrolling. */
+// i18n-ignore: values of KeyboardEvent.key
+export const READING_KEYS: readonly string[] = [' ', '?', 'Enter', 'Backspace'];
+
 export interface CaretFacts {
   /** The device that was used last, and whether the user went to the focus by Tab, an arrow or a screen reader. */
   readonly input: string;
@@ -15,6 +19,7 @@ export interface CaretFacts {
   readonly hasTyped: 'here' | 'elsewhere' | 'nowhere';
   /** The minutes on screen had the caret when the user left Run. */
   readonly isBack: boolean;
+  readonly hasEnded: boolean;
 }
 
 /** Whose caret goes to the minutes. A note-taker has the timer's controls, or has typed during this visit. */
@@ -27,7 +32,8 @@ export function grantCaret(reason: Reason, facts: CaretFacts): Grant {
   // A reading key would press a clicked button or box again.
   if (reason === 'reading-key')
     return isPending || hasTyped === 'here' || focus === 'control' ? ifFree : 'nobody';
-  if (reason === 'writing') return ifFree;
+  // No control has a use for letters. After the meeting, a stray one is more likely than a note.
+  if (reason === 'writing') return facts.hasEnded || focus === 'field' ? ifFree : 'anybody';
   // On a phone the on-screen keyboard would cover the meeting.
   if (input === 'touch') return 'nobody';
   if (reason === 'press') return input === 'keyboard' ? 'nobody' : 'note-taker';

@@ -16,17 +16,18 @@ import { focusOrigin, OVERLAY } from '../../../ui/keyboard/focus-origin.ts';
 import { FIELD, FOCUSABLE, isWritingKey, replay } from '../../../ui/keyboard/replay-key.ts';
 import { useMayTakeFocus } from '../../../ui/late-focus.ts';
 import { useVisit, type Visit } from '../visit.ts';
-import { type CaretFacts, type Grant, grantCaret } from './caret-rules.ts';
+import { type CaretFacts, type Grant, grantCaret, READING_KEYS } from './caret-rules.ts';
 
-/** These keys begin no sentence, and a reader has other uses for them, such as scrolling. */
-// i18n-ignore: values of KeyboardEvent.key
-const READING_KEYS = [' ', '?', 'Enter', 'Backspace'];
 // i18n-ignore: a selector for the editor of a shared text
 const TEXT = '[data-findable][contenteditable="true"]';
 
 type Request = Target & { readonly grant: Grant; endHold?: Dispose };
 
-export function useTypingFocus(shown: ItemId | null, canControl: boolean, show: (item: ItemId) => void) {
+export function useTypingFocus(
+  shown: ItemId | null,
+  { canControl, hasEnded }: { readonly canControl: boolean; readonly hasEnded: boolean },
+  show: (item: ItemId) => void,
+): void {
   const visit = useVisit();
   const mayTakeFocus = useMayTakeFocus();
   const pending = useRef<Request | null>(null);
@@ -51,7 +52,10 @@ export function useTypingFocus(shown: ItemId | null, canControl: boolean, show: 
   });
   const request = useEffectEvent((reason: Reason, target: Target = {}): void => {
     const isHolding = pending.current?.endHold !== undefined;
-    const grant = grantCaret(reason, readFacts(visit, shown, pending.current !== null && !isHolding));
+    const grant = grantCaret(reason, {
+      ...readFacts(visit, shown, pending.current !== null && !isHolding),
+      hasEnded,
+    });
     if (grant === 'nobody' || (isHolding && isHoldingTyping())) return;
     if (target.place) flushSync(() => target.item && show(target.item));
     const asked = { ...target, grant };
@@ -123,7 +127,7 @@ function enter(visit: Visit, item: ItemId | null, place: Target['place']): void 
   place?.(editor);
 }
 
-function readFacts(visit: Visit, shown: ItemId | null, isPending: boolean): CaretFacts {
+function readFacts(visit: Visit, shown: ItemId | null, isPending: boolean): Omit<CaretFacts, 'hasEnded'> {
   const [{ element }, typedIn] = [focusOrigin, visit.typedIn.getState()];
   const other = element?.isConnected === false && element.closest(OVERLAY) ? 'closed-overlay' : 'other';
   return {
@@ -144,6 +148,8 @@ const itemAround = (part: Element): ItemId | undefined =>
 function focusKind(): CaretFacts['focus'] {
   const part = focused();
   if (part.matches(`${FIELD}, select`) || part.closest(OVERLAY) || isHoldingTyping()) return 'field';
+  // Letters pick an option of a drop-down list that was reached by keyboard.
+  if (focusOrigin.isNavigating && part.matches('[aria-haspopup="listbox"]')) return 'field';
   return part.matches('body, main') ? 'page' : part.matches('a') ? 'link' : 'control';
 }
 

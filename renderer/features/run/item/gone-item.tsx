@@ -9,6 +9,7 @@ import { type ItemFate, readItemFate } from '../../../../shared/doc/item-fate.ts
 import { shownName, shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { isOver } from '../../../session/meeting/run/moment-words.ts';
 import { toWrite } from '../../../session/meeting/run/to-write.ts';
 import { useListen } from '../../../stores/listen.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -22,7 +23,8 @@ import { useVisit } from '../visit.ts';
 export function GoneItem({ fate }: { readonly fate: ItemFate }) {
   const { item, own } = fate;
   const { id, doc } = useOpenMeeting();
-  const { readOnly } = useRun();
+  const run = useRun();
+  const { readOnly } = run;
   const [, navigate] = useLocation();
   const [by, setBy] = useState(fate.by);
   useEffect(() => {
@@ -42,7 +44,7 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
       const typedIn = visit.typedIn.getState();
       // A sentence goes on with any sign. Elsewhere, Space may be meant to scroll.
       const keys = typedIn.has(item) ? /^(?:.|Process|Dead)$/u : /^(?:[\p{L}\p{N}]|Process|Dead)$/u;
-      const isFree = visit.hasWritten && document.activeElement?.matches('body, main');
+      const isFree = (visit.hasWritten || !isOver(run)) && document.activeElement?.matches('body, main');
       if (!isFree || isShortcut(event) || !keys.test(event.key)) return;
       if (typedIn.has(item)) visit.caretIn = item;
       holdTyping({ changesView: true });

@@ -11,19 +11,23 @@ const USUAL = {
   isInItem: false,
   hasTyped: 'nowhere',
   isBack: false,
+  hasEnded: false,
 } as const;
 const KEYS = { input: 'keyboard' } as const;
 const TABBED = { input: 'keyboard', isNavigating: true } as const;
 const TOUCH = { input: 'touch' } as const;
+const ENDED = { hasEnded: true } as const;
 const WROTE = { hasTyped: 'elsewhere' } as const;
 
 // biome-ignore format: a table
 test.for([
-  ['A letter after a click on a button goes to the minutes', 'writing', KEYS, 'note-taker'],
+  ['Any editor’s letter after a click on a button goes to the minutes', 'writing', KEYS, 'anybody'],
+  ['A letter on a link that was reached by Tab goes to the minutes', 'writing', { ...TABBED, focus: 'link' }, 'anybody'],
+  ['After the meeting, only a note-taker’s letter goes to the minutes', 'writing', { ...KEYS, ...ENDED }, 'note-taker'],
   ['A field or an overlay keeps its keys', 'writing', { focus: 'field', isPending: true }, 'nobody'],
-  ['A control that was reached by Tab keeps its keys', 'writing', TABBED, 'nobody'],
-  ['That control gives them up once it has asked for the caret', 'writing', { ...TABBED, isPending: true }, 'note-taker'],
-  ['The blank page keeps no letters', 'writing', { ...TABBED, focus: 'page' }, 'note-taker'],
+  ['After the meeting, a control that was reached by Tab keeps its keys', 'writing', { ...TABBED, ...ENDED }, 'nobody'],
+  ['That control gives them up once it has asked for the caret', 'writing', { ...TABBED, ...ENDED, isPending: true }, 'note-taker'],
+  ['The blank page keeps no letters', 'writing', { ...TABBED, ...ENDED, focus: 'page' }, 'note-taker'],
 
   ['Space scrolls for a reader', 'reading-key', { ...WROTE, focus: 'page' }, 'nobody'],
   ['Enter on a clicked link is left to the link', 'reading-key', { focus: 'link' }, 'nobody'],
