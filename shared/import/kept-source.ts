@@ -1,6 +1,13 @@
 // The copy of an imported document that is attached to its meeting, where everybody who is invited can open it.
 
+import { zipSync } from 'fflate';
+import { equalBytes } from '../base/equal-bytes.ts';
+import { orNull } from '../base/result.ts';
+import { withoutCameraData } from '../domain/files/camera-data.ts';
+import { fileKind } from '../domain/files/file-kinds.ts';
+import { MAX_FILE_SIZE } from '../domain/files/file-pieces.ts';
 import { canKeepSource } from '../domain/files/import-source.ts';
+import { totalSize, zipDirectory } from './formats/unzip.ts';
 import type { OpenedFile } from './open-file.ts';
 import { isUnseen } from './report/fidelity-report.ts';
 
@@ -12,5 +19,35 @@ export function keptSource(
   { kind, report }: Pick<OpenedFile, 'kind' | 'report'>,
   bytes: Uint8Array,
 ): Uint8Array | null {
-  return kind === 'page' && canKeepSource(bytes) && !report.findings.some(isUnseen) ? bytes : null;
+  return kind === 'page' && canKeepSource(bytes) && !report.findings.some(isUnseen)
+    ? withCleanPhotos(bytes)
+    : null;
+}
+
+const MOST_UNPACKED = 4 * MAX_FILE_SIZE;
+/** A fixed time, so that the same document gives the same file. */
+const PACKED_AT = new Date(2000, 0);
+
+/** An office file is packed again if a photo in it has camera data. `null` if it cannot be unpacked for that. */
+function withCleanPhotos(bytes: Uint8Array): Uint8Array | null {
+  if (bytes[0] !== 0x50 || bytes[1] !== 0x4b || bytes[2] !== 3) return bytes;
+  return orNull(() => {
+    const entries = [...zipDirectory(bytes)];
+    if (totalSize(entries) > MOST_UNPACKED) return null;
+    const cleaned = new Map<string, Uint8Array>();
+    for (const [name, entry] of entries.filter(([name]) => fileKind(name) === 'image')) {
+      const file = entry.read();
+      const photo = withoutCameraData(file);
+      if (photo && !equalBytes(photo, file)) cleaned.set(name, photo);
+    }
+    if (cleaned.size === 0) return bytes;
+    // OpenDocument wants its first entry uncompressed.
+    const level = (name: string): 0 | 6 => (name === 'mimetype' || fileKind(name) === 'image' ? 0 : 6);
+    const parts = entries.map(([name, entry]) => [
+      name,
+      [cleaned.get(name) ?? entry.read(), { level: level(name) }],
+    ]);
+    const packed = zipSync(Object.fromEntries(parts), { mtime: PACKED_AT });
+    return canKeepSource(packed) ? packed : null;
+  });
 }

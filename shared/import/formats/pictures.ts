@@ -2,6 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { withoutCameraData } from '../../domain/files/camera-data.ts';
 import { mediaType, previewOf } from '../../domain/files/file-kinds.ts';
 import { MAX_FILE_SIZE } from '../../domain/files/file-pieces.ts';
 import { filesInTexts } from '../../domain/files/text-files.ts';
@@ -29,7 +30,8 @@ export function collectPictures(bytes: Uint8Array, newId: NewId) {
     if (!entry || entry.size > room || pictures.length >= MOST_PICTURES) return {};
     total += entry.size;
     try {
-      const [id, content] = [newId() as AttachmentId, entry.read()];
+      const [id, file] = [newId() as AttachmentId, entry.read()];
+      const content = withoutCameraData(file) ?? file;
       const name = `image${pictures.length + 1}${path.slice(path.lastIndexOf('.'))}`;
       pictures.push({ id, name, bytes: content, sha256: bytesToHex(sha256(content)) });
       return { [PICTURE]: id };

@@ -1,7 +1,7 @@
 // Pictures as they go into an export: upright, without metadata, and of a type that every format can hold.
 
+import { stripMetadata } from '../../domain/files/strip-metadata.ts';
 import { dataAddress, readPicture } from '../images.ts';
-import { stripMetadata } from './strip-metadata.ts';
 
 type Matrix = readonly [a: number, b: number, c: number, d: number, e: number, f: number];
 

@@ -30,7 +30,7 @@ const MOST_OF_MEETING = MAX_MEETING_FILES / MB;
 
 export interface Attached {
   readonly files: readonly AttachedFile[];
-  /** A sentence for each file that was not attached, or not read as the transcript it seems to be: why, and what to do. */
+  /** A sentence for each file that was not attached, not cleaned, or not read as the transcript it seems to be: why, and what to do. */
   readonly problems: readonly string[];
 }
 
@@ -96,10 +96,12 @@ export async function attachAgain(
   const problems: string[] = [];
   for (const file of given) {
     try {
-      const hash = file.size <= MAX_FILE_SIZE && (await sha256Of(file));
-      const listed = meeting.getState().attachments.find(({ sha256 }) => sha256 === hash);
+      // A photo that an earlier release attached still has its camera data.
+      const forms = file.size <= MAX_FILE_SIZE ? [file, (await cleanPhoto(file)) ?? file] : [];
+      const hashes: unknown[] = await Promise.all(forms.map(sha256Of));
+      const listed = meeting.getState().attachments.find(({ sha256 }) => hashes.includes(sha256));
       if (listed) {
-        await library.shelf(id).put(file, listed.type);
+        await library.shelf(id).put(forms[hashes.indexOf(listed.sha256)] ?? file, listed.type);
         files.push({ id: listed.id, how: 'given' });
       } else problems.push(t('attachments.lost.different', { name: file.name }));
     } catch (error) {
@@ -126,7 +128,9 @@ async function keepBytes(
     }
     const type = fileKind(name) === 'other' && file.type ? file.type : mediaType(name);
     try {
-      const stored = await library.shelf(id).put(file, type);
+      const photo = await cleanPhoto(file);
+      const stored = await library.shelf(id).put(photo ?? file, type);
+      if (!photo && FROM_CAMERA.test(name)) problems.push(t('attachments.cameraData', { name }));
       const { fields, problem } = await recogniseTranscript(file, item, meeting.getState(), ownZone);
       kept.push({ ...stored, name, type, author: me.name, date: wallTime(now(), ownZone).date, ...fields });
       if (problem) problems.push(problem);
@@ -136,6 +140,20 @@ async function keepBytes(
   }
   if (access.getState().kind === 'edit') return { kept, problems };
   return { kept: [], problems: [t('attachments.error.readOnly')] };
+}
+
+/** Photos and films that may say where they were taken, raw formats included. */
+const FROM_CAMERA =
+  /\.(?:hei[cf]|hif|avif|jxl|jp2|tiff?|psd|dng|cr[23]|nef|arw|raf|orf|rw2|mov|mp4|m4v|3gp)$/i;
+/** How the formats that can be cleaned begin. No other file is read whole, or waits for the code. */
+const PHOTO = /^(?:\xff\xd8|\x89PNG|GIF8|.{8}WEBP|.{4}ftyp(?:hei|mif|avif))/s;
+
+/** The photo without its camera data, whatever the file is called; `null` for any other file. */
+async function cleanPhoto(file: File): Promise<Blob | null> {
+  if (!PHOTO.test(String.fromCharCode(...new Uint8Array(await file.slice(0, 12).arrayBuffer())))) return null;
+  const { withoutCameraData } = await import('../../../../shared/domain/files/camera-data.ts');
+  const bytes = withoutCameraData(new Uint8Array(await file.arrayBuffer()));
+  return bytes && new Blob([new Uint8Array(bytes)]);
 }
 
 function refuse(name: string, size: number, before: number): string | null {

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { keepFiles } from '../../../../renderer/session/meeting/files/attach-files.ts';
+import {
+  attachAgain,
+  keepFiles,
+  keepPictures,
+} from '../../../../renderer/session/meeting/files/attach-files.ts';
 import { addAttachment } from '../../../../shared/doc/commands/attachments.ts';
 import { computerZone } from '../../../../shared/domain/calendar/zones.ts';
 import { refuseWrites } from '../../storage/test-db.ts';
@@ -62,4 +66,28 @@ test('what the disk has no room for is not listed, and it is said what to do', a
     'notes.txt could not be saved: the disk is full. Free some space, then try again.',
   ]);
   expect(meeting.meeting.getState().attachments).toEqual([]);
+});
+
+const PIXELS = [0xff, 0xda, 0, 2, ...Array(40).fill(7), 0xff, 0xd9];
+const PHOTO = Uint8Array.of(0xff, 0xd8, 0xff, 0xe1, 0, 9, ...Buffer.from('ZZplace'), ...PIXELS);
+
+test.each([keepFiles, keepPictures])(
+  '$name stores a photo without camera data, whatever it is called',
+  async (keep) => {
+    const { shelf, services, meeting } = await start();
+    expect((await keep(meeting, services, [new File([PHOTO], 'IMG_1')], null)).problems).toEqual([]);
+    const [listed] = meeting.meeting.getState().attachments;
+    const stored = await (await shelf.get(listed?.sha256 ?? ''))?.arrayBuffer();
+    expect([...new Uint8Array(stored ?? new ArrayBuffer())]).toEqual([0xff, 0xd8, ...PIXELS]);
+    expect((await attachAgain(meeting, services, [new File([PHOTO], 'IMG_1')])).files).toHaveLength(1);
+  },
+);
+
+test('a photo whose format cannot be cleaned is attached with a warning', async () => {
+  const { services, meeting } = await start();
+  const { files, problems } = await keepFiles(meeting, services, [new File(['II*'], 'roof.dng')], null);
+  expect([files.length, problems]).toEqual([
+    1,
+    [expect.stringContaining('roof.dng may show where it was taken')],
+  ]);
 });

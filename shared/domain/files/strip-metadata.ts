@@ -27,10 +27,10 @@ export function stripMetadata(bytes: Uint8Array): Stripped | null {
 }
 
 const SPLITTERS: readonly (readonly [RegExp, (bytes: Uint8Array) => Parts])[] = [
-  [/^\xff\xd8/, splitJpeg],
+  [/^\xff\xd8\xff/, splitJpeg],
   [/^\x89PNG/, splitPng],
   [/^RIFF.{4}WEBP/s, splitWebp],
-  [/^GIF8/, splitGif],
+  [/^GIF8[79]a/, splitGif],
 ];
 
 /** Ends at the first end marker: phones append further pictures and films, with metadata of their own. */
