@@ -41,10 +41,10 @@ async function openAs(name: string, hash = '#/'): Promise<Page> {
 /** Leaves the app; the browser and its storage stay. */
 const closeLaptop = (page: Page) => page.goto('about:blank');
 
-async function linkFor(page: Page, role: RegExp): Promise<string> {
+async function linkFor(page: Page, role: RegExp, copy: string): Promise<string> {
   await button(page, /Anyone with this link/).click();
   await page.getByRole('option', { name: role }).click();
-  await button(page, 'Copy team link').click();
+  await button(page, copy).click();
   const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.keyboard.press('Escape');
   return new URL(link).hash;
@@ -87,7 +87,7 @@ describe('a distributed team', () => {
     await button(ana, 'Share').click();
     await ana.getByRole('textbox', { name: 'Your name' }).fill('Ana');
     await button(ana, 'Also share later meetings…').click();
-    const link = await linkFor(ana, /^Can edit/);
+    const link = await linkFor(ana, /^Can edit/, 'Copy team link');
     await button(ana, 'Nobody else here · Synced').waitFor();
     await closeLaptop(ana);
 
@@ -138,7 +138,7 @@ describe('a distributed team', () => {
 
   test('a viewer is removed and told; an editor who was offline carries on with their edits', async () => {
     await button(ana, 'Share').click();
-    const cy = await openAs('Cy', await linkFor(ana, /^Can view/));
+    const cy = await openAs('Cy', await linkFor(ana, /^Can view/, 'Copy guest link'));
     await join(cy, 'Cy');
     await cy.getByText('You can view this meeting.').waitFor();
     await go(cy, item);

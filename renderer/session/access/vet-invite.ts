@@ -50,7 +50,7 @@ async function follow(
   return withRelay(hub, relays, ask).catch(() => 'unchecked');
 }
 
-/** `getHub` is called only if the link would replace something. It gives `undefined` where no relay can be asked. */
+/** `getHub` is called only if the link would replace something. A page without relays has no hub, and takes the link. */
 export async function vetInvite(
   library: SyncHub['library'],
   getHub: () => Promise<SyncHub> | undefined,
@@ -64,7 +64,7 @@ export async function vetInvite(
   async function objection(offered: RoomAccess, own: RoomAccess | undefined): Promise<Declined | undefined> {
     if (own && isSameRoom(own, offered)) return;
     const hub = await (await getHub())?.inRoom(room);
-    if (!hub) return own && hasCopy ? 'unchecked' : undefined;
+    if (!hub) return;
     const next = await follow(hub, offered, invite.relays, heldRelays);
     // Joining needs no connection where no keys are at stake, or none that ever brought the meeting.
     if (typeof next === 'string') return next === 'closed' || (own && hasCopy) ? next : undefined;

@@ -144,7 +144,7 @@ export async function startDevice(
       sessions.push(opened.value);
       return opened.value;
     },
-    join: (invite: Invite): Promise<void> => {
+    join: (invite: Invite): ReturnType<typeof joinByInvite> => {
       const decoded = decodeInvite(encodeInvite(invite));
       if (!decoded.ok) throw new Error(decoded.error.code);
       return joinByInvite(services, decoded.value);
