@@ -20,7 +20,7 @@ export async function startStandIn(file: string): Promise<StandInRelay> {
     holderToken,
     // Its holder may erase a room at any time, so a change counts as synced only once another app has it.
     store: { ...openSqliteStore(file), durable: false },
-    quotas: { roomBytes: MAX_BYTES / 2, totalBytes: MAX_BYTES, retentionDays: 365, historyDays: 0 },
+    quotas: { roomBytes: MAX_BYTES / 2, totalBytes: MAX_BYTES, idleDays: 365, historyDays: 0 },
   });
   return { ...relay, holderToken };
 }

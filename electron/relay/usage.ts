@@ -11,7 +11,8 @@ Meetings are end-to-end encrypted: the relay is never sent their keys. It logs n
                              Default: a file in your data folder, else memory
   --max-storage MB         for all meetings together; default 10240
   --max-meeting-size MB    for one meeting with its attachments; default 1024
-  --retention-days DAYS    erase a meeting that nobody has synced for this long; default 365, 0 for never
+  --retention-days DAYS    erase a meeting that nobody has synced for this long; 0 for never.
+                             Default: after 365 days, and only while storage is short
   --history-days DAYS      keep changes this long after a snapshot has replaced them; default 30
   --backup FILE            copy the SQLite database to a new file and exit; safe while the relay runs
   --tls-cert FILE          certificate chain and key as PEM; read anew at SIGHUP. Without them the relay speaks

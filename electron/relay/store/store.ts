@@ -13,8 +13,10 @@ import { trustedTime } from './trusted-time.ts';
 export interface Quotas {
   readonly roomBytes: number;
   readonly totalBytes: number;
-  /** A room that nobody has subscribed to for this long is erased; 0 for never. */
-  readonly retentionDays: number;
+  /** A room that nobody has subscribed to for this long is erased, whatever the usage; 0 for never. */
+  readonly retentionDays?: number;
+  /** Without `retentionDays`: after this long a closed room is erased, and an open one if storage is short. */
+  readonly idleDays: number;
   /** How long records are kept after a snapshot has replaced them. */
   readonly historyDays: number;
 }
@@ -24,15 +26,17 @@ export const DAY_MS = 24 * 60 * 60 * 1_000;
 const QUOTAS: Quotas = {
   roomBytes: 1_024 * MIB,
   totalBytes: 10_240 * MIB,
-  retentionDays: 365,
+  idleDays: 365,
   historyDays: 30,
 };
 const IN_MEMORY_QUOTAS: Quotas = {
   roomBytes: 64 * MIB,
   totalBytes: 256 * MIB,
-  retentionDays: 7,
+  idleDays: 7,
   historyDays: 0,
 };
+/** Storage is short above this share of the quota. That is before attachments are refused, at 90%. */
+const SHORT = 0.8;
 /** Total usage is counted along, and measured this often to include other relays' writes. */
 const MEASURE_MS = 10_000;
 const REPORT_MS = 60_000;
@@ -61,7 +65,7 @@ export interface StoreOptions {
 export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) => void): Store {
   const { database, now } = options;
   const quotas = { ...(database.durable ? QUOTAS : IN_MEMORY_QUOTAS), ...options.quotas };
-  const { roomBytes, totalBytes, retentionDays, historyDays } = quotas;
+  const { roomBytes, totalBytes, idleDays, retentionDays = idleDays, historyDays } = quotas;
   let usedBytes = 0;
   /** The usage at which the quota last refused a write. Smaller writes may still fit. */
   let refusedAt = Number.POSITIVE_INFINITY;
@@ -125,12 +129,15 @@ export function createStore(options: StoreOptions, onEvent: (event: RoomEvent) =
       if (!time.ok) return;
       const unusedSince = retentionDays === 0 ? 0 : time.value - retentionDays * DAY_MS;
       const replacedUntil = historyDays === 0 ? now() : time.value - historyDays * DAY_MS;
-      const sql = 'SELECT room FROM quorum_rooms WHERE used_at < $1 OR history_bytes > 0';
+      const sql = 'SELECT room FROM quorum_rooms WHERE used_at < $1 OR history_bytes > 0 ORDER BY used_at';
       const found = await read((tx) => tx.query<{ readonly room: RoomId }>(sql, unusedSince));
       for (const { room } of found.ok ? found.value : []) {
-        await write(room, async ({ tx }) => {
+        await write(room, async ({ tx, usedBytes }) => {
           const row = await findRoom(tx, room);
-          if (row === null || row.used_at >= unusedSince) {
+          const isShort = isDiskFull || usedBytes > SHORT * totalBytes;
+          const isClosed = row?.policy.deleted || row?.policy.writers.length === 0;
+          const mayErase = quotas.retentionDays !== undefined || isClosed || isShort;
+          if (row === null || row.used_at >= unusedSince || !mayErase) {
             return ok({ growth: -(await pruneHistory(tx, room, replacedUntil)), event: null });
           }
           await eraseRoom(tx, room);

@@ -68,11 +68,9 @@ export function createFeed(options: FeedOptions): Feed {
     const result = await store.read(async (tx) => {
       const row = await findRoom(tx, room);
       const role = row && !row.policy.deleted ? roleOf(row.policy, key) : null;
-      return {
-        row,
-        role,
-        page: row && role && (await readPage(tx, row, cursor, options.history || liveRole !== null)),
-      };
+      // Replaced records may hold erased text, and only a writer can repair a log from them.
+      const history = role === 'writer' && (options.history || liveRole !== null);
+      return { row, role, page: row && role && (await readPage(tx, row, cursor, history)) };
     });
     if (!result.ok) transport.goodbye('unavailable');
     if (!result.ok || stopped) return true;

@@ -196,14 +196,43 @@ export function conformanceTests(open: () => Promise<readonly [Database, Databas
     });
   });
 
-  test('erases a room after a year without subscribers, and keeps one that has any', async () => {
-    const { a, passDays, rows } = await start();
+  test('gives a reader no records that a snapshot has replaced', async () => {
+    const { a } = await start();
+    const room = newRoom();
+    const host = await join(a, room);
+    await host.write('secret');
+    await host.subscription.append(room.snapshot('all', host.cursor));
+    expect((await join(a, room, { signer: room.reader, history: true })).texts).toEqual(['all']);
+  });
+
+  test('after a year, erases closed rooms, and open ones only while storage is short, the oldest first', async () => {
+    const { a, passDays, rows } = await start({ totalBytes: 100_000 });
+    const [oldest, old, closed, used] = [newRoom(), newRoom(), newRoom(), newRoom()];
+    const active = await join(a, used);
+    for (const room of [oldest, old, closed]) {
+      const member = await join(active.client, room);
+      await member.write('x'.repeat(20_000));
+      if (room === closed) await member.subscription.setPolicy(room.revise({ writers: [] }));
+      member.subscription.close();
+      await active.write(room.id);
+      await passDays(1);
+    }
+    expect(await rows()).toBe(6);
+    await passDays(366);
+    expect(await rows()).toBe(5);
+    await active.write('y'.repeat(45_000));
+    await passDays(1);
+    expect([(await join(a, oldest)).texts.length, (await join(a, old)).texts.length]).toEqual([0, 1]);
+  });
+
+  test('with a retention period, erases a room without subscribers, and keeps one that has any', async () => {
+    const { a, passDays, rows } = await start({ retentionDays: 30 });
     const [unused, used] = [newRoom(), newRoom()];
     const gone = await join(a, unused);
     await gone.write('unused');
     gone.subscription.close();
     await (await join(gone.client, used)).write('used');
-    await passDays(364);
+    await passDays(29);
     expect(await rows()).toBe(2);
     await passDays(2);
     expect((await join(a, used)).texts).toEqual(['used']);
@@ -214,7 +243,7 @@ export function conformanceTests(open: () => Promise<readonly [Database, Databas
   });
 
   test('erases nothing while its clock is years ahead, or after the correction', async () => {
-    const { a, passDays, moveClock, rows } = await start();
+    const { a, passDays, moveClock, rows } = await start({ retentionDays: 365 });
     const member = await join(a, newRoom());
     await member.write('kept');
     member.subscription.close();
