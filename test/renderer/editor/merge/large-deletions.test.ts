@@ -125,6 +125,18 @@ describe('D170: a large deletion', () => {
     expect(readDeletions(peer.doc)).toEqual([]);
   });
 
+  test('is noted for a colleague’s line that Replace all empties, and not for the lines that it rewords', () => {
+    const [peer] = meeting([...TASKS, 'call call', 'End']);
+    const { outline } = peer;
+    expect(replaceAll(peer, 'call', '')).toBe(10);
+    expect(peer.press('Ctrl-z').outline).toEqual(outline);
+    replaceAll(peer, 'call', '');
+    const deletions = readDeletions(peer.doc);
+    expect(deletions).toMatchObject([{ lines: 1, excerpt: 'call call', isLarge: false }]);
+    restoreDeletion(peer.doc, present(deletions[0]).id);
+    expect(peer.outline.filter((line) => line.includes('call'))).toEqual(['call call']);
+  });
+
   test('is reported when pasted action items replace other lines, and counts only those', () => {
     const [peer] = meeting();
     peer.clipboard.setData('text/plain', TASKS.join('\n'));
