@@ -1,9 +1,17 @@
 import { Copy, Download, FileCode } from 'lucide-react';
-import { type Cell, writeCells, writeCsv } from '../../../../shared/domain/files/csv.ts';
+import {
+  type Cell,
+  COMMAS,
+  type CsvDialect,
+  csvDialectOf,
+  writeCells,
+  writeCsv,
+} from '../../../../shared/domain/files/csv.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { Public } from '../../../../shared/publish/gate/public.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { HostError } from '../../../platform/host.ts';
+import { systemLocale } from '../../../platform/system-locale.ts';
 import { useServices } from '../../services.tsx';
 import { forScripts, type ScriptTable } from './script-headings.ts';
 
@@ -23,9 +31,9 @@ interface TableExport {
 export function useTableExport(props: TableExport) {
   const { cells, hidden, show } = props;
   const { host } = useServices();
-  const save = async (table: Table) => {
+  const save = async (table: Table, dialect: CsvDialect) => {
     // The mark at the start tells spreadsheets that accents are UTF-8.
-    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(table)}`);
+    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(table, dialect)}`);
     const name = `${props.name}.csv`;
     try {
       const outcome = await host.saveFile({ name, type: 'text/csv', bytes });
@@ -46,11 +54,15 @@ export function useTableExport(props: TableExport) {
   };
   return [
     { label: t('actions.export.copy'), icon: <Copy size={16} />, onAction: () => void copy() },
-    { label: t('actions.export.save'), icon: <Download size={16} />, onAction: () => void save(cells()) },
+    {
+      label: t('actions.export.save'),
+      icon: <Download size={16} />,
+      onAction: () => void save(cells(), csvDialectOf(systemLocale())),
+    },
     {
       label: t('actions.export.saveForScripts'),
       icon: <FileCode size={16} />,
-      onAction: () => void save(forScripts(props.table, cells)),
+      onAction: () => void save(forScripts(props.table, cells), COMMAS),
     },
   ];
 }
