@@ -46,7 +46,8 @@ export function writeIcs(copy: Copy): string {
     ...[...zones].flatMap((zone) => timeZoneLines(zone, first, addDays(last, DAYS_AHEAD))),
     ...events.flatMap((event) => eventLines(event, context)),
     ...(options.cancelled ?? []).flatMap((event) =>
-      cancelledLines(event, schedule.title.trim() || context.title, options.now),
+      // Outlook ignores the status of an imported event.
+      cancelledLines(event, copy.t('cancelledEvent', schedule.title.trim() || context.title), options.now),
     ),
     'END:VCALENDAR',
   ];

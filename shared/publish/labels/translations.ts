@@ -120,6 +120,7 @@ export const TRANSLATIONS = {
   noteTaker: ['Minutes by', 'Protokollführung', 'Secrétaire', 'Secretaría'],
   present: ['Present', 'Anwesend', 'Présents', 'Asistentes'],
   attendees: ['Attendees', 'Teilnehmende', 'Participants', 'Participantes'],
+  invited: ['Invited', 'Eingeladen', 'Convoqués', 'Convocados'],
   noRollCall: ['No roll call', 'Nicht erfasst', 'Sans appel', 'Sin pasar lista'],
   notRecorded: [
     'attendance not recorded',
@@ -201,6 +202,7 @@ export const TRANSLATIONS = {
   deferred: ['Deferred', 'Vertagt', 'Reporté', 'Aplazado'],
   deferredTo: ['Deferred to {0}', 'Vertagt auf {0}', 'Reporté à {0}', 'Aplazado a {0}'],
   cancelled: ['Cancelled', 'Gestrichen', 'Annulé', 'Cancelado'],
+  cancelledEvent: ['Cancelled: {0}', 'Abgesagt: {0}', 'Annulée : {0}', 'Cancelada: {0}'],
   overdue: ['Overdue', 'Überfällig', 'En retard', 'Vencido'],
   question: LINE_KINDS.question.names,
   questions: ['Open questions', 'Offene Fragen', 'Questions ouvertes', 'Preguntas abiertas'],

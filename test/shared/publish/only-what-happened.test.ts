@@ -132,6 +132,7 @@ function play({ start, durations, timer, roll, role, absentRole, outcome, secret
     ...{ chair: role === 'chair', noteTaker: role === 'note taker', confidentialMark: secret },
     ...{ rollCall: roll === 'full', rollCallOrListedAbsent: roll === 'full' || absentRole !== null },
     arrivalOrDeparture: roll === 'latecomer',
+    tick: ticked.length > 0,
   };
   const meta = { title: 'Ztitle', language: 'en', timeZone: zone ? ('UTC' as never) : null } as const;
   return { record: withMeta(record, meta), sources, times, planned };

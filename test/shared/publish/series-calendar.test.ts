@@ -195,6 +195,7 @@ test('a removed day is cancelled; exporting one meeting cancels nothing of its s
   });
   const { text, shown } = await send(FIRST, record);
   expect(shown).toEqual(['2026-02-03T15:00:00.000Z 30']);
+  expect(text).toMatch(/^SUMMARY:Cancelled: .+\r\nSTATUS:CANCELLED/m);
   expect(await readPages(strToU8(text), { newId: () => '', now: NOW, timeZone: null })).toHaveLength(1);
 
   const series = weeklySeries(docOf(record));
