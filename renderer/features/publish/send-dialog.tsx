@@ -52,8 +52,8 @@ export function SendDialog(props: {
   const [status, setStatus] = useState<MessageKey>(
     host.openMail ? 'publish.send.hintDesktop' : 'publish.send.hint',
   );
-  const [edits, setEdits] = useMailEdits(options);
   const usual = useMemo(() => redact(record, options), [record, options]);
+  const [edits, setEdits] = useMailEdits(record, usual);
   const original = useMemo(() => summarize(usual), [usual]);
   const to = edits.to ?? keptRecipients(series, options);
   const recipients = to ?? recipientsOf(usual).join(', ');
