@@ -3,6 +3,7 @@
 
 import { useState } from 'react';
 import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { thaw } from '../../../shared/domain/versions/frozen.ts';
@@ -21,9 +22,9 @@ import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { ApprovalState } from './approval/approval-state.tsx';
-import { ConflictWarning } from './conflict-warning.tsx';
 import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
+import { QuestionList } from './questions/question-list.tsx';
 import { storeVersion, withLogoFile } from './store-version.ts';
 import { SyncWarning } from './sync-warning.tsx';
 import { WithdrawVersion } from './withdraw-version.tsx';
@@ -34,6 +35,7 @@ export function MinutesState(props: {
   /** Of the minutes. The next version keeps them. */
   readonly options: PublishOptions;
   readonly changesHref: (version: string) => string;
+  readonly itemPath: (item: ItemId) => string;
 }) {
   const { record } = props;
   const readOnly = useReadOnly();
@@ -102,6 +104,7 @@ function PublishDialog(props: {
   readonly record: MeetingRecord;
   readonly options: PublishOptions;
   readonly version: number;
+  readonly itemPath: (item: ItemId) => string;
   readonly onClose: () => void;
 }) {
   const { record, version, onClose } = props;
@@ -120,7 +123,7 @@ function PublishDialog(props: {
     <Dialog
       title={t('publish.confirm.title', { version })}
       role="alertdialog"
-      size="sm"
+      size="md"
       onClose={onClose}
       action={{ label: t('publish.confirm.button'), autoFocus: true, onPress: () => busy || submit(publish) }}
     >
@@ -131,7 +134,11 @@ function PublishDialog(props: {
           </Strip>
         )}
         <SyncWarning />
-        <ConflictWarning record={record} />
+        <QuestionList
+          record={record}
+          scope={{ what: 'minutes', confidential: props.options.confidential, isVersion: true }}
+          itemPath={props.itemPath}
+        />
         <p>{rich('publish.confirm.effect', { version, b: (text) => <b>{text}</b> })}</p>
         <p>{t('publish.confirm.laterEdits')}</p>
       </div>

@@ -217,6 +217,7 @@ function Publish(
               record={record}
               series={series}
               changesHref={props.changesHref}
+              itemPath={props.itemPath}
             />
           )}
         </div>

@@ -22,10 +22,25 @@ import { findLineOffers } from './line-offers.ts';
 import { attendanceQuestions, nameQuestions, sameQuestions } from './people-questions.ts';
 import { type Facts, keyOf, type Place, type Question } from './question.ts';
 
-export type Scope = Pick<PublishOptions, 'what'> & Partial<Pick<PublishOptions, 'confidential' | 'days'>>;
+export interface Scope
+  extends Pick<PublishOptions, 'what'>,
+    Partial<Pick<PublishOptions, 'confidential' | 'days'>> {
+  /** A version is about to be published, which stores the confidential items too. */
+  readonly isVersion?: boolean;
+}
 
-/** Asks nothing about an item that the export leaves out, so the list quotes no confidential word unless the export does. */
+/**
+ * Quotes no confidential word unless the export does. An export asks nothing about an item that it leaves out, and a version
+ * only points to it.
+ */
 export function findQuestions(record: MeetingRecord, scope: Scope, facts: Facts = {}): readonly Question[] {
+  if (scope.isVersion && !scope.confidential) {
+    const secret = confidentialItems(record.days);
+    return findQuestions(record, { ...scope, confidential: true }, facts).map((question) => {
+      const { quote: _, offer: __, ...pointer } = question;
+      return question.places?.some(({ item }) => secret.has(item)) ? pointer : question;
+    });
+  }
   const { conflicts = [], left = [] } = facts;
   const omitted = new Set([
     ...(scope.confidential ? [] : confidentialItems(record.days)),

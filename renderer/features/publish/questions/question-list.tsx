@@ -32,7 +32,7 @@ export function QuestionList(props: {
   readonly onAnswered?: () => void;
 }): ReactNode {
   const { record, itemPath } = props;
-  const { what, confidential = false, days = null } = props.scope;
+  const { what, confidential = false, days = null, isVersion = false } = props.scope;
   const { id: meeting, doc, files } = useOpenMeeting();
   const { me, newId, suggests } = useServices();
   const [left, isLocked, times] = [useLeft(), useLocked(), useTimeFormat()];
@@ -45,10 +45,10 @@ export function QuestionList(props: {
     const dayName = (date: CalendarDate): string => times.day(date, null).date('short');
     const timeName = (at: Instant): string => times.time(at);
     const facts = { ...readFacts(doc, me), left, lacking, suggests, dayName, timeName };
-    return findQuestions(record, { what, confidential, days }, facts).filter(
+    return findQuestions(record, { what, confidential, days, isVersion }, facts).filter(
       ({ offer }) => !(offer && isLocked),
     );
-  }, [record, what, confidential, days, doc, me, left, lacking, suggests, times, isLocked]);
+  }, [record, what, confidential, days, isVersion, doc, me, left, lacking, suggests, times, isLocked]);
   const list = useRef<HTMLUListElement>(null);
   // The pressed control goes away, and a keyboard user would be sent back to the minutes.
   const keepPlace = (): void => {

@@ -27,10 +27,12 @@ import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { seriesIdFrom } from '../../../../shared/domain/series/next-id.ts';
+import { parseCount } from '../../../../shared/domain/voting/record-vote.ts';
+import { NO_RESULT } from '../../../../shared/domain/voting/result.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { latestPublished } from '../../../../shared/publish/published.ts';
 import { fork, meet, present } from '../../../shared/doc/peers.ts';
-import { para } from '../../../shared/publish/sample-record.ts';
+import { action, motion, para } from '../../../shared/publish/sample-record.ts';
 import { renderWebPage } from '../../../shared/publish/whole-meeting.ts';
 import { date, NEWS, rewrite, startDesk, weekly } from '../../session/series/desk.ts';
 
@@ -83,7 +85,15 @@ async function nextMeeting() {
     publish: () => publish(open),
     showPanel: () => show(<ApprovalPanel minutesHref={() => '#'} />),
     showState: async () =>
-      show(<MinutesState series={null} record={await today()} options={options} changesHref={() => '#'} />),
+      show(
+        <MinutesState
+          series={null}
+          record={await today()}
+          options={options}
+          changesHref={() => '#'}
+          itemPath={() => '#'}
+        />,
+      ),
     editEarlier: (act: (doc: Y.Doc) => unknown) =>
       editStored(services)(first.id, (doc) => Boolean(act(doc)), 'correction'),
     suggest: (doc: Y.Doc, range: readonly [number, number, number], replacement: string) => {
@@ -132,6 +142,15 @@ test('so does the dialog that records an approval', async () => {
   await showState();
   await press(/^Record approval/);
   await says(/Resolve conflicting edits/);
+});
+
+test('the dialog that publishes a version has the open questions', async () => {
+  const { open, showState } = await nextMeeting();
+  const result = { ...NO_RESULT, count: parseCount('5-2-1'), present: 3 };
+  rewrite(open.doc, NEWS, () => [motion('m', 'Buy a van', { result }), action('a', 'Find a dealer')]);
+  await showState();
+  await press(/^Publish version 1/);
+  await says(/More votes \(8\) than.*Find a dealer/i);
 });
 
 test('a suggestion stands in its sentence, and cannot be accepted once its words are gone', async () => {

@@ -47,6 +47,17 @@ describe('what the minutes lack', () => {
     ]);
   });
 
+  test('a version asks about its confidential items too, without quoting them', () => {
+    const record = meeting(
+      item('Staff', { minutes: doc(motion('m', 'Pay Ola'), action('a1', 'tell Ola')), confidential: true }),
+      item('Roof', { minutes: doc(action('a2', 'mend it')) }),
+    );
+    const questions = findQuestions(record, { what: 'minutes', isVersion: true });
+    expect(questions.map(({ places }) => places?.[0]?.item)).toEqual(['Staff', 'Staff', 'Roof']);
+    expect(JSON.stringify(questions)).not.toContain('Ola');
+    expect(questions.at(-1)).toMatchObject({ quote: 'mend it', offer: { kind: 'assignee' } });
+  });
+
   test('a conflict, an open comment and a missing picture each lead to their place', () => {
     const image = (file: string | null) =>
       ({ type: 'image', attrs: { file, alt: '', width: null } }) as never;
