@@ -1,10 +1,14 @@
 // Search and replace in every string of a record. Unchanged parts keep their identity.
 
+import type { RichMark } from '../text/rich-text.ts';
+import { safeHref } from '../text/safe-href.ts';
+
 export type Replacement = readonly [pattern: RegExp, replace: (match: string) => string];
 
 interface Inline {
   readonly type?: string;
   readonly text?: string;
+  readonly marks?: readonly RichMark[];
 }
 
 /** The patterns must be global. A match may span text nodes of different styles. */
@@ -20,7 +24,15 @@ export function replaceText<T>(value: T, rules: readonly Replacement[]): T {
     if (result === value) result = Object.assign(Array.isArray(value) ? [] : {}, value);
     result[key] = mapped;
   }
-  return result;
+  return result === value ? value : (withoutLink(result as Inline, (href) => safeHref(href) === null) as T);
+}
+
+/** A link whose target was replaced leads nowhere, and becomes plain text. */
+function withoutLink(node: Inline, isGone: (href: string) => boolean): Inline {
+  if (node.type !== 'text' || !node.marks) return node;
+  const { marks: all, ...plain } = node;
+  const marks = all.filter((mark) => mark.type !== 'link' || !isGone(mark.attrs.href));
+  return marks.length > 0 ? { ...plain, marks } : plain;
 }
 
 function acrossNodes(nodes: readonly Inline[], [pattern, replace]: Replacement): readonly Inline[] {
@@ -45,6 +57,9 @@ function acrossNodes(nodes: readonly Inline[], [pattern, replace]: Replacement):
     const from = at;
     at += texts[i]?.length ?? 0;
     const text = letters.slice(from, at).join('');
-    return text === '' ? [] : [node.type === 'text' ? { ...node, text } : node];
+    if (text === '') return [];
+    if (node.type !== 'text' || text === node.text) return [node];
+    // A number that was cut must not stay behind as the target of its link.
+    return [withoutLink({ ...node, text }, (href) => /^tel:/i.test(href))];
   });
 }

@@ -1,7 +1,8 @@
-// Removes what lets a reader into the call: dial-in numbers, passcodes, and the secrets in join links. Part of redact.ts.
+// Removes what lets a reader into the call: dial-in numbers, passcodes and join links. A link gives way to the name of its service.
+// Part of redact.ts.
 
 import type { JoinWay, MeetingRecord } from '../domain/meeting.ts';
-import { isCallLink, joinLinkIn, unwrapLink, WEB_ADDRESS } from '../domain/plan/call-links.ts';
+import { isCallLink, isCallWay, serviceOf, unwrapLink, WEB_ADDRESS } from '../domain/plan/call-links.ts';
 import {
   addressesIn,
   bareAddress,
@@ -11,7 +12,7 @@ import {
   invitationLines,
   mergeCallSecrets,
 } from '../domain/plan/call-secrets.ts';
-import { isDialIn } from '../domain/plan/dial-in.ts';
+import { DIALLED, isDialIn, withoutCodedNumbers } from '../domain/plan/dial-in.ts';
 import {
   isRemark,
   LABELLED_PASSCODE,
@@ -37,9 +38,25 @@ const CODES: readonly RegExp[] = [
   TOLD_PASSCODE,
   LABELLED_PASSCODE,
   PASSCODE_IN_DIGITS,
-  // One tap dials the number and the code.
-  /\+\d[\d ()-]{6,20},,[\d,*#]{4,60}/gu,
+  /\btel:[+\d().-]{6,25}(?:[,;#]|%2[3c])\S+/gi,
+  // The addresses that open an app, or that a room system dials.
+  /\b(?:zoommtg|zoomus|msteams|jitsi-meet|sips?|h323):[\w/]\S*\w/gi,
+  /(?<![\w.])\d[\d.]{8,30}@[\w.-]*(?:zoomcrc|webex|bjn|meet|vc)\b[\w.-]*\w/gi,
 ];
+/** One tap dials the number and the code. */
+const ONE_TAP = /\+\d[\d ()-]{6,20},,[\d,*#]{4,60}/gu;
+/** A meeting's number without a colon before it: "Zoom 811 1222 3334", "conference code 552 901 77", "Meet abc-defg-hij". */
+const ROOM_NUMBER = new RegExp(
+  [
+    String.raw`\b(?:zoom|teams|webex)(?:[ ,:(-]{1,3}(?:meeting|room|call|id|number)){0,2}[ ,:(#]{1,3}[1-9](?: ?\d){8,14}(?<!000)\b#?`,
+    String.raw`\b(?:(?:meeting|conference|participant|access|dial-in)[ -](?:id|code|pin)|(?:konferenz|einwahl|zugangs|teilnehmer)-?(?:id|code|pin))(?: is| ist|:)? (?!\d{4}-\d\d\b)\d(?:[ -]?\d){5,15}\b#?`,
+    String.raw`\b(?:google meet|meet(?:ing)? code)[ ,:(]{1,3}[a-z]{3}-[a-z]{4}-[a-z]{3}\b`,
+  ].join('|'),
+  'gi',
+);
+const MEET_CODE = /\b[a-z]{3}-[a-z]{4}-[a-z]{3}\b/g;
+/** A room's name may have letters that other addresses encode. */
+const LINK = new RegExp(String.raw`${WEB_ADDRESS.source}(?:[À-ɏ][\wÀ-ɏ-]*)?`, 'gi');
 /** A code that cannot be mistaken for a word, a year or a round sum, and so is removed wherever it is repeated. */
 const DISTINCT_CODE = /(?<![\w/.-])(?=[a-z]{0,19}\d)[a-z\d]{6,20}(?<!000)(?![\w-])/gi;
 
@@ -65,7 +82,11 @@ export function codeRemover(
   const rules = codeRules(mergeCallSecrets(meetings));
   return (words, callLink = '') =>
     replaceText(words, [
-      [WEB_ADDRESS, (address) => (bareAddress(address) === callLink ? callLink : address)],
+      [
+        WEB_ADDRESS,
+        (address) =>
+          bareAddress(address) === callLink && isCallWay('', callLink) ? named(callLink) : address,
+      ],
       ...invitationRules(invitationLines(words)),
       ...rules,
     ]);
@@ -80,22 +101,36 @@ export function withoutKnownCodes<T>(words: T, { links, lines }: CallSecrets): T
 }
 
 function codeRules({ links, lines }: CallSecrets): readonly Replacement[] {
+  const rooms = new Set(links.map(roomOf).filter((room) => room.includes('/')));
   const withoutSecrets = (text: string): string =>
     withoutSecretParameters(
       links.reduce((rest, link) => rest.replaceAll(link, () => bareAddress(link)), text),
     );
   const publicLink = (address: string): string => {
     const link = unwrapLink(address);
-    if (isCallLink(link)) return /[?#]/.test(link) ? bareAddress(link) : address;
+    if (isCallLink(link) || links.includes(link) || rooms.has(roomOf(link))) return named(link);
     return withoutSecrets(link) === link ? address : withoutSecrets(link);
   };
   return [
     ...invitationRules(lines),
+    [ONE_TAP, labelOnly],
+    [/^.*\d{2}.*/gm, withoutCodedNumbers],
+    [ROOM_NUMBER, (words) => withoutDialled(words).replace(MEET_CODE, '…')],
     ...CODES.map((code): Replacement => [code, labelOnly]),
     [PASSCODE_LINE, (line) => (isRemark(line) ? line : labelOnly(line))],
-    [WEB_ADDRESS, publicLink],
+    [LINK, publicLink],
     [/(?<!\S)[^\s?&#@]*[?&#@]\S*/g, (word) => withoutSecrets(word) || word.slice(0, 1)],
   ];
+}
+
+const named = (link: string): string => `[${serviceOf(link)}]`;
+const withoutDialled = (words: string): string => words.replace(DIALLED, '…');
+
+/** What the ways to write one link have in common. */
+function roomOf(link: string): string {
+  return bareAddress(link)
+    .replace(/^https?:\/\/|\/$/gi, '')
+    .toLowerCase();
 }
 
 function labelOnly(code: string): string {
@@ -132,21 +167,35 @@ function publicWay(way: JoinWay): readonly JoinWay[] {
       return [];
     case 'link': {
       const [address] = addressesIn(way.value);
-      const value =
-        address === undefined
-          ? harmless(way.value)
-          : bareAddress(joinLinkIn(address) ? unwrapLink(address) : address);
-      return [{ ...way, label: harmless(way.label), value, details: '' }];
+      const label = harmless(way.label);
+      if (address === undefined) {
+        const value = withoutDialled(harmless(way.value)).replace(MEET_CODE, '…');
+        return [{ ...way, label, value, details: '' }];
+      }
+      const link = unwrapLink(address.replace(/^[<(]/, ''));
+      if (!isCallWay(label, link)) return [{ ...way, label, value: bareAddress(address), details: '' }];
+      const value = serviceOf(link);
+      const isSaid = label
+        .toLowerCase()
+        .split(' ')
+        .some((word) => value.toLowerCase().split(' ').includes(word));
+      return [{ ...way, label: isSaid ? '' : label, value, details: '' }];
     }
     case 'other':
     case 'place':
     case 'slides': {
-      const whole = way.value.replace(/https?:\/\/\S+/g, (link) =>
-        mentionsPasscode(link) ? bareAddress(link) : link,
-      );
+      const whole = way.value
+        .replace(/.+/g, withoutCodedNumbers)
+        .replace(/https?:\/\/\S+/g, (link) => (mentionsPasscode(link) ? bareAddress(link) : link));
       const value = (way.kind === 'place' && beforePasscode(whole)) || whole;
       if ([way.label, value].some(mentionsPasscode)) return [];
-      return [{ ...way, value: withoutNumbers(value), details: withoutNumbers(harmless(way.details)) }];
+      return [
+        {
+          ...way,
+          value: withoutNumbers(value),
+          details: withoutNumbers(harmless(way.details).replace(/.+/g, withoutCodedNumbers)),
+        },
+      ];
     }
   }
 }

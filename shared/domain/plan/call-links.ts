@@ -1,4 +1,4 @@
-// Recognises the links of Teams, Zoom, Meet and Webex, also inside a mail filter's redirect.
+// Recognises the links of call services, also inside a mail filter's redirect.
 
 /** A web address, without the punctuation of the sentence around it. A mail may have wrapped it before its query. */
 export const WEB_ADDRESS: RegExp =
@@ -38,9 +38,60 @@ export function unwrapLink(address: string): string {
   return link;
 }
 
-/** Whether the query of this link can let somebody into a call. */
+const NAMES: readonly (readonly [name: string, host: RegExp])[] = [
+  ['Microsoft Teams', onHosts(TEAMS)],
+  ['Zoom', onHosts(ZOOM)],
+  ['Google Meet', onHosts(String.raw`meet\.google\.com|tel\.meet|g\.co/meet`)],
+  ['Webex', onHosts(String.raw`webex\.com`)],
+];
+/** The other services, by their join links. */
+const OTHERS: readonly (readonly [name: string, join: RegExp])[] = [
+  ['Jitsi', onHosts(String.raw`(?:jit\.si|8x8\.vc|framatalk\.org|jitsi\.(?!org/|github\.)[\w.:-]+)/\S`)],
+  ['Whereby', onHosts(String.raw`whereby\.com/(?!information|blog|user)\S`)],
+  ['BlueJeans', onHosts(String.raw`bluejeans\.com/\d`)],
+  [
+    'GoTo Meeting',
+    onHosts(String.raw`gotomeet\.me/\S|meet\.goto\.com/\S|goto(?:meeting|webinar)\.com/join/`),
+  ],
+  [
+    'BigBlueButton',
+    onHosts(String.raw`[\w.-]+/(?:(?:b/)?rooms/[\w-]+/join|b/\w{3}(?:-\w{3}){2,3}\b|bigbluebutton/api/join)`),
+  ],
+  ['Nextcloud Talk', onHosts(String.raw`[\w.-]+/(?:[\w.]+/){0,2}call/(?=[a-z]*\d)[a-z\d]{8}(?![\w/-])`)],
+  ['Amazon Chime', onHosts(String.raw`chime\.aws/\w`)],
+  ['Skype', onHosts(String.raw`join\.skype\.com/\w|meet\.lync\.com/\w`)],
+  ['Slack', onHosts(String.raw`slack\.com/huddle/`)],
+  ['FaceTime', onHosts(String.raw`facetime\.apple\.com/join`)],
+  ['Signal', onHosts(String.raw`signal\.link/call`)],
+  ['WhatsApp', onHosts(String.raw`call\.whatsapp\.com/\w`)],
+];
+/** A service that an organisation runs itself, told by its host, its path or the key in its query. */
+const UNNAMED =
+  /^(?:https?:\/\/)?(?:(?:k?meet|bbb|visio|webconf|vc)\.[^/]+\.[^/]+\/[^\s?#]|[^/]+\/(?:l\/meetup-join\/|j\/\d))|[?&#](?:roomkey|e2eekey)=/i;
+
+/** The name of a link's service, or else its host. A host without a path may be the room itself, so it loses its first part. */
+export function serviceOf(link: string): string {
+  const [, host = '', path] = /^(?:\w+:\/\/)?(?:[^/]*@)?([^/?#]*)(\/[^?#])?/.exec(link) ?? [];
+  const named = [...NAMES, ...OTHERS].find(([, pattern]) => pattern.test(link));
+  return named?.[0] ?? (path ? host : host.replace(/^[^.]+\.(?=.*\.)/, ''));
+}
+
+/** Whether this link can let somebody into a call. */
 export function isCallLink(link: string): boolean {
-  return JOIN.test(link) || ABOUT_CALL.test(link);
+  return (
+    [JOIN, ABOUT_CALL, UNNAMED, ...OTHERS.map(([, join]) => join)].some((pattern) => pattern.test(link)) ||
+    /^(?:https?:\/\/)?g\.co\/meet\/\w/i.test(link)
+  );
+}
+
+const DOCUMENT =
+  /\b(?:docs?|drive|sharepoint|wiki|confluence|atlassian|notion|github|gitlab|miro|figma|dropbox|maps?|openstreetmap|(?:ether|crypt)?pad|hackmd|agenda|tagesordnung|slides|folien|recording|pdf|docx|xlsx|pptx)\b/i;
+
+/** The link under which a meeting is held counts as its call's, unless its label or address is that of a document. */
+export function isCallWay(label: string, link: string): boolean {
+  // A room may have any name, so of the path only a file's ending counts.
+  const host = /^(?:\w+:\/\/)?[^/]*/.exec(link);
+  return isCallLink(link) || !DOCUMENT.test(`${label} ${host} ${/\.\w+$/.exec(link)}`);
 }
 
 const linksIn = (text: string): string[] =>

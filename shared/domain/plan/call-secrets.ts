@@ -4,8 +4,8 @@ import type { MeetingRecord } from '../meeting.ts';
 import { plainText, type RichNode } from '../registers/registers.ts';
 import type { CallSecrets } from '../series/from-series.ts';
 import { findCalls, mayHaveCall } from './call-block.ts';
-import { joinLinkIn } from './call-links.ts';
-import { labelledNumbers } from './dial-in.ts';
+import { isCallWay, joinLinkIn, unwrapLink } from './call-links.ts';
+import { codedNumbers, labelledNumbers } from './dial-in.ts';
 import { agendaItems } from './find-item.ts';
 
 export type { CallSecrets };
@@ -26,8 +26,11 @@ export function callSecrets({ logistics = [], days = [], proposals, next, review
   return {
     links: logistics
       .filter(({ kind }) => kind === 'link')
-      .flatMap(({ value }) => addressesIn(value))
-      .filter((link) => link !== bareAddress(link)),
+      .flatMap(({ label, value }) =>
+        addressesIn(value)
+          .map(unwrapLink)
+          .filter((link) => isCallWay(label, link)),
+      ),
     lines: invitationLines([details, titles, notes, days, proposals, next]),
   };
 }
@@ -49,7 +52,8 @@ export function invitationLines(words: unknown): CallSecrets['lines'] {
     );
   });
   const byLine = new Map(invitations);
-  for (const [line, numbers] of texts.flatMap((text) => labelledNumbers(text.replace(TARGET, ''))))
+  const plain = texts.map((text) => text.replace(TARGET, ''));
+  for (const [line, numbers] of [...plain.flatMap(labelledNumbers), ...plain.flatMap(codedNumbers)])
     byLine.set(line, [...new Set([...(byLine.get(line) ?? []), ...numbers])]);
   return [...byLine];
 }

@@ -14,6 +14,7 @@ import { importOptions } from './import-fixture.ts';
 const SECRET = /77|ZZ/;
 const BARE = 'https://teams.microsoft.com/meet/111222333';
 const TEAMS = `${BARE}?p=ZZkey`;
+const NAMED = '[Microsoft Teams]';
 const ZOOM = 'https://us02web.zoom.us/j/81112223334?pwd=ZZkey.1';
 const MEET = 'https://meet.google.com/aaa-bbbb-ccc';
 const WEBEX = 'https://oak.webex.com/oak/j.php?MTID=mZZ';
@@ -122,20 +123,20 @@ describe.each(CALLS)('%s', (_, link, call) => {
 });
 
 test.each([
-  [`We met on ${TEAMS}, as usual.`, `We met on ${BARE}, as usual.`],
-  [`(See ${safe(safe(TEAMS))}.)`, `(See ${BARE}.)`],
-  [`https://urldefense.com/v3/__${TEAMS}__;!!abc$`, BARE],
-  [`${TEAMS}で会議`, `${BARE}で会議`],
+  [`We met on ${TEAMS}, as usual.`, `We met on ${NAMED}, as usual.`],
+  [`(See ${safe(safe(TEAMS))}.)`, `(See ${NAMED}.)`],
+  [`https://urldefense.com/v3/__${TEAMS}__;!!abc$`, NAMED],
+  [`${TEAMS}で会議`, `${NAMED}で会議`],
   ['https://video.example.org/Oak?jwt=ZZ.a.b', 'https://video.example.org/Oak'],
-  ['https://whereby.com/oak?roomKey=ZZ', 'https://whereby.com/oak'],
+  ['https://whereby.com/oak?roomKey=ZZ', '[Whereby]'],
   ['https://join.example.org/oak?pw=ZZ&accessCode=77&lang=en', 'https://join.example.org/oak?lang=en'],
-  ['Use teams.live.com/meet/123?p=ZZ!', 'Use teams.live.com/meet/123!'],
+  ['Use teams.live.com/meet/123?p=ZZ!', `Use ${NAMED}!`],
   [safe('https://example.org/room?pwd=ZZ'), 'https://example.org/room'],
-  [`${MEET}\nID: 123 456 789\nKod: 789`, `${MEET}\nID: …\nKod: …`],
+  [`${MEET}\nID: 123 456 789\nKod: 789`, '[Google Meet]\nID: …\nKod: …'],
   ['Enter the passcode if asked: 482913', 'Enter the passcode if asked: …'],
   ['Senha: ab1cd2EF', 'Senha: …'],
-  ['https://signal.link/call/#key=ZZ-a', 'https://signal.link/call/'],
-  ['https://video.example.org/Oak#a=0&e2eekey=ZZ', 'https://video.example.org/Oak#a=0'],
+  ['https://signal.link/call/#key=ZZ-a', '[Signal]'],
+  ['https://video.example.org/Oak#a=0&e2eekey=ZZ', '[video.example.org]'],
   ...['Zugangscode: ', 'Access code: ', 'Host key: ', 'Clave de organizador: ', 'Code d’accès : '].map(
     (label) => [`${label}482913`, `${label}…`],
   ),
@@ -144,12 +145,12 @@ test.each([
   ...[
     ...['Senha: ', 'Senha da reunião: ', 'Meeting password: ', 'Mot de passe : ', 'Wachtwoordcode: '],
     ...['Kod dostępu: ', 'Lösenord: ', 'Код доступа: ', 'パスコード：', '会议密码：', '암호: '],
-  ].map((label) => [`We met on ${MEET}.\n${label}banana`, `We met on ${MEET}.\n${label}…`]),
+  ].map((label) => [`We met on ${MEET}.\n${label}banana`, `We met on [Google Meet].\n${label}…`]),
   ['Meeting password: banana', 'Meeting password: …'],
   ...['ab#9Xk27q', 'Tiger#2027', 'sun4.Flower9', 'grün&42?', 'a(b)c/D'].flatMap((code) =>
     ['Password: ', 'Passcode: ', 'The wifi is back. Password: ', `${MEET}\nPasscode: `].map((label) => [
       label + code,
-      `${label}…`,
+      `${label.replace(MEET, '[Google Meet]')}…`,
     ]),
   ),
   ['Passcode: 123 456#', 'Passcode: …'],
@@ -160,8 +161,8 @@ test.each([
   ['Reunião do Microsoft Teams\nSenha: banana', 'Reunião do Microsoft Teams\nSenha: …'],
   ['Use a senha: ab1cd2EF, por favor', 'Use a senha: …, por favor'],
   ['Wachtwoord: oak-tree (1277345 vanaf telefoons)', 'Wachtwoord: … (… vanaf telefoons)'],
-  [`${TEAMS} (Hasło: 482913)\nAnn typed 482913 twice.`, `${BARE} (Hasło: …)\nAnn typed … twice.`],
-  [`${TEAMS}\nPassword: oak-tree\nThe oak-tree stays.`, `${BARE}\nPassword: …\nThe oak-tree stays.`],
+  [`${TEAMS} (Hasło: 482913)\nAnn typed 482913 twice.`, `${NAMED} (Hasło: …)\nAnn typed … twice.`],
+  [`${TEAMS}\nPassword: oak-tree\nThe oak-tree stays.`, `${NAMED}\nPassword: …\nThe oak-tree stays.`],
 ])('%j is exported as %j', (text, expected) => {
   expect(printed(text)).toBe(expected);
 });
@@ -173,7 +174,7 @@ test('a secret is found in a link’s target and across styles', () => {
     [...words('Tunnuskoodi: '), bold('127734')],
     [...words(`Or ${BARE}?p=`), bold('ZZ'), ...words(' today')],
   );
-  expect(plainText(minutes)).toBe(`Liity\nTunnuskoodi: …\nOr ${BARE} today`);
+  expect(plainText(minutes)).toBe(`Liity\nTunnuskoodi: …\nOr ${NAMED} today`);
   expect(JSON.stringify(minutes)).not.toMatch(SECRET);
 });
 
@@ -191,8 +192,8 @@ test.each([
   'Change the password: 15.01.2027 at the latest.\nPassword: 12-character minimum\nNew password: 2FA/SSO replaces it.',
   'The password is weak. Das Passwort ist 12-stellig. See https://example.org/list?key=name',
   'We renewed Zoom.\nInvoice: 123456789\nStatus: paid',
-])('%j is not cut', (text) => {
-  expect(printed(text)).toBe(text);
+])('%j loses nothing but a call’s link', (text) => {
+  expect(printed(text)).toBe(text.replace(MEET, '[Google Meet]'));
 });
 
 test.each([

@@ -39,7 +39,8 @@ test.each([
     expect(summaryOf(read).items).toEqual(['Reserves', 'Grants']);
     expect(JSON.stringify(read.record).match(/777/g)?.length).toBeGreaterThan(3);
     const { logistics, days } = withoutAccess(read.record);
-    expect(logistics).toMatchObject([{ kind: 'link', value: link }]);
+    expect(read.record.logistics[0]).toMatchObject({ kind: 'link', value: `${link}?p=777` });
+    expect(logistics).toMatchObject([{ kind: 'link', value: expect.stringMatching(/^[\w. ]+$/) }]);
     expect(JSON.stringify(days)).not.toContain('777');
   }
 });
@@ -90,7 +91,7 @@ test('codes that were pasted into an item are left out, and other numbers stay',
 
 test('a location keeps its room without the password in its link', async () => {
   const { record } = await invite(AGENDA, 'LOCATION:Room 2, https://example.org/j/1?pwd=777');
-  expect(withoutAccess(record).logistics[0]?.value).toBe('Room 2, https://example.org/j/1');
+  expect(withoutAccess(record).logistics[0]?.value).toBe('Room 2, [example.org]');
 });
 
 test('the frame around a call is in no item', async () => {

@@ -55,12 +55,12 @@ test.each([
   ['other', 'Passcode SECRET'],
   ['place', 'https://video.example.org/j/1?pwd=SECRET'],
 ])('with dial-in off, the %s %s gives no access, nor does a link in the text', async (kind, value) => {
-  const pasted = 'https://other.example.org/j/2?pwd=SECRET&pin=SECRET&lang=en';
+  const pasted = 'https://other.example.org/page/2?pwd=SECRET&pin=SECRET&lang=en';
   const logistics = [{ id: 'w', kind, label: '', value, details: '' }] as never;
   const record = { ...minuted(para(text(pasted, link(pasted)))), logistics };
   const page = await exportedText('html', record);
   expect(page).not.toContain('SECRET');
-  expect(page).toContain('href="https://other.example.org/j/2?lang=en"');
+  expect(page).toContain('href="https://other.example.org/page/2?lang=en"');
   expect(await exportedText('html', record, { dialIn: true })).toContain(value);
 });
 
@@ -99,11 +99,11 @@ describe('a passcode that only an invitation elsewhere identifies', () => {
   });
 });
 
-test("a row loses the query of each of its meeting's call links, whatever the service", () => {
+test("a row loses each of its meeting's call links, whatever the service", () => {
   const links = ['https://call.example/a?k=one', 'https://call.example/b?k=two'];
   const logistics = links.map((value, id) => ({ id: `${id}`, kind: 'link', label: '', value, details: '' }));
   const of = readRegister('m' as MeetingId, docOf({ ...minuted(), logistics } as unknown as MeetingRecord));
   expect(redactLines([{ text: links.join(' or '), of }], [])[0]?.text).toBe(
-    'https://call.example/a or https://call.example/b',
+    '[call.example] or [call.example]',
   );
 });
