@@ -153,7 +153,7 @@ async function publishOptions(
   return {
     ...usual,
     ...{ paper, preparation, footer, confidential, approval, embed, recurring },
-    absenceReasons: command.absenceReasons ?? true,
+    absenceReasons: command.absenceReasons ?? false,
     dialIn: command.dialIn ?? usual.dialIn,
     days: days && record.days.filter((_, index) => days.includes(index + 1)).map(({ id }) => id),
     ...(command.status !== null && { status: command.status }),

@@ -31,8 +31,8 @@ What the export shows (json and quorum always hold everything, confidential item
   --minutes-version N  a published version, or "working" for the meeting as it is now
   --days 1,3           only these days
   --no-preparation     leave out preparation notes
-  --no-absence-reasons say who was absent, but not why
-  --dial-in            show phone numbers and passcodes (--no-dial-in hides them)
+  --absence-reasons    say why people were absent (--no-absence-reasons hides it)
+  --dial-in            show call links, numbers and passcodes (--no-dial-in hides them)
   --confidential       include confidential items
   --status TEXT        e.g. "Minutes v2" instead of "Draft minutes"
   --paper A4|Letter    A4 unless given

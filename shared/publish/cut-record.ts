@@ -1,8 +1,7 @@
 // Removes the parts that the options switch off, and what no copy prints: template hints and empty bullets. Part of redact.ts.
 
-import { OFF_AND_ON } from '../domain/attendance/attendance-phrases.ts';
 import { isRawMaterial } from '../domain/files/import-source.ts';
-import type { Day, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
+import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { TEMPLATE_HINTS } from '../domain/plan/template-hints.ts';
 import { plainText } from '../domain/registers/registers.ts';
@@ -10,6 +9,7 @@ import { appendItem } from '../text/list-numbers.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
 import { type Translate, translator } from './labels/labels.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
+import { withoutAbsenceReasons } from './without-absence-reasons.ts';
 
 export interface Cut {
   readonly record: MeetingRecord;
@@ -33,13 +33,13 @@ export function cutRecord(
   const comments = record.comments
     .filter(({ proposal, text }) => proposal !== null && text !== '')
     .map(({ id, proposal, by, at, text }) => ({ id, proposal, by, at, text }));
-  const hidesReasons = options.absenceReasons === false && hasAbsenceReasons(record);
+  const told = options.absenceReasons ? record : withoutAbsenceReasons(record, minutes);
   const leftOut = [
     days.length < record.days.length && t('someDays', record.days.length - days.length, record.days.length),
     !options.preparation &&
       items.some(({ prep }) => !isEmptyText(withoutHints(prep))) &&
       t('omitPreparation'),
-    hidesReasons && t('omitAbsenceReasons'),
+    told !== record && t('omitAbsenceReasons'),
     !options.attachments && attachments.length > 0 && t('omitAttachments'),
     !options.proposals && minutes && record.proposals.length > 0 && t('omitProposals'),
     options.proposals && !options.comments && comments.length > 0 && t('omitComments'),
@@ -47,14 +47,10 @@ export function cutRecord(
   return {
     record: {
       ...record,
-      people: hidesReasons ? record.people.map(withoutReason) : record.people,
+      people: told.people,
       days: days.map((day) => cutDay(day, options)),
       comments: options.proposals && options.comments ? comments : [],
-      attendance: minutes
-        ? record.attendance.map((span) =>
-            hidesReasons && isOwnNote(span.note) ? { ...span, note: '' } : span,
-          )
-        : [],
+      attendance: minutes ? told.attendance : [],
       run: minutes && options.actualTimes ? record.run : [],
       attachments: options.attachments ? attachments : [],
       proposals: options.proposals
@@ -63,21 +59,6 @@ export function cutRecord(
     },
     leftOut: leftOut.filter((words) => words !== false),
   };
-}
-
-/** In an apology, in the remark on somebody absent, or in a note on coming late or leaving early. */
-export function hasAbsenceReasons({ people, attendance }: MeetingRecord): boolean {
-  return (
-    people.some((person) => person.apology || (isExcused(person) && person.remark)) ||
-    attendance.some(({ note }) => isOwnNote(note))
-  );
-}
-
-const isExcused = ({ kind, apology }: Person): boolean => kind === 'absent' || apology !== null;
-const isOwnNote = (note: string): boolean => note !== '' && note !== OFF_AND_ON;
-
-function withoutReason(person: Person): Person {
-  return isExcused(person) ? { ...person, apology: person.apology && '', remark: '' } : person;
 }
 
 export function isEmptyText(doc: RichDoc): boolean {

@@ -46,7 +46,7 @@ export interface PublishOptions {
   readonly roomCounts?: boolean;
   /** Prints the number of a confidential item that is left out: "8 Confidential item". */
   readonly placeholders?: boolean;
-  /** `false`: who was absent is named, but not why. */
+  /** Prints why people were absent, came late or left early. */
   readonly absenceReasons?: boolean;
   readonly attachments: boolean;
   readonly proposals: boolean;
@@ -96,7 +96,7 @@ export function defaultPublishOptions(what: PublishWhat, now: Instant): PublishO
     actualTimes: minutes,
     timesTable: false,
     dialIn: !minutes,
-    absenceReasons: true,
+    absenceReasons: false,
     attachments: true,
     proposals: minutes,
     comments: false,

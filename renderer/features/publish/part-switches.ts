@@ -4,9 +4,14 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { scheduleOf } from '../../../shared/domain/series/series-schedule.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import { hasAbsenceReasons } from '../../../shared/publish/cut-record.ts';
 import { LAID_OUT, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
-import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
+import {
+  hasMinutes,
+  isExtract,
+  type PublishOptions,
+  type PublishWhat,
+} from '../../../shared/publish/publish-options.ts';
+import { withoutAbsenceReasons } from '../../../shared/publish/without-absence-reasons.ts';
 import type { Part } from './choices.ts';
 
 const DOCUMENTS: readonly RedactedFormat[] = [...LAID_OUT, 'readable', 'md'];
@@ -56,7 +61,7 @@ const PARTS: Readonly<Record<Part, PartSwitch>> = {
   absenceReasons: {
     label: 'publish.option.absenceReasons',
     formats: [...DOCUMENTS, 'csv'],
-    when: (_, record) => hasAbsenceReasons(record),
+    when: (what, record) => withoutAbsenceReasons(record, hasMinutes(what)) !== record,
   },
   attachments: {
     label: 'publish.option.attachments',

@@ -85,6 +85,8 @@ export function openVersion(
     },
     options: {
       ...defaultPublishOptions('minutes', publication.at),
+      // A version without this switch printed the reasons.
+      absenceReasons: true,
       ...layoutOptions(frozen.layout),
       // Formats 1 and 2 store neither switch. A placeholder would reveal an item that they kept secret.
       ...(format < 3 && { roomCounts: true, placeholders: false }),

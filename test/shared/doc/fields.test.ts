@@ -68,6 +68,7 @@ const ITEM = 'items' as ItemId;
 const OPTIONS = {
   ...defaultPublishOptions('minutes', NOW),
   dialIn: true,
+  absenceReasons: true,
   proposals: true,
   attachments: true,
 };

@@ -11,7 +11,7 @@ import { anyText } from '../../fixtures/any-text.ts';
 import { action, bullets, emptyRecord, link, NOW, para, point, sampleRecord, text } from './sample-record.ts';
 
 const reader = new MarkdownIt({ html: true });
-const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true };
+const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true, absenceReasons: true };
 const names = {
   nameOf: (id: string) => `Name of ${id}`,
   lineNumber: () => 1,

@@ -145,24 +145,33 @@ describe('a break', () => {
   });
 });
 
-test.each(['html', 'md', 'csv'] as const)('reasons for absence can be left out of %s', async (format) => {
-  const attended = attendedRecord();
-  const record = {
-    ...attended,
-    people: [
-      ...attended.people,
-      person('a', 'Ann Away', { kind: 'absent', apology: 'ZZSURGERY' }),
-      person('b', 'Ben Gone', { kind: 'absent', remark: 'ZZSUSPENDED' }),
-    ],
-    attendance: attended.attendance.map((span) => ({ ...span, note: 'ZZDENTIST' })),
-  };
-  const usual = await exportedText(format, record);
-  for (const word of ['ZZSURGERY', 'ZZSUSPENDED', 'ZZDENTIST']) expect(usual).toContain(word);
-  const without = await exportedText(format, record, { absenceReasons: false });
-  expect(without).not.toContain('ZZ');
-  expect(without).toMatch(/apologies[\s\S]*Ann Away|Ann Away.*apolog/i);
-  expect(without).toContain('Ben Gone');
-});
+test.each(['html', 'md', 'csv'] as const)(
+  'reasons for absence are in %s only when asked for',
+  async (format) => {
+    const attended = attendedRecord();
+    const record = {
+      ...attended,
+      people: [
+        ...attended.people,
+        person('a', 'Ann Away', { kind: 'absent', apology: 'ZZSURGERY' }),
+        person('b', 'Ben Gone', { kind: 'absent', remark: 'ZZSUSPENDED' }),
+        person('c', 'Cy Unticked', { kind: 'attendee', remark: 'ZZILL' }),
+      ],
+      attendance: attended.attendance.map((span) => ({
+        ...span,
+        note: span.to === null ? span.note : 'ZZDENTIST',
+      })),
+    };
+    const asked = await exportedText(format, record, { absenceReasons: true });
+    for (const word of ['ZZSURGERY', 'ZZSUSPENDED', 'ZZDENTIST', 'ZZILL']) expect(asked).toContain(word);
+    const without = await exportedText(format, record);
+    expect(without).toContain('by phone');
+    if (format !== 'csv') expect(without).toMatch(/Left out.*reasons for absence/);
+    expect(without).not.toContain('ZZ');
+    expect(without).toMatch(/apologies[\s\S]*Ann Away|Ann Away.*apolog/i);
+    expect(without).toContain('Ben Gone');
+  },
+);
 
 describe('lists', () => {
   const numbered = (start: number, ...content: ListItem[]) =>
