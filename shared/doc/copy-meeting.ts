@@ -31,6 +31,8 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     const title = fieldOf(meta, 'title');
     setField(meta, 'title', `${typeof title === 'string' ? title : ''} (copy)`.trim().slice(0, MAX_FIELD));
     meta.set('createdAt', createdAt);
+    // The copy may be run anew, and then its list no longer says who came.
+    if (meta.get('importedAs') === 'minutes') meta.set('importedAs', 'agenda');
     detachFromSeries(to);
     for (const key of reviewEntriesOf(to).keys()) if (!isNoteMark(key)) reviewEntriesOf(to).delete(key);
     // The copy reviews nothing, so nobody could read or delete these notes.

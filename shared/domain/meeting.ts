@@ -70,6 +70,8 @@ export interface MeetingMeta extends Headcount {
   /** A pattern to make meetings from; it is never run. */
   readonly template: boolean;
   readonly createdAt: Instant;
+  /** What the document was that its people were imported from. Releases up to 0.9 did not record it. */
+  readonly importedAs?: 'minutes' | 'agenda' | 'invitation';
   /** Of labels and dates in exports. Where it is missing, it is detected from the texts. */
   readonly language?: Language;
   /** The language in which its series began. Detection keeps to it unless nearly all lines are in another. */
@@ -122,6 +124,8 @@ export interface Person extends Markable {
   readonly apology: string | null;
   /** Where they take part, for calls in their own time; `null` where nobody said. */
   readonly timeZone: TimeZone | null;
+  /** An imported document listed them as invited, which does not say that they came. */
+  readonly invited?: boolean;
   /** Items a guest comes for. */
   readonly guestOf: readonly ItemId[];
 }
@@ -212,6 +216,8 @@ export interface AttendanceSpan {
   readonly to: Instant | null;
   /** As written: "off and on", "by phone". */
   readonly note: string;
+  /** Nobody ticked them: at this moment they worked the timer or wrote minutes (attendance.ts, A4). */
+  readonly seenAt?: Instant;
 }
 
 export interface Attachment extends Markable {

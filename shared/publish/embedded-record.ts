@@ -13,13 +13,12 @@ export function embeddedRecord(copy: Copy): MeetingRecord {
   const run = hasAllItems ? record.run.map((event) => ({ ...event, by: '' })) : [];
   const attendance = run.length > 0 ? record.attendance : [];
   const mentioned = JSON.stringify([record.days, record.proposals, run, attendance]);
-  const people = (attendance.length < record.attendance.length ? asAttended(copy) : record.people).flatMap(
-    (person) => {
-      if (person.kind !== 'named' || person.apology !== null) return [{ ...person, timeZone: null }];
-      const nameOnly = { ...person, ...BLANK_PERSON, guestOf: person.guestOf };
-      return mentioned.includes(`"${person.id}"`) ? [nameOnly] : [];
-    },
-  );
+  const lacksLog = attendance.length < record.attendance.length;
+  const people = (lacksLog ? asAttended(copy) : record.people).flatMap((person) => {
+    if (person.kind !== 'named' || person.apology !== null) return [{ ...person, timeZone: null }];
+    const nameOnly = { ...person, ...BLANK_PERSON, guestOf: person.guestOf };
+    return mentioned.includes(`"${person.id}"`) ? [nameOnly] : [];
+  });
   const unlisted = pictures
     .filter((file) => !record.attachments.includes(file))
     .map((file) => ({ ...reset(ATTACHMENT, file, ({ typed }) => typed), name: file.name, date: null }));
@@ -28,6 +27,7 @@ export function embeddedRecord(copy: Copy): MeetingRecord {
     : [];
   return {
     ...record,
+    ...(lacksLog && { meta: { ...record.meta, importedAs: 'minutes' } }),
     people,
     run,
     attendance,
@@ -38,8 +38,9 @@ export function embeddedRecord(copy: Copy): MeetingRecord {
 
 /** Without the log of attendance, the list of people must say who came. */
 function asAttended(copy: Copy): readonly Person[] {
-  const { attendanceOf } = createContext(copy);
+  const { attendanceOf, isOnlyInvited } = createContext(copy);
   return copy.record.people.map((person): Person => {
+    if (isOnlyInvited(person)) return { ...person, invited: true };
     const attended = attendanceOf(person);
     if (!attended || person.kind === (attended.came ? 'guest' : 'named')) return person;
     return { ...person, kind: attended.came ? 'attendee' : 'absent' };

@@ -31,6 +31,7 @@ import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import { statusWords } from './published.ts';
 import { redactSeries } from './redact-series.ts';
 import { LATEST_REVISION, predates } from './revisions.ts';
+import { listsWhoCame } from './roll-call.ts';
 import { statedDays } from './stated-days.ts';
 import { statedPlan, withoutAddedItems, withoutStartNow } from './stated-plan.ts';
 import { withoutAccess } from './without-access.ts';
@@ -78,6 +79,8 @@ export interface Copy {
   readonly recipients: readonly { readonly name: string; readonly email: string }[];
   /** Ids and times only. It tells who was present and what was reached, also where actual times are not printed. */
   readonly run: RunState;
+  /** Whether the list of people says who came, where no attendance does. Otherwise it says who was invited. */
+  readonly listsWhoCame: boolean;
   /** Of the chair and of the minutes, in order. */
   readonly handOvers: readonly Extract<Act, { type: 'hand-over' }>[];
   /** When the days took place, whichever items this copy shows. Empty where actual times are not printed. */
@@ -187,6 +190,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
     recipients: record.people.filter(isAddressed).map(({ name, email }) => ({ name, email })),
     run,
+    listsWhoCame: listsWhoCame(meeting),
     handOvers: timeline(hasMinutes(options.what) ? meeting.run : []).filter(
       (act) => act.type === 'hand-over',
     ),

@@ -44,6 +44,7 @@ import { redactWithAmendments } from './versions/amendments.ts';
 interface Scene extends MarkdownScene {
   readonly numberOfItem: (id: ItemId | null) => string;
   readonly isOldVersion: boolean;
+  isOnlyInvited(person: Person): boolean;
   readonly attendanceOf: Context['attendanceOf'];
 }
 
@@ -62,6 +63,7 @@ export function writeMarkdown(copy: Copy): string {
     tracker: context.tracker,
     isOldVersion: predates('statedFacts', copy),
     attendanceOf: context.attendanceOf,
+    isOnlyInvited: context.isOnlyInvited,
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
     fileNameOf: (id) => copy.pictures.find((file) => file.id === id)?.name ?? '',
@@ -125,6 +127,7 @@ function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
     ['Time zone', meta.timeZone ?? ''],
     ['Language', meta.language ?? ''],
     ['Tracker', fieldText(meta.tracker ?? '')],
+    ['Left out', context.leftOut.includes(context.t('omitAbsenceReasons')) ? 'reasons for absence' : ''],
   ]);
 }
 
@@ -144,8 +147,9 @@ function renderWay({ kind, label, value, details }: JoinWay): string {
   return `- ${WAYS[kind]}: ${parts.join(' — ').trim()}`.trimEnd();
 }
 
-const LISTS: readonly (readonly [kind: PersonKind, heading: string])[] = [
+const LISTS: readonly (readonly [kind: PersonKind | 'invited', heading: string])[] = [
   ['attendee', '### Attendees'],
+  ['invited', '### Invited'],
   ['guest', '### Guests'],
   ['absent', '### Absent'],
   ['named', '### Named'],
@@ -153,7 +157,9 @@ const LISTS: readonly (readonly [kind: PersonKind, heading: string])[] = [
 
 function renderPeople(record: MeetingRecord, scene: Scene): string {
   const lists = LISTS.map(([kind, heading]) => {
-    const lines = record.people.filter((person) => person.kind === kind);
+    const lines = record.people.filter(
+      (person) => (scene.isOnlyInvited(person) ? 'invited' : person.kind) === kind,
+    );
     return titled(
       heading,
       lines.map((person) => renderPerson(person, record, scene)),

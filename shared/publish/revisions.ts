@@ -24,6 +24,8 @@ const CHANGES = {
   quorumToEnd: 7,
   /** A skipped item is "Not discussed", and the wait for it is no part of the next item in the table of times or in attendance. */
   skippedItems: 8,
+  /** Without a roll call, whoever is not known to have come is "Invited". */
+  invited: 8,
 } as const;
 
 export const LATEST_REVISION: number = Math.max(...Object.values(CHANGES));

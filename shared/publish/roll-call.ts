@@ -1,11 +1,14 @@
 // Who an export may call present or absent. A person who is not in a day's `attended` was not recorded on that day.
 
-import type { Attendance } from '../domain/attendance/attendance.ts';
+import { type Attendance, meets } from '../domain/attendance/attendance.ts';
 import type { SatDay } from '../domain/attendance/attendance-days.ts';
 import type { Attended } from '../domain/attendance/attended.ts';
 import { wallTime } from '../domain/calendar/zones.ts';
+import { isImportSource } from '../domain/files/import-source.ts';
 import type { Day, Meeting, MeetingRecord, Person } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
+import { listedZone } from '../domain/run/held-dates.ts';
+import { wasStarted } from '../domain/run/run-log.ts';
 import type { CalendarDate, TimeZone } from '../domain/time.ts';
 import { isMember } from '../domain/voting/quorum.ts';
 import { isEmptyText } from './cut-record.ts';
@@ -32,7 +35,11 @@ export function rollCall(
     return Boolean(sitting && presence && presence.from > sitting.from);
   };
   const all = sittings.length > 0 || presences.size === 0 ? timed : days.map(untimed);
-  return all.map((day) => withoutUnasked(day, isLatecomer));
+  const isTicked = ({ person, times }: Attended): boolean =>
+    (presences.get(person.id) ?? []).some(
+      (one) => !one.isImplied && (times.length === 0 || times.some((time) => meets(one, time))),
+    );
+  return all.map((day) => withoutUnasked(day, isLatecomer, isTicked));
 }
 
 /** Adds the days that have minutes although the timer never ran on them, so that another day's roll call does not speak for them. */
@@ -71,11 +78,18 @@ function ticksOn(
   return { date, within: [], attended: new Map(all.map((one) => [one.person.id, one])) };
 }
 
-/** Ticking only guests, only latecomers, or one person in a group is no roll call: it does not make the others absent. */
-function withoutUnasked(day: SatDay, isLatecomer: (one: Attended) => boolean): SatDay {
+/**
+ * Ticking only guests, only latecomers, or one person in a group is no roll call: it does not make the others absent. Nor do
+ * those count who are present without a tick.
+ */
+function withoutUnasked(
+  day: SatDay,
+  isLatecomer: (one: Attended) => boolean,
+  isTicked: (one: Attended) => boolean = () => true,
+): SatDay {
   const all = [...(day.attended?.values() ?? [])];
   const came = all.filter(({ part }) => part !== 'none');
-  const members = came.filter(({ person }) => isMember(person));
+  const members = came.filter((one) => isMember(one.person) && isTicked(one));
   const unticked = all.filter(({ person, part }) => person.kind === 'attendee' && part === 'none').length;
   if (came.length === 0) return { ...day, attended: null };
   const isEnough = members.length > 1 || members.length >= unticked;
@@ -85,4 +99,17 @@ function withoutUnasked(day: SatDay, isLatecomer: (one: Attended) => boolean): S
 
 export function isFullRoll({ attended }: SatDay, people: readonly Person[]): boolean {
   return attended?.size === people.length;
+}
+
+/** Whether a meeting's attendees were listed after the fact: in imported minutes, or by somebody who wrote it up on a later day. */
+export function listsWhoCame(record: MeetingRecord): boolean {
+  const { meta, days, run, attachments } = record;
+  if (meta.importedAs === 'minutes') return true;
+  if (meta.importedAs === 'invitation' || wasStarted(run)) return false;
+  if (meta.importedAs) return true;
+  // Of an import by an earlier release, its file may tell.
+  const source = attachments.find(isImportSource);
+  if (source) return !/\.ics$/i.test(source.name);
+  const created = wallTime(meta.createdAt, listedZone(record)).date;
+  return days.length > 0 && days.every(({ date }) => date < created);
 }

@@ -97,7 +97,7 @@ test('week 1: the roll call gives a quorum, and everybody sees the same votes', 
   await button(ada, /^Start: Apologies/).click();
   await button(ada, /^Take attendance/).click();
   const tick = (name: string): Promise<void> => ada.getByRole('checkbox', { name }).press('Space');
-  await tick('Ada Lund');
+  await ada.getByRole('checkbox', { name: 'Ada Lund', checked: true }).waitFor();
   await tick('Ben Osei');
   await sees(ben, 'No quorum: 2 of 4 voting members, 3 needed');
   await tick('Cy Ferro');

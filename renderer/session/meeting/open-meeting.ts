@@ -27,6 +27,7 @@ import { changesSettled, type RepeatChanges, watchRepeatChanges } from '../serie
 import type { Services } from '../services.tsx';
 import type { MeetingSync } from '../sync-types.ts';
 import { type Access, keepBeforeNewer, type Spoilt, watchAccess } from './access.ts';
+import { noteOwnPresence } from './people/note-presence.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
 import { isWhole } from './room/first-copy.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
@@ -142,6 +143,13 @@ export async function openMeeting(
   });
   const offNewer = keepBeforeNewer(access.store, versions);
   const offWriting = noteOwnWriting(doc, me);
+  const offPresence = noteOwnPresence({
+    doc,
+    meeting: session.parts.meeting,
+    newId: services.newId,
+    me,
+    now: sync.clock.now,
+  });
   const offLines = keepLinesApart(doc, mayEdit);
   const offSettling = keepVersionsSettled(doc, mayEdit);
   const marked = createStore(() => ({ count: 0 }));
@@ -166,6 +174,7 @@ export async function openMeeting(
     offNewer();
     versions.dispose();
     offWriting();
+    offPresence();
     offLines();
     offSettling();
     offSeries();

@@ -9,6 +9,9 @@ import { isEarly, isLate } from './attended.ts';
 /** A press that is taken back this soon was a slip, and leaves nothing behind: neither a gap nor a presence. After a vote it is none. */
 const SLIP = 2 * MINUTE;
 
+/** So soon after the start, whoever is ticked was there from the start. */
+export const ROLL_CALL = 10 * MINUTE;
+
 /** A tick as somebody set it, to know what to put back if it was a slip. */
 export interface Tick {
   readonly at: Instant;

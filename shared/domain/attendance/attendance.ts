@@ -6,6 +6,8 @@
 //     them was ended, the person has left.
 // A3  An open span ends when the day is ended, and that of a guest for one item with that item. Nothing is written for
 //     it: whoever ends the day, however often, and whoever takes that back.
+// A4  Whoever works the timer or writes minutes gets an implied span, which holds only while that moment is part of a
+//     sitting. It is no tick: quorum and votes count it only in a sitting in which somebody was ticked.
 
 import type { AttendanceId, ItemId, PersonId } from '../ids.ts';
 import type { AttendanceSpan, Meeting } from '../meeting.ts';
@@ -27,6 +29,8 @@ export interface Presence extends Stretch {
   readonly left: boolean;
   /** What was recorded of it. */
   readonly spans: readonly AttendanceId[];
+  /** All its spans are implied (A4). */
+  readonly isImplied?: true;
 }
 
 type Live = Pick<Stay, 'item' | 'start' | 'end' | 'wait'>;
@@ -43,20 +47,33 @@ const ONE_TICK = MINUTE;
 /** A day that is taken up again this soon was ended by mistake. */
 const ONE_SITTING = 30 * MINUTE;
 
+/** With `all`, it also has the implied spans of sittings without a tick, which must not be counted (A4). */
 export function readAttendance(
   { people, attendance }: Pick<Meeting, 'people' | 'attendance'>,
   stays: readonly Live[],
+  implied: 'counted' | 'all' = 'counted',
 ): Attendance {
   const sittings = sittingsOf(stays);
   const items = new Map<ItemId, readonly Stretch[]>();
   for (const stay of stays) items.set(stay.item, [...(items.get(stay.item) ?? []), stretchOf(stay)]);
+  const ticks = attendance.filter(({ seenAt }) => seenAt === undefined);
+  const isTaken = (sitting: Stretch): boolean =>
+    ticks.some((tick) => meets(closed({ ...tick, left: false, spans: [] }, sittings, []), sitting));
+  const counted = sittings.filter((sitting) => implied === 'all' || isTaken(sitting));
+  const holding = attendance.filter(
+    ({ seenAt }) => seenAt === undefined || counted.some((sitting) => isDuring(seenAt, sitting)),
+  );
+  const isImplied = ({ spans }: Presence): boolean => !ticks.some(({ id }) => spans.includes(id));
   const presences = new Map<PersonId, readonly Presence[]>();
   for (const person of people) {
-    const own = attendance.filter((span) => span.person === person.id);
+    const own = holding.filter((span) => span.person === person.id);
     const [only, ...others] = person.guestOf;
     const visit = person.kind === 'guest' && only && others.length === 0 ? (items.get(only) ?? []) : [];
     const found = merge(oneTickEach(own).map((presence) => closed(presence, sittings, visit)));
-    if (found.length > 0) presences.set(person.id, found);
+    const marked = own.some(({ seenAt }) => seenAt !== undefined)
+      ? found.map((one): Presence => (isImplied(one) ? { ...one, isImplied: true } : one))
+      : found;
+    if (found.length > 0) presences.set(person.id, marked);
   }
   return { sittings, presences, items };
 }
@@ -69,6 +86,15 @@ export function sittingsOf(stays: readonly Live[]): readonly Stretch[] {
     ),
     ONE_SITTING,
   );
+}
+
+/** A moment shortly before a sitting belongs to it, since its start may have been corrected or made again. */
+export function isDuring(at: Instant, { from, to }: Stretch): boolean {
+  return at >= from - ONE_SITTING && (to === null || at <= to);
+}
+
+export function meets(a: Stretch, b: Stretch): boolean {
+  return (a.to === null || a.to > b.from) && (b.to === null || b.to > a.from);
 }
 
 function stretchOf({ start, end }: Live): Stretch {

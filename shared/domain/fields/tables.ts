@@ -24,6 +24,7 @@ export const MEETING: Table<Entity.MeetingMeta> = {
   timeZone: ZONE,
   template: { ...MARK, ...ONCE, default: false },
   createdAt: INSTANT,
+  importedAs: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['minutes', 'agenda', 'invitation'] },
   // A published version stores the detected language, which would show as a change.
   language: { ...OPTIONAL, type: 'choice', options: LANGUAGES },
   repeat: { ...OPTIONAL, ...ONCE, type: 'recurrence' },
@@ -56,6 +57,7 @@ export const PERSON: Table<Entity.Person> = {
   remark: { ...TEXT, ...ONCE, compared: 'history.field.note' },
   apology: { ...TEXT, ...ONCE, default: null, compared: 'history.field.apology' },
   timeZone: ZONE,
+  invited: { ...MARK, ...ONCE },
   guestOf: { ...VALUE, type: 'items', default: [], compared: 'history.field.guestFor' },
   confidential: MARK,
 };
@@ -107,6 +109,7 @@ export const ATTENDANCE: Table<Entity.AttendanceSpan> = {
   from: INSTANT,
   to: { ...INSTANT, default: null },
   note: { ...TEXT, ...ONCE, searched: false, compared: false },
+  seenAt: { ...INSTANT, default: undefined },
 };
 
 export const ATTACHMENT: Table<Entity.Attachment> = {

@@ -13,7 +13,7 @@ export function withoutPastGuests(record: MeetingRecord): MeetingRecord {
   const items = agendaItems(record.days);
   const isHeld =
     wasStarted(record.run) ||
-    record.attendance.length > 0 ||
+    record.attendance.some(({ seenAt }) => seenAt === undefined) ||
     record.publications.length > 0 ||
     items.some(({ minutes }) => plainText(minutes.content).trim() !== '');
   if (!isHeld) return record;

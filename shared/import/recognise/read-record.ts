@@ -150,6 +150,9 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
       ...(page.repeat && { repeat: page.repeat }),
       timeZone,
       createdAt: now,
+      ...(people.hasList() && {
+        importedAs: page.isInvitation ? 'invitation' : isRecord ? 'minutes' : 'agenda',
+      }),
     },
     logistics,
     people: page.isOwn ? withPrintedItems(people.finish(), drafts, planned) : people.finish(),

@@ -23,7 +23,7 @@ const HEADINGS = [
   ],
   [
     'attendees',
-    /^(?:attendees|attending|attendance|participants?|present|people|members(?: present)?|who|invitees|attendee list|list of (?:attendees|participants))$/,
+    /^(?:attendees|attending|attendance|participants?|present|people|members(?: present)?|who|invitees|invited|attendee list|list of (?:attendees|participants))$/,
   ],
   [
     'apologies',

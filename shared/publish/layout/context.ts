@@ -20,6 +20,7 @@ import { datesOfItems } from '../../domain/run/held-dates.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
+import { hasMinutes } from '../publish-options.ts';
 import type { Copy } from '../redact.ts';
 import { predates } from '../revisions.ts';
 import { isFullRoll, rollCall, withUntimedDays } from '../roll-call.ts';
@@ -55,6 +56,8 @@ export interface Context extends Copy {
   referTo(id: ItemId | null): ItemReference | null;
   /** `null` where attendance was not taken. */
   attendanceOf(person: Person): DaysOfPerson | null;
+  /** Whether minutes know of this person only that they were invited. */
+  isOnlyInvited(person: Person): boolean;
   /** A guest who was not ticked has not stayed away, unless the item that they were invited for was run. */
   isAwaited(person: Person): boolean;
   /** Who was in the room, where that is asked for and known, and the date, where that is not the item's. */
@@ -91,7 +94,7 @@ export function createContext(copy: Copy): Context {
     record.people.map((person) => [person.id, distinct(person)]),
   );
   const items = new Map<ItemId | null, RecordItem>(agendaItems(record.days).map((item) => [item.id, item]));
-  const attendance = readAttendance(record, run.stays);
+  const attendance = readAttendance(record, run.stays, 'all');
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
   const dayZone = zone ?? ('UTC' as TimeZone);
   const isOld = predates('statedFacts', copy);
@@ -101,7 +104,10 @@ export function createContext(copy: Copy): Context {
   const sittings = isOld || isAnyTickRoll ? called : withUntimedDays(record, attendance, called, dayZone);
   const isTaken = (days: typeof timed): boolean =>
     isOld || days.some((day) => isFullRoll(day, record.people));
-  const hasRoll = isTaken(rollCall(record, attendance, timed, dayZone, true));
+  const hasRoll =
+    isOld ||
+    (record.attendance.some(({ seenAt }) => seenAt === undefined) &&
+      isTaken(rollCall(record, attendance, timed, dayZone, true)));
   const dates = datesOfItems(record, predates('dayEnds', copy));
   const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
@@ -124,6 +130,12 @@ export function createContext(copy: Copy): Context {
     clock,
     distinct,
     isAwaited,
+    isOnlyInvited: ({ id, kind, invited }) =>
+      kind === 'attendee' &&
+      hasMinutes(copy.options.what) &&
+      !predates('invited', copy) &&
+      (invited === true || !copy.listsWhoCame) &&
+      sittings.every(({ attended }) => !attended?.has(id)),
     sourceOf,
     listedFiles: record.attachments.filter(
       (file) => file.label || !(sourceOf(file) && copy.pictures.some(({ id }) => id === file.id)),

@@ -79,6 +79,10 @@ export function peopleFacts(context: Context): readonly Fact[] {
   const wasTaken =
     record.people.some((person) => context.attendanceOf(person) !== null) &&
     (predates('statedFacts', context) || sittings.every((day) => isFullRoll(day, record.people)));
+  const attended = (person: Person & DaysOfPerson): boolean =>
+    person.came && person.kind !== 'guest' && !context.isOnlyInvited(person);
+  const isEachRecorded =
+    people.some(context.isOnlyInvited) && people.filter(attended).every(context.attendanceOf);
   const chairs = holdersOf('chair', context);
   const moderators = moderatorsOf(context);
   return [
@@ -88,7 +92,8 @@ export function peopleFacts(context: Context): readonly Fact[] {
       spans(moderators.every((id) => chairs.includes(context.nameOf(id))) ? '' : context.namesOf(moderators)),
     ],
     ['noteTaker', hasMinutes(context.options.what) ? roleLine('note-taker', context) : []],
-    [wasTaken ? 'present' : 'attendees', list(({ came, kind }) => came && kind !== 'guest')],
+    [wasTaken || isEachRecorded ? 'present' : 'attendees', list(attended)],
+    ['invited', list(context.isOnlyInvited)],
     ['guests', list(({ came, kind }) => came && kind === 'guest')],
     ['apologies', joined('\n', apologies)],
     ['absent', list(({ came, kind, apology }) => !came && kind !== 'named' && apology === null)],

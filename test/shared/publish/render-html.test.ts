@@ -22,7 +22,7 @@ import {
 } from './sample-record.ts';
 import { buildPrintable } from './whole-meeting.ts';
 
-const minutes = defaultPublishOptions('minutes', NOW);
+const minutes = { ...defaultPublishOptions('minutes', NOW), absenceReasons: true };
 const agenda = defaultPublishOptions('agenda', NOW);
 const render = (record: MeetingRecord, options: PublishOptions = minutes): string =>
   renderHtml(buildPrintable(record, options));
@@ -92,7 +92,7 @@ describe('minutes', () => {
     ['series and state', 'Platform leadsDraft minutes, 11 March 2026 11:36'],
     [
       'who was expected, where nobody took attendance',
-      'AttendeesYael Adler (Nagoya), Rüya Aydın (Moderator), Tomo Kimura, Jonas Lindqvist (off and on)',
+      'InvitedYael Adler (Nagoya), Rüya Aydın (Moderator), Tomo Kimura, Jonas Lindqvist (off and on)',
     ],
     ['guests with their item', 'Petra Lund (item 1.2)'],
     ['apologies with the reason', 'Wanda Ferro: Wednesday from 13:00, another meeting'],

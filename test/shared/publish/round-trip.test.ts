@@ -83,7 +83,12 @@ describe.each([
   });
 
   test('from a web page, but for what the page does not show', () => {
-    const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true, comments: true };
+    const options = {
+      ...defaultPublishOptions('minutes', NOW),
+      dialIn: true,
+      absenceReasons: true,
+      comments: true,
+    };
     const { people, ...rest } = make();
     const run = rest.run.map((event) => ({ ...event, by: '' }));
     const mentioned = people.filter(
@@ -97,11 +102,16 @@ describe.each([
     const options = {
       ...defaultPublishOptions('minutes', NOW),
       dialIn: true,
+      absenceReasons: true,
       comments: true,
       timesTable: true,
     };
     const { meta, ...rest } = { ...make(), run: [], attendance: [] };
-    const kept: MeetingRecord = { ...rest, meta: { ...meta, createdAt: NOW } };
+    const wasTaken = make().attendance.length > 0;
+    const people = rest.people.map((each) =>
+      each.kind === 'attendee' && !wasTaken ? { ...each, invited: true } : each,
+    );
+    const kept: MeetingRecord = { ...rest, people, meta: { ...meta, createdAt: NOW, importedAs: 'minutes' } };
     expect(numbered(readBack('m.md', renderMarkdown(make(), options)))).toEqual(numbered(kept));
   });
 });

@@ -58,7 +58,7 @@ test.each([false, true])(
   'ticking only latecomers marks nobody absent (first item confidential: %s)',
   async (isSecret) => {
     const text = await exportedText('readable', held(LATE, isSecret), { roomCounts: true });
-    expect(text).toMatch(/Attendees.*Ana.*Mia.*Noor.*Ola/);
+    expect(text).toMatch(/Present.*Mia, Noor.*\n.*Invited.*Ana, Ola/);
     expect(text).not.toMatch(/Absent|in the room/);
   },
 );

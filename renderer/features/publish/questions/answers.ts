@@ -9,7 +9,7 @@ import { readClaims } from '../../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
-import { readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
+import { isDuring, meets, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import { arrive } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import type { AttendanceId, ItemId, MeetingId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
@@ -81,6 +81,12 @@ export function takeRoll(
         person?.id ?? addTyped(doc, newId, { name: WRITER_NAME, kind: 'named' }, me),
         from,
       );
+    dropImplied(
+      doc,
+      newId,
+      away,
+      came.flatMap(({ from }) => from),
+    );
     const record = readRecord(doc);
     if (record.days.length > 1) return true;
     const attendance = readAttendance(record, deriveRun(record.run).stays);
@@ -94,6 +100,19 @@ export function takeRoll(
         editPerson(doc, id, { kind: kind === 'attendee' ? 'absent' : 'named' });
     return true;
   });
+}
+
+/** Whoever is unticked is absent from the sittings at `moments`, even if they worked the timer or wrote minutes. */
+function dropImplied(doc: Doc, newId: NewId, away: readonly Person[], moments: readonly Instant[]): void {
+  const meeting = readMeeting(doc);
+  const { sittings, presences } = readAttendance(meeting, deriveRun(meeting.run).stays, 'all');
+  const asked = sittings.filter((sitting) => moments.some((at) => isDuring(at, sitting)));
+  for (const { id } of away) {
+    const implied = presences
+      .get(id)
+      ?.filter((one) => one.isImplied && asked.some((each) => meets(one, each)));
+    if (implied?.length) recordAttendance(doc, newId, id, implied, []);
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { idOfType } from '../../../../shared/crdt/internals.ts';
-import { personOfUser } from '../../../../shared/doc/people/read-claims.ts';
+import { listedUser } from '../../../../shared/doc/people/implied-presence.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRunSteps } from '../../../../shared/doc/runners.ts';
 import { entityOf, rootOf } from '../../../../shared/doc/schema.ts';
@@ -8,7 +8,6 @@ import { writerOfField } from '../../../../shared/doc/values.ts';
 import { readWriters } from '../../../../shared/doc/writers.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
-import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { lastingConflicts } from '../../../session/meeting/lasting-conflicts.ts';
@@ -18,16 +17,13 @@ import type { Facts } from './question.ts';
 /** Reads who used the timer, who typed minutes, who took attendance, and where edits conflict. A record holds none of these. */
 export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
   const { people, days } = readMeeting(doc);
-  // Nobody has a claim in a meeting that was never shared, so there the name counts.
-  const personOf = (user: string | null, given: string): PersonId | undefined => {
-    const name = user === me.user ? me.name : given;
-    return ((user && personOfUser(doc, people, user)) || (name && findByName(people, name)) || undefined)?.id;
-  };
+  const personOf = (user: string | null, name: string): PersonId | undefined =>
+    listedUser(doc, people, user === me.user ? me : { user: user ?? '', name })?.id;
   const writers = readWriters(doc);
   const items = agendaItems(days).map(({ id }) => id);
   const ticks = [...rootOf(doc, 'attendance').keys()].flatMap((id) => {
     const span = entityOf(doc, 'attendance', id);
-    const made = span && idOfType(span);
+    const made = span && !span.has('seenAt') && idOfType(span);
     return made ? { id, client: made.client, entry: span.get('person') } : [];
   });
   const byClient = Map.groupBy(ticks, ({ client }) => client);

@@ -16,6 +16,8 @@ import { findSitting, type Sitting } from './sitting.ts';
 
 export interface Room {
   readonly attendance: Attendance;
+  /** Also has whoever works the timer or writes minutes before anybody is ticked. It is shown, and not counted. */
+  readonly withImplied: Attendance;
   /** The sitting that runs, is about to, or was the last. */
   readonly sitting: Sitting;
   /** The one whose attendance is being taken or mended. */
@@ -44,6 +46,10 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
     () => readAttendance({ people, attendance: spans }, state.stays),
     [people, spans, state.stays],
   );
+  const withImplied = useMemo(
+    () => readAttendance({ people, attendance: spans }, state.stays, 'all'),
+    [people, spans, state.stays],
+  );
   const shownAt = shown ? state.done.get(shown.item.id)?.start : undefined;
   const course = useMemo(
     () => ({ days, isOver: isMeetingOver(days, state), shownAt }),
@@ -52,6 +58,7 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
   const room = useMemo<Room>(
     () => ({
       attendance,
+      withImplied,
       sitting: findSitting(attendance, null, now(), zone, course),
       taking: asked && findSitting(attendance, asked.at, now(), zone, course),
       take: (at) => {
@@ -73,7 +80,7 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
       },
       button,
     }),
-    [attendance, course, asked, zone, now, side, toggle, readOnly],
+    [attendance, withImplied, course, asked, zone, now, side, toggle, readOnly],
   );
 
   const { take } = room;

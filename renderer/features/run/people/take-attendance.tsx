@@ -3,12 +3,12 @@
 
 import { type ClipboardEvent, useId, useState } from 'react';
 import { countVotes } from '../../../../shared/doc/read-floor.ts';
+import { ROLL_CALL } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { distinctName } from '../../../../shared/domain/people/namesakes.ts';
 import { findByName, searchPeople } from '../../../../shared/domain/people/person-search.ts';
-import { MINUTE } from '../../../../shared/domain/time.ts';
 import { isMember } from '../../../../shared/domain/voting/quorum.ts';
 import { matchPastedPeople, parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -32,8 +32,6 @@ import { useFirstTick } from './use-first-tick.tsx';
 import { useMayBeGuest } from './use-may-be-guest.ts';
 import { type Taking, useTaking } from './use-taking.ts';
 
-/** So soon after the start, whoever is ticked was there from the start. */
-const ROLL_CALL = 10 * MINUTE;
 const MOST_PASTED = 500;
 const LONGEST_LIST = 50_000;
 
@@ -76,10 +74,11 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   const isNew = typed.trim() !== '' && !findByName(people, name);
   const expected = listed.filter(
     (person) =>
-      taking.presencesOf(person).length === 0 &&
+      presencesIn(attendance, person.id, sitting).length === 0 &&
       ((person.kind === 'attendee' && person.apology === null) ||
         (item !== null && person.guestOf.includes(item.id))),
   );
+  const isTicked = (person: Person): boolean => taking.isHere(person) && !taking.isImplied(person);
   const here = listed.filter(taking.isHere);
   const away = listed.filter((person) => isMember(person) && !here.includes(person));
 
@@ -96,7 +95,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
       return void toasts.show({ text: t('people.pasteTooLong', { count: MOST_PASTED }) });
     const arrivals = pasted.map((each) => (each.kind === 'absent' ? null : findByName(people, each.name)));
     taking.allHere(
-      people.filter((person) => arrivals.includes(person) && !taking.isHere(person)),
+      people.filter((person) => arrivals.includes(person) && !isTicked(person)),
       pasted.filter((_, index) => !arrivals[index]),
     );
   };
@@ -154,7 +153,9 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
           if (event.key !== 'Enter' || event.ctrlKey || event.metaKey) return;
           event.preventDefault();
           if (chosen) {
-            toggle(chosen);
+            // Somebody who types the roll means that they are here too.
+            if (taking.isImplied(chosen)) taking.allHere([chosen], []);
+            else toggle(chosen);
             setTyped('');
           } else if (isNew && matches.length === 0) add(null);
         }}
@@ -169,7 +170,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
         <RollCall
           taking={taking}
           expected={expected}
-          isFirst={here.length === 0}
+          isFirst={!here.some(isTicked)}
           start={sitting.state === 'live' ? times.time(sitting.from) : null}
           since={since}
           onSince={setSince}
@@ -226,7 +227,8 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
 }
 
 function enterWords(person: Person, taking: Taking, { state }: Sitting): string {
-  if (!taking.isHere(person)) return t('people.enter.present', { name: person.name });
+  if (!taking.isHere(person) || taking.isImplied(person))
+    return t('people.enter.present', { name: person.name });
   return state === 'over'
     ? t('people.enter.absent', { name: person.name })
     : t('people.enter.left', { name: person.name });

@@ -12,7 +12,7 @@ import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import { useRoom } from './room-context.tsx';
-import type { Sitting } from './sitting.ts';
+import { presencesIn, type Sitting } from './sitting.ts';
 import type { Taking } from './use-taking.ts';
 
 interface FirstTick {
@@ -35,7 +35,9 @@ export function useFirstTick(
   const [pending, setPending] = useState<FirstTick | null>(null);
   const [isAnswered, setAnswered] = useState(false);
   const isFirst =
-    !isAnswered && days.length > 1 && listed.every((each) => taking.presencesOf(each).length === 0);
+    !isAnswered &&
+    days.length > 1 &&
+    listed.every((each) => presencesIn(attendance, each.id, sitting).length === 0);
   const roll = isFirst ? rollBefore(attendance, listed, sitting) : null;
   const othersThan = (people: readonly Person[]): readonly Person[] =>
     roll?.people.filter(({ id }) => !people.some((each) => each.id === id)) ?? [];

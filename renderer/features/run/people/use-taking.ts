@@ -10,6 +10,7 @@ import {
 } from '../../../../shared/doc/commands/people.ts';
 import { noteActivity } from '../../../../shared/doc/commands/run.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { listedUser } from '../../../../shared/doc/people/implied-presence.ts';
 import { makeGuest } from '../../../../shared/doc/people/make-guest.ts';
 import { countVotes } from '../../../../shared/doc/read-floor.ts';
 import type { Presence } from '../../../../shared/domain/attendance/attendance.ts';
@@ -43,6 +44,8 @@ type Newcomer = ReturnType<typeof parseTypedPerson>;
 export interface Taking {
   readonly presencesOf: (person: Person) => readonly Presence[];
   readonly isHere: (person: Person) => boolean;
+  /** They are here because they worked the timer or wrote minutes, and nobody has ticked them. */
+  readonly isImplied: (person: Person) => boolean;
   /** Says that they are here, or, for one who is, that they leave. */
   readonly toggle: (person: Person) => void;
   /**
@@ -70,7 +73,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
   const [open, services] = [useOpenMeeting(), useServices()];
   const [{ doc, sync }, { newId }] = [open, services];
   const { times } = useRun();
-  const { attendance } = useRoom();
+  const { withImplied } = useRoom();
   // Being present makes nobody a voting member.
   const hasVoting = useMeeting(({ meta }) => Boolean(meta.voting));
   const toasts = useToasts();
@@ -78,10 +81,19 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
   /** How many votes had been recorded when each left. */
   const votesAtLeaving = useRef(new Map<PersonId, number>());
 
-  const presencesOf = ({ id }: Person) => presencesIn(attendance, id, sitting);
+  const presencesOf = ({ id }: Person) => presencesIn(withImplied, id, sitting);
   const record = (person: Person, change: (now: readonly Presence[]) => readonly Presence[]) => {
     const now = presencesOf(person);
-    recordAttendance(doc, newId, person.id, now, change(now));
+    // Whatever somebody does to an implied presence makes it a tick.
+    const after = change(now).map((one) => (one.isImplied ? { ...one, spans: [] } : one));
+    recordAttendance(doc, newId, person.id, now, after);
+  };
+  const isImplied = (person: Person): boolean => presencesOf(person).at(-1)?.isImplied === true;
+  /** Whoever takes the roll sees their own name ticked, and so it is part of the roll. */
+  const confirmOwn = (ticked: readonly Person[]): void => {
+    const own = listedUser(doc, open.meeting.getState().people, services.me);
+    if (since !== null && own && isImplied(own) && !ticked.some(({ id }) => id === own.id))
+      record(own, (now) => now);
   };
   const wasGuest = ({ id }: Person): boolean => {
     const series = seriesOfOpen(open, services);
@@ -89,7 +101,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
   };
   const come = (person: Person, votes: number, from = since) => {
     const at = sync.clock.now();
-    ticked.current.set(person.id, { at, before: presencesOf(person), votes });
+    ticked.current.set(person.id, { at, before: presencesOf(person).filter((one) => !one.isImplied), votes });
     // Who turns up is no longer somebody who is only named, or expected to be absent.
     if (person.kind === 'named')
       editPerson(doc, person.id, { kind: hasVoting || wasGuest(person) ? 'guest' : 'attendee' });
@@ -141,14 +153,18 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
 
   return {
     presencesOf,
+    isImplied,
     isHere: (person) => isHere(presencesOf(person), sitting),
     toggle: (person) => {
       if (isHere(presencesOf(person), sitting)) {
-        if (sitting.state === 'over') wasAway(person);
+        if (sitting.state === 'over' || (since !== null && isImplied(person))) wasAway(person);
         else go(person);
         return;
       }
-      doc.transact(() => come(person, countVotes(doc)), LOCAL);
+      doc.transact(() => {
+        come(person, countVotes(doc));
+        confirmOwn([person]);
+      }, LOCAL);
       announce(t('people.arrived', { name: person.name }));
     },
     allHere: (people, names, from) => {
@@ -159,6 +175,7 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
         for (const person of people) come(person, votes, from);
         for (const person of coming) add(person, hasVoting || person.kind === 'guest' ? [] : null);
         for (const person of others) if (person.kind === 'absent') excuse(person);
+        confirmOwn(people);
       }, LOCAL);
       announce(t('people.markedPresent', { count: people.length + coming.length }));
     },

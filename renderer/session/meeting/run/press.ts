@@ -108,7 +108,7 @@ export function correctTime(
 ): void {
   const { doc } = open;
   const meeting = readMeeting(doc);
-  const { sittings, presences } = readAttendance(meeting, deriveRun(meeting.run).stays);
+  const { sittings, presences } = readAttendance(meeting, deriveRun(meeting.run).stays, 'all');
   const sitting = sittings.find((each) => turn.at === (to < turn.at ? each.from : each.to));
   doc.transact(() => {
     appendPress(open, services, { type: 'backdate', event: turn.press, to });

@@ -29,6 +29,7 @@ export interface MarkdownPeople {
 
 const LISTS: Readonly<Record<string, PersonKind>> = {
   Attendees: 'attendee',
+  Invited: 'attendee',
   Guests: 'guest',
   Absent: 'absent',
   Named: 'named',
@@ -60,10 +61,10 @@ export function readMarkdownPeople(
   for (const { heading, line, blocks } of lists) {
     const kind = LISTS[heading];
     if (kind === undefined) lost(line, [heading, ...blocks.map(blockText)].join(' '));
-    else for (const text of listLines(blocks, lost)) read(text, kind);
+    else for (const text of listLines(blocks, lost)) read(text, kind, heading === 'Invited');
   }
 
-  function read(text: string, listed: PersonKind): void {
+  function read(text: string, listed: PersonKind, invited: boolean): void {
     const { name, fields } = dottedFields(text);
     // The ticks are not restored, so the list must say who came.
     const present = field(fields, 'present');
@@ -77,6 +78,7 @@ export function readMarkdownPeople(
       remark: field(fields, 'remark'),
       apology: fields.has('apology') ? field(fields, 'apology') : null,
       timeZone: isTimeZone(zone) ? zone : null,
+      ...(invited && { invited }),
       ...confidentialMark(fields),
     });
     if (field(fields, 'votes') === 'no') nonVoting.push(id);

@@ -113,6 +113,7 @@ export function readMeetingMarkdown(
       series: field(fields, 'series'),
       timeZone: options.timeZone ?? (isTimeZone(zone) ? (zone as TimeZone) : null),
       createdAt: options.now,
+      importedAs: context.isMinutes ? 'minutes' : 'agenda',
       ...(isLanguage(language) && { language }),
       ...(tracker && { tracker }),
       ...voting,

@@ -124,8 +124,17 @@ export function createPeopleBook(
       if (!known && isUserName(name)) {
         report.find('user-name', line, name, message('import.finding.userName'));
       }
-      const strongest = known && known.kind !== 'named' ? known.kind : kind;
-      people.set(nameKey(name), { ...person, ...merged(person, fields), kind: strongest });
+      // Any other list says more of somebody than that of the invited.
+      const { invited: wasInvited, ...before } = person;
+      const isListed = known && known.kind !== 'named' && !wasInvited;
+      const invited = fields.invited && !isListed && kind === 'attendee';
+      const strongest = isListed || (wasInvited && kind === 'named') ? person.kind : kind;
+      people.set(nameKey(name), {
+        ...before,
+        ...merged(person, fields),
+        kind: strongest,
+        ...(invited && { invited }),
+      });
       return person.id;
     },
     name(name, line, as) {

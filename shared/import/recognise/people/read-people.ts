@@ -11,7 +11,7 @@ import { hasRole, idsOf, type LineRoles } from '../../tree/line-ids.ts';
 import { linesWithin } from '../../tree/lines.ts';
 import { type PageRow, type PageTable, rowWords } from '../../tree/page.ts';
 import { bodyLines } from '../../tree/sections.ts';
-import { fold } from '../label-key.ts';
+import { fold, labelKey } from '../label-key.ts';
 import type { Placed } from '../placed-part.ts';
 import { type Column, columnOf, type Zone, zoneOf } from '../vocabulary.ts';
 import type { PeopleBook, PersonFields } from './people-book.ts';
@@ -136,7 +136,7 @@ function add(entry: PersonEntry, isAway: boolean, more: PersonFields, line: numb
         ? people.meant(entry.name)
         : entry.name;
   if (people.isKnown(name)) report.read(line, entry.name, 'person');
-  const fields = { email, ...more };
+  const fields = { email, ...more, invited: /^invite(?:d|es)$/.test(labelKey(reading.label)) };
   // A note-taker's nickname is probably somebody who is listed already.
   const own = name.includes(' ') ? 'attendee' : 'named';
   const isExcused = EXCUSED.test(fold(`${reading.label}; ${remark}`));
