@@ -1,9 +1,10 @@
+import { describeWarnings, namedOnly } from '../../../shared/publish/exported.ts';
 import { CircleCheck, X } from 'lucide-react';
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
-import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { t } from '../../../shared/i18n/translate.ts';
+import { t, translate } from '../../../shared/i18n/translate.ts';
 import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import type { CorrectedLine } from '../../../shared/import/corrections/line-roles.ts';
 import { suggestionOf } from '../../../shared/import/corrections/typed/apply-suggestion.ts';
@@ -38,6 +39,8 @@ export interface FindingsListProps {
   readonly record: MeetingRecord;
   /** How many action items of its review are stored in other meetings, and so do not come with this file. */
   readonly reviewed?: number;
+  /** The attachments that the file names and does not hold, as a JSON file does all. */
+  readonly absent?: readonly Attachment[];
   readonly asking: Asking;
   readonly zone?: TimeZone | null | undefined;
   /** Given where the time zone is to be asked for. */
@@ -50,7 +53,7 @@ export interface FindingsListProps {
 }
 
 export function FindingsList(props: FindingsListProps) {
-  const { findings, asking, zone = null, onZone, reviewed = 0 } = props;
+  const { findings, asking, zone = null, onZone, reviewed = 0, absent = [] } = props;
   const sorted = sortFindings(findings);
   const asksZone = onZone !== undefined;
   const groups = sorted.groups.filter(({ id }) => !(asksZone && id === 'zone'));
@@ -68,7 +71,8 @@ export function FindingsList(props: FindingsListProps) {
       {asksZone && <ZoneQuestion finding={zoneFinding} zone={zone} onZone={onZone} />}
       {count > 0 && <p className={styles.how}>{t('import.fixHint')}</p>}
       {reviewed > 0 && <p className={styles.how}>{t('import.reviewElsewhere', { count: reviewed })}</p>}
-      {open === 0 && !asksZone && reviewed === 0 && (
+      {absent.length > 0 && <p className={styles.how}>{describeWarnings(namedOnly(absent), translate)}</p>}
+      {open === 0 && !asksZone && reviewed === 0 && absent.length === 0 && (
         <p className={styles.none}>
           <CircleCheck /> {t('import.noIssues')}
         </p>

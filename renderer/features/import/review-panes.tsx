@@ -218,6 +218,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
           file={source}
           record={record}
           reviewed={opened.isEmbedded || props.others ? 0 : (record.review?.tasks.length ?? 0)}
+          absent={record.attachments.filter(({ sha256 }) => sha256 && !opened.attachments.has(sha256))}
           // For an archive, the time zone is asked for once, in its list.
           findings={report.findings.filter(({ kind }) => !props.others || kind !== 'time-zone')}
           source={lines && { lines, show, correct, dismiss }}
