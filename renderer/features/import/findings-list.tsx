@@ -1,4 +1,3 @@
-import { describeWarnings, namedOnly } from '../../../shared/publish/exported.ts';
 import { CircleCheck, X } from 'lucide-react';
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -15,6 +14,7 @@ import {
   isLeftOut,
 } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
+import { describeWarnings, namedOnly } from '../../../shared/publish/exported.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { excerpt, suggestionLabel } from './correction-words.ts';
 import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';

@@ -4,6 +4,7 @@
 import { withoutLaterReviews } from '../../../shared/domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
+import { withoutOthersSecrets } from '../../../shared/domain/versions/reviewed-tasks.ts';
 import type { SaveOutcome } from '../../../shared/ipc/contract.ts';
 import { exportCopy, exportName } from '../../../shared/publish/export-copy.ts';
 import {
@@ -56,7 +57,8 @@ export async function saveAs(
   const { host, files, progress } = parts;
   const { bytes, warnings } = isRedacted(format)
     ? await exportCopy(format, record, options, createExportHost(files, progress))
-    : await COMPLETE_WRITERS[format](record, parts);
+    : // Like a link, a file of one meeting gives none of another's confidential action items.
+      await COMPLETE_WRITERS[format](withoutOthersSecrets(record), parts);
   progress.signal.throwIfAborted();
   const outcome = await host.saveFile({
     name: exportName(format, record, options),

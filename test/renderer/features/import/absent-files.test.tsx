@@ -1,8 +1,8 @@
-import { type Services, ServicesContext } from '../../../../renderer/session/services.tsx';
 import { strToU8 } from 'fflate';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { ReviewPanes } from '../../../../renderer/features/import/review-panes.tsx';
+import { type Services, ServicesContext } from '../../../../renderer/session/services.tsx';
 import { importSource } from '../../../../shared/domain/files/import-source.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import { openFile } from '../../../../shared/import/open-file.ts';
@@ -16,9 +16,15 @@ test('the review of a JSON file names the attachments that it does not hold', ()
   const opened = openFile(source.name, source.bytes, { newId: () => 'id', now: NOW, timeZone: null });
   if (!opened.ok) throw new Error(opened.error.message);
   const shown = renderToStaticMarkup(
-    <ServicesContext value={{} as Services}><ReviewPanes source={source} opened={opened.value} asking={{ answers: { dates: new Map(), corrections: [] }, onAnswers: () => {}, isBusy: false }}>
-      {null}
-    </ReviewPanes></ServicesContext>,
+    <ServicesContext value={{} as Services}>
+      <ReviewPanes
+        source={source}
+        opened={opened.value}
+        asking={{ answers: { dates: new Map(), corrections: [] }, onAnswers: () => {}, isBusy: false }}
+      >
+        {null}
+      </ReviewPanes>
+    </ServicesContext>,
   );
   expect(shown).toContain('named but not included: roof.png');
   expect(shown).not.toContain('No issues');
