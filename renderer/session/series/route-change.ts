@@ -115,7 +115,7 @@ function planOf(
 function combine({ services }: Editing, place: Place, steps: readonly PlanChange[], state: Meeting) {
   const after = planOf(services, place, state);
   const undone = steps.map((step) => ({ before: step.after, after: step.before }));
-  const step = { before: undone.reduceRight(mergeRows, after), after };
+  const step = { before: undone.reduceRight((rows, each) => mergeRows(rows, each), after), after };
   const change = withoutMarks(step);
   const to = firstDate(after) ?? place.date;
   // The date of a meeting that has taken place is a correction.

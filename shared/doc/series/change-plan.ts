@@ -29,7 +29,7 @@ export function changePlan(doc: Y.Doc, wanted: PlanChange): PlanChange {
 
 function writeChange(doc: Y.Doc, wanted: PlanChange): PlanChange {
   const was = rowsOf(readMeeting(doc));
-  const now = mergeRows(was, onDate(wanted, firstDate(was)));
+  const now = mergeRows(was, onDate(wanted, firstDate(was)), (row) => isPlaced(doc, row));
   // As in a seed: a colleague who gets the same entity from the standing agenda must not replace it.
   for (const { root, id } of now)
     if (root !== 'meta' && !entityOf(doc, root, id)) Y.applyUpdate(doc, shellOf(root, id));
@@ -81,6 +81,16 @@ function writeRow(doc: Y.Doc, row: Row, was: Row | undefined): void {
   change(doc, row.root, row.id, write);
 }
 
+function entityFor(doc: Y.Doc, { root, id }: Row): Entity | null {
+  return root === 'meta' ? null : entityOf(doc, root, id);
+}
+
+/** Whether a person has chosen the row's place, which a seed cannot change. */
+function isPlaced(doc: Y.Doc, row: Row): boolean {
+  const entity = entityFor(doc, row);
+  return entity !== null && writesSeed(entity, 'order') && isOwnValue(entity, 'order');
+}
+
 /** Only rows that are out of order get new keys. A place is written whole (RULES.md, D14). */
 function writeOrder(doc: Y.Doc, was: readonly Row[], now: readonly Row[]): void {
   const listOf = ({ root, fields }: Row): string => [root, fields.day, fields.block, fields.parent].join();
@@ -89,11 +99,11 @@ function writeOrder(doc: Y.Doc, was: readonly Row[], now: readonly Row[]): void 
   for (const [list, rows] of Map.groupBy(now, listOf)) {
     if (rows.every(({ id }, at) => before.get(list)?.[at]?.id === id)) continue;
     const keys = keysKeeping(
-      rows.map(({ root, id }) => {
-        const entity = root === 'meta' ? null : entityOf(doc, root, id);
-        const isFixed = entity !== null && writesSeed(entity, 'order') && isOwnValue(entity, 'order');
-        return { id, key: fieldOf(entity, 'order'), isFixed };
-      }),
+      rows.map((row) => ({
+        id: row.id,
+        key: fieldOf(entityFor(doc, row), 'order'),
+        isFixed: isPlaced(doc, row),
+      })),
     );
     for (const [at, { root, id, fields }] of rows.entries()) {
       if (root === 'meta' || root === 'days') continue;

@@ -10,6 +10,7 @@ import { UNPLANNED_FIELDS } from '../../domain/plan/unplanned.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { sameValue } from '../../text/flatten.ts';
 import { SET_FIELDS, VALUE_FIELDS } from '../schema.ts';
+import { repeatMoves } from './repeat-moves.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -81,7 +82,7 @@ export function onDate(change: PlanChange, first: CalendarDate | undefined): Pla
   return { before: shifted(change.before), after: shifted(change.after) };
 }
 
-export function mergeRows(rows: readonly Row[], change: PlanChange): readonly Row[] {
+export function mergeRows(rows: readonly Row[], change: PlanChange, isPinned?: IsPinned): readonly Row[] {
   const [target, before, after] = [
     withDayStarts(rows),
     withDayStarts(change.before),
@@ -93,7 +94,7 @@ export function mergeRows(rows: readonly Row[], change: PlanChange): readonly Ro
     // A meeting that has the new row already keeps its own, unless it only mentioned that person.
     return was || row.fields.kind === 'named' ? patched(row, changedFields(now, was)) : row;
   });
-  const merged = inOrderOf(kept, { before, after });
+  const merged = inOrderOf(kept, { before, after }, isPinned);
   const named = after.flatMap((row) => Object.values(changedFields(row, rowIn(before, row))).flat());
   const strangers = target.filter((row) => row.root === 'people' && !rowIn(after, row)).map(nameOf);
   for (const [at, row] of after.entries()) {
@@ -137,16 +138,18 @@ export function withoutMarks({ before, after }: PlanChange): PlanChange {
   return { before: before.map(unchanged), after };
 }
 
-/** Where the change has put rows of a kind in another order, they swap places. The others stay where they are. */
-function inOrderOf(rows: readonly Row[], { before, after }: PlanChange): Row[] {
-  const [was, now] = [before.filter((row) => rowIn(after, row)), after.filter((row) => rowIn(before, row))];
-  const roots = new Set(now.flatMap(({ root, id }, at) => (was[at]?.id === id ? [] : root)));
-  const moving = now.flatMap((row) => (roots.has(row.root) && rowIn(rows, row)) || []);
-  const queue = [...moving];
-  return rows.map((row) => {
-    const at = moving.includes(row) ? queue.findIndex(({ root }) => root === row.root) : -1;
-    return (at >= 0 && queue.splice(at, 1)[0]) || row;
-  });
+/** Whether a person has placed the row in the meeting that takes a change. */
+type IsPinned = (row: Row) => boolean;
+
+/** Moves the rows that the change has moved, unless they are pinned. The others keep the order that they have here. */
+function inOrderOf(rows: readonly Row[], { before, after }: PlanChange, isPinned?: IsPinned): Row[] {
+  const lists = Map.groupBy(rows, ({ root }) => root);
+  for (const [root, list] of lists) {
+    const idsIn = (from: readonly Row[], other: readonly Row[]): string[] =>
+      from.flatMap((row) => (row.root === root && rowIn(other, row) ? row.id : []));
+    repeatMoves(list, idsIn(before, after), idsIn(after, before), isPinned);
+  }
+  return rows.map((row) => lists.get(row.root)?.shift() ?? row);
 }
 
 /** A day's start is stored in its first item, and that may be another one in each meeting. */

@@ -20,7 +20,8 @@ export interface Change {
   readonly told: string;
   readonly values: Values;
   readonly act: () => unknown;
-  readonly moved?: ItemId;
+  /** Swapping two neighbours moves either. */
+  readonly moved?: readonly ItemId[];
 }
 
 /** `word` has not been typed before. Gives nothing where the meeting has nothing to change. */
@@ -81,13 +82,14 @@ const reorder: Editor = (open) => {
   if (!item || !block) return null;
   const others = block.items.filter(({ id }) => id !== item.id);
   const index = between(Math.min(1, others.length), others.length);
-  if (block.items[index]?.id === item.id) return null;
+  const swapped = block.items[index];
+  if (swapped?.id === item.id) return null;
   const order = others.map(({ id }, at) => (at < index ? orderOf(id, item.id) : orderOf(item.id, id)));
   return {
     told: `moves ${item.id} after ${others[index - 1]?.id}`,
     values: { ...Object.fromEntries(order), [`moved ${item.id}`]: ANY, [`item ${item.id}`]: ANY },
     act: () => moveItem(open.doc, item.id, { block: block.id, index }),
-    moved: item.id,
+    moved: [item.id, ...(Math.abs(block.items.indexOf(item) - index) === 1 && swapped ? [swapped.id] : [])],
   };
 };
 

@@ -219,8 +219,8 @@ export class Quarter {
     await new Promise((resolve) => setTimeout(resolve, 50));
     const spreads = open.repeats.offer.getState().parts.length > 0 && chance(45);
     // While the series is being set up, its first meeting needs no offer.
-    if (change.moved && (spreads || open.id === this.#meetings[0]))
-      this.oracle.movedInSeries.add(change.moved);
+    if (spreads || open.id === this.#meetings[0])
+      for (const item of change.moved ?? []) this.oracle.movedInSeries.add(item);
     if (!spreads) return open.repeats.keepHere();
     this.story.push(`${this.story.pop()}, for this and following`);
     await open.repeats.applyToFollowing();
