@@ -82,7 +82,7 @@ describe('openFile', () => {
   });
 
   test('brings back the Markdown that Quorum wrote', () => {
-    const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true };
+    const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true, absenceReasons: true };
     const back = opened('meeting.md', renderMarkdown(record, options));
     expect(back.report.findings).toEqual([]);
     expect(back.report.counts).toEqual(importFixture('spring-review.md').report.counts);
