@@ -20,7 +20,7 @@ import {
   shell,
 } from 'electron';
 import { IMPORT_EXTENSIONS } from '../shared/import/import-formats.ts';
-import { DEFAULT_FOLDER_NAME } from './backups/backup-files.ts';
+import { defaultFolders } from './backups/default-folders.ts';
 import { startCalendar } from './calendar/start-calendar.ts';
 import { backupHandlers } from './ipc/backup-handlers.ts';
 import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
@@ -74,12 +74,6 @@ if (problem !== null) void refuseStart(problem);
 else if (app.requestSingleInstanceLock())
   boot().catch((error: unknown) => tellStartFailure(error, { dialog, app }));
 else app.quit();
-
-/** A second profile must not rotate the backups of the first. */
-function defaultBackupFolder(): string {
-  const hasOwnProfile = process.argv.some((argument) => argument.startsWith('--user-data-dir'));
-  return join(app.getPath(hasOwnProfile ? 'userData' : 'documents'), DEFAULT_FOLDER_NAME);
-}
 
 async function boot(): Promise<void> {
   setSwitches(app.commandLine);
@@ -185,7 +179,7 @@ async function boot(): Promise<void> {
     {
       ...fileHandlers(files),
       ...system.handlers,
-      ...backupHandlers(files, settings, defaultBackupFolder),
+      ...backupHandlers(files, settings, defaultFolders(app, process.argv)),
       ...folderHandlers({ ...files, saveFile }, settings, join(userData, 'markdown-folders')),
       ...windowHandlers({
         openLink: openOutside,

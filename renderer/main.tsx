@@ -66,8 +66,8 @@ const vault =
   );
 languageStore.subscribe(({ language }) => host.shell?.setLanguage(language).catch(console.error));
 
-function backupsOf(db: LibraryDb): Backups | undefined {
-  return host.backupFolder && createBackups(db, host.backupFolder, now, newId);
+function backupsOf(db: LibraryDb): Backups {
+  return createBackups(db, host.backupFolder, now, newId);
 }
 
 async function start(root: Root): Promise<void> {
@@ -160,7 +160,7 @@ start(root).catch(async (error: unknown) => {
   await switchLanguage(null);
   const { code, detail } = saveProblem(error);
   const name = `${DATABASE_NAME}-${now()}`;
-  const backups = code === 'storage-broken' && backupsOf(new LibraryDb({ name, vault }));
+  const backups = code === 'storage-broken' && host.backupFolder && backupsOf(new LibraryDb({ name, vault }));
   if (backups) {
     const { SafeMode } = await import('./app/errors/safe-mode.tsx');
     const openRestored = async (): Promise<void> => {

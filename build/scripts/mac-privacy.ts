@@ -23,7 +23,7 @@ const REASONS: Readonly<Record<Language, { readonly network: string; readonly fi
   },
 };
 
-/** Backups go to Documents by default, and the user may choose any of the others. */
+/** Releases before 0.10.0 backed up to Documents, and the user may choose any of these. */
 const PLACES = [
   'DocumentsFolder',
   'DesktopFolder',

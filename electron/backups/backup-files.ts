@@ -20,7 +20,7 @@ const MEETING_FOLDER = /^quorum-meeting-([\w-]{1,64})$/;
 const HASH_LENGTH = 64;
 const MAX_LABEL_BYTES = 4096;
 
-const folderOf = (root: string, meeting: string): string => join(root, `quorum-meeting-${meeting}`);
+export const folderOf = (root: string, meeting: string): string => join(root, `quorum-meeting-${meeting}`);
 
 /** The folder of backups that the user means by `chosen`, which may be one level too deep or too high. */
 export async function findBackups(chosen: string): Promise<string> {
@@ -81,7 +81,7 @@ export async function writeBackup(
     return verified;
   }
   const device = entry.label?.device;
-  if (entry.target === 'backups' && device !== undefined) await rotate(folder, device);
+  if (device !== undefined) await rotate(folder, device);
   return ok(null);
 }
 
@@ -111,7 +111,7 @@ async function readDates(folder: string, times: readonly number[]): Promise<Reco
   return dates;
 }
 
-async function readLabel(path: string): Promise<BackupLabel | null> {
+export async function readLabel(path: string): Promise<BackupLabel | null> {
   try {
     const file = await open(path);
     const { buffer } = await file

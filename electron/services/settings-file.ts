@@ -27,6 +27,8 @@ const settingsCheck = v.object({
   lastMarkdownFolders: v.exactOptional(v.record(v.string(), v.string())),
   /** Where the dialogs for files and for folders start. */
   dialogFolders: v.exactOptional(v.record(v.string(), v.string())),
+  /** None of this device's backups is left in Documents. */
+  backupsMoved: v.exactOptional(v.boolean()),
   backupsOff: v.exactOptional(v.boolean()),
   /** The page's language and theme, so that the next start has them before the page loads. */
   language: v.exactOptional(v.string()),

@@ -73,6 +73,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       settings: async (payload) => unwrap(await desktop.backupSettings(payload)),
       choose: async (payload) => unwrap(await desktop.chooseBackupFolder(payload)),
       list: async (payload) => unwrap(await desktop.listBackups(payload)),
+      move: async (payload) => unwrap(await desktop.moveBackups(payload)),
       read: async (payload) => unwrap(await desktop.readBackup(payload)),
       write: async (payload) => unwrap(await desktop.writeBackup(payload)),
       remove: async (payload) => unwrap(await desktop.removeBackups(payload)),

@@ -32,6 +32,7 @@ const ADVICE: readonly (readonly [RegExp, MessageKey])[] = [
   [/\.(?:rtf|pages)$/i, 'import.error.documentFormat'],
   [/\.(?:xls|ods|numbers)$/i, 'import.error.sheetFormat'],
   [/\.(?:vtt|srt)$/i, 'import.error.transcript'],
+  [/\.quorumbackup$/i, 'desktop.restore.advice'],
 ];
 
 export function importFormatOf(name: string): ImportFormat | null {

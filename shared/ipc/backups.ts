@@ -8,10 +8,8 @@ export const BACKUP_NAME = /^(?:\d{1,15}\.backup|[0-9a-f]{64}\.\d{1,5}\.part)$/;
 
 const meeting = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 const name = v.pipe(v.string(), v.regex(BACKUP_NAME));
-const target = v.picklist(['backups', 'export']);
-/** `restore` is a folder that the user chose to restore from. It is only ever read. */
-const source = v.picklist(['backups', 'restore']);
-const folder = v.union([target, source]);
+/** `restore` is a folder that the user chose to restore from, and `earlier` the default folder before 0.10.0. */
+const source = v.picklist(['backups', 'restore', 'earlier']);
 const text = v.pipe(v.string(), v.maxLength(200));
 /** What a list shows without reading the whole backup. `state` changes whenever the meeting does. */
 export const BACKUP_LABEL = v.object({
@@ -28,22 +26,23 @@ export const BACKUP_LABEL = v.object({
   madeAt: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1e15))),
 });
 
+export const BACKUP_ENTRY = { meeting, name, label: v.nullable(BACKUP_LABEL) };
+
 export const BACKUP_CHECKS = {
   'backup:settings': v.nullable(v.boolean()),
-  'backup:choose': folder,
-  'backup:list': folder,
+  'backup:choose': v.picklist(['backups', 'restore']),
+  'backup:list': source,
+  'backup:move': text,
   'backup:read': v.strictObject({ source, meeting, name }),
   'backup:remove': meeting,
   'backup:write': v.strictObject({
-    target,
-    meeting,
-    name,
-    label: v.nullable(BACKUP_LABEL),
+    ...BACKUP_ENTRY,
     bytes: v.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= MAX_BACKUP_BYTES),
   }),
 };
 
-export type BackupTarget = v.InferOutput<typeof target>;
+/** An export is for another device. */
+export type BackupTarget = 'backups' | 'export';
 export type BackupSource = v.InferOutput<typeof source>;
 export type BackupLabel = v.InferOutput<typeof BACKUP_LABEL>;
 
@@ -69,6 +68,8 @@ export interface BackupAnswers {
   /** Asks the user for that folder; false when they cancel. */
   'backup:choose': boolean;
   'backup:list': readonly MeetingBackups[];
+  /** Moves that device's backups from `earlier` to the default folder. Answers with the folder if it moved any. */
+  'backup:move': string | null;
   'backup:read': Uint8Array;
   'backup:remove': null;
   'backup:write': null;

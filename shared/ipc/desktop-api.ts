@@ -50,6 +50,7 @@ export function createDesktopApi(
     backupSettings: send('backup:settings'),
     chooseBackupFolder: send('backup:choose'),
     listBackups: send('backup:list'),
+    moveBackups: send('backup:move'),
     readBackup: send('backup:read'),
     writeBackup: send('backup:write'),
     removeBackups: send('backup:remove'),

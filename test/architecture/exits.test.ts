@@ -86,6 +86,7 @@ const EXITS: Readonly<Record<string, Partial<Record<Way, readonly string[]>>>> =
       'session/meeting/text/use-text-services.ts',
     ],
   },
+  'the user asks for a backup of everything': { file: ['session/library/backups.ts'] },
   'no text of a meeting: invites, codes, a schema and diagnostics': {
     file: ['features/devices/recovery-dialog.tsx', 'features/publish/complete-file-options.tsx'],
     clipboard: [

@@ -38,7 +38,7 @@ const GUARDED: Readonly<Record<string, readonly string[]>> = {
     'platform/system-notice.ts',
   ],
   'navigator.storage': [
-    'features/share/status/connection-panel.tsx',
+    'platform/storage-expiry.ts',
     'storage/library.ts',
     'storage/safety/bring-back.ts',
     'storage/safety/safety-worker.ts',

@@ -14,6 +14,7 @@ import { temporaryFolder } from './support/desktop.ts';
 
 const renderer = join(ROOT, 'dist', 'renderer');
 const folder = mkdtempSync(join(tmpdir(), 'quorum backups '));
+const exported = join(folder, 'everything.quorumbackup');
 let app: LaunchedApp;
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click();
@@ -29,7 +30,7 @@ beforeAll(async () => {
     await go(page, '#/settings');
     await press(page, 'Back up now');
     await page.getByText('Up to date as of').waitFor();
-    await answerOpenDialog(app, folder);
+    await answerSaveDialog(app, exported);
     await press(page, 'Export everything');
     await page.getByText('Exported.').waitFor();
   } finally {
@@ -42,8 +43,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function restoreAndOpen(page: Page): Promise<void> {
   await press(page, 'Restore…');
   await page.getByText('There are no backups in this folder.').waitFor();
-  await answerOpenDialog(app, folder);
-  await press(page, 'Restore from another folder');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, 'Restore from a file')]);
+  await chooser.setFiles(exported);
   await press(page, 'Restore all missing (1)');
   await page.getByText('Restored 1 of 1.', { exact: true }).waitFor();
   await Promise.all([page.waitForEvent('load'), press(page, 'Done')]);
@@ -116,7 +117,7 @@ test('an export does not hide a failed backup, and the backup at quit has the ti
   rmSync(disk, { recursive: true });
   await press(page, 'Back up now');
   await page.getByText('is missing').waitFor();
-  await answerOpenDialog(app, other);
+  await answerSaveDialog(app, join(other, 'everything.quorumbackup'));
   await press(page, 'Export everything');
   await page.getByText('Exported.').waitFor();
   expect.soft(await page.getByText('is missing').count()).toBe(1);

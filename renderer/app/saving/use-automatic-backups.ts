@@ -8,7 +8,12 @@ export function useAutomaticBackups(): void {
   const { backups, host } = useServices();
   const { show } = useToasts();
   useEffect(() => {
-    if (!backups) return;
+    if (!backups?.folder) return;
+    void backups
+      .leaveDocuments()
+      .then(
+        (folder) => folder && show({ text: t('desktop.backup.moved', { folder }), subject: 'backups-moved' }),
+      );
     return scheduleBackups(backups, (message) =>
       show({ text: t('desktop.backup.failedToast', { reason: message }), tone: 'warn' }),
     );

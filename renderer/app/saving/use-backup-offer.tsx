@@ -20,8 +20,8 @@ export function useBackupOffer(isEmpty: boolean): { readonly offer: ReactNode; r
   const [isRestoring, setRestoring] = useState(false);
   useEffect(() => {
     // A missing folder is reported by the next automatic backup.
-    if (isEmpty && !isRestoring)
-      backups?.list().then((all) => setCount(countMeetings(all.filter(isMissing))), console.warn);
+    if (isEmpty && !isRestoring && backups?.folder)
+      backups.list().then((all) => setCount(countMeetings(all.filter(isMissing))), console.warn);
   }, [backups, isEmpty, isRestoring]);
   // A restore may have brought back this user's identity, which is read at start.
   const onClose = (restored: boolean): void => (restored ? location.reload() : setRestoring(false));

@@ -13,17 +13,20 @@ export interface Visit {
   caretIn: ItemId | null;
   /** The item that was running when Run was last on screen. */
   live: ItemId | null;
+  /** The backup that End offers. `savedAt` is the time of the End that it was last saved after. */
+  readonly backup: StoreApi<{ readonly savedAt: number; readonly isPending: boolean }>;
 }
 
 const visits = new WeakMap<object, Visit>();
 
 export function useVisit(): Visit {
   const open = useOpenMeeting();
-  const visit = visits.get(open) ?? {
+  const visit: Visit = visits.get(open) ?? {
     typedIn: createStore<ReadonlySet<ItemId>>(() => new Set()),
     hasWritten: false,
     caretIn: null,
     live: null,
+    backup: createStore(() => ({ savedAt: 0, isPending: false })),
   };
   visits.set(open, visit);
   return visit;

@@ -108,7 +108,7 @@ function UpdateRow({ shell, backups, phase, version }: Props & UpdateStatus) {
   const check = (): Promise<string> => shell.checkForUpdate().then(() => '');
   const install = async (): Promise<string> => {
     try {
-      await backups.run('backups');
+      await backups.run();
     } catch (error) {
       return t('desktop.update.backupFailed', { reason: errorText(error) });
     }

@@ -1,23 +1,24 @@
-// The desktop app's backups: when they run, and how the last run went. The work is loaded on demand.
+// The desktop app's automatic backups, and the export and restore that browsers have too. The work is loaded on demand.
 
 import { createStore, type StoreApi } from 'zustand';
 import { dateLocale } from '../../../shared/domain/calendar/display.ts';
+import { computerZone, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
-import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
+import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import type {
-  BackupFolder,
-  BackupSource,
-  BackupTarget,
-  MeetingBackups,
-} from '../../../shared/ipc/backups.ts';
+import type { BackupFolder, BackupSource, MeetingBackups } from '../../../shared/ipc/backups.ts';
+import type { Host } from '../../platform/host.ts';
 import { BackupError } from '../../storage/backups/backup-error.ts';
+import type { ExportFile } from '../../storage/backups/export-file.ts';
 import type { ReadBackup, Restored } from '../../storage/backups/restore.ts';
 import type { LibraryDb } from '../../storage/library-db.ts';
 import { updateIndex } from '../../storage/lists/indexer.ts';
+import { createSettings } from '../../storage/settings.ts';
+
+export type RestoreSource = BackupSource | ExportFile;
 
 export interface BackupEntry extends MeetingBackups {
-  readonly source: BackupSource;
+  readonly source: RestoreSource;
   /** `trash` is under Deleted meetings. `deleted` is not here either, and was deleted on purpose. */
   readonly place: 'present' | 'trash' | 'deleted' | 'missing';
 }
@@ -28,14 +29,22 @@ interface BackupStatus {
 }
 
 export interface Backups {
-  readonly folder: BackupFolder;
+  /** Only the desktop app has one. */
+  readonly folder: BackupFolder | undefined;
   readonly status: StoreApi<BackupStatus>;
-  run(target: BackupTarget): Promise<void>;
+  /** Backs up into the folder. */
+  run(): Promise<void>;
+  /** Moves this device's backups out of Documents, once a start. Resolves with their new folder if it moved any. */
+  leaveDocuments(): Promise<string | null>;
+  /** Saves every meeting in one file; false if the user cancels. Rejects after saving if a meeting had to be left out. */
+  exportAll(host: Pick<Host, 'saveFile'>): Promise<boolean>;
+  /** Rejects if the file is no export. */
+  open(file: Blob): Promise<ExportFile>;
   /** Newest first, with the series' own documents after the meetings. */
-  list(source?: BackupSource): Promise<readonly BackupEntry[]>;
+  list(source?: RestoreSource): Promise<readonly BackupEntry[]>;
   /** The meeting's first day. For an old backup this reads all of it. */
   dateOf(entry: BackupEntry): Promise<CalendarDate | null>;
-  restore(meeting: string, time: number, source?: BackupSource, madeAt?: number): Promise<Restored>;
+  restore(meeting: string, time: number, source?: RestoreSource, madeAt?: number): Promise<Restored>;
 }
 
 export const isMissing = ({ place }: BackupEntry): boolean => place === 'missing';
@@ -60,7 +69,12 @@ function describe(error: unknown): string {
   });
 }
 
-export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => number, newId: NewId): Backups {
+export function createBackups(
+  db: LibraryDb,
+  folder: BackupFolder | undefined,
+  now: () => number,
+  newId: NewId,
+): Backups {
   const status = createStore<BackupStatus>(() => ({ doneAt: null, problem: null }));
   let queue: Promise<unknown> = Promise.resolve();
   const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
@@ -69,23 +83,61 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
     return result;
   };
   const reader =
-    (source: BackupSource, meeting: string): ReadBackup =>
-    (name) =>
-      folder.read({ source, meeting, name });
+    (source: RestoreSource, meeting: string): ReadBackup =>
+    async (name) => {
+      if (typeof source !== 'string') return source.read(meeting, name);
+      if (!folder) throw new Error('There is no backup folder');
+      return folder.read({ source, meeting, name });
+    };
+  const listIn = async (source: RestoreSource): Promise<Omit<BackupEntry, 'place'>[]> => {
+    const found = typeof source === 'string' ? await folder?.list(source) : source.meetings;
+    const entries = (found ?? []).map((entry) => ({ ...entry, source }));
+    if (source !== 'backups') return entries;
+    // What a deleted profile or another computer has left in Documents is not moved, but can be restored.
+    const earlier = await listIn('earlier').catch(() => []);
+    return [...entries, ...earlier.filter((old) => !entries.some(({ meeting }) => meeting === old.meeting))];
+  };
+  let moving: Promise<string | null> | undefined;
+  const leaveDocuments = (): Promise<string | null> => {
+    moving ??= createSettings(db)
+      .get('identity')
+      .then(({ device }) => (device && folder ? folder.move(device) : null))
+      .catch((error: unknown) => {
+        console.warn('Backups were not moved', error);
+        return null;
+      });
+    return moving;
+  };
   return {
     folder,
     status,
-    run: (target) =>
+    leaveDocuments,
+    exportAll: async (host) => {
+      const { writeExportFile } = await import('../../storage/backups/export-file.ts');
+      const { file, problem } = await enqueue(async () => {
+        await updateIndex(db);
+        return writeExportFile(db, now());
+      }).catch((error: unknown) => Promise.reject(new Error(describe(error), { cause: error })));
+      // i18n-ignore: the product's name and a date
+      const name = `Quorum ${wallTime(now() as Instant, computerZone()).date}.quorumbackup`;
+      const outcome = await host.saveFile({ name, type: 'application/octet-stream', bytes: file });
+      if (problem && outcome === 'saved') throw new Error(describe(problem), { cause: problem });
+      return outcome === 'saved';
+    },
+    open: async (file) => (await import('../../storage/backups/export-file.ts')).openExportFile(file),
+    run: () =>
       enqueue(async () => {
+        if (!folder) return;
         try {
           const { backUpLibrary } = await import('../../storage/backups/back-up.ts');
           // Dexie does not try again by itself after an opening has failed.
           if (db.hasFailed()) await db.open();
-          await backUpLibrary(db, folder, target, now());
-          if (target === 'backups') status.setState({ doneAt: now(), problem: null });
+          await leaveDocuments();
+          await backUpLibrary(db, folder, 'backups', now());
+          status.setState({ doneAt: now(), problem: null });
         } catch (error) {
           const problem = describe(error);
-          if (target === 'backups') status.setState({ problem });
+          status.setState({ problem });
           throw new Error(problem, { cause: error });
         }
       }),
@@ -96,8 +148,8 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
         if (row) return row.deletedAt === null ? 'present' : 'trash';
         return label?.deleted ? 'deleted' : 'missing';
       };
-      return (await folder.list(source))
-        .map((entry) => ({ ...entry, source, place: placeOf(entry) }))
+      return (await listIn(source))
+        .map((entry) => ({ ...entry, place: placeOf(entry) }))
         .sort(
           (a, b) => Number(!b.label?.kind) - Number(!a.label?.kind) || (b.times[0] ?? 0) - (a.times[0] ?? 0),
         );
@@ -126,7 +178,7 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
 }
 
 export async function backUpIfEnabled(backups: Backups): Promise<void> {
-  if ((await backups.folder.settings(null)).enabled) await backups.run('backups');
+  if ((await backups.folder?.settings(null))?.enabled) await backups.run();
 }
 
 /** Runs automatic backups until the returned function is called. A failure is reported once, not at every attempt. */

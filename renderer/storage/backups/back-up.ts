@@ -17,14 +17,16 @@ import { encodeArchive, PART_BYTES, partNames } from './archive.ts';
 import { BackupError } from './backup-error.ts';
 import { readSharing } from './sharing.ts';
 
+export type BackupWriter = Pick<BackupFolder, 'list' | 'write'>;
+
 /** A meeting that fails does not hold up the others; the first failure is thrown at the end. */
 export async function backUpLibrary(
   db: LibraryDb,
-  folder: BackupFolder,
+  folder: BackupWriter,
   target: BackupTarget,
   now: number,
 ): Promise<void> {
-  const existing = new Map((await folder.list(target)).map((backups) => [backups.meeting, backups]));
+  const existing = new Map((await folder.list('backups')).map((backups) => [backups.meeting, backups]));
   const failures: Error[] = [];
 
   async function backUp(
@@ -46,7 +48,6 @@ export async function backUpLibrary(
         if (before?.names.includes(name)) continue;
         const part = new Blob([attachment.bytes]).slice(index * PART_BYTES, (index + 1) * PART_BYTES);
         await folder.write({
-          target,
           meeting,
           name,
           label: null,
@@ -77,7 +78,7 @@ export async function backUpLibrary(
       kind,
       ...(time > Math.round(now) && { madeAt: now }),
     };
-    await folder.write({ target, meeting, name: `${time}.backup`, label, bytes });
+    await folder.write({ meeting, name: `${time}.backup`, label, bytes });
   }
 
   for (const row of await db.meetings.toArray()) {

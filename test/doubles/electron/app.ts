@@ -2,7 +2,7 @@
 
 import { EventEmitter } from 'node:events';
 import { mkdirSync, mkdtempSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as Electron from 'electron';
 import { BrowserWindow, windowEvents } from './browser-window.ts';
@@ -100,7 +100,7 @@ class FakeApp extends EventEmitter implements Implemented {
 
   getPath(name: string): string {
     if (name === 'userData') return this.#userData;
-    return join(homedir(), `${name.charAt(0).toUpperCase()}${name.slice(1)}`);
+    return join(this.#userData, 'home', `${name.charAt(0).toUpperCase()}${name.slice(1)}`);
   }
 
   /** The folder of package.json: main is dist/electron/main.js in it. */

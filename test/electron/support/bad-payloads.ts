@@ -11,13 +11,13 @@ const place = { title: TEXT, route: '/m/a' };
 
 export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'backup:settings': true,
-  'backup:choose': 'export',
+  'backup:choose': 'restore',
+  'backup:move': 'a',
   'backup:list': 'backups',
   'backup:read': { ...backup, source: 'backups' },
   'backup:remove': 'a',
   'backup:write': {
     ...backup,
-    target: 'backups',
     label: { title: TEXT, state: TEXT, deleted: false },
     bytes,
   },

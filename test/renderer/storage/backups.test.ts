@@ -7,7 +7,6 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
 import { expiredBackups } from '../../../electron/backups/rotation.ts';
-import { backupHandlers } from '../../../electron/ipc/backup-handlers.ts';
 import { diskWriter, saveFile } from '../../../electron/services/save-file.ts';
 import { openSettings } from '../../../electron/services/settings-file.ts';
 import {
@@ -17,6 +16,7 @@ import {
   scheduleBackups,
 } from '../../../renderer/session/library/backups.ts';
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
+import { backUpLibrary } from '../../../renderer/storage/backups/back-up.ts';
 import { getBlob, putBlob } from '../../../renderer/storage/files/blobs.ts';
 import { readSigningKeys } from '../../../renderer/storage/keys/signing-keys.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
@@ -28,11 +28,10 @@ import { createSettings } from '../../../renderer/storage/settings.ts';
 import { listVersions, readVersion } from '../../../renderer/storage/versions/versions.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';
-import { checkPayload } from '../../../shared/ipc/payload-checks.ts';
 import { createSigner } from '../../../shared/relay/signing.ts';
 import { testVault } from '../../doubles/keychain.ts';
 import { flipBit, MEETING, newPlace, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
+import { exportOf, shellFolder } from './test-disk.ts';
 
 const { now } = testClock();
 
@@ -43,28 +42,12 @@ async function setUp() {
   await settings.change({ backupFolder: root });
   const chosen = { folder: root };
   const writer = { ...diskWriter };
-  const handlers = backupHandlers(
-    {
-      dialog: { showOpenDialog: async () => ({ filePaths: [chosen.folder] }) } as never,
-      windowOf: () => ({}) as never,
-      saveFile: (path, bytes) => saveFile(path, bytes, writer),
-    },
+  const folder = shellFolder(
     settings,
-    () => root,
+    { current: root, earlier: null },
+    (path, bytes) => saveFile(path, bytes, writer),
+    chosen,
   );
-  const folder = Object.fromEntries(
-    Object.entries(handlers).map(([channel, handler]) => [
-      channel.replace('backup:', ''),
-      async (payload: unknown) => {
-        const answer = await handler(
-          checkPayload(channel as BackupChannel, payload)?.payload as never,
-          {} as never,
-        );
-        if (!answer.ok) throw new Error(answer.error.message);
-        return answer.value;
-      },
-    ]),
-  ) as unknown as BackupFolder;
   const backupsOf = (db: LibraryDb, clock: () => number = now): Backups =>
     createBackups(db, folder, clock, () => 'copy');
   const [db, fresh] = [await openTestDb(), await openTestDb()];
@@ -74,6 +57,7 @@ async function setUp() {
     globSync(`*/*.${ending}`, { cwd: root }).map((name) => join(root, name));
   return {
     backupsOf,
+    folder,
     root,
     chosen,
     writer,
@@ -99,7 +83,7 @@ test('an empty library gets back text, versions, attachments and keys, and can b
     { key: 'identity.key', value: new Uint8Array(32).fill(2) },
   ];
   await db.settings.bulkPut(keys);
-  await backups.run('backups');
+  await backups.run();
 
   expect(await restorer.restore(MEETING, now())).toEqual({ id: MEETING, lostFiles: 0 });
   await writeRows(fresh, ['later'], now, doc);
@@ -115,7 +99,7 @@ test('an empty library gets back text, versions, attachments and keys, and can b
 test('a meeting that is still here is restored as an unshared copy', async () => {
   const { db, doc, backups } = await setUp();
   await db.settings.put({ key: `room:${MEETING}`, value: { room: {} } });
-  await backups.run('backups');
+  await backups.run();
   await writeRows(db, ['c'], now, doc);
   const { id } = await backups.restore(MEETING, now());
   expect([await storedText(db), await storedText(db, id)]).toEqual(['abc', 'ab']);
@@ -128,7 +112,7 @@ test('a copy is named after its backup, and the original keeps its title', async
   const bytes = Y.encodeStateAsUpdate(doc);
   await db.updates.add({ meeting: MEETING, at: now(), bytes, crc: crc32(bytes) });
   await compact(db, MEETING, { minRows: 1 });
-  await backups.run('backups');
+  await backups.run();
   const { id, copyTitle } = await backups.restore(MEETING, now());
   const loaded = await Promise.all([MEETING, id].map((each) => loadMeeting(db, each)));
   expect(loaded.map((each) => each && readRecord(each.doc).meta.title)).toEqual(['Board', copyTitle]);
@@ -137,11 +121,11 @@ test('a copy is named after its backup, and the original keeps its title', async
 
 test('the list says where a meeting is now', async () => {
   const { db, backups, restorer } = await setUp();
-  await backups.run('backups');
+  await backups.run();
   await db.meetings.update(MEETING, { deletedAt: now() });
   const places = async () => [(await backups.list())[0]?.place, (await restorer.list())[0]?.place];
   expect(await places()).toEqual(['trash', 'missing']);
-  await backups.run('backups');
+  await backups.run();
   expect(await places()).toEqual(['trash', 'deleted']);
   await restorer.restore(MEETING, now());
   expect(await places()).toEqual(['trash', 'present']);
@@ -151,22 +135,22 @@ test.each(['', 'Quorum Backups', `Quorum Backups/quorum-meeting-${MEETING}`])(
   'backups are found from the folder Documents/%s',
   async (below) => {
     const { root, chosen, backups, restorer } = await setUp();
-    await backups.run('backups');
+    await backups.run();
     const name = `quorum-meeting-${MEETING}`;
     await cp(join(root, name), join(root, 'Documents', 'Quorum Backups', name), { recursive: true });
     chosen.folder = join(root, 'Documents', below);
-    await restorer.folder.choose('restore');
+    await restorer.folder?.choose('restore');
     expect(await restorer.restore(MEETING, now(), 'restore')).toMatchObject({ id: MEETING });
   },
 );
 
 test('only a change makes a new backup, and old ones rotate', async () => {
   const { db, doc, backups, files } = await setUp();
-  await Promise.all([backups.run('backups'), backups.run('backups')]);
+  await Promise.all([backups.run(), backups.run()]);
   expect(files('backup')).toHaveLength(1);
   for (const letter of 'cdef') {
     await writeRows(db, [letter], now, doc);
-    await backups.run('backups');
+    await backups.run();
   }
   expect((await backups.list())[0]?.times).toEqual([now() + 4, now() + 3, now() + 2]);
 });
@@ -187,24 +171,24 @@ test('rotation keeps the newest three and at most sixteen, and is stable', () =>
 
 test('a full disk, a bad write, a damaged meeting and a missing folder are reported', async () => {
   const { root, writer, db, doc, backups, files } = await setUp();
-  await backups.run('backups');
+  await backups.run();
   const good = files('backup');
   await writeRows(db, ['c'], now, doc);
   writer.writeNew = () => Promise.reject(Object.assign(new Error(), { code: 'ENOSPC' }));
-  await expect(backups.run('backups')).rejects.toThrow('The disk is full');
+  await expect(backups.run()).rejects.toThrow('The disk is full');
   writer.writeNew = (path, bytes, mode) => diskWriter.writeNew(path, flipBit(bytes as Uint8Array), mode);
-  await expect(backups.run('backups')).rejects.toThrow('backup file is damaged');
+  await expect(backups.run()).rejects.toThrow('backup file is damaged');
   await db.updates.update(1, { crc: 0 });
-  await expect(backups.run('backups')).rejects.toThrow('Its data is damaged');
+  await expect(backups.run()).rejects.toThrow('Its data is damaged');
   expect(files('backup')).toEqual(good);
   rmSync(root, { recursive: true });
-  await expect(backups.run('backups')).rejects.toThrow('is missing');
+  await expect(backups.run()).rejects.toThrow('is missing');
 });
 
 test('a damaged backup adds nothing; a lost attachment is counted', async () => {
   const { db, fresh, backups, restorer, files } = await setUp();
   await putBlob(db, MEETING, new Uint8Array(5), 'image/png');
-  await backups.run('backups');
+  await backups.run();
   const [path = ''] = files('backup');
   const whole = new Uint8Array(readFileSync(path));
   for (let at = 0; at < whole.length; at += 23) {
@@ -227,7 +211,7 @@ test('automatic backups are on by default and can be switched off', async () => 
   const run = vi.fn(async () => {});
   const stop = scheduleBackups({ ...backups, run }, expect.unreachable);
   await vi.advanceTimersByTimeAsync(6 * 60_000);
-  await backups.folder.settings(false);
+  await backups.folder?.settings(false);
   await vi.advanceTimersByTimeAsync(60 * 60_000);
   stop();
   expect(run).toHaveBeenCalledTimes(2);
@@ -256,17 +240,15 @@ test.each([
       'identity.key': 'secret seed',
     });
     const backups = backupsOf(db);
-    await backups.folder.choose(target);
     // Each write encrypts anew, which is no change to back up.
     for (let round = 0; round < 2; round += 1) {
       for (const [key, value] of keys) await db.settings.put({ key, value: db.vault.encrypt(key, value) });
-      await backups.run(target);
+      await backups.run();
     }
-    expect(files('backup').map((path) => readFileSync(path).includes('secret'))).toEqual([
-      target === 'export',
-    ]);
+    expect(files('backup').map((path) => readFileSync(path).includes('secret'))).toEqual([false]);
 
-    expect((await backupsOf(fresh).restore(MEETING, now())).lostKeys ?? false).toBe(!getsKeys);
+    const source = target === 'export' ? await backups.open(await exportOf(backups)) : target;
+    expect((await backupsOf(fresh).restore(MEETING, now(), source)).lostKeys ?? false).toBe(!getsKeys);
     expect(await storedText(fresh)).toBe('minutes');
     for (const [key, value] of keys)
       expect(fresh.vault.open(key, (await fresh.settings.get(key))?.value)).toEqual(
@@ -277,18 +259,18 @@ test.each([
 );
 
 test('rotation spares exports and the backups of another profile', async () => {
-  const { db, fresh, doc, backups, restorer, files } = await setUp();
+  const { db, fresh, doc, backups, restorer, files, folder } = await setUp();
   await db.settings.put({ key: 'identity', value: { device: 'old' } });
-  await backups.run('backups');
-  await backups.folder.choose('export');
-  await backups.run('export');
+  await backups.run();
+  // Releases before 0.10.0 exported into a folder.
+  await backUpLibrary(db, folder, 'export', now());
   const before = files('backup');
   expect(before).toHaveLength(2);
   await fresh.settings.put({ key: 'identity', value: { device: 'new' } });
   await restorer.restore(MEETING, now());
   for (const letter of 'cdefg') {
     await writeRows(fresh, [letter], now, doc);
-    await restorer.run('backups');
+    await restorer.run();
   }
   expect(files('backup')).toEqual(expect.arrayContaining(before));
   expect(files('backup')).toHaveLength(5);
@@ -305,7 +287,7 @@ test('a profile that already shares gets the key, name and hosting of a backup, 
     { key: 'preferences', value: { name: 'Ines' } },
     { key: 'hosting.addresses', value: relays },
   ]);
-  await backups.run('backups');
+  await backups.run();
   await fresh.settings.bulkPut([
     { key: 'room:other', value: { room: {} } },
     { key: 'identity.key', value: present },
@@ -313,7 +295,7 @@ test('a profile that already shares gets the key, name and hosting of a backup, 
   expect(await restorer.restore(MEETING, now())).toMatchObject({ resumesHosting: true });
   expect(await readSigningKeys(fresh)).toEqual([present, old]);
 
-  await restorer.run('backups');
+  await restorer.run();
   const third = await openTestDb();
   await backupsOf(third).restore(MEETING, (await restorer.list())[0]?.times[0] ?? 0);
   const read = (['identity.key', 'preferences', 'hosting.restored'] as const).map(createSettings(third).get);
@@ -331,7 +313,7 @@ test('after a clock that was ahead is corrected, backups have their true dates a
   const times = [400, 1, 2, 3, 4].map((days) => now() + days * 86_400_000);
   for (const time of times) {
     await writeRows(db, ['x'], now, doc);
-    await backupsOf(db, () => time).run('backups');
+    await backupsOf(db, () => time).run();
   }
   const [entry] = await backups.list();
   expect(entry?.times.map((time) => entry.madeAt?.[time] ?? time)).toEqual(times.toReversed());
@@ -340,5 +322,5 @@ test('after a clock that was ahead is corrected, backups have their true dates a
 test('a backup folder that may not be written to is reported with a next step', async () => {
   const { writer, backups } = await setUp();
   writer.writeNew = () => Promise.reject(Object.assign(new Error('denied'), { code: 'EACCES' }));
-  await expect(backups.run('backups')).rejects.toThrow('You don’t have permission. Choose another folder');
+  await expect(backups.run()).rejects.toThrow('You don’t have permission. Choose another folder');
 });

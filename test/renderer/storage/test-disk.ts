@@ -6,13 +6,18 @@ import { join } from 'node:path';
 import { IDBObjectStore } from 'fake-indexeddb';
 import { onTestFinished, vi } from 'vitest';
 import { listBackups, readBackup, writeBackup } from '../../../electron/backups/backup-files.ts';
-import { saveFile } from '../../../electron/services/save-file.ts';
+import type { DefaultFolders } from '../../../electron/backups/default-folders.ts';
+import { backupHandlers } from '../../../electron/ipc/backup-handlers.ts';
+import { type SaveFile, saveFile } from '../../../electron/services/save-file.ts';
+import type { SettingsFile } from '../../../electron/services/settings-file.ts';
+import type { Backups } from '../../../renderer/session/library/backups.ts';
 import { backUpLibrary } from '../../../renderer/storage/backups/back-up.ts';
 import { LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { openCopyFolder } from '../../../renderer/storage/safety/copy-folder.ts';
 import { copyMeetings } from '../../../renderer/storage/safety/copy-meetings.ts';
 import type { Result } from '../../../shared/base/result.ts';
-import type { BackupFolder } from '../../../shared/ipc/backups.ts';
+import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';
+import { checkPayload } from '../../../shared/ipc/payload-checks.ts';
 import { present } from '../../shared/doc/peers.ts';
 import { newId } from '../session/test-session.ts';
 import { newPlace } from './test-db.ts';
@@ -54,6 +59,37 @@ function privateFiles(files: Map<string, Uint8Array<ArrayBuffer>>): StorageManag
 function unwrap<T>(result: Result<T, { readonly message: string }>): T {
   if (!result.ok) throw new Error(result.error.message);
   return result.value;
+}
+
+/** The backup folder through the shell's handlers and their checks. Its dialogs answer with `chosen.folder`. */
+export function shellFolder(
+  settings: SettingsFile,
+  defaults: DefaultFolders,
+  save: SaveFile,
+  chosen = { folder: '' },
+): BackupFolder {
+  const dialog = { showOpenDialog: async () => ({ filePaths: [chosen.folder] }) } as never;
+  const handlers = backupHandlers(
+    { dialog, windowOf: () => ({}) as never, saveFile: save },
+    settings,
+    defaults,
+  );
+  return Object.fromEntries(
+    Object.entries(handlers).map(([channel, handler]) => [
+      channel.replace('backup:', ''),
+      async (payload: unknown) =>
+        unwrap<unknown>(
+          await handler(checkPayload(channel as BackupChannel, payload)?.payload as never, {} as never),
+        ),
+    ]),
+  ) as unknown as BackupFolder;
+}
+
+/** The file that Export everything saves. */
+export async function exportOf(backups: Backups): Promise<Blob> {
+  const save = vi.fn(async (_: { readonly bytes: unknown }) => 'saved' as const);
+  await backups.exportAll({ saveFile: save });
+  return save.mock.calls[0]?.[0].bytes as Blob;
 }
 
 export function testDisk(now: () => number) {

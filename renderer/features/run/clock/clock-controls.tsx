@@ -1,4 +1,4 @@
-import { Pause, Play, Send, Square, StepForward } from 'lucide-react';
+import { Download, Pause, Play, Send, Square, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
@@ -17,17 +17,22 @@ import { useRunCommands } from '../controls/use-run-commands.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
 import { Offers } from './offers.tsx';
+import { type BackupStep, useBackupStep } from './use-backup-step.ts';
 
 /** The controls: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls({ isInDrawer }: { readonly isInDrawer: boolean }) {
   const { state, days, limit, next, readOnly, runners, controls } = useRun();
   const acts = useRunCommands();
+  const backup = useBackupStep();
   const paused = state.phase === 'paused';
   const isTimed = limit !== null;
   if (!runners.includesMe) return <AttendeeControls />;
   return (
     <div className={styles.controls}>
-      <MainPress />
+      {backup?.isFirst && <BackupPress step={backup} />}
+      {backup?.isFirst && <p className={styles.runners}>{t('run.backup.why')}</p>}
+      <NextPress isSecond={backup?.isFirst === true} />
+      {backup?.isFirst === false && <BackupPress step={backup} />}
       {!isInDrawer && <Offers className={styles.offers} />}
       {isMeetingOver(days, state) && next && (
         <Button
@@ -103,13 +108,34 @@ function AttendeeControls(): ReactNode {
   );
 }
 
+/** The one button that a narrow window has room for. */
+export function MainPress({ short = false }: { readonly short?: boolean }): ReactNode {
+  const backup = useBackupStep();
+  return backup?.isFirst ? <BackupPress step={backup} short={short} /> : <NextPress short={short} />;
+}
+
+function BackupPress({ step, short }: { readonly step: BackupStep; readonly short?: boolean }): ReactNode {
+  return (
+    <Button
+      variant={step.isFirst ? 'primary' : 'secondary'}
+      size={step.isFirst && !short ? 'lg' : 'md'}
+      icon={<Download />}
+      className={short ? styles.short : styles.main}
+      isPending={step.isPending}
+      onPress={() => void step.save()}
+    >
+      <span className={styles.mainName}>{t('run.backup.save')}</span>
+    </Button>
+  );
+}
+
 /** Start, Next, End or Send minutes: whatever moves the meeting on from here. */
-export function MainPress(props: { readonly short?: boolean }) {
+function NextPress(props: { readonly short?: boolean; readonly isSecond?: boolean }) {
   const { state, days, zone, next, startsMidway, readOnly, runners, controls } = useRun();
   const { id } = useOpenMeeting();
   const leads = runners.includesMe;
   if (isMeetingOver(days, state)) {
-    const look = leads && cx(button.primary, !props.short && button.lg);
+    const look = leads && !props.isSecond && cx(button.primary, !props.short && button.lg);
     return (
       <Link href={`/m/${id}/publish/send`} className={cx(button.button, look, !props.short && styles.main)}>
         <Send />
@@ -132,7 +158,7 @@ export function MainPress(props: { readonly short?: boolean }) {
     : t('run.end', { unit: endUnit(days, state, zone) });
   return (
     <Button
-      variant={!leads ? 'quiet' : yieldsToResume ? 'secondary' : 'primary'}
+      variant={!leads ? 'quiet' : yieldsToResume || props.isSecond ? 'secondary' : 'primary'}
       size={props.short || !leads ? 'md' : 'lg'}
       isDisabled={readOnly}
       icon={icon}

@@ -1,7 +1,7 @@
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
-import type { BackupSettings } from '../../../../shared/ipc/backups.ts';
+import type { BackupFolder, BackupSettings } from '../../../../shared/ipc/backups.ts';
 import { type Backups, backupTime } from '../../../session/library/backups.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -11,57 +11,15 @@ import styles from './backups.module.css';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { useTask } from './use-task.ts';
 
-export function BackupsGroup({ backups }: { readonly backups: Backups }) {
-  const { folder } = backups;
-  const { doneAt, problem } = useStore(backups.status);
-  const [settings, setSettings] = useState<BackupSettings | null>(null);
+export function BackupsGroup({ backups }: { readonly backups: Backups }): ReactNode {
+  const { host } = useServices();
   const [isRestoring, setRestoring] = useState(false);
-  const task = useTask();
   const exporting = useTask();
-  // The status holds a failure, until a later backup succeeds.
-  const backUp = (): Promise<void> => backups.run('backups').catch(console.warn);
-  useEffect(() => void folder.settings(null).then(setSettings, console.error), [folder]);
-  const change = (work: () => Promise<unknown>): void =>
-    void task.run(async () => {
-      await work();
-      setSettings(await folder.settings(null));
-      return '';
-    });
-  const chooseFolder = async (): Promise<void> => {
-    if (await folder.choose('backups')) backups.status.setState({ doneAt: null, problem: null });
-  };
-  const exportAll = async (): Promise<string> => {
-    if (!(await folder.choose('export'))) return '';
-    await backups.run('export');
-    return t('desktop.backup.exported');
-  };
-  const { ownZone } = useServices();
-  const lastRun = doneAt
-    ? t('desktop.backup.upToDate', { time: backupTime(doneAt, [], ownZone) })
-    : t('desktop.backup.notChecked');
+  const exportAll = async (): Promise<string> =>
+    (await backups.exportAll(host)) ? t('desktop.backup.exported') : '';
   return (
     <Group id="backups" name={t('desktop.backup.title')}>
-      <Row label={t('desktop.backup.automatic')} hint={t('desktop.backup.automaticHint')}>
-        <Switch
-          label={t('desktop.backup.automatic')}
-          hideLabel
-          checked={settings?.enabled ?? true}
-          onChange={(on) => change(() => folder.settings(on))}
-        />
-      </Row>
-      <Row label={t('desktop.backup.folder')} hint={<span className={styles.title}>{settings?.folder}</span>}>
-        <Button isPending={task.busy} onPress={() => change(chooseFolder)}>
-          {t('desktop.backup.changeFolder')}
-        </Button>
-      </Row>
-      <Row
-        label={problem ? t('desktop.backup.failed') : t('desktop.backup.status')}
-        hint={<span role="status">{task.message || problem || lastRun}</span>}
-      >
-        <Button isPending={task.busy} onPress={() => change(backUp)}>
-          {t('desktop.backup.now')}
-        </Button>
-      </Row>
+      {backups.folder && <AutomaticBackups backups={backups} folder={backups.folder} />}
       <Row
         label={t('desktop.backup.restoreOrMove')}
         hint={
@@ -88,5 +46,58 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
         />
       )}
     </Group>
+  );
+}
+
+function AutomaticBackups({
+  backups,
+  folder,
+}: {
+  readonly backups: Backups;
+  readonly folder: BackupFolder;
+}): ReactNode {
+  const { doneAt, problem } = useStore(backups.status);
+  const [settings, setSettings] = useState<BackupSettings | null>(null);
+  const task = useTask();
+  // The status holds a failure, until a later backup succeeds.
+  const backUp = (): Promise<void> => backups.run().catch(console.warn);
+  useEffect(() => void folder.settings(null).then(setSettings, console.error), [folder]);
+  const change = (work: () => Promise<unknown>): void =>
+    void task.run(async () => {
+      await work();
+      setSettings(await folder.settings(null));
+      return '';
+    });
+  const chooseFolder = async (): Promise<void> => {
+    if (await folder.choose('backups')) backups.status.setState({ doneAt: null, problem: null });
+  };
+  const { ownZone } = useServices();
+  const lastRun = doneAt
+    ? t('desktop.backup.upToDate', { time: backupTime(doneAt, [], ownZone) })
+    : t('desktop.backup.notChecked');
+  return (
+    <>
+      <Row label={t('desktop.backup.automatic')} hint={t('desktop.backup.automaticHint')}>
+        <Switch
+          label={t('desktop.backup.automatic')}
+          hideLabel
+          checked={settings?.enabled ?? true}
+          onChange={(on) => change(() => folder.settings(on))}
+        />
+      </Row>
+      <Row label={t('desktop.backup.folder')} hint={<span className={styles.title}>{settings?.folder}</span>}>
+        <Button isPending={task.busy} onPress={() => change(chooseFolder)}>
+          {t('desktop.backup.changeFolder')}
+        </Button>
+      </Row>
+      <Row
+        label={problem ? t('desktop.backup.failed') : t('desktop.backup.status')}
+        hint={<span role="status">{task.message || problem || lastRun}</span>}
+      >
+        <Button isPending={task.busy} onPress={() => change(backUp)}>
+          {t('desktop.backup.now')}
+        </Button>
+      </Row>
+    </>
   );
 }

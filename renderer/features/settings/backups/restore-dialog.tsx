@@ -2,8 +2,13 @@ import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
-import type { BackupSource } from '../../../../shared/ipc/backups.ts';
-import { type BackupEntry, type Backups, isMissing } from '../../../session/library/backups.ts';
+import { pickFiles } from '../../../platform/pick-files.ts';
+import {
+  type BackupEntry,
+  type Backups,
+  isMissing,
+  type RestoreSource,
+} from '../../../session/library/backups.ts';
 import type { ListedDays } from '../../../session/library/meeting-times.ts';
 import { beginRestoring } from '../../../session/library/restoring.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
@@ -30,22 +35,34 @@ export function StandaloneRestoreDialog(
   props: RestoreProps & { readonly listed: ListedDays; readonly ownZone: TimeZone },
 ): ReactNode {
   const { backups } = props;
+  const { folder } = backups;
   const [entries, setEntries] = useState<readonly BackupEntry[]>([]);
   const hasRestored = useRef(false);
-  const source = useRef<BackupSource>('backups');
+  const source = useRef<RestoreSource>('backups');
   const dates = useMeetingDates(backups, entries);
   const { busy, message, run } = useTask();
   const refresh = useCallback(async (): Promise<string> => {
     const found = await backups.list(source.current);
     setEntries(found);
-    return found.length === 0 ? t('desktop.restore.empty') : '';
+    if (found.length > 0) return '';
+    if (typeof source.current !== 'string') return t('desktop.restore.emptyFile');
+    return t(backups.folder ? 'desktop.restore.empty' : 'desktop.restore.chooseExport');
   }, [backups]);
   useEffect(beginRestoring, []);
   useEffect(() => void run(refresh), [run, refresh]);
 
   const chooseFolder = async (): Promise<string> => {
-    if (await backups.folder.choose('restore')) {
+    if (await folder?.choose('restore')) {
       source.current = 'restore';
+      setEntries([]);
+    }
+    return refresh();
+  };
+  const chooseFile = async (): Promise<string> => {
+    // Without a filter, because iOS disables files whose extension it does not know.
+    const [file] = await pickFiles();
+    if (file) {
+      source.current = await backups.open(file);
       setEntries([]);
     }
     return refresh();
@@ -70,8 +87,11 @@ export function StandaloneRestoreDialog(
         problems.push(t('desktop.restore.failed', { title: backupTitle(entry), reason: errorText(error) }));
       }
     }
-    for (const kind of HOSTING_NOTES)
-      if (hosted[kind] > 0) problems.push(t(`desktop.restore.note.${kind}`, { count: hosted[kind] }));
+    if (folder) {
+      for (const kind of HOSTING_NOTES)
+        if (hosted[kind] > 0) problems.push(t(`desktop.restore.note.${kind}`, { count: hosted[kind] }));
+    } else if (HOSTING_NOTES.some((kind) => hosted[kind] > 0))
+      problems.push(t('desktop.restore.note.cannotHost'));
     await refresh();
     return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
   };
@@ -87,9 +107,14 @@ export function StandaloneRestoreDialog(
       onClose={() => busy || props.onClose(hasRestored.current)}
       footer={
         <>
-          <Button isPending={busy} onPress={() => void run(chooseFolder)}>
-            {t('desktop.restore.otherFolder')}
+          <Button isPending={busy} onPress={() => void run(chooseFile)}>
+            {t('desktop.restore.fromFile')}
           </Button>
+          {folder && (
+            <Button isPending={busy} onPress={() => void run(chooseFolder)}>
+              {t('desktop.restore.otherFolder')}
+            </Button>
+          )}
           <Button
             variant="primary"
             isPending={busy}
@@ -114,7 +139,7 @@ export function StandaloneRestoreDialog(
             ownZone={props.ownZone}
             busy={busy}
             onRestore={(time) => void run(() => restore([entry], time))}
-            onDelete={() => void run(() => backups.folder.remove(entry.meeting).then(refresh))}
+            onDelete={() => void run(async () => (await folder?.remove(entry.meeting).then(refresh)) ?? '')}
           />
         ))}
       </ul>

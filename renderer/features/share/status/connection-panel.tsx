@@ -2,7 +2,7 @@
 // clock, what happened, and what one can do. Diagnostics behind Details.
 
 import { Check, Circle, Clock, RotateCw, TriangleAlert } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
@@ -11,7 +11,7 @@ import { useSeconds } from '../../../session/meeting/people/use-people.ts';
 import { mergeWords } from '../../../session/meeting/room/sync-log.ts';
 import { useSaveWords } from '../../../session/meeting/saving/use-save-words.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
-import { useServices } from '../../../session/services.tsx';
+import { useStorageExpiry } from '../../../session/use-storage-expiry.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Switch } from '../../../ui/controls/switch.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
@@ -111,13 +111,7 @@ function SavedFact() {
 
 /** Shown in a browser that has not promised to keep this site's data. */
 function EvictionFact() {
-  const { host } = useServices();
-  const [atRisk, setAtRisk] = useState(false);
-  useEffect(() => {
-    if (host.kind === 'browser')
-      Promise.resolve(navigator.storage?.persisted?.()).then((kept) => setAtRisk(!kept), console.warn);
-  }, [host]);
-  if (!atRisk) return null;
+  if (useStorageExpiry() === 'never') return null;
   return <Fact icon={<TriangleAlert className={styles.quiet} />}>{t('share.panel.eviction')}</Fact>;
 }
 
