@@ -65,6 +65,10 @@ export function withoutSubtitle(
   return rest;
 }
 
+/** Quorum's note on what a copy lacks. It is about that copy, and would be untrue in the next. */
+const LEFT_OUT =
+  /^(?:Left out of this copy|In dieser Fassung nicht enthalten|Omis dans cet exemplaire|Omitido en esta copia)\s?: [^.]+\.$/;
+
 /** What is still outside all sections, and what the recognisers left over, as details of the meeting. */
 export function restAsDetails(
   parts: readonly Placed[],
@@ -74,7 +78,10 @@ export function restAsDetails(
   more: readonly string[],
 ): JoinWay[] {
   const lines = parts.flatMap(({ zone, part }) =>
-    zone === 'other' ? visibleLines(contentOf(part), part.line, report) : [],
+    (zone === 'other' ? visibleLines(contentOf(part), part.line, report) : []).filter((line) => {
+      if (LEFT_OUT.test(line)) report.read(part.line, line, 'label');
+      return !LEFT_OUT.test(line);
+    }),
   );
   const all = [...more, ...parts.flatMap(groupSentence), ...lines, ...report.keepLeftovers()];
   // As a way to join, they are left out of a copy that hides dial-in details.

@@ -121,7 +121,8 @@ describe.each(['pdf', 'docx'] as const)('%s', (format) => {
     test('a second round trip adds nothing', async () => {
       const read = await again(await again(MEETING, { what }), { what });
       expect(factsOf(read)).toEqual(factsOf(MEETING));
-      expect(read.logistics.map(({ value }) => value)).toEqual(['https://example.org/call']);
+      const call = what === 'agenda' ? 'https://example.org/call' : 'example.org';
+      expect(read.logistics.map(({ value }) => value)).toEqual([call]);
     });
   });
 
