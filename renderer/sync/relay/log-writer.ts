@@ -18,6 +18,7 @@ import { strainedWait } from '../strain.ts';
 import { PeerChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';
 import { MAX_DOCUMENT, MAX_UPDATE } from '../validation/update-validator.ts';
+import { eraseBlobs } from './erase-blobs.ts';
 import type { LogReader } from './log-reader.ts';
 import { createRecordSender } from './record-sender.ts';
 import { draftRecord } from './records.ts';
@@ -180,7 +181,9 @@ export function writeLog(
     const batch = outbox?.filter(isMissing);
     [outbox, ownFlushed, waitingSince] = [[], ownChanges, Number.POSITIVE_INFINITY];
     // The records before an erasure hold the erased text, and so may the batch. A snapshot replaces them all.
-    const covers = (erasuresFinished > reader.erasures || needsSpace) && coverable();
+    const isErasing = erasuresFinished > reader.erasures;
+    const covers = (isErasing || needsSpace) && coverable();
+    if (covers && isErasing) eraseBlobs(log, doc).catch(console.warn);
     if (covers) void upload(null, append(Y.encodeStateAsUpdate(doc), true, covers), true);
     else if (!batch) {
       const update = reader.coverage.missing(doc);

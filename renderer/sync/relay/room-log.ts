@@ -53,7 +53,7 @@ export interface RoomLog {
   readonly keys: RelayKeys;
   /** Caught up, and listeners know it. */
   readonly live: boolean;
-  readonly requests: Pick<Subscription, 'putBlob' | 'getBlob' | 'listBlobs' | 'setPolicy'>;
+  readonly requests: Pick<Subscription, 'putBlob' | 'getBlob' | 'listBlobs' | 'deleteBlobs' | 'setPolicy'>;
   /** Call in the task that opened the log, to miss nothing. */
   listen(listener: RoomListener): void;
   /** Succeeds after the record is committed and has passed `onEntries`. */
