@@ -5,7 +5,7 @@ import { plainText, type RichNode } from '../registers/registers.ts';
 import type { CallSecrets } from '../series/from-series.ts';
 import { findCalls, mayHaveCall } from './call-block.ts';
 import { isCallWay, joinLinkIn, unwrapLink } from './call-links.ts';
-import { codedNumbers, labelledNumbers } from './dial-in.ts';
+import { codedNumbers, codedNumbersIn, labelledNumbers } from './dial-in.ts';
 import { agendaItems } from './find-item.ts';
 
 export type { CallSecrets };
@@ -53,8 +53,9 @@ export function invitationLines(words: unknown): CallSecrets['lines'] {
   });
   const byLine = new Map(invitations);
   const plain = texts.map((text) => text.replace(TARGET, ''));
+  // A bare "code" is known only by the number before it, so it is noted before that number is removed.
   for (const [line, numbers] of [...plain.flatMap(labelledNumbers), ...plain.flatMap(codedNumbers)])
-    byLine.set(line, [...new Set([...(byLine.get(line) ?? []), ...numbers])]);
+    byLine.set(line, [...new Set([...(byLine.get(line) ?? []), ...numbers, ...codedNumbersIn(line)])]);
   return [...byLine];
 }
 

@@ -65,6 +65,11 @@ export function isDialIn(line: string): boolean {
   return DIAL_IN.test(line);
 }
 
+/** The numbers in a line that have a code after them, and those codes. */
+export function codedNumbersIn(line: string): readonly string[] {
+  return (line.match(NUMBER_WITH_CODE) ?? []).flatMap((words) => words.match(DIALLED) ?? []);
+}
+
 /** Removes from a line each number that has a code after it, and the code. */
 export function withoutCodedNumbers(line: string): string {
   return line.replace(NUMBER_WITH_CODE, (words) => words.replace(DIALLED, '…').replace(/…,,+…/g, '…'));

@@ -62,6 +62,8 @@ test('a link of an unknown service goes where the meeting is held under it, and 
 
 test.each([
   ['+44 20 7946 0958, code 552 901 77', '…, code …'],
+  ['Dial-in: +44 20 7946 0958, code 552 901 77', 'Dial-in: …, code …'],
+  ['Dial in 020 7946 0958 code 55290177', 'Dial in … code …'],
   ['Ann rang 020 7946 0958 (UK), then PIN 4711# and waited.', 'Ann rang … (UK), then PIN … and waited.'],
   ['+1 (408) 555-0177 or 888-555-0177 / access code: 552-901-77', '… or … / access code: …'],
   [
