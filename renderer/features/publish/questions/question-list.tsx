@@ -38,7 +38,7 @@ export function QuestionList(props: {
   const [left, isLocked, times] = [useLeft(), useLocked(), useTimeFormat()];
   const lacking = useStore(
     files.states,
-    useShallow((states) => [...states].flatMap(([hash, { here }]) => (here ? [] : hash))),
+    useShallow((states) => [...states].flatMap(([hash, { here, fetched }]) => (here || fetched !== null ? [] : hash))),
   );
   const questions = useMemo(() => {
     if (!left) return [];
