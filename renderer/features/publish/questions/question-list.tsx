@@ -38,7 +38,9 @@ export function QuestionList(props: {
   const [left, isLocked, times] = [useLeft(), useLocked(), useTimeFormat()];
   const lacking = useStore(
     files.states,
-    useShallow((states) => [...states].flatMap(([hash, { here, fetched }]) => (here || fetched !== null ? [] : hash))),
+    useShallow((states) =>
+      [...states].flatMap(([hash, { here, fetched }]) => (here || fetched !== null ? [] : hash)),
+    ),
   );
   const questions = useMemo(() => {
     if (!left) return [];
