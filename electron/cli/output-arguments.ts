@@ -19,6 +19,7 @@ export const OUTPUT_FLAGS = {
   'dial-in': { type: 'boolean' },
   'absence-reasons': { type: 'boolean' },
   confidential: { type: 'boolean' },
+  'deleted-text': { type: 'boolean' },
   status: { type: 'string' },
   days: { type: 'string' },
   language: { type: 'string' },
@@ -53,6 +54,7 @@ export interface OutputArguments {
   readonly footer?: string | undefined;
   readonly confidential?: boolean | undefined;
   readonly absenceReasons?: boolean | undefined;
+  readonly deletedText?: boolean | undefined;
   readonly approval?: boolean | undefined;
   readonly embed?: boolean | undefined;
   readonly recurring?: boolean | undefined;
@@ -79,6 +81,8 @@ export function readOutputArguments(format: FormatId, values: Values): Result<Ou
   const fits = isRedacted(format) ? what === asked : asked === 'agenda';
   if (asked && !fits) return fail(`--${asked} cannot be written as ${format}.`);
   if (values.readable && format !== 'md') return fail(`--readable is for Markdown, not for ${format}.`);
+  if (values['deleted-text'] && isRedacted(format))
+    return fail(`--deleted-text is for json and quorum, not for ${format}.`);
   const minutesVersion = values['minutes-version'];
   if (minutesVersion !== undefined && !(isRedacted(format) && what === 'minutes'))
     return fail(
@@ -104,6 +108,7 @@ export function readOutputArguments(format: FormatId, values: Values): Result<Ou
     preparation: values.preparation ?? true,
     dialIn: values['dial-in'] ?? null,
     absenceReasons: values['absence-reasons'],
+    deletedText: values['deleted-text'],
     status: values.status ?? null,
   });
 }

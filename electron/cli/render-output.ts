@@ -49,7 +49,7 @@ export async function renderOutput(
   const inLanguage = (record: MeetingRecord): MeetingRecord =>
     language ? { ...record, meta: { ...record.meta, language } } : record;
   if (!isRedacted(format)) {
-    const record = inLanguage(completeRecord(meeting.record));
+    const record = inLanguage(completeRecord(meeting.record, !command.deletedText));
     warnOfDisputes(record, warn);
     await warnOfWithheld(meeting, warn);
     const secrets = privateParts(record).join(', ');

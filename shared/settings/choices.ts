@@ -54,7 +54,6 @@ export const MEETING_CHOICES = v.object({
   begun: flag,
   day: text,
   person: text,
-  omitDeleted: flag,
 });
 
 /** The calendar event that a meeting was opened from. */

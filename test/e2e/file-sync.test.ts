@@ -37,9 +37,8 @@ test('a returned file merges, also without deleted text, and one without history
     await openView(page, 'Run');
     await appendToMinutes(page, text);
   }
-  await exportAs(ben, 'Quorum file');
-  await ben.getByRole('switch', { name: 'Deleted text' }).press('Space');
   const returned = await exportAs(ben, 'Quorum file');
+  expect(await ben.getByRole('switch', { name: 'Deleted text' }).isChecked()).toBe(false);
   await openFile(anna, returned);
   await anna.getByRole('heading', { name: /^Merged into/ }).waitFor();
   await anna.getByRole('button', { name: 'Open my meeting' }).click();

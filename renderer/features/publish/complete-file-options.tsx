@@ -23,7 +23,7 @@ export function CompleteFileOptions(props: {
   };
   return (
     <div className={styles.meaning}>
-      {props.format === 'quorum' && !readOnly && (
+      {!readOnly && (
         <Switch
           label={t('publish.option.deleted')}
           description={t(props.omitDeleted ? 'publish.option.deletedOff' : 'publish.option.deletedOn')}

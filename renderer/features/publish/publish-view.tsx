@@ -100,7 +100,8 @@ function Publish(
   const { outgoing, choices, choose, pdfWished } = props;
   const { record, series } = outgoing;
   const { now, ownZone } = useServices();
-  const { omitDeleted = false } = choices.meeting;
+  // Asked for anew on each visit: the next file may be for somebody else.
+  const [omitDeleted, setOmitDeleted] = useState(true);
   const saving = useSave(series, omitDeleted);
   const withdrawConfidential = (): void => {
     if (choices.meeting.confidential) choose('meeting', { confidential: false });
@@ -144,8 +145,8 @@ function Publish(
   const printed = pdf.problem ? working.pdfOptions : pdf.options;
 
   const changes =
-    format === 'quorum' && omitDeleted
-      ? [t('publish.changed.without', { parts: t('publish.option.deleted') })]
+    !isRedacted(format) && !omitDeleted
+      ? [t('publish.changed.with', { parts: t('publish.option.deleted') })]
       : changedOptions(shown.outgoing.record, format, options, paper);
 
   useWishedPdf(pdfWished, pdf, props.onPdfAnswered, () => void save('pdf', pdf.options));
@@ -200,11 +201,7 @@ function Publish(
                 choose={choose}
               />
             ) : (
-              <CompleteFileOptions
-                format={format}
-                omitDeleted={omitDeleted}
-                onOmitDeleted={(omit) => choose('meeting', { omitDeleted: omit })}
-              />
+              <CompleteFileOptions format={format} omitDeleted={omitDeleted} onOmitDeleted={setOmitDeleted} />
             )}
           </details>
           {changes.length > 0 && <p className={styles.changes}>{changes.join(' · ')}</p>}

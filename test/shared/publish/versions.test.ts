@@ -573,6 +573,21 @@ describe('quorum convert', () => {
     );
   });
 
+  test('writes a deleted confidential item of a version into a Quorum file only when asked', async () => {
+    const doc = meeting();
+    write(doc, FIRST, SALARY);
+    for (const { id } of [FIRST, SECOND]) editItem(doc, id, { confidential: true });
+    publish(doc);
+    removeItem(doc, FIRST.id);
+    const versions = async (args: string): Promise<string> => {
+      const read = readBundle(await convert(readRecord(doc), args));
+      return read.ok ? stored(read.value.record) : '';
+    };
+    expect(await versions('out.quorum')).not.toContain('52,000');
+    expect(await versions('out.quorum --deleted-text')).toContain('52,000');
+    await expect(versions('out.pdf --deleted-text')).rejects.toThrow('is for json and quorum');
+  });
+
   test('keeps a version’s logo through a Quorum file', async () => {
     const png =
       'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
