@@ -22,11 +22,16 @@ export function eraseCopies(doc: Y.Doc): void {
     if (dismissed && !isRemoved(dismissed)) markRemoved(dismissed);
   }
   for (const { entity, text } of allTexts(doc)) if (!isRemoved(entity)) eraseVotedWordings(text);
+  removeHiddenFiles(doc);
+  eraseCommentCopies(doc);
+}
+
+/** Removes the files of pictures that no text shows any more. To be called in a transaction. */
+export function removeHiddenFiles(doc: Y.Doc): void {
   for (const id of hiddenFiles(doc, readMeeting(doc))) {
     const file = entityOf(doc, 'attachments', id);
     if (file) markRemoved(file);
   }
-  eraseCommentCopies(doc);
 }
 
 /** The motion still says that its wording changed after the vote. */

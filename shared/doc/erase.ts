@@ -5,10 +5,10 @@ import * as Y from 'yjs';
 import type { Instant } from '../domain/time.ts';
 import { purgeLateCopies } from '../text/crdt/purge.ts';
 import { eraseLateQuotes } from './comments/erase-comments.ts';
-import { eraseCopies } from './erase-copies.ts';
+import { eraseCopies, removeHiddenFiles } from './erase-copies.ts';
 import { repeatErasure } from './erasures.ts';
 import { PURGE } from './origins.ts';
-import { purgeDeletedText } from './purge.ts';
+import { endUndo, purgeDeletedText } from './purge.ts';
 import { isRemoved } from './removal.ts';
 import { erasuresOf } from './schema.ts';
 import { allTexts } from './texts.ts';
@@ -27,6 +27,17 @@ export function eraseDeletedText(doc: Y.Doc, at: Instant): boolean {
   return isThorough && isClean;
 }
 
+/**
+ * Takes out what was deleted while a meeting was private: hidden text, and the content of removed entities. The meeting reads
+ * the same afterwards. What a series derived stays, since other devices have it under the same ids and may still use it.
+ */
+export function eraseBeforeSharing(doc: Y.Doc): void {
+  if (checkVersion(doc) !== 'current') return;
+  doc.transact(() => removeHiddenFiles(doc), PURGE);
+  erase(doc, false, true);
+  endUndo(doc);
+}
+
 /** Edits that were made before their writer heard of an erasure carry copies of the words beside them. This erases those too. */
 export function finishErasure(doc: Y.Doc): void {
   if (erasuresOf(doc).length === 0 || checkVersion(doc) !== 'current') return;
@@ -37,11 +48,11 @@ export function finishErasure(doc: Y.Doc): void {
   }, PURGE);
 }
 
-function erase(doc: Y.Doc, isThorough: boolean): boolean {
+function erase(doc: Y.Doc, isThorough: boolean, keepsDerived = false): boolean {
   purgeDeletedText(doc, () => true, isThorough);
   // On a copy, because withholding leaves a text unfit to use.
   const copy = decode(Y.encodeStateAsUpdate(doc));
-  const isClean = withholdDeleted(copy, doc, { inShownTexts: isThorough });
+  const isClean = withholdDeleted(copy, doc, { inShownTexts: isThorough, keepsDerived });
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(copy, Y.encodeStateVector(doc)), PURGE);
   return isClean;
 }

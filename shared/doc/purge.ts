@@ -28,14 +28,21 @@ export function purgeDeletedText(
   }, PURGE);
 }
 
+/** Empties the undo stacks of a document, which keep what was deleted or overwritten in its bytes. */
+export function endUndo(doc: Y.Doc): void {
+  doc.transact(({ meta }) => meta.set(endUndo, true), PURGE);
+}
+
 /** A step whose deletion was purged would take back its new words without bringing back the old: undo ends there. */
 export function endUndoAtPurge(manager: Y.UndoManager): void {
   const { doc } = manager;
-  erasuresOf(doc).observe(() => {
+  const forget = (): void => {
     manager.clear();
     doc.once('afterAllTransactions', () => collectDeleted(doc));
-  });
+  };
+  erasuresOf(doc).observe(forget);
   doc.on('afterTransaction', (transaction: Y.Transaction) => {
+    if (transaction.meta.has(endUndo)) return forget();
     if (transaction.local && transaction.origin !== PURGE && transaction.origin !== EXPIRED) return;
     Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
       const { id } = struct;

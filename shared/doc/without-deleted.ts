@@ -1,8 +1,8 @@
 // A meeting's history without what was deleted from it, for a file that still merges (RULES.md, D131 and D132).
 
 import * as Y from 'yjs';
-import { entriesOf } from '../crdt/internals.ts';
-import { SEED } from '../crdt/ranks.ts';
+import { entriesOf, writerOf } from '../crdt/internals.ts';
+import { isDerivedClient, SEED } from '../crdt/ranks.ts';
 import { foldName } from '../domain/people/person-search.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
@@ -38,7 +38,7 @@ export const STRUCTURE = [
   // A withdrawn version's number stays taken.
   'number',
   ...[REMOVED, 'order', 'day', 'block', 'parent', 'kind', 'state', 'confidential'],
-  ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom', 'anchor'],
+  ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom', 'anchor', 'topic'],
   ...[FLOOR, SHOWN, KEPT, STANDING],
 ];
 /** These are also hidden with what they belong to (D43). */
@@ -62,29 +62,48 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
 }
 
 /** Deletes from a purged `copy` all that `doc` does not show. False where something cannot be taken out. */
-export function withholdDeleted(copy: Y.Doc, doc: Y.Doc, { inShownTexts = true } = {}): boolean {
+export function withholdDeleted(
+  copy: Y.Doc,
+  doc: Y.Doc,
+  { inShownTexts = true, keepsDerived = false } = {},
+): boolean {
   const { json, ids, values } = shownBy(doc);
   const isShown = (value: string): boolean => values.has(value);
   const folded = foldName(json);
-  deleteCoveredValues(metaOf(copy), META_FIELDS);
+  if (!keepsDerived) deleteCoveredValues(metaOf(copy), META_FIELDS);
   const outcomes = copy.transact((transaction) =>
     entitiesOf(copy).flatMap(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
-      const texts = textFieldsOf(root, entity).flatMap((field) => fragment(entity.get(field)) ?? []);
+      const isKept = (field: string): boolean =>
+        keepsDerived && isDerivedClient(writerOf(entity, field) ?? 0);
+      const texts = textFieldsOf(root, entity)
+        // A series derives an item's minutes empty.
+        .filter((field) => field === 'minutes' || !isKept(field))
+        .flatMap((field) => fragment(entity.get(field)) ?? []);
       const withheld = (isGone || inShownTexts ? texts : []).map((text) =>
         withholdText(transaction, text, isGone ? null : isShown),
       );
       // The name under which somebody was added.
       const addedAs = entity.get('addedAs');
-      if (NAMED.includes(root) && typeof addedAs === 'string' && !folded.includes(addedAs))
+      if (
+        NAMED.includes(root) &&
+        !isKept('addedAs') &&
+        typeof addedAs === 'string' &&
+        !folded.includes(addedAs)
+      )
         entity.delete('addedAs');
       for (const [field, value] of [...entity])
-        if (isGone && !STRUCTURE.includes(field.replace(SEED, '')) && !(value instanceof Y.AbstractType))
+        if (
+          isGone &&
+          !STRUCTURE.includes(field.replace(SEED, '')) &&
+          !(value instanceof Y.AbstractType || isKept(field))
+        )
           entity.delete(field);
-      deleteCoveredValues(
-        entity,
-        VALUE_FIELDS[root].filter((field) => !STRUCTURE.includes(field)),
-      );
+      if (!keepsDerived)
+        deleteCoveredValues(
+          entity,
+          VALUE_FIELDS[root].filter((field) => !STRUCTURE.includes(field)),
+        );
       // Yjs keeps the key of a deleted entry, and a ticket is a key.
       const tickets = entity.get('tickets');
       return [...withheld, !(tickets instanceof Y.Map) || [...entriesOf(tickets).keys()].every(isShown)];

@@ -116,6 +116,8 @@ export const ROOM_MEMORY = fields({
   onlyCopies: maybe(FILES),
   /** Changes arrived in the background since the meeting was last open. */
   unseen: maybe<boolean>(v.literal(true)),
+  /** The deletions whose text this device never had. They are not offered here. */
+  unseenDeletions: maybe(STRINGS),
   /** The meeting is not shared yet, and waits to join the shared series of this other meeting. */
   follows: maybe(ID as Schema<MeetingId>),
   /** The meeting was left together with its series, which has this owner. It comes back with the series. */

@@ -22,6 +22,7 @@ import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import { type OpenReplica, openReplica } from './replica.ts';
 import type { SyncHub } from './sync-hub.ts';
+import { noteUnseenDeletions } from './unseen-deletions.ts';
 
 export interface BackgroundContext {
   readonly hub: SyncHub;
@@ -84,6 +85,7 @@ async function exchange(
   off.add(() => doc.off('update', onUpdate));
   off.add(mirror.dispose);
   off.add(files.dispose);
+  off.add(noteUnseenDeletions(hub.library.settings, stored, replica, pass.room));
   off.add(
     files.connect((parts) =>
       createExchange({ way: replica.files, device: me().device, now: () => performance.now(), ...parts }),

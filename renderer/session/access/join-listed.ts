@@ -1,6 +1,8 @@
 // Joins the meetings that the log of a series lists.
 
 import { bytesToHex } from '@noble/hashes/utils.js';
+import type * as Y from 'yjs';
+import { eraseBeforeSharing } from '../../../shared/doc/erase.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -33,13 +35,17 @@ export interface Listing {
 const BATCH = { first: 4, most: 64 } as const;
 
 /** Text deleted while a meeting was private must not travel with it. False when that could not be ensured. */
-async function purgeStored(library: SyncHub['library'], id: MeetingId): Promise<boolean> {
+async function purgeStored(
+  library: SyncHub['library'],
+  id: MeetingId,
+  purge: (doc: Y.Doc) => void,
+): Promise<boolean> {
   const opened = await library.open(id);
   if (!opened.ok) return false;
   const { doc } = opened.value;
   try {
     if (checkVersion(doc) === 'older') upgrade(doc);
-    purgeDeletedText(doc);
+    purge(doc);
     return (await opened.value.settled()).state !== 'failed';
   } finally {
     await opened.value.close();
@@ -78,8 +84,10 @@ export async function joinListed(
   async function mayJoin(entry: SeriesEntry): Promise<boolean> {
     const { meeting, access } = entry;
     const { room, follows, leftSeriesOf } = all.get(meeting) ?? NO_ROOM;
-    if (follows) return isInSeries(all.get(follows)?.room, series) && purgeStored(library, meeting);
-    if (leftSeriesOf && owners.has(leftSeriesOf)) return purgeStored(library, meeting);
+    if (follows)
+      return isInSeries(all.get(follows)?.room, series) && purgeStored(library, meeting, eraseBeforeSharing);
+    // The others may have gone on writing in an item that was removed here.
+    if (leftSeriesOf && owners.has(leftSeriesOf)) return purgeStored(library, meeting, purgeDeletedText);
     if (taken.has(nameOf(entry))) return false;
     if (room?.ended && room.lostSeries) return wasOwned(room.invite);
     // After a split, the user has opened the other group's link.

@@ -6,13 +6,21 @@ import type * as Y from 'yjs';
 import { writerOf } from '../../crdt/internals.ts';
 import type { ItemId } from '../../domain/ids.ts';
 import { isCount } from '../../text/crdt/char-ids.ts';
-import { type Deletion, hiddenLines, LEAF, shownLines } from '../../text/crdt/deletion.ts';
+import {
+  type Deletion,
+  hiddenLines,
+  isRecordOf,
+  LEAF,
+  segmentsOf,
+  shownLines,
+} from '../../text/crdt/deletion.ts';
 import type { Line, SharedText } from '../../text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../text/crdt/read/text-index.ts';
 import { isRemoved } from '../removal.ts';
 import { entityOf, largeDeletionsOf, REMOVED } from '../schema.ts';
 import { allTexts, fragment, itemText } from '../texts.ts';
 import { fieldOf } from '../values.ts';
+import type { Clocks } from '../written-since.ts';
 
 const MANY_LINES = 6;
 const MANY_LETTERS = 1_000;
@@ -87,6 +95,22 @@ export function linesOfItems(doc: Y.Doc, items: readonly ItemId[]): Line[] {
   return items
     .flatMap((id) => (['prep', 'minutes'] as const).flatMap((field) => itemText(doc, id, field) ?? []))
     .flatMap((each) => layoutOf(each).lines);
+}
+
+/** Whether a copy at these clocks had any of the words that a deletion hides. For pictures alone, whether it had anything. */
+export function hadText(doc: Y.Doc, id: string, clocks: Clocks): boolean {
+  const note = readNote(doc, id);
+  if (!note) return true;
+  const text = textOfNote(doc, note);
+  const hidden = text
+    ? segmentsOf(indexOf(text))
+        .flatMap(({ spans }) => spans)
+        .filter(({ hiddenBy }) => hiddenBy.some((edit) => isRecordOf(note, edit)))
+    : linesOfItems(doc, removedItems(doc, note)).flatMap(({ spans }) => spans);
+  const words = hidden.filter((span) => span.text.trim() !== '');
+  return words.length === 0
+    ? clocks.size > 0
+    : words.some(({ client, clock }) => clock < (clocks.get(client) ?? 0));
 }
 
 /** Reads the meeting's lines when they are first needed, and once for any number of notes. */

@@ -4,11 +4,13 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { debounce } from '../../../../shared/base/debounce.ts';
 import { createDisposer } from '../../../../shared/base/disposer.ts';
+import { checkDocument } from '../../../../shared/doc/check-document.ts';
+import { eraseBeforeSharing } from '../../../../shared/doc/erase.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { Host } from '../../../platform/host.ts';
 import type { RelayService } from '../../access/relay-service.ts';
 import type { ReplicaOptions } from '../../access/replica.ts';
-import { sameInvite, sameRelays } from '../../library/rooms/room-memory.ts';
+import { isReadOnly, sameInvite, sameRelays } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
 import type { Caret, MeetingSync, Room } from '../../sync-types.ts';
 import { whenIdle } from '../../when-idle.ts';
@@ -63,6 +65,13 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
   let leaving: Promise<void> = Promise.resolve();
   let failure = '';
   const retry = debounce(settle, AGAIN_AFTER);
+  off.add(
+    room.subscribe(({ room: next }, before) => {
+      const { doc } = source.stored;
+      const isFirstShare = next && !before.room && !next.guest && !isReadOnly(next);
+      if (isFirstShare && checkDocument(doc).length === 0) eraseBeforeSharing(doc);
+    }),
+  );
 
   function wanted(): Room | null {
     const { room: current } = room.getState();

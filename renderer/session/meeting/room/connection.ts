@@ -11,6 +11,7 @@ import type { RemotePeer } from '../../../sync/transport.ts';
 import { lacksRefusedChanges } from '../../access/refused-changes.ts';
 import type { ReplicaOptions } from '../../access/replica.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
+import { noteUnseenDeletions } from '../../access/unseen-deletions.ts';
 import type { FollowedFiles } from '../../library/files/files.ts';
 import { isOwnEdit } from '../../library/rooms/unsent.ts';
 import type { Merge } from '../../sync-types.ts';
@@ -111,6 +112,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     beforeMerge: options.beforeMerge,
     onMerge: options.onMerge,
   });
+  const offUnseen = hub && noteUnseenDeletions(hub.library.settings, source.stored, transport, source.room);
   const offHeard = transport.state.subscribe(({ peers }) => presence.setHeard(peers.length > 0));
   const onUpdate = (_: Uint8Array, origin: unknown, __: Y.Doc, { local }: Y.Transaction): void => {
     if (isOwnEdit(origin, local)) presence.noteEdit();
@@ -133,6 +135,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       doc.off('update', onUpdate);
       offHeard();
       offMerges();
+      offUnseen?.();
       offFiles();
       offClock();
       size.dispose();

@@ -9,6 +9,8 @@ import { largeDeletionsOf } from '../../../../shared/doc/schema.ts';
 import { readWriters, type Writer } from '../../../../shared/doc/writers.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { sameValue } from '../../../../shared/text/flatten.ts';
+import { isJustUnseen } from '../../access/unseen-deletions.ts';
+import { useServices } from '../../services.tsx';
 import { whenIdle } from '../../when-idle.ts';
 import { useOpenMeeting } from '../meeting-context.tsx';
 
@@ -19,11 +21,21 @@ export interface NamedDeletion extends LargeDeletion {
 const LOOK_MS = 1_000;
 const MOST_NAMED = 3;
 
-/** The deletions that can be restored: all, or the large ones that `isWanted` picks, which must keep its identity between renders. */
+/** The deletions that this device can offer: all, or the large ones that `isWanted` picks, which must keep its identity between renders. */
 export function useLargeDeletions(
   isWanted?: (id: string, by: Writer | undefined) => boolean,
 ): readonly NamedDeletion[] {
-  const { doc } = useOpenMeeting();
+  const { id: meeting, doc } = useOpenMeeting();
+  const { settings } = useServices().library;
+  /** `null` until it has been read. */
+  const [unseen, setUnseen] = useState<readonly string[] | null>(null);
+  useEffect(
+    () =>
+      settings.watch(`room:${meeting}`, ({ unseenDeletions: ids = [] }) =>
+        setUnseen((known) => (sameValue(known, ids) ? known : ids)),
+      ),
+    [settings, meeting],
+  );
   const [deletions, setDeletions] = useState<readonly NamedDeletion[]>([]);
   useEffect(() => {
     const notes = largeDeletionsOf(doc);
@@ -35,6 +47,7 @@ export function useLargeDeletions(
       doc.off('update', lookSoon);
       const writers = readWriters(doc);
       const watch = (id: string, client: number): boolean => {
+        if (!unseen || unseen.includes(id) || isJustUnseen(doc, id)) return false;
         const matters = isWanted?.(id, writers.get(client)) ?? true;
         if (matters) doc.on('update', lookSoon);
         return matters;
@@ -56,7 +69,7 @@ export function useLargeDeletions(
       doc.off('update', lookSoon);
       lookSoon.cancel();
     };
-  }, [doc, isWanted]);
+  }, [doc, isWanted, unseen]);
   return deletions;
 }
 
