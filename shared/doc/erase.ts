@@ -4,7 +4,7 @@
 import * as Y from 'yjs';
 import type { Instant } from '../domain/time.ts';
 import { purgeLateCopies } from '../text/crdt/purge.ts';
-import { eraseLateQuotes } from './comments/erase-comments.ts';
+import { eraseCommentCopies, eraseLateQuotes } from './comments/erase-comments.ts';
 import { eraseCopies, removeHiddenFiles } from './erase-copies.ts';
 import { repeatErasure } from './erasures.ts';
 import { PURGE } from './origins.ts';
@@ -28,12 +28,16 @@ export function eraseDeletedText(doc: Y.Doc, at: Instant): boolean {
 }
 
 /**
- * Takes out what was deleted while a meeting was private: hidden text, and the content of removed entities. The meeting reads
- * the same afterwards. What a series derived stays, since other devices have it under the same ids and may still use it.
+ * Takes out what was deleted while a meeting was private: hidden text, its quotations in comments, and the content of removed
+ * entities. The meeting reads the same afterwards. What a series derived stays, since other devices have it under the same
+ * ids and may still use it.
  */
 export function eraseBeforeSharing(doc: Y.Doc): void {
   if (checkVersion(doc) !== 'current') return;
-  doc.transact(() => removeHiddenFiles(doc), PURGE);
+  doc.transact(() => {
+    removeHiddenFiles(doc);
+    eraseCommentCopies(doc);
+  }, PURGE);
   erase(doc, false, true);
   endUndo(doc);
 }
