@@ -25,6 +25,9 @@ export interface Choices {
   readonly meeting: SettingValue<'publish.meeting.'> & { readonly confidential?: boolean };
 }
 
+/** Whether a JSON or Quorum file leaves out deleted text, until the user asks for it. */
+export const OMITS_DELETED: boolean = true;
+
 export function hasBegun(record: MeetingRecord): boolean {
   // A note from between meetings is there before this one begins.
   const hasNotes = record.review?.tasks.some(({ notes }) => notes?.some(({ from }) => from !== 'list'));

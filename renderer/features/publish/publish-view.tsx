@@ -18,7 +18,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { changedOptions } from './changed-options.ts';
-import { type Choices, optionsOf } from './choices.ts';
+import { type Choices, OMITS_DELETED, optionsOf } from './choices.ts';
 import { CompleteFileOptions } from './complete-file-options.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { CopyWarnings } from './copy-warnings.tsx';
@@ -101,7 +101,7 @@ function Publish(
   const { record, series } = outgoing;
   const { now, ownZone } = useServices();
   // Asked for anew on each visit: the next file may be for somebody else.
-  const [omitDeleted, setOmitDeleted] = useState(true);
+  const [omitDeleted, setOmitDeleted] = useState(OMITS_DELETED);
   const saving = useSave(series, omitDeleted);
   const withdrawConfidential = (): void => {
     if (choices.meeting.confidential) choose('meeting', { confidential: false });
