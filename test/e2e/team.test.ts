@@ -197,7 +197,8 @@ describe('a distributed team', () => {
     await ana.getByRole('link', { name: 'Summer review', exact: true }).click();
     await openView(ana, 'Actions');
     await ana.getByText('book the larger room').first().waitFor();
-    expect(await ana.getByText('order the sandwiches').count()).toBe(0);
+    // The tick was made on Home, so this meeting's review reports it.
+    await ana.getByRole('checkbox', { name: /^Done: order the sandwiches/, checked: true }).waitFor();
     await expect.poll(() => storedText(ana)).toContain('Planned on the train.');
     expect(await storedText(ana)).not.toContain('second thought');
     await go(ben, next);

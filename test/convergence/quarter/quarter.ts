@@ -264,8 +264,9 @@ export class Quarter {
     const { services } = chair;
     const plan = chair.registers().series[0]?.plan;
     if (!plan || plan.skipped.includes(present(DATES[this.#next]))) return;
-    const open = await during(this.#look(chair, id));
-    if (!open) return;
+    const first = await during(this.#look(chair, id));
+    if (!first) return;
+    let open = first;
     const items = () => agendaItems(open.meeting.getState().days).map((each) => each.id);
     const live = () => present(deriveRun(open.meeting.getState().run).item);
     const press = (told: string, minutes: number, act: () => unknown) => {
@@ -287,6 +288,8 @@ export class Quarter {
       if (theirs && chance(70)) await this.#edit(colleague, theirs, chance(50) ? takeNote : assign);
     });
     await this.#step(async () => {
+      // The chair may have left to reword the standing agenda.
+      open = present(await this.#look(chair, id));
       for (const to of items().slice(items().indexOf(live()) + 1, between(2, 5))) {
         const from = live();
         if (chance(25) && !hasMinutes(open.doc, from))
