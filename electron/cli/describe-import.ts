@@ -60,8 +60,8 @@ export function describeImport(record: MeetingRecord, report: FidelityReport | n
 }
 
 const REMEDIES: Partial<Record<FindingKind, string>> = {
-  'no-date': " Today's date was used; give the right one with --date YYYY-MM-DD.",
-  'date-order': ' It was read day first; choose with --date-order dmy or mdy.',
+  'no-date': ' None is printed; give it with --date YYYY-MM-DD.',
+  'date-order': ' It was kept as words; choose with --date-order dmy or mdy.',
 };
 
 /** Of findings for one reason, the first is quoted and the others are given by line. */

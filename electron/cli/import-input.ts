@@ -1,4 +1,8 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { addDays } from '../../shared/domain/calendar/zones.ts';
+import type { MeetingRecord } from '../../shared/domain/meeting.ts';
+import { statedDate } from '../../shared/domain/run/held-dates.ts';
+import type { CalendarDate } from '../../shared/domain/time.ts';
 import { inEnglish, message } from '../../shared/i18n/message.ts';
 import { type PackedDocument, unpackDocuments } from '../../shared/import/formats/zip-documents.ts';
 import { importFile } from '../../shared/import/import-file.ts';
@@ -37,16 +41,25 @@ export async function importInput(
   const { earlier = [], ...newest } = opened.value;
   const kept = earlier.length === 0 && keptSource(newest, document.bytes);
   const source = kept ? { ...document, bytes: kept } : undefined;
-  const all = [newest, ...earlier];
   const { date } = options;
+  const all = [date ? { ...newest, record: withDate(newest.record, date) } : newest, ...earlier];
   const chosen = date ? all.find(({ record }) => record.days.some((day) => day.date === date)) : newest;
   const dates =
     all
       .slice(0, 10)
-      .map(({ record }) => record.days[0]?.date ?? 'no date')
+      .map(({ record }) => statedDate(record.days[0]) ?? 'no date')
       .join(', ') + (all.length > 10 ? ', ...' : '');
   if (!chosen) return fail({ message: `No meeting in this file is on ${date}. It has: ${dates}` });
   if (date || earlier.length === 0) return ok({ ...newest, ...chosen, source });
   const notice = `This file has ${all.length} meetings (${dates}). The newest was converted; choose another with --date.\n`;
   return ok({ ...newest, notice });
+}
+
+/** Dates a meeting whose days are all undated, as one that an earlier `convert` saved. */
+function withDate(record: MeetingRecord, first: CalendarDate): MeetingRecord {
+  if (!record.days.every(({ undated }) => undated)) return record;
+  return {
+    ...record,
+    days: record.days.map(({ undated: _, ...day }, i) => ({ ...day, date: addDays(first, i) })),
+  };
 }

@@ -133,6 +133,8 @@ export interface Person extends Markable {
 export interface Day<I extends AgendaItem = AgendaItem> extends Markable {
   readonly id: DayId;
   readonly date: CalendarDate;
+  /** Nobody stated the date, so `date` is a stand-in that is never printed. Setting a date clears this. */
+  readonly undated?: boolean;
   readonly title: string;
   /** When the day was started without an agenda, as by Start now. An item's `start` at this time is no plan. */
   readonly unplannedStart?: TimeOfDay;

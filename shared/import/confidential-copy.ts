@@ -118,7 +118,7 @@ function withItems(
   return withOutcomes(
     days,
     items,
-    wallTime(meta.createdAt, meta.timeZone ?? ('UTC' as TimeZone)).date,
+    { date: wallTime(meta.createdAt, meta.timeZone ?? ('UTC' as TimeZone)).date, undated: true },
     newId,
   );
 }

@@ -13,7 +13,7 @@ import { holdersOf } from './layout/roles.ts';
 import { amendmentsTable, approvedNotes, standingNotes } from './layout/standing.ts';
 import { placeSummary } from './layout/summary-place.ts';
 import { linkBlocks } from './layout/tickets.ts';
-import { meetingDates, stampWords } from './layout/times.ts';
+import { meetingDates, stampedStatus } from './layout/times.ts';
 import { hasMinutes, isExtract, MAX_FOOTER } from './publish-options.ts';
 import type { Copy } from './redact.ts';
 
@@ -36,10 +36,7 @@ export function layOut(copy: Copy, context: Context = createContext(copy)): Prin
     ...(copy.isConfidential && { classification: t('confidential') }),
     description: words(' · ', status, subtitle),
     authors: holdersOf('note-taker', context),
-    masthead: [
-      unlessTitle(copy.record.meta.series, context),
-      `${status}, ${stampWords(options.now, copy.zone, copy.locale, copy.hours)}`,
-    ],
+    masthead: [unlessTitle(copy.record.meta.series, context), stampedStatus(context, copy.hours)],
     logo: options.logo?.startsWith('data:image/')
       ? { type: 'image', src: options.logo, alt: t('logo'), width: null }
       : null,

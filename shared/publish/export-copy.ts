@@ -2,11 +2,13 @@
 
 import { strToU8 } from 'fflate';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
+import { statedDate } from '../domain/run/held-dates.ts';
+import { message } from '../i18n/message.ts';
 import { layOut } from './build-printable.ts';
 import { writeIcs } from './calendar/write-ics.ts';
 import { datedName } from './dated-name.ts';
 import { extensionOf, type FormatId, isRedacted, LAID_OUT, type RedactedFormat } from './export-formats.ts';
-import { type Exported, type ExportWarning, namedOnly } from './exported.ts';
+import { ExportError, type Exported, type ExportWarning, namedOnly } from './exported.ts';
 import { bytesOfAddress } from './images.ts';
 import { type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
@@ -87,7 +89,11 @@ const WRITERS: Readonly<Record<RedactedFormat, FormatWriter>> = {
     isExtract(copy.options.what)
       ? { bytes: strToU8(summarize(copy).markdown), warnings: [] }
       : { bytes: strToU8(writeMarkdown(copy)), warnings: namedOnly(copy.pictures) },
-  ics: text(writeIcs),
+  ics: text((copy) => {
+    if (copy.record.days.some(({ undated }) => undated))
+      throw new ExportError(message('publish.error.noDate'));
+    return writeIcs(copy);
+  }),
   csv: text(writeTable),
   eml: async (copy, host, pdfName) => {
     const { bytes, warnings } = await pdf(copy, host);
@@ -133,7 +139,7 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
     ({ id }) => !isRedacted(format) || days === null || days.includes(id),
   );
   const parts = [
-    datedName(record.meta.title, first?.date, t('untitledMeeting')),
+    datedName(record.meta.title, statedDate(first), t('untitledMeeting')),
     language === 'en' ? content : t(content),
     hasMinutes(what) && versionInName(record, what, isRedacted(format), t),
     (isRedacted(format)

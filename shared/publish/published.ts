@@ -85,8 +85,8 @@ export function sealRecord({ meta, people, days, attendance, run, lateMarks = []
   const present = people
     .filter(({ kind }) => kind !== 'named')
     .map(({ name, kind, organisation, role, apology }) => [name, kind, organisation, role, apology]);
-  const agenda = days.map(({ date, title, blocks }) => ({
-    date,
+  const agenda = days.map(({ date, undated, title, blocks }) => ({
+    date: undated ? null : date,
     title,
     blocks: blocks.map(({ confidential: _, ...block }) => ({ ...block, items: block.items.map(stored) })),
   }));

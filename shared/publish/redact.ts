@@ -91,6 +91,8 @@ export interface Copy {
     {
       readonly number: number;
       readonly date: CalendarDate;
+      /** `date` is a stand-in, and is not printed. */
+      readonly undated: boolean;
       readonly plan: DayPlan;
       readonly items: ReadonlySet<ItemId>;
     }
@@ -202,6 +204,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
           number: index + 1,
           items: new Set(agendaItems([day]).map(({ id }) => id)),
           date: stated[index]?.date ?? day.date,
+          undated: stated[index]?.undated === true,
           plan: plan(day, zone),
         },
       ]),

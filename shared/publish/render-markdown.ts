@@ -14,6 +14,7 @@ import type {
 } from '../domain/meeting.ts';
 import { numberedNames } from '../domain/people/namesakes.ts';
 import { planDay } from '../domain/plan/plan-times.ts';
+import { statedDate } from '../domain/run/held-dates.ts';
 import type { RunRole } from '../domain/run/run-event.ts';
 import { isEmptyText } from './cut-record.ts';
 import { timesTable } from './layout/annex.ts';
@@ -21,7 +22,7 @@ import { textOf, textOfSpans } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { quorumLines } from './layout/quorum.ts';
 import { roleLine } from './layout/roles.ts';
-import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
+import { dateOf, dayTimes, isUndated, itemTimes, stampedStatus } from './layout/times.ts';
 import {
   confidentialWord,
   fieldList,
@@ -67,7 +68,10 @@ export function writeMarkdown(copy: Copy): string {
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
     fileNameOf: (id) => copy.pictures.find((file) => file.id === id)?.name ?? '',
-    dateOf: (day) => (options.what === 'minutes' && !options.actualTimes ? day.date : dateOf(day, context)),
+    dateOf: (day) => {
+      if (options.what === 'minutes' && !options.actualTimes) return statedDate(day);
+      return isUndated(day, context) ? undefined : dateOf(day, context);
+    },
     actualTimesOf: (item, day) => itemTimes(item, '', day, context),
     isOneDay: copy.days.size === 1,
     reviewOf: ({ id }) => (id === record.review?.item ? renderReview(context) : ''),
@@ -78,7 +82,7 @@ export function writeMarkdown(copy: Copy): string {
   const title = record.meta.title.trim() || 'Untitled meeting';
   const parts = [
     `<!-- quorum.meeting ${MEETING_MARKDOWN_VERSION} -->\n# ${fieldText(title)}`,
-    `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
+    `*${stampedStatus({ ...context, status: fieldText(copy.status) })}*`,
     renderFacts(context, scene),
     renderStanding(context),
     titled('## Ways to join', record.logistics.filter((way) => !isDetail(way)).map(renderWay)),
@@ -108,7 +112,7 @@ function titled(heading: string, lines: readonly string[]): string {
 
 function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
   const { meta, days } = context.record;
-  const dates = days.map(dateOf).sort();
+  const dates = days.flatMap((day) => dateOf(day) ?? []).sort();
   const [first = ''] = dates;
   const last = dates.at(-1) ?? '';
   const roleText = (role: RunRole): string => fieldText(textOfSpans(roleLine(role, context)));

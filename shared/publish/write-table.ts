@@ -5,6 +5,7 @@ import { type Cell, writeCsv } from '../domain/files/csv.ts';
 import type { ItemId } from '../domain/ids.ts';
 import { confidentialItems } from '../domain/plan/confidential.ts';
 import { collectRegisters, type RegisteredDecision } from '../domain/registers/registers.ts';
+import { statedDate } from '../domain/run/held-dates.ts';
 import { MINUTE } from '../domain/time.ts';
 import { motionFacts } from '../domain/voting/motion-words.ts';
 import { LINE_KINDS } from '../text/line-kinds.ts';
@@ -39,7 +40,8 @@ function attendanceRows(context: Context): Rows {
       : record.people.filter((person) => person.apology === null && isAwaited(person)).map(({ id }) => id),
   );
   const open = new Set(withoutConfidential(record).people.map(({ id }) => id));
-  const planned = record.days.length > 0 ? record.days : [{ date: null }];
+  const planned =
+    record.days.length > 0 ? record.days.map((day) => ({ date: statedDate(day) ?? null })) : [{ date: null }];
   const days = sittings.length > 0 ? sittings : planned.map(({ date }) => ({ date, attended: null }));
   const rows = days.flatMap(({ date, attended }) =>
     record.people.flatMap(({ id, kind, name, organisation, role, apology, remark }) => {

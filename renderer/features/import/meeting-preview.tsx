@@ -36,7 +36,7 @@ export function MeetingPreview(props: {
           )
         );
       })}
-      <RecordOutline record={record} isDated={props.isDated} />
+      <RecordOutline record={record} isDated={props.isDated && !record.days.some(({ undated }) => undated)} />
     </>
   );
 }

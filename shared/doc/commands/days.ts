@@ -24,7 +24,8 @@ export function addDay(
 }
 
 export function editDay(doc: Y.Doc, id: DayId, patch: Partial<Omit<Day, 'id' | 'blocks'>>): boolean {
-  return editEntity(doc, 'days', id, patch);
+  const isDated = patch.date && findDay(readMeeting(doc), canonicalId(doc, 'days', id))?.undated;
+  return editEntity(doc, 'days', id, isDated ? { undated: false, ...patch } : patch);
 }
 
 /** Removes the day with all that is shown in it. */

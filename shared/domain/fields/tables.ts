@@ -66,6 +66,7 @@ export const DAY: Table<Omit<Entity.Day, 'blocks'>> = {
   date: { ...VALUE, ...ONCE, type: 'date', default: '' as CalendarDate, compared: 'name' },
   title: { ...TEXT, compared: 'common.title' },
   confidential: MARK,
+  undated: { ...MARK, ...ONCE },
   unplannedStart: { ...OPTIONAL, ...ONCE, type: 'time' },
 };
 

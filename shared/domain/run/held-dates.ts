@@ -67,7 +67,7 @@ function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, isLegacy
   };
 }
 
-/** Its days in their planned order, each with its real date. `ownZone` is for a meeting that has no zone. */
+/** Its days in their planned order, each with its real date; the timer also dates an undated one. `ownZone` is for a meeting that has no zone. */
 export function daysAsHeld<D extends Day>(
   meeting: Timed<D>,
   ownZone?: TimeZone,
@@ -75,7 +75,12 @@ export function daysAsHeld<D extends Day>(
 ): readonly D[] {
   if (meeting.run.length === 0) return meeting.days;
   const dateOf = readDates(meeting, ownZone, isLegacy);
-  return meeting.days.map((day) => (dateOf(day) === day.date ? day : { ...day, date: dateOf(day) }));
+  const isTimed = ({ id }: Day): boolean =>
+    heldTimes(meeting.days, deriveRun(meeting.run), 'UTC' as TimeZone).has(id);
+  return meeting.days.map((day) => {
+    if (day.undated && isTimed(day)) return { ...day, date: dateOf(day), undated: false };
+    return dateOf(day) === day.date ? day : { ...day, date: dateOf(day) };
+  });
 }
 
 /** For lists. A meeting without a zone is read by this computer's clocks, as its minutes are. */
@@ -108,10 +113,15 @@ export function heldEarlierOn(meeting: Timed<Day>, item: ItemId, now: Instant): 
   return date && date < wallTime(now, listedZone(meeting)).date ? date : undefined;
 }
 
+/** `undefined` for a day whose date is a stand-in. */
+export function statedDate(day: Pick<Day, 'date' | 'undated'> | undefined): CalendarDate | undefined {
+  return day?.undated ? undefined : day?.date;
+}
+
 export function datesOfMeeting(meeting: Timed<Day>): MeetingDates {
   const { days, run } = meeting;
-  const dates = daysAsHeld(meeting, listedZone(meeting)).map(({ date }) => date);
-  const [planned, plannedEnd] = [days[0]?.date, days.at(-1)?.date];
+  const dates = daysAsHeld(meeting, listedZone(meeting)).flatMap((day) => statedDate(day) ?? []);
+  const [planned, plannedEnd] = [statedDate(days[0]), statedDate(days.at(-1))];
   const firstDay = dates.toSorted()[0] ?? null;
   // Trying the timer early does not put a meeting into the past.
   if (plannedEnd && !isMeetingOver(days, deriveRun(run))) dates.push(plannedEnd);

@@ -73,5 +73,5 @@ function dateToKeep(
           ?.filter((kind) => kind !== 'text')
           .join() === 'date';
   if (!only || second || lines.some(isMeant)) return undefined;
-  return only.report.findings.some(({ kind }) => kind === 'no-date') ? null : only.record.days[0]?.date;
+  return only.record.days[0]?.undated ? null : only.record.days[0]?.date;
 }

@@ -7,7 +7,7 @@ import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
-import { calendarDate } from '../../grammar/dates.ts';
+import { calendarDate, findDates } from '../../grammar/dates.ts';
 import { markerOf } from '../../grammar/markers.ts';
 import { message } from '../../i18n/message.ts';
 import type { Correction } from '../corrections/corrections.ts';
@@ -88,7 +88,13 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const dates = corrected.first ? { ...read, ...corrected } : read;
   if (corrected.first && agenda[0]?.label) agenda[0].label = { ...agenda[0].label, date: null, number: 1 };
   const given = dates.first ?? firstLabelled(agenda, placed) ?? options.date;
-  const guess = given || keptDate === null ? undefined : fallbackDate(stated, placed);
+  // No other date stands in for the meeting's own, even if that one is ambiguous.
+  const isAmbiguous =
+    !given &&
+    [placed.title, ...linesOfZone(parts, 'date').map(({ text }) => text)].some((text) =>
+      findDates(text).some((date) => resolve(date).ambiguous),
+    );
+  const guess = given || isAmbiguous || keptDate === null ? undefined : fallbackDate(stated, placed);
   const found = keptDate === undefined ? (given ?? guess?.date ?? null) : keptDate;
   const firstDay = corrected.first ?? found;
   if (options.corrections && found && !corrected.first) report.assign('date', linesOfDate(placed, found));
@@ -101,7 +107,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const isByName = !isMinutes({ ...placed, fileName: '' }, from <= today);
   const doubt = !isRecord || page.isOwn ? undefined : isByName ? report.hint : report.find;
   const printed = page.isOwn ? new Map<string, string>() : undefined;
-  const text = { newId, report, people, from, resolve, isMinutes: isRecord, doubt, printed };
+  const text = { newId, report, people, from: firstDay, resolve, isMinutes: isRecord, doubt, printed };
   const moderators = pageModerators(parts, report).map(people.fullName);
   if (page.isInvitation && dates.opening !== null) spanAgenda(agenda, placed.title, page.minutes);
   const isKnown = (name: string): boolean => people.isKnown(name) || moderators.includes(name);
@@ -112,6 +118,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const planned = buildDays(drafts, {
     ...text,
     firstDay,
+    isAmbiguous,
     today,
     opening: dates.opening,
     moderators: ofMeeting,
@@ -124,7 +131,12 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   // The agenda's own days may differ from the date above it.
   const candidates = [guess ?? [], stated, labelled.filter(({ date }) => !used.includes(date))].flat();
   if (firstDay && !corrected.first) reportOtherDates(candidates, placed, used, report);
-  const days = withOutcomes(planned, readOutcomes(parts, planned, text, titles, roles), from, newId);
+  const days = withOutcomes(
+    planned,
+    readOutcomes(parts, planned, text, titles, roles),
+    { date: from, ...(!firstDay && { undated: true }) },
+    newId,
+  );
   const items = agendaItems(days);
   const proposals = readProposals(parts, knownItems(items), text);
   const attachments = readAttachments(parts, newId, report);
@@ -217,11 +229,11 @@ function pageModerators(parts: readonly Placed[], report: ReportDraft): string[]
 export function withOutcomes(
   days: readonly Day<RecordItem>[],
   outcomes: readonly RecordItem[],
-  date: CalendarDate,
+  when: Pick<Day, 'date' | 'undated'>,
   newId: NewId,
 ): readonly Day<RecordItem>[] {
   if (outcomes.length === 0) return days;
-  const last = days.at(-1) ?? { id: newId() as DayId, date, title: '', blocks: [] };
+  const last = days.at(-1) ?? { id: newId() as DayId, ...when, title: '', blocks: [] };
   const block = last.blocks.at(-1) ?? { id: newId() as BlockId, ...BLANK_BLOCK };
   const blocks = [...last.blocks.slice(0, -1), { ...block, items: [...block.items, ...outcomes] }];
   return [...days.slice(0, -1), { ...last, blocks }];

@@ -12,9 +12,9 @@ export type FindingKind =
   /** The title, the topics or the attendees were not found, or look wrong. */
   | 'structure'
   | 'date'
-  /** No date was found, and today's stands in until the user gives one. */
+  /** No date was found, and the meeting is undated until the user gives one. */
   | 'no-date'
-  /** Day and month could be swapped; day first stands in until the user chooses. */
+  /** Day and month could be swapped; such dates stay words until the user chooses. */
   | 'date-order'
   /** Text that was not understood where it stood, and is kept in the meeting's details. */
   | 'unplaced'
@@ -225,7 +225,7 @@ export function draftReport(origins: Origin[] = []): ReportDraft {
   };
 }
 
-/** True where a date in the record is a stand-in until the user answers. */
+/** True where the record lacks a date until the user answers. */
 export function isDateQuestion({ kind }: Finding): boolean {
   return kind === 'no-date' || kind === 'date-order';
 }

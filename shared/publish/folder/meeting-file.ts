@@ -5,6 +5,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { DisclosureTest } from '../../domain/files/confidential-quotes.ts';
 import { fileName } from '../../domain/files/file-name.ts';
 import type { Attachment, MeetingRecord } from '../../domain/meeting.ts';
+import { statedDate } from '../../domain/run/held-dates.ts';
 import type { ExportHost } from '../export-copy.ts';
 import { folderCopy } from '../gate/copies.ts';
 import { bytesOfAddress } from '../images.ts';
@@ -62,7 +63,7 @@ export async function writeMeetingFile(
   const { markdown, pictures } = writeReadable(copy, (picture) => found.get(picture)?.path ?? null);
   const { meta, days } = copy.record;
   const title = meta.title.trim() || copy.t('untitledMeeting');
-  const date = days[0] && copy.days.get(days[0].id)?.date;
+  const date = statedDate(days[0] && copy.days.get(days[0].id));
   const fields = [
     `title: ${quoted(title)}`,
     date && `date: ${date}`,

@@ -44,9 +44,24 @@ export function dateOf(day: Day, { days }: Context): CalendarDate {
   return days.get(day.id)?.date ?? day.date;
 }
 
+/** Whether the copy prints no date for this day. */
+export function isUndated({ id }: Day, { days }: Pick<Context, 'days'>): boolean {
+  return days.get(id)?.undated === true;
+}
+
+/**
+ * The status, and when the copy was made. In a copy without a date of its own, that would pass for the meeting's.
+ * A confidential copy keeps it, because an import tells the status by it.
+ */
+export function stampedStatus(context: Context, hours?: Context['hours']): string {
+  const { record, status, options, zone, locale, isConfidential } = context;
+  const isBare = !isConfidential && record.days.some((day) => isUndated(day, context));
+  return isBare ? status : `${status}, ${stampWords(options.now, zone, locale, hours)}`;
+}
+
 export function meetingDates(context: Context): string {
   const { record, locale } = context;
-  const dates = record.days.map((day) => dateOf(day, context)).sort();
+  const dates = record.days.flatMap((day) => (isUndated(day, context) ? [] : dateOf(day, context))).sort();
   const [first, last] = [dates[0], dates.at(-1)];
   if (first === undefined || last === undefined) return '';
   return first === last
@@ -57,8 +72,8 @@ export function meetingDates(context: Context): string {
 /** "Day 2, Wednesday 11 March"; the date alone in a one-day meeting. */
 export function dayName(day: Day, context: Context, style: 'weekday' | 'short'): string {
   const { days, t, locale } = context;
-  const date = formatDate(dateOf(day, context), style, locale);
-  return days.size === 1 ? date : `${t('day', days.get(day.id)?.number ?? 0)}, ${date}`;
+  const date = isUndated(day, context) ? '' : formatDate(dateOf(day, context), style, locale);
+  return days.size === 1 ? date : words(', ', t('day', days.get(day.id)?.number ?? 0), date);
 }
 
 function weekdayDate(date: CalendarDate, { months, locale }: Context): string {

@@ -16,8 +16,8 @@ export interface MarkdownScene extends MarkdownNames {
   readonly planOf: (day: Day) => DayPlan;
   readonly reviewOf?: (item: RecordItem) => string;
   readonly numberOf: (item: RecordItem) => string;
-  /** The date on which a day was held, or else is planned. */
-  readonly dateOf: (day: Day) => CalendarDate;
+  /** The date on which a day was held, or else is planned; none if nobody stated it. */
+  readonly dateOf: (day: Day) => CalendarDate | undefined;
   readonly actualTimesOf: (item: RecordItem, day: Day) => string;
 }
 
@@ -34,7 +34,9 @@ export function renderDayMarkdown(day: Day<RecordItem>, number: number, scene: M
     return { planned: formatSpan(slot?.start, slot?.end), actual: scene.actualTimesOf(item, day) };
   };
   return joinParts([
-    scene.isOneDay ? '## Agenda' : `## Day ${number}: ${scene.dateOf(day)}${title}`,
+    scene.isOneDay
+      ? '## Agenda'
+      : `## Day ${[number, scene.dateOf(day)].filter((part) => part !== undefined).join(': ')}${title}`,
     fieldList([['Confidential', confidentialWord(day)]]),
     ...day.blocks.map((block) => renderBlock(block, timesOf, scene)),
   ]);

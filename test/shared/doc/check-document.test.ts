@@ -73,6 +73,7 @@ describe('checking a document', () => {
       else (doc.getMap(root).get(id) as Y.Map<unknown>).set('confidential', true);
       if (root === 'attachments') (doc.getMap(root).get(id) as Y.Map<unknown>).set('transcript', true);
       if (root === 'days') (doc.getMap(root).get(id) as Y.Map<unknown>).set('unplannedStart', 600);
+      if (root === 'days') (doc.getMap(root).get(id) as Y.Map<unknown>).set('undated', true);
       if (root === 'items') (doc.getMap(root).get(id) as Y.Map<unknown>).set('addedAfter', 1);
       const approval = { at: 1, date: '2027-03-03' };
       if (root === 'publications')

@@ -70,7 +70,9 @@ export function DecisionRow(props: Props) {
         {readOnly || entry.motion ? old && decisionLabel(old) : <ReplacesCell {...props} old={old ?? null} />}
       </td>
       <td>
-        <div className={styles.text}>{listed(entry.of.meeting, entry.day).date('medium')}</div>
+        <div className={styles.text}>
+          {entry.of.firstDay && listed(entry.of.meeting, entry.day).date('medium')}
+        </div>
       </td>
       <td>
         <FromLink entry={entry} />

@@ -143,7 +143,7 @@ function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: De
       ...[
         decisionLabel(entry),
         [entry.text, decisionVote(entry, true)].filter(Boolean).join(' · '),
-        entry.day,
+        entry.of.firstDay && entry.day,
         itemWords(entry),
         meetingTitle(entry.of),
         decisionAttendance(entry, null),

@@ -128,7 +128,9 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
         {settled && <span className={table.aside}>{done}</span>}
       </td>
       <td>
-        <div className={table.text}>{listed(entry.of.meeting, entry.day).date('medium')}</div>
+        <div className={table.text}>
+          {entry.of.firstDay && listed(entry.of.meeting, entry.day).date('medium')}
+        </div>
       </td>
       <td>
         <FromLink entry={entry} />

@@ -34,7 +34,7 @@ export function actionCells(entries: readonly ActionEntry[]): readonly (readonly
       entry.due,
       t(`common.status.${entry.status}`),
       entry.deferredTo,
-      ...(isTaskList(entry.of) ? ['', null] : [itemWords(entry), entry.day]),
+      ...(isTaskList(entry.of) ? ['', null] : [itemWords(entry), entry.of.firstDay && entry.day]),
       meetingTitle(entry.of),
       entry.of.series,
       entry.progress.map(({ date, text }) => dated(date, text)).join('\n'),

@@ -60,7 +60,8 @@ function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDon
   const calendar = useMeetingCalendar();
   const days = useMeeting((meeting) => meeting.days);
   const first = days[0]?.date ?? null;
-  const [text, setText] = useState<string>(first ?? '');
+  const isUndated = days.some(({ undated }) => undated);
+  const [text, setText] = useState<string>(days[0]?.undated ? '' : (first ?? ''));
   const date = asCalendarDate(text);
   const shift = first && date ? daysBetween(first, date) : 0;
   const label = days.length > 1 ? t('plan.dates.firstDay') : t('common.date');
@@ -82,8 +83,8 @@ function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDon
         autoFocus
         description={days.length > 1 ? t('plan.dates.moveHint', { count: days.length }) : undefined}
       />
-      <Button type="submit" variant="primary" isDisabled={shift === 0}>
-        {t('plan.dates.move')}
+      <Button type="submit" variant="primary" isDisabled={isUndated ? !date : shift === 0}>
+        {t(isUndated ? 'common.save' : 'plan.dates.move')}
       </Button>
       <Button
         variant="quiet"

@@ -43,6 +43,7 @@ export function plannedDates(
   spell?: Parameters<TimeFormat['dates']>[2],
 ): string | null {
   const [first, last] = [days[0], days.at(-1)];
+  if (first?.undated || last?.undated) return t('plan.dates.notStated');
   return first && last ? times.dates(plannedDay(times, first), plannedDay(times, last), spell) : null;
 }
 

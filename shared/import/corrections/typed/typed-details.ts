@@ -25,7 +25,7 @@ export const namesIn = (text: string): string[] =>
 export function detailsOf({ meta, days, people }: MeetingRecord, isDated: boolean): Details {
   const names = (...kinds: Person['kind'][]): string =>
     people.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : [])).join('\n');
-  const date = (isDated && days[0]?.date) || '';
+  const date = (isDated && !days[0]?.undated && days[0]?.date) || '';
   return {
     title: meta.title,
     date,

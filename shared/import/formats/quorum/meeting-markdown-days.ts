@@ -30,14 +30,16 @@ interface ItemContext extends MarkdownDayContext {
   readonly addedMark: (facts: Fields) => Pick<RecordItem, 'addedAfter'>;
 }
 
-/** "Day 1: 2026-03-10, Title"; `null` for any other heading. */
-export function dayHeading(heading: string): { date: CalendarDate; title: string } | null {
-  const match = /^Day \d+: (\d{4}-\d{2}-\d{2})(?:, (.*))?$/.exec(unmask(heading));
-  return match ? { date: match[1] as CalendarDate, title: match[2] ?? '' } : null;
+type DayHead = Pick<Day, 'date' | 'undated' | 'title'>;
+
+/** "Day 1: 2026-03-10, Title", or "Day 1, Title" for a day that is `undated`; `null` for any other heading. */
+export function dayHeading(heading: string, undated: Omit<DayHead, 'title'>): DayHead | null {
+  const match = /^Day \d+(?:: (\d{4}-\d{2}-\d{2}))?(?:, (.*))?$/.exec(unmask(heading));
+  return match && { ...(match[1] ? { date: match[1] as CalendarDate } : undated), title: match[2] ?? '' };
 }
 
 export function readMarkdownDay(
-  head: { date: CalendarDate; title: string },
+  head: DayHead,
   section: MarkdownSection,
   context: MarkdownDayContext,
 ): Day<RecordItem> {

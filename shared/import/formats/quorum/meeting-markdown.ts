@@ -1,7 +1,7 @@
 // Reads back the Markdown that Quorum writes (docs/formats.md). Exact where the file is as written; what somebody
 // added by hand and has no place is reported, not dropped.
 
-import { isTimeZone } from '../../../domain/calendar/zones.ts';
+import { isTimeZone, wallTime } from '../../../domain/calendar/zones.ts';
 import { BLANK_RECORD } from '../../../domain/fields/tables.ts';
 import type {
   AttachmentId,
@@ -87,10 +87,11 @@ export function readMeetingMarkdown(
   );
   // A one-day meeting has its date at the top, and no heading for its day.
   const date = field(fields, 'date');
-  const onlyDay = isCalendarDate(date)
-    ? { date: date as CalendarDate, title: field(fields, 'subtitle') }
-    : null;
-  const dayOf = ({ heading }: MarkdownSection) => (heading === 'Agenda' ? onlyDay : dayHeading(heading));
+  const undated = { date: wallTime(options.now, 'UTC' as TimeZone).date, undated: true };
+  const when = isCalendarDate(date) ? { date: date as CalendarDate } : date === '' && undated;
+  const onlyDay = when ? { ...when, title: field(fields, 'subtitle') } : null;
+  const dayOf = ({ heading }: MarkdownSection) =>
+    heading === 'Agenda' ? onlyDay : dayHeading(heading, undated);
   const days = sections.flatMap((section) => {
     const head = dayOf(section);
     return head === null || !isCalendarDate(head.date) ? [] : [readMarkdownDay(head, section, context)];

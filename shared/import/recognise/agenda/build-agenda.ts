@@ -26,30 +26,34 @@ export interface AgendaContext extends TextContext {
   readonly firstDay: CalendarDate | null;
   /** Stands in for a day whose date the page does not give. */
   readonly today: CalendarDate;
+  /** The head has a date whose day and month could be swapped, which is asked about already. */
+  readonly isAmbiguous?: boolean;
   readonly opening: TimeOfDay | null;
   /** Moderators of the meeting as a whole. */
   readonly moderators: readonly string[];
 }
 
 export function buildDays(drafts: readonly DayDraft[], context: AgendaContext): Day<RecordItem>[] {
-  let before: CalendarDate | null = null;
+  let before: Pick<Day, 'date' | 'undated'> | null = null;
   return drafts.map((draft, index) => {
-    const first = context.firstDay;
-    let date: CalendarDate | null =
-      dateOfDay(draft.label, index, first, context.resolve) ?? (before && addDays(before, 1));
-    if (date === null) {
-      date = context.today;
+    const { label } = draft;
+    const isAmbiguous = label?.date && context.resolve?.(label.date).ambiguous;
+    const stated = isAmbiguous ? null : dateOfDay(label, index, context.firstDay, context.resolve);
+    const date = stated ?? (before ? addDays(before.date, 1) : context.today);
+    const undated = !stated && (isAmbiguous || !before || before.undated);
+    if (undated && !before && !isAmbiguous && !context.isAmbiguous)
       context.report.find('no-date', null, '', NO_DATE);
-    }
-    before = date;
+    before = { date, ...(undated && { undated }) };
+    // "Tuesday 10 March" without a year stays as words.
+    const written = undated && label?.date ? label.read.replace(label.number ? /^\S+ \S+\W*/ : /^/, '') : '';
     const items = draft.blocks.flatMap((block) => block.items);
     const opening = index === 0 ? context.opening : null;
     const times = timeItems(withAfternoons(items, opening, context.report), opening, context.report);
     const timeOf = new Map(items.map((item, i) => [item, times[i]]));
     return {
       id: context.newId() as DayId,
-      date,
-      title: draft.label?.title ?? '',
+      ...before,
+      title: [written, label?.title].filter(Boolean).join(' '),
       blocks: draft.blocks.map((block) => ({
         id: context.newId() as BlockId,
         title: block.title,

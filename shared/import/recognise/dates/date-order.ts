@@ -1,5 +1,6 @@
 // Whether 3/9/2027 is in March or September: the user's answer, else the document's other dates, else a question.
 
+import { LANGUAGES } from '../../../domain/language.ts';
 import {
   calendarDate,
   findDates,
@@ -14,22 +15,26 @@ import { numberedLines } from '../../tree/sections.ts';
 
 export type DateOrder = 'dmy' | 'mdy';
 
-/** Resolves the ambiguous dates of a page. Without evidence it reads day first, and asks when the first one is used. */
+const WEEKDAY_NAMES = LANGUAGES.map(
+  (language) => new Intl.DateTimeFormat(language, { weekday: 'long', timeZone: 'UTC' }),
+);
+
+/** Resolves the ambiguous dates of a page. Without evidence they stay ambiguous, and it asks when the first one is used. */
 export function dateResolver(
   page: Page,
   fileName: string,
   given: DateOrder | undefined,
   report: ReportDraft,
 ): ResolveDate {
-  let order = given;
+  let order: DateOrder | null | undefined = given;
   return (date) => {
     if (!date.ambiguous) return date;
-    order ??= findOrder(page, fileName, date, report);
-    return inOrder(date, order);
+    if (order === undefined) order = findOrder(page, fileName, date, report);
+    return order ? inOrder(date, order) : date;
   };
 }
 
-function findOrder(page: Page, fileName: string, date: WrittenDate, report: ReportDraft): DateOrder {
+function findOrder(page: Page, fileName: string, date: WrittenDate, report: ReportDraft): DateOrder | null {
   const evidence = new Set<DateOrder>();
   let place: { line: number; text: string } | undefined;
   for (const { line, text } of page.parts.flatMap(numberedLines)) {
@@ -37,6 +42,7 @@ function findOrder(page: Page, fileName: string, date: WrittenDate, report: Repo
       const written = text.slice(other.index, other.index + other.length);
       if (other.ambiguous && other.day === date.day && other.month === date.month)
         place ??= { line, text: written };
+      if (other.ambiguous) for (const order of ordersByWeekday(text, other)) evidence.add(order);
       if (other.day > 12 && /^\d\d?[/-]\d\d?[/-]\d+$/.test(written))
         evidence.add(Number.parseInt(written, 10) > 12 ? 'dmy' : 'mdy');
     }
@@ -50,5 +56,18 @@ function findOrder(page: Page, fileName: string, date: WrittenDate, report: Repo
   if (only && evidence.size === 1) return only;
   const reason = message('import.finding.ambiguousDate', { dayFirstDate: dmy, monthFirstDate: mdy });
   report.find('date-order', place?.line ?? null, place?.text ?? '', reason);
-  return 'dmy';
+  return null;
+}
+
+/** "Friday 03/04/2026" is in April. Gives none where the weekday fits both orders. */
+function ordersByWeekday(text: string, date: WrittenDate): DateOrder[] {
+  const word = /(\p{L}{3,})[., ]{1,3}$/u.exec(text.slice(Math.max(date.index - 15, 0), date.index))?.[1];
+  if (!word) return [];
+  const fitting = (['dmy', 'mdy'] as const).filter((order) => {
+    const day = Date.parse(calendarDate(inOrder(date, order), 0) ?? '');
+    return (
+      day && WEEKDAY_NAMES.some((names) => names.format(day).toLowerCase().startsWith(word.toLowerCase()))
+    );
+  });
+  return fitting.length === 1 ? fitting : [];
 }
