@@ -22,14 +22,10 @@ function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext):
   return false;
 }
 
-/** The encoding detector is 1 MB. Alone in its chunk, it is one file for all workers. */
-export const DETECTOR_GROUP = { name: 'jschardet', test: /node_modules[\\/]jschardet[\\/]/ };
-
 /** The first group that takes a module keeps it. */
 export const CHUNK_GROUPS: Rolldown.CodeSplittingGroup[] = [
   // It reads a stack trace as it loads, which makes V8 parse its whole chunk again.
   { name: 'prosemirror-model', test: /node_modules[\\/]prosemirror-model[\\/]/ },
-  DETECTOR_GROUP,
   { name: 'start', tags: ['$initial'] },
   ...Object.entries(GUEST_STEPS).map(
     ([step, entry]): Rolldown.CodeSplittingGroup => ({

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { CHUNK_GROUPS, DETECTOR_GROUP } from './chunk-groups.ts';
+import { CHUNK_GROUPS } from './chunk-groups.ts';
 import { compiledAhead } from './compiled-ahead.ts';
 import { BROWSER_TARGETS, firstScript } from './first-script.ts';
 import { readManual } from './manual.ts';
@@ -11,11 +11,13 @@ import { offlineFiles } from './offline-files.ts';
 import { pdfData } from './pdf-data.ts';
 import { pdfFonts } from './pdf-fonts.ts';
 import { relativeUnits } from './relative-units.ts';
+import { sharedDetector } from './shared-detector.ts';
 import { webManifest } from './web-manifest.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
+const detector = sharedDetector(`${root}node_modules/jschardet`);
 
 /** The page: `dist/renderer`, loaded by the shell over `app://quorum`, by `npm start` and by the relay over HTTP. */
 export default defineConfig({
@@ -34,6 +36,7 @@ export default defineConfig({
     react(),
     pdfData(`${root}node_modules/pdfjs-dist`),
     pdfFonts(),
+    detector,
     compiledAhead(),
     // Tests bundle other pages and modules with this configuration, and those have no PDF engine to list.
     {
@@ -46,7 +49,7 @@ export default defineConfig({
   // Bundled ahead of time it would not pass through the plugin above.
   optimizeDeps: { exclude: ['y-webrtc'] },
   // Only module workers can load code on demand.
-  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: [DETECTOR_GROUP] } } } },
+  worker: { format: 'es', plugins: () => [detector] },
   build: {
     outDir: `${root}dist/renderer`,
     emptyOutDir: true,
