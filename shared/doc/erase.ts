@@ -29,8 +29,8 @@ export function eraseDeletedText(doc: Y.Doc, at: Instant): boolean {
 
 /**
  * Takes out what was deleted while a meeting was private: hidden text, its quotations in comments, and the content of removed
- * entities. The meeting reads the same afterwards. What a series derived stays, since other devices have it under the same
- * ids and may still use it.
+ * entities. The meeting reads the same afterwards. What a series derived stays, with a standing item's values, since other
+ * devices have it under the same ids and may still use it.
  */
 export function eraseBeforeSharing(doc: Y.Doc): void {
   if (checkVersion(doc) !== 'current') return;

@@ -92,9 +92,12 @@ export function withholdDeleted(
         !folded.includes(addedAs)
       )
         entity.delete('addedAs');
+      // A colleague may have set the same field of a standing item apart, and would lose to the erased value.
+      const isStanding = keepsDerived && entity.has(SEED + SHOWN);
       for (const [field, value] of [...entity])
         if (
           isGone &&
+          !isStanding &&
           !STRUCTURE.includes(field.replace(SEED, '')) &&
           !(value instanceof Y.AbstractType || isKept(field))
         )

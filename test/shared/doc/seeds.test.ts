@@ -10,7 +10,7 @@ import { setPresenters } from '../../../shared/doc/commands/people.ts';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
 import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
 import { writeDerived } from '../../../shared/doc/derived-writes.ts';
-import { eraseDeletedText } from '../../../shared/doc/erase.ts';
+import { eraseBeforeSharing, eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { eraseFromVersion } from '../../../shared/doc/erase-version.ts';
 import { addAttendee, applyClaim } from '../../../shared/doc/people/write-claims.ts';
 import { readMeeting, watchMeeting } from '../../../shared/doc/read-meeting.ts';
@@ -265,6 +265,17 @@ describe('D151 seeds', () => {
     start(held);
     fixPlan(held, NOW);
     expect(merged(held, renamed).people).toEqual(['Marco', 'Olga']);
+  });
+
+  test('first sharing of a copy without a standing item takes no title from a colleague who kept it', () => {
+    const [remover, keeper] = [derived(1), derived(1)];
+    [remover.clientID, keeper.clientID] = [2, 1];
+    editItem(remover, B, { title: 'Removed' });
+    removeEntity(remover, 'items', B);
+    eraseBeforeSharing(remover);
+    editItem(keeper, B, { title: 'Kept' });
+    writeRichText(itemText(keeper, B, 'minutes') as never, notes('Noted'));
+    expect(merged(remover, keeper).items[1]).toMatch(/^(Removed|Kept) /);
   });
 
   test('a version that is restored reads as it did, also where the newest seed differs', () => {
