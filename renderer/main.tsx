@@ -1,5 +1,6 @@
 // The only composition root of the page: makes the services once and hands them to the app.
 
+import { keepClosedSessions } from './session/closed/keep-closed.ts';
 import './platform/polyfills.ts';
 import './app/routes/guest-code.ts';
 import '@fontsource-variable/inter/wght.css';
@@ -143,8 +144,10 @@ async function start(root: Root): Promise<void> {
   // The first screen is read from the same storage, and goes first.
   setTimeout(() => {
     // A timer window only displays.
-    if (readTimerAddress(location.hash.slice(1)) === null)
+    if (readTimerAddress(location.hash.slice(1)) === null) {
       startBackgroundSync(services, relays, () => ({ ...identity, name: preferences.getState().name }));
+      keepClosedSessions(services);
+    }
     leaveOldLog().catch(console.warn);
     // Precaching would take a guest's bandwidth. `PrepareForOffline` starts it once the meeting is shown.
     if (!isOpenedByInvite) installServiceWorker().catch(console.warn);

@@ -19,12 +19,25 @@ export function deletionsIn(db: LibraryDb, now: () => Instant): Deletions {
   const isDeleted = async (id: MeetingId): Promise<boolean> =>
     typeof (await db.meetings.get(id))?.deletedAt === 'number';
   return {
-    remove: (...ids) => removeMeetings(db, ids, now()),
-    restore: async (...ids) => void (await db.meetings.where('id').anyOf(ids).modify({ deletedAt: null })),
+    remove: async (...ids) => removeMeetings(db, await withClosed(db, ids), now()),
+    restore: async (...ids) =>
+      void (await db.meetings
+        .where('id')
+        .anyOf(await withClosed(db, ids))
+        .modify({ deletedAt: null })),
     isDeleted,
     watchDeleted: (id, onChange) =>
       watchRows(db, { tables: [db.meetings], key: id, read: () => isDeleted(id) }, onChange, console.error),
   };
+}
+
+/** A meeting's closed sessions are deleted, restored and purged with it. They come first. */
+export async function withClosed(db: LibraryDb, ids: readonly MeetingId[]): Promise<readonly MeetingId[]> {
+  const closed = await db.summaries.where('id').startsWith('closed-').toArray();
+  return [
+    ...closed.flatMap(({ id, summary }) => (ids.some((open) => open === summary.closedIn) ? id : [])),
+    ...ids,
+  ];
 }
 
 /** They get a time that no earlier deletion has, so that it tells what was deleted together. */

@@ -10,7 +10,7 @@ import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { cleanUp } from './clean-up.ts';
-import { type Deletions, deletionsIn } from './deletions.ts';
+import { type Deletions, deletionsIn, withClosed } from './deletions.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './files/meeting-files.ts';
 import { eraseEverywhere, type Purge, purgeEverywhere } from './holders.ts';
 import { adoptSigningKeys, readSigningKeys } from './keys/signing-keys.ts';
@@ -252,10 +252,11 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   }
 
   async function purge(id: MeetingId): Promise<void> {
-    await purgeEverywhere({ ...places, id }).catch(async (error: unknown) => {
-      if (!(await deletions.isDeleted(id))) await deletions.remove(id);
-      throw error;
-    });
+    for (const each of await withClosed(db, [id]))
+      await purgeEverywhere({ ...places, id: each }).catch(async (error: unknown) => {
+        if (!(await deletions.isDeleted(id))) await deletions.remove(id);
+        throw error;
+      });
   }
 
   async function tidy(): Promise<void> {

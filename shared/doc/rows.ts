@@ -75,7 +75,10 @@ type Reader = (get: (field: string) => unknown, entity: Entity) => object;
 const EXTRAS: Partial<Record<EntityRoot, Reader>> = {
   days: (get) => ({ date: read.calendarDate(get('date')) }),
   blocks: () => ({ items: [] }),
-  items: () => ({ slots: [] }),
+  items: (get, { doc }) => {
+    const isClosed = get('readers') === 'ticked' || (doc && metaOf(doc).get('kind') === 'closed');
+    return isClosed ? { slots: [], confidential: true } : { slots: [] };
+  },
   comments: readComment,
   publications: (get, entity) => ({
     at: read.instant(get('at')) ?? (0 as Instant),

@@ -86,8 +86,10 @@ export interface MeetingMeta extends Headcount {
   readonly seriesId?: MeetingId;
   /** Its regular date in that series, also after a move. */
   readonly occurrence?: CalendarDate;
-  /** No meeting: a series document or a task list. Both are stored as templates. */
-  readonly kind?: 'series' | 'tasks';
+  /** No meeting of its own: a series document or a task list, which are stored as templates, or a closed session. */
+  readonly kind?: 'series' | 'tasks' | 'closed';
+  /** The open meeting of a closed session. */
+  readonly closedIn?: MeetingId;
 }
 
 /** What can be confidential for the sake of an item that it no longer belongs to (plan/confidential.ts). */
@@ -163,8 +165,10 @@ export interface AgendaItem {
   readonly duration: string;
   /** Reason of a cancelled item, '' without one; `null` is not cancelled. Cancelled items stay and take no time. */
   readonly cancelled: string | null;
-  /** Left out of what is published, unless asked for; whoever is in the meeting sees it. */
+  /** Left out of what is published, unless asked for. */
   readonly confidential: boolean;
+  /** Who may read a confidential item, once somebody has said. With `ticked`, its words are in a closed session. */
+  readonly readers?: 'ticked' | 'everybody';
   readonly tickets: readonly string[];
   /**
    * Set if the meeting had begun when the item was added: the time of the timer's latest move to an item, and a

@@ -21,7 +21,7 @@ export const BACKUP_LABEL = v.object({
   /** The profile that made this automatic backup, and that alone may rotate it out. An export names none. */
   device: v.optional(text),
   /** Set for a series' own documents, whose `title` is the series' name. Absent from backups of releases before 0.6. */
-  kind: v.optional(v.picklist(['series', 'tasks'])),
+  kind: v.optional(v.picklist(['series', 'tasks', 'closed'])),
   /** When it was made, if its name is later than that: names keep growing when the clock is set back. */
   madeAt: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1e15))),
 });

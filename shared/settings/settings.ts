@@ -40,6 +40,10 @@ const MEETING = {
   'refused:*': REFUSED_CHANGES,
   /** The lost values of which the user has yet to be told. */
   'lostValues.*': LOST_VALUES,
+  /** The entries of closed sessions that this device has accepted, each with its signature. */
+  'closed.entries.*': listOf<readonly [string, string]>(v.tuple([v.string(), v.string()])),
+  /** The state of the meeting when its closed sessions were last looked after. */
+  'closed.visited.*': TEXT,
   /** The large deletions whose notice the user has dismissed. */
   'deletions.dismissed.*': STRINGS,
   /** Unsubmitted lines by field, and how many erasures they have followed. */

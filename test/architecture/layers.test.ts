@@ -65,6 +65,12 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'renderer/session/library': SESSION,
   'renderer/session/access': ['renderer/session/library', ...SESSION],
   'renderer/session/series': ['renderer/session/access', 'renderer/session/library', ...SESSION],
+  'renderer/session/closed': [
+    'renderer/session/series',
+    'renderer/session/access',
+    'renderer/session/library',
+    ...SESSION,
+  ],
   'renderer/session/meeting': ['renderer/session', ...BELOW_SESSION],
   'renderer/stores': ['shared'],
   'renderer/storage': ['shared'],

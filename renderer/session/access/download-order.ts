@@ -9,7 +9,9 @@ export const RANKS = { unknown: 1e8, tasks: 1e8 + 1, series: 1e8 + 2, invited: 1
 
 /** 27 October 2026 is 20261027. */
 export function rankOf({ kind, firstDay }: Pick<MeetingSummary, 'kind' | 'firstDay'>): number {
-  return kind ? RANKS[kind] : Math.min(Number(firstDay?.replaceAll('-', '')) || RANKS.unknown, RANKS.unknown);
+  return kind && kind !== 'closed'
+    ? RANKS[kind]
+    : Math.min(Number(firstDay?.replaceAll('-', '')) || RANKS.unknown, RANKS.unknown);
 }
 
 export function priorityOf({ summary, rank }: SharedMeeting): number {

@@ -38,7 +38,7 @@ export function exposedLinks(
     const { id, room, summary } = meeting;
     const link = linkOf(meeting);
     if (summary.deletedAt !== null && inUse.has(link)) continue;
-    if (!room || room.ended || room.offline || id === taskListId(null)) continue;
+    if (!room || room.ended || room.offline || id === taskListId(null) || summary.kind === 'closed') continue;
     const { series, owner } = room.invite;
     const keys = [...(room.members ?? []).map(({ key }) => key), ...(owner ? [bytesToHex(owner)] : [])];
     const lostKeys = [...new Set(keys.filter(isLost))].sort();

@@ -2,6 +2,7 @@
 // background sync. A checkpoint is saved only after everything that it covers is on disk.
 
 import type { StoreApi } from 'zustand/vanilla';
+import { isMovedFile } from '../../../shared/doc/closed/closed-items.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { Refusal } from '../../../shared/relay/protocol.ts';
 import { filesOf } from '../../storage/lists/derived.ts';
@@ -101,6 +102,7 @@ export async function openReplica(
     server: { ...SERVER, session: serverId, device: isOtherDisk ? serverId : `${NO_COPY}${serverId}` },
     shelf: library.shelf(id),
     listed: () => (writer ? filesOf(meeting.getState()) : []),
+    isMoved: (file) => writer !== null && isMovedFile(doc, file),
   });
 
   let refusal: Refusal | 'offline' | null = null;

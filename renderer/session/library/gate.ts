@@ -23,6 +23,8 @@ import { type Act, changesMinutes } from './lock.ts';
 export const EXCEPTIONS = {
   /** Erasing deleted text. */
   erasure: { passesLock: true },
+  /** Moving a closed item's words into its session, or back. */
+  closing: { passesLock: true },
   /** Publishing a version, and storing the numbers under which lines were sent. */
   publishing: { passesLock: true },
   /** Merging a Quorum file, which brings a colleague's late words as sync would. */

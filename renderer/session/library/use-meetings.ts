@@ -28,7 +28,9 @@ export function useKeptMeetings(): KeptMeetings | null {
         (each) => each.deletedAt === null && !(each.kind || each.isUntouched || each.isSkipped),
       ),
       deleted: list
-        .filter(({ id, deletedAt, kind }) => deletedAt !== null && kind !== 'tasks' && !parts.has(id))
+        .filter(
+          ({ id, deletedAt, kind }) => deletedAt !== null && (!kind || kind === 'series') && !parts.has(id),
+        )
         .toSorted((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)),
     };
   }, [list]);

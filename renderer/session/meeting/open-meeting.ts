@@ -8,6 +8,7 @@ import { ok, type Result } from '../../../shared/base/result.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
+import { readMeta } from '../../../shared/doc/rows.ts';
 import { keepVersionsSettled } from '../../../shared/doc/versions/later-changes.ts';
 import type { EventId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
@@ -15,6 +16,8 @@ import type { TimeZone } from '../../../shared/domain/time.ts';
 import type { OpenMode } from '../../storage/library.ts';
 import type { OpenError } from '../../storage/log/open-error.ts';
 import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
+import type { ClosedSessions } from '../closed/closed-types.ts';
+import { openClosed, readKnown } from '../closed/open-closed.ts';
 import type { MeetingFiles } from '../library/files/files.ts';
 import { type Health, watchHealth } from '../library/health.ts';
 import { amendingOf } from '../library/lock.ts';
@@ -57,6 +60,7 @@ export interface OpenMeeting {
   /** How many of its parts have just become confidential, because they are so in an earlier meeting of its series. */
   readonly marked: StoreApi<{ readonly count: number }>;
   readonly repeats: Omit<RepeatChanges, 'dispose'>;
+  readonly closed: ClosedSessions<OpenMeeting>;
   /** The user has unlocked approved minutes, until the meeting is closed. */
   readonly amending: StoreApi<boolean>;
   /**
@@ -88,6 +92,7 @@ export async function openMeeting(
   const { doc } = stored;
   let joined = memory.room;
   const release = services.relays?.claim(id);
+  const known = await readKnown(zoned, id, readMeta(doc).seriesId).catch(() => ({ own: [], series: [] }));
   let spoilt: Spoilt | null = null;
   let isDeleted = wasDeleted;
   const access = watchAccess(doc, {
@@ -128,7 +133,7 @@ export async function openMeeting(
     () => access.store.getState().kind !== 'waiting' && !wholeCopy,
     (found) => {
       if (found === '' || !joined) judged(found, true);
-      else whetherKnown(stored).then((known) => health.problem === found && judged(found, known));
+      else whetherKnown(stored).then((isKnown) => health.problem === found && judged(found, isKnown));
     },
   );
   /** One that came spoilt stays connected: what repairs it comes from those who had it whole. */
@@ -163,6 +168,19 @@ export async function openMeeting(
     onMarked,
   });
   const repeats = watchRepeatChanges(zoned, { id, doc, meeting: session.parts.meeting });
+  const sessions = openClosed<OpenMeeting>(
+    zoned,
+    {
+      stored,
+      meeting: session.parts.meeting,
+      mayEdit: () => mayEdit() && (isWhole(sync) || joined?.logRelay !== undefined),
+      open: async (closed) => {
+        const result = await openMeeting({ ...services, me: me() }, closed);
+        return result.ok ? result.value : null;
+      },
+    },
+    known,
+  );
   const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
     console.warn('Deleted text was not purged', error),
   );
@@ -180,7 +198,7 @@ export async function openMeeting(
     offSeries();
     offRoom();
     offDeleted();
-    await Promise.all([repeats.dispose(), close()]);
+    await Promise.all([repeats.dispose(), close(), sessions.dispose()]);
     await purging;
     access.dispose();
     await session.finish();
@@ -198,6 +216,7 @@ export async function openMeeting(
     files,
     marked,
     repeats,
+    closed: sessions.closed,
     amending: amendingOf(doc),
     repair: () => repair(doc, versions, health),
     dispose: () => {

@@ -100,7 +100,8 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
     series: meta.series,
     ...(meta.repeat && { repeat: meta.repeat }),
     ...(original?.sha256 && { original: `${original.size}/${original.sha256}` }),
-    template: meta.template,
+    // Lists pass over a closed session as they do over a series document.
+    template: meta.template || meta.kind === 'closed',
     timeZone: meta.timeZone,
     ...datesOfMeeting(record),
     startMinutes: minutesOf(days[0], 'start', record, run),

@@ -100,7 +100,9 @@ function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; 
     const list = rows
       .flatMap((row) =>
         row &&
-        (!row.summary.template || (row.summary.kind === 'tasks' && row.summary.seriesId)) &&
+        (!row.summary.template ||
+          row.summary.kind === 'closed' ||
+          (row.summary.kind === 'tasks' && row.summary.seriesId)) &&
         !membershipOf(row.summary).isUntouched
           ? [row]
           : [],
@@ -116,7 +118,7 @@ function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; 
             series,
             firstDay,
             live: live !== null,
-            ...(row.summary.kind && { isList: true }),
+            ...(row.summary.kind === 'tasks' && { isList: true }),
           },
           stamp: stampOf(row)?.concat(` ${files.get(row.id) ?? 0} ${series}`) ?? null,
         };

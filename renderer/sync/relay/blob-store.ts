@@ -27,11 +27,13 @@ export interface BlobOptions {
   readonly shelf: FileShelf;
   /** Hashes of the files to keep on the relay. */
   readonly listed: () => readonly string[];
+  /** Whether a file has moved into a closed session, and so must not stay under this room's keys. */
+  readonly isMoved?: (sha256: string) => boolean;
 }
 
 const RETRY_MS = 15_000;
 
-export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptions): BlobStore {
+export function openBlobStore(log: RoomLog, { server, shelf, listed, isMoved }: BlobOptions): BlobStore {
   const { key: blobKey, manifestOf, piecesOf, hashOf } = blobNamesOf(log.keys);
   const listeners = new Set<FileListener>();
   const lender = createLender(shelf, () => true);
@@ -47,6 +49,9 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
 
   const due = (): readonly string[] =>
     listed().filter((file) => isSha256(file) && !stored.has(file) && !notHere.has(file));
+
+  const moved = (): readonly string[] =>
+    [...stored].filter((file) => isMoved?.(file) && !listed().includes(file));
 
   const blobName = (asked: Question): string =>
     asked.kind === 'ask-piece' ? piecesOf(asked.sha256) + asked.index : manifestOf(asked.sha256);
@@ -103,6 +108,11 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
           offer();
         }
       }
+      for (const file of moved()) {
+        await orThrow(log.requests.deleteBlobs(piecesOf(file)));
+        await orThrow(log.requests.deleteBlobs(manifestOf(file)));
+        stored.delete(file);
+      }
       refusal = null;
     } catch (error) {
       if (!(error instanceof RelayError)) throw error;
@@ -131,7 +141,7 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
   return {
     poll,
     get sent() {
-      return due().length === 0;
+      return due().length + moved().length === 0;
     },
     get downloading() {
       return downloads > 0;

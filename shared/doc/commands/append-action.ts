@@ -2,6 +2,7 @@ import type * as Y from 'yjs';
 import type { ActionId, ItemId, NewId } from '../../domain/ids.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import type { ActionItemNode, RichBlock } from '../../text/rich-text.ts';
+import { closedItems } from '../closed/closed-items.ts';
 import { findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { itemText, writeRichText } from '../texts.ts';
@@ -10,7 +11,7 @@ export interface NewAction extends Pick<ActionItemNode['attrs'], 'assignees' | '
   readonly text: string;
 }
 
-/** Adds an action item at the end of an item's minutes; false when the item is gone. */
+/** Adds an action item at the end of an item's minutes; false when the item is gone or closed. */
 export function appendAction(doc: Y.Doc, newId: NewId, item: ItemId, { text, ...attrs }: NewAction): boolean {
   const action: ActionItemNode = {
     type: 'actionItem',
@@ -29,7 +30,8 @@ export function appendAction(doc: Y.Doc, newId: NewId, item: ItemId, { text, ...
 
 export function appendBlocks(doc: Y.Doc, item: ItemId, blocks: readonly RichBlock[]): boolean {
   const minutes = itemText(doc, item, 'minutes');
-  if (!minutes || !findItem(readMeeting(doc), item)) return false;
+  const meeting = readMeeting(doc);
+  if (!minutes || !findItem(meeting, item) || closedItems(meeting).includes(item)) return false;
   const { content } = readRichText(minutes).doc;
   // Above a final empty line, where somebody may be about to type.
   const last = content.at(-1);

@@ -13,7 +13,7 @@ import { readMeeting } from '../read-meeting.ts';
 import { readRun } from '../read-run.ts';
 import { decidedBy, isRemoved, markRemoved } from '../removal.ts';
 import { type Entity, entityOf, REMOVED, rootOf, runOf } from '../schema.ts';
-import { fieldOf } from '../values.ts';
+import { fieldOf, setField } from '../values.ts';
 import { type PlaceOrEnd, placeItem } from './item-places.ts';
 
 export type ItemFields = Partial<Omit<AgendaItem, 'id' | 'slots'>>;
@@ -60,6 +60,9 @@ export function editItem(doc: Y.Doc, id: ItemId, patch: ItemPatch): boolean {
   return change(doc, 'items', id, (item) => {
     patchEntity(item, values);
     if (tickets) setMembers(item, 'tickets', tickets);
+    // The next mark asks again who may read it.
+    if (patch.confidential === false && fieldOf(item, 'readers') === 'everybody')
+      setField(item, 'readers', undefined);
     if (patch.confidential === false && fieldOf(item, 'parent')) leaveFormerRound(doc, id, item);
   });
 }

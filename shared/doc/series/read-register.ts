@@ -27,6 +27,7 @@ import { hoursOf, venueOf } from '../../domain/series/series-schedule.ts';
 import { isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/standing.ts';
 import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
+import { hasClosedItems } from '../closed/closed-items.ts';
 import { readOldNoteKeys } from '../follow-up/old-notes.ts';
 import { readReview } from '../follow-up/review.ts';
 import { readRoster } from '../people/read-claims.ts';
@@ -41,9 +42,12 @@ import { followsSeries, isOccurrence } from './untouched.ts';
 
 export function readSeriesFacts(id: MeetingId, doc: Y.Doc, record: MeetingRecord): SeriesFacts {
   const { meta, days, run } = record;
-  const { kind, seriesId, createdAt, template } = meta;
+  const { kind, seriesId, createdAt, template, closedIn } = meta;
+  if (kind === 'closed') return { kind, createdAt, ...(closedIn && { closedIn }) };
+  const closed = hasClosedItems(doc, record) && ({ hasClosed: true } as const);
   // A series document that was restored as a copy is a template like any other.
-  if (kind === 'series' && seriesId === id) return { kind, seriesId, createdAt, plan: readPlan(doc) };
+  if (kind === 'series' && seriesId === id)
+    return { kind, seriesId, createdAt, plan: readPlan(doc), ...closed };
   if (kind === 'tasks') return { kind, createdAt, ...(seriesId && { seriesId }) };
   if (template) return {};
   const occurrence = meta.occurrence ?? parseRecurrence(meta.repeat)?.anchor ?? days[0]?.date;
@@ -53,6 +57,7 @@ export function readSeriesFacts(id: MeetingId, doc: Y.Doc, record: MeetingRecord
     ...(occurrence && { occurrence }),
     isHeld: deriveRun(run).phase !== 'before' || agendaItems(days).some(hasMinutes) || hasReviewWork(record),
     isUntouched: followsSeries(doc),
+    ...closed,
   };
 }
 

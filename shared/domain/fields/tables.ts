@@ -36,7 +36,8 @@ export const MEETING: Table<Entity.MeetingMeta> = {
   seriesId: { ...OPTIONAL, ...ONCE, type: 'id', internal: true },
   seriesLanguage: { ...OPTIONAL, ...ONCE, type: 'choice', options: LANGUAGES, internal: true },
   occurrence: { ...OPTIONAL, ...ONCE, type: 'date', internal: true },
-  kind: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['series', 'tasks'], internal: true },
+  kind: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['series', 'tasks', 'closed'], internal: true },
+  closedIn: { ...OPTIONAL, ...ONCE, type: 'id', internal: true },
 };
 
 export const JOIN_WAY: Table<Entity.JoinWay> = {
@@ -85,6 +86,8 @@ export const ITEM: Table<Omit<Entity.AgendaItem, 'slots'>> = {
   duration: LENGTH,
   cancelled: { ...TEXT, ...ONCE, default: null, compared: 'history.field.cancelled' },
   confidential: { ...MARK, default: false, compared: 'history.field.confidential' },
+  // The standing agenda carries it all the same (plan-again.ts).
+  readers: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['ticked', 'everybody'], internal: true },
   tickets: { ...TEXT, type: 'texts', default: [], compared: 'history.field.tickets' },
   addedAfter: { ...INSTANT, default: undefined },
 };

@@ -34,6 +34,8 @@ export interface PlanAgain {
   readonly proposals: boolean;
   readonly next: readonly NextMeeting[];
   readonly createdAt: Instant;
+  /** It is the standing agenda, or made from it: who may read an item holds for the whole series. */
+  readonly isStanding?: boolean;
 }
 
 export function planAgain(source: MeetingRecord, how: PlanAgain, newId: NewId): MeetingRecord {
@@ -103,19 +105,20 @@ function blocksAgain(
       const planned = slots.get(item.id)?.start ?? null;
       const start = isMoved && planned !== null ? timeOfDay(planned) : item.start;
       isMoved = false;
-      return [{ ...itemAgain(item, how.prep, newId), start }];
+      return [{ ...itemAgain(item, how, newId), start }];
     }),
   }));
 }
 
-function itemAgain(item: RecordItem, prep: boolean, newId: NewId): RecordItem {
+function itemAgain(item: RecordItem, how: PlanAgain, newId: NewId): RecordItem {
   return {
     ...carry(TABLES.items, item),
-    prep: prep ? textAgain(item.prep, newId) : EMPTY_RICH_DOC,
+    ...(how.isStanding && item.readers && { readers: item.readers }),
+    prep: how.prep ? textAgain(item.prep, newId) : EMPTY_RICH_DOC,
     minutes: EMPTY_RICH_DOC,
     slots: item.slots
       .filter(({ cancelled }) => cancelled === null)
-      .map((slot) => itemAgain(slot, prep, newId)),
+      .map((slot) => itemAgain(slot, how, newId)),
   };
 }
 

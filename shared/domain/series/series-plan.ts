@@ -64,7 +64,11 @@ export type Layout = Readonly<Record<string, string | boolean>>;
 
 export interface SeriesFacts {
   /** Absent for a meeting or a template. */
-  readonly kind?: 'series' | 'tasks';
+  readonly kind?: 'series' | 'tasks' | 'closed';
+  /** The open meeting of a closed session. */
+  readonly closedIn?: MeetingId;
+  /** It has closed items, or had. */
+  readonly hasClosed?: true;
   /** Only of a series document. */
   readonly plan?: SeriesPlan;
   /** In lists, the series that it belongs to; until then, the one that it names. */

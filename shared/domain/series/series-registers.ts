@@ -73,7 +73,7 @@ function unmerged(register: MeetingRegister): MeetingRegister {
   return found;
 }
 
-const RANK = { series: -1, tasks: 1 } as const;
+const RANK = { series: -1, closed: 0, tasks: 1 } as const;
 
 /** Two meetings may be on one day. */
 export function inOrder(a: MeetingRegister, b: MeetingRegister): number {

@@ -73,7 +73,7 @@ export function standingRecord(source: MeetingRecord, how: StandingChoices): Mee
     {
       ...{ title: undatedName(source.meta.title), series: how.name, timeZone: source.meta.timeZone },
       ...{ template: true, dates: source.days.map(({ date }) => date), createdAt: how.createdAt },
-      ...{ agenda: 'all', prep: false, proposals: false, next: [] },
+      ...{ agenda: 'all', prep: false, proposals: false, next: [], isStanding: true },
     },
     derivedIds(`standing/${how.seriesId}`),
   );
@@ -108,7 +108,7 @@ export function occurrenceRecord(
     series,
     {
       ...series.meta,
-      ...{ title: series.meta.title || series.meta.series, template: false, createdAt },
+      ...{ title: series.meta.title || series.meta.series, template: false, createdAt, isStanding: true },
       ...{ dates: dates.length > 0 ? dates : [date], agenda: 'all', prep: true, proposals: false, next: [] },
     },
     derivedIds(`plan/${occurrenceId(seriesId, date)}`),
@@ -130,7 +130,7 @@ export function withStanding(
   const rest = keepingStart(series, ({ items }) => items.filter((item) => item.id !== id));
   const dates = source.days.map(({ date }) => date);
   const how = { ...source.meta, dates, agenda: 'all', prep: false, proposals: false, next: [] } as const;
-  const plan = planAgain(source, how, derivedIds(`standing/${id}`));
+  const plan = planAgain(source, { ...how, isStanding: true }, derivedIds(`standing/${id}`));
   const all = plan.days.flatMap(({ blocks }) => blocks.flatMap(({ items }) => items));
   const item = all.find((each) => each.id === id);
   if (!repeats || !item) return rest;

@@ -48,7 +48,7 @@ export function mapItems(record: MeetingRecord, map: (item: RecordItem) => Recor
 
 /** These place a meeting in its series or say how it is shown. The rest of `meta` is part of the minutes. */
 const UNSAID: readonly string[] = [
-  ...['series', 'seriesId', 'seriesLanguage', 'occurrence', 'kind', 'repeat'],
+  ...['series', 'seriesId', 'seriesLanguage', 'occurrence', 'kind', 'closedIn', 'repeat'],
   ...['template', 'createdAt', 'language', 'tracker'],
 ];
 
@@ -77,7 +77,9 @@ export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
     .map((person) => ({ ...person, email: '', timeZone: null }));
   const review = { notes: reviewNotes ?? [], updates: reviewedValues(record) };
   const said = { meta: withSaidOf(meta), logistics, named, days, attendance, run, review };
-  return withEnglishLabels(JSON.stringify(canonical(said, ['id', 'confidential'], stage === 'held')));
+  return withEnglishLabels(
+    JSON.stringify(canonical(said, ['id', 'confidential', 'readers'], stage === 'held')),
+  );
 }
 
 /** The values that the meeting's review has set, whoever set them and when. */

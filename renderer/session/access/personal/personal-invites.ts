@@ -89,7 +89,8 @@ export async function listInvites(
   const listed = await library.settings.get('personal.listed');
   const rooms = new Map<string, Room>();
   const covered = new Set<string>();
-  const documents = summaries.filter(({ deletedAt }) => deletedAt === null);
+  // A closed session's keys come with its open meeting.
+  const documents = summaries.filter(({ deletedAt, kind }) => deletedAt === null && kind !== 'closed');
   const rankOf = ({ id, kind }: (typeof documents)[number]): number =>
     kind === 'series' ? 0 : log.invites.get(id)?.code ? 1 : 2;
   for (const { id } of documents.toSorted((a, b) => rankOf(a) - rankOf(b))) {

@@ -59,7 +59,9 @@ export async function readSource(db: LibraryDb, choice: FolderChoice, now: Insta
   const today = wallTime(now, choice.reader.zone as TimeZone).date;
   // The series may have been merged into another.
   const scope = all.series.find(({ meeting }) => meeting === choice.series)?.seriesId ?? choice.series;
-  const registers = all.registers.filter(({ seriesId }) => scope === null || seriesId === scope);
+  const registers = all.registers.filter(
+    ({ seriesId, kind }) => kind !== 'closed' && (scope === null || seriesId === scope),
+  );
   const series = new Map(
     [...new Set(registers.flatMap(({ seriesId }) => seriesId ?? []))].map((id) => {
       const found = seriesIn(all, id);

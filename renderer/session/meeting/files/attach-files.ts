@@ -1,6 +1,7 @@
 // Keeping files with the open meeting. Every way in (button, drop, paste, a picture in a text) ends here: limits first,
 // then the bytes, and the entry in the meeting only once they are on the disk.
 
+import { closedItems } from '../../../../shared/doc/closed/closed-items.ts';
 import {
   type AttachedFile,
   attachFiles,
@@ -11,6 +12,9 @@ import {
   type KeptFile,
 } from '../../../../shared/doc/commands/attachments.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { coversItems } from '../../../../shared/domain/closed/words.ts';
+import { defaultsOf } from '../../../../shared/domain/fields/field.ts';
+import { ATTACHMENT } from '../../../../shared/domain/fields/tables.ts';
 import { fileKind, formatSize, mediaType } from '../../../../shared/domain/files/file-kinds.ts';
 import { renameFile } from '../../../../shared/domain/files/file-name.ts';
 import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
@@ -128,10 +132,15 @@ async function keepBytes(
     }
     const type = fileKind(name) === 'other' && file.type ? file.type : mediaType(name);
     try {
+      const { fields, problem } = await recogniseTranscript(file, item, meeting.getState(), ownZone);
+      const listed = { ...defaultsOf(ATTACHMENT), name, item, ...fields };
+      if (coversItems(meeting.getState(), listed as Attachment, closedItems(meeting.getState()))) {
+        problems.push(t('attachments.error.coversClosed', { name }));
+        continue;
+      }
       const photo = await cleanPhoto(file);
       const stored = await library.shelf(id).put(photo ?? file, type);
       if (!photo && FROM_CAMERA.test(name)) problems.push(t('attachments.cameraData', { name }));
-      const { fields, problem } = await recogniseTranscript(file, item, meeting.getState(), ownZone);
       kept.push({ ...stored, name, type, author: me.name, date: wallTime(now(), ownZone).date, ...fields });
       if (problem) problems.push(problem);
     } catch (error) {

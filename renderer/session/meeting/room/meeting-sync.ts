@@ -162,9 +162,15 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     if (kept.unseen) keeper.change((before) => ({ ...before, unseen: false }), 'now').catch(console.warn);
   }
 
+  /** A closed session has no link, and its room follows its open meeting's. */
+  function refuseClosed(): void {
+    if (meeting.getState().meta.kind === 'closed') throw new UserError(message('share.error.notShared'));
+  }
+
   async function managing(): Promise<
     typeof import('../../access/manage-access.ts') & { hub: SyncHub; current: Room }
   > {
+    refuseClosed();
     const [code, hub] = await Promise.all([
       import('../../access/manage-access.ts'),
       services.relays?.hub(),
@@ -187,6 +193,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     log: log.store,
     clock: clock.shared,
     share: async (relays) => {
+      refuseClosed();
       const { room: current } = room.getState();
       // A room of its own would part it from the members of its series.
       if (!current && (await waitsForSeries(library, id)))

@@ -117,6 +117,7 @@ test.each(['has no days yet', 'has arrived since the lists were read'])(
 /** Who may name each exception. A new entry needs a reason why a person means that change. */
 const CALLERS: Readonly<Record<Exception, readonly string[]>> = {
   erasure: ['erase-meeting.ts'],
+  closing: ['holder.ts'],
   publishing: ['approval-panel.tsx', 'fix-numbers.ts'],
   lateWords: ['merge-bundle.ts'],
   approval: ['approval-panel.tsx'],
@@ -127,6 +128,7 @@ const CALLERS: Readonly<Record<Exception, readonly string[]>> = {
 
 /** These write past `editStored`: they fill an empty or untouched document, set confidential marks, or move updates. */
 const UNGATED = [
+  'frame.ts',
   'occurrences.ts',
   'private-marks.ts',
   'private-notes.ts',

@@ -1,0 +1,281 @@
+// The closed sessions of an open meeting: keeps those that the user reads open beside it, and visits when something changes.
+// The code that signs and moves is fetched only for a meeting that has a closed item.
+
+import type * as Y from 'yjs';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { throttle } from '../../../shared/base/debounce.ts';
+import { createDisposer } from '../../../shared/base/disposer.ts';
+import { fail } from '../../../shared/base/result.ts';
+import {
+  type Closing,
+  closedEntriesOf,
+  closedNotesOf,
+  closingsOf,
+  NOTE,
+  unansweredItems,
+} from '../../../shared/doc/closed/closed-items.ts';
+import { PURGE } from '../../../shared/doc/origins.ts';
+import { entityOf, erasuresOf, rootOf } from '../../../shared/doc/schema.ts';
+import { isUntouched } from '../../../shared/doc/series/untouched.ts';
+import { checkVersion } from '../../../shared/doc/upgrade.ts';
+import { belongs, type Seat, type Session, sessionsIn } from '../../../shared/domain/closed/entries.ts';
+import type { MeetingId, PersonId } from '../../../shared/domain/ids.ts';
+import type { Meeting } from '../../../shared/domain/meeting.ts';
+import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
+import type {
+  Candidate,
+  ClosedItem,
+  ClosedSession,
+  ClosedSessions,
+  ClosedState,
+  Outcome,
+} from './closed-types.ts';
+import type * as Commands from './commands.ts';
+import { type ClosedServices, type Holder, inTurn } from './holder.ts';
+import { roomStamp, twinStamp } from './keep-closed.ts';
+import type { Survey } from './survey.ts';
+
+type Known = Record<'own' | 'series', readonly Session[]>;
+
+export interface ClosedOptions<S> {
+  readonly stored: StoredMeeting;
+  readonly meeting: StoreApi<Meeting>;
+  readonly mayEdit: () => boolean;
+  /** `null` if it cannot be opened. */
+  readonly open: (id: MeetingId) => Promise<S | null>;
+}
+
+/** Late words are moved after this long, so that a line that is still being typed moves whole. */
+const SETTLE_MS = 1_000;
+
+/** What this device has accepted, which decides from the first render on that an item is closed. */
+export async function readKnown(
+  { library }: ClosedServices,
+  id: MeetingId,
+  series?: MeetingId,
+): Promise<Known> {
+  const read = async (of?: MeetingId) =>
+    of ? sessionsIn(await library.settings.get(`closed.entries.${of}`)) : [];
+  const [own, ofSeries] = await Promise.all([read(id), read(series)]);
+  return { own, series: ofSeries };
+}
+
+export function openClosed<S extends { dispose(): Promise<void> }>(
+  services: ClosedServices,
+  { stored, meeting, mayEdit, open }: ClosedOptions<S>,
+  initial: Known,
+): { readonly closed: ClosedSessions<S>; readonly dispose: () => Promise<void> } {
+  const { library, me } = services;
+  const { id, doc } = stored;
+  const off = createDisposer();
+  const opened = new Map<MeetingId, S>();
+  let known = initial;
+  let closings: readonly Closing[] = [];
+  /** What the last visit found. */
+  let seen: Awaited<ReturnType<typeof Commands.describe>> | null = null;
+  let [isOn, isQueued, hasLateEdits] = [true, false, false];
+  const store = createStore<ClosedState<S>>(() => ({ items: new Map(), unanswered: [] }));
+
+  const holder: Holder = {
+    id,
+    mayEdit: async () => mayEdit(),
+    read: async (use) => use(doc),
+    edit: async (act) => {
+      if (!mayEdit()) throw new Error('The meeting cannot be edited');
+      const erasures = erasuresOf(doc).length;
+      act(doc);
+      const { problem } = await stored.settled();
+      if (problem || (erasuresOf(doc).length > erasures && !(await stored.erased())))
+        throw new Error('The disk has refused');
+    },
+  };
+
+  const isMine = ({ readers }: Session): boolean => readers.some((seat) => seen?.own.includes(seat.id));
+
+  function sessionsOf({ sessions, standing }: Closing): readonly Session[] {
+    const all = sessions.length > 0 ? sessions : standing;
+    return [...all.filter(isMine), ...all.filter((each) => !isMine(each))];
+  }
+
+  function shown(session: Session): ClosedSession<S> {
+    const candidates = seen?.candidates ?? [];
+    const asCandidate = ({ id: seat, name, role }: Seat): Candidate => {
+      const isMe = seen?.own.includes(seat) ?? false;
+      const listed = candidates.find((each) => each.id === seat || (!role && each.person === seat));
+      return listed ?? { id: seat, name, role, isMe, person: role ? null : (seat as PersonId), doubt: null };
+    };
+    const readers = session.readers.map(asCandidate);
+    const awaited = session.seats.filter((seat) => belongs(seat) && !seat.role).map(asCandidate);
+    return {
+      ...{ id: session.session, isPreview: session.open !== id, readers },
+      open: (isMine(session) && opened.get(session.session)) || null,
+      awaited: awaited.filter((each) => !readers.includes(each)),
+    };
+  }
+
+  function publish(): void {
+    const now = meeting.getState();
+    closings = closingsOf(doc, id, now, known);
+    const items = new Map(
+      closings.flatMap((closing) => {
+        const { item, covered, standing } = closing;
+        const sessions = sessionsOf(closing);
+        const [first] = sessions;
+        const isSettled = seen?.items.includes(item) && !(first && isMine(first));
+        const state: ClosedItem<S> = {
+          item,
+          status:
+            first && isMine(first) && opened.has(first.session)
+              ? 'member'
+              : isSettled
+                ? 'outsider'
+                : 'loading',
+          sessions: sessions.map(shown),
+          isStanding: standing.length > 0 || now.meta.kind === 'series',
+          hasOpenWords: seen?.withWords.includes(item) ?? false,
+          wasExposed: closedNotesOf(doc).has(NOTE.exposed(item, me.user)),
+        };
+        return covered.map((each) => [each, state] as const);
+      }),
+    );
+    const next = { items, unanswered: unansweredItems(now, (item) => items.has(item)) };
+    const compared = (state: ClosedState<S>): string =>
+      JSON.stringify([[...state.items], state.unanswered], (key, value) => (key === 'open' ? !value : value));
+    if (compared(next) !== compared(store.getState())) store.setState(next, true);
+  }
+
+  async function show(code: typeof Commands): Promise<void> {
+    const state = await code.survey(services, holder);
+    [seen, known] = [await code.describe(state), await readKnown(services, id, state.meeting.meta.seriesId)];
+    const wanted = closingsOf(doc, id, meeting.getState(), known).flatMap(sessionsOf).filter(isMine);
+    for (const { session } of wanted) {
+      const next = isOn && !opened.has(session) && (await open(session));
+      if (next) opened.set(session, next);
+    }
+    publish();
+    if (isOn && known.own.length > 1) watchTwins();
+    for (const [session, unused] of opened)
+      if (!wanted.some((each) => each.session === session) && opened.delete(session)) await unused.dispose();
+  }
+
+  function run<T>(work: (code: typeof Commands, state: Survey) => Promise<T>): Promise<T> {
+    return inTurn(library, async () => {
+      const code = await import('./commands.ts');
+      return work(code, await code.survey(services, holder));
+    });
+  }
+
+  const command = (work: (code: typeof Commands, state: Survey) => Outcome): Outcome =>
+    run((code, state) => work(code, state).finally(() => show(code))).catch((error: unknown) => {
+      console.warn('A closed session could not be changed', error);
+      return fail('not-saved');
+    });
+
+  function visitSoon(): void {
+    const isConcerned = closings.length + known.own.length + closedEntriesOf(doc).size > 0;
+    if (isQueued || !isOn || !isConcerned || !['current', 'older'].includes(checkVersion(doc))) return;
+    isQueued = true;
+    inTurn(library, async () => {
+      const code = await import('./commands.ts').finally(() => {
+        [isQueued, hasLateEdits] = [false, false];
+      });
+      if (isOn) await code.visit(services, holder).finally(() => isOn && show(code));
+    }).catch((error: unknown) => isOn && console.warn('A closed session could not be updated', error));
+  }
+
+  const visitLater = throttle(visitSoon, SETTLE_MS);
+  let wasUntouched = isUntouched(doc);
+  function onTransaction({ changedParentTypes, origin }: Y.Transaction): void {
+    const changed: ReadonlyMap<unknown, unknown> = changedParentTypes;
+    const isTouched = wasUntouched && !isUntouched(doc);
+    wasUntouched &&= !isTouched;
+    if (changed.has(closedNotesOf(doc))) publish();
+    if (origin === PURGE) return;
+    if (isTouched || changed.has(closedEntriesOf(doc))) visitSoon();
+    if (closings.length === 0 || hasLateEdits) return;
+    const items = closings.flatMap(({ covered }) => covered.map((item) => entityOf(doc, 'items', item)));
+    const others = (['comments', 'attachments', 'proposals', 'people'] as const).map((root) =>
+      rootOf(doc, root),
+    );
+    hasLateEdits = [...items, ...others].some((type) => changed.has(type));
+    if (hasLateEdits) visitLater();
+  }
+
+  let twins: string | undefined;
+  function watchTwins(): void {
+    if (twins !== undefined) return;
+    twins = '';
+    off.add(
+      library.watch((all) => {
+        if (twins !== twinStamp(known.own, all)) visitLater();
+        twins = twinStamp(known.own, all);
+      }),
+    );
+  }
+
+  function watchSeries(series: MeetingId | undefined): () => void {
+    if (!series) return () => {};
+    return library.settings.watch(`closed.entries.${series}`, (accepted) => {
+      known = { ...known, series: sessionsIn(accepted) };
+      publish();
+      visitSoon();
+    });
+  }
+
+  let offSeries = watchSeries(meeting.getState().meta.seriesId);
+  let stamp = '';
+  doc.on('afterTransaction', onTransaction);
+  off.add(() => doc.off('afterTransaction', onTransaction));
+  off.add(visitLater.cancel);
+  off.add(() => offSeries());
+  off.add(
+    meeting.subscribe(({ meta, days }, before) => {
+      if (meta.seriesId !== before.meta.seriesId) {
+        offSeries();
+        offSeries = watchSeries(meta.seriesId);
+      }
+      if (meta === before.meta && days === before.days) return;
+      const count = closings.length;
+      publish();
+      if (closings.length > count) visitSoon();
+      else if (count > 0) visitLater();
+    }),
+  );
+  off.add(
+    library.settings.watch(`room:${id}`, (memory) => {
+      if (stamp !== roomStamp(memory)) visitSoon();
+      stamp = roomStamp(memory);
+    }),
+  );
+  publish();
+  visitSoon();
+
+  return {
+    closed: {
+      store,
+      candidates: () => run((code, state) => code.candidates(state)),
+      preview: (item) => run((code, state) => code.preview(state, item)),
+      close: (item, ticked, how) =>
+        command((code, state) => code.close(state, item, ticked, how?.erasesVersions === true)),
+      leaveOpen: (item) => command((code, state) => code.leaveOpen(state, item)),
+      start: (item) => command((code) => code.start(services, holder, item)),
+      add: (session, ids, scope) =>
+        command((code, state) =>
+          code.changeReaders(state, session, ids, { isIn: true, inSeries: scope === 'series' }),
+        ),
+      remove: (session, ids) =>
+        command((code, state) => code.changeReaders(state, session, ids, { isIn: false, inSeries: true })),
+      reopen: (item) => command((code) => code.reopen(services, holder, item)),
+      dismiss: (item) => {
+        if (mayEdit()) doc.transact(() => closedNotesOf(doc).delete(NOTE.exposed(item, me.user)), PURGE);
+      },
+    },
+    dispose: async () => {
+      isOn = false;
+      off.dispose();
+      // A closed meeting is disposed during its open one's turn, and has no work of its own to wait for.
+      if (meeting.getState().meta.kind === 'closed' || (!seen && !isQueued && closings.length === 0)) return;
+      await inTurn(library, () => Promise.all([...opened.values()].map((each) => each.dispose())));
+    },
+  };
+}

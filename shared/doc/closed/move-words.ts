@@ -1,0 +1,239 @@
+// The steps that take a closed item's words from one document to another: read, copy, blank, erase. Each can be repeated.
+
+import * as Y from 'yjs';
+import { hadEarlierValue, writerOf } from '../../crdt/internals.ts';
+import { SEED } from '../../crdt/ranks.ts';
+import { CLOSED_TITLES, isClosedTitle } from '../../domain/closed/closed-title.ts';
+import { type ItemWords, isBlankBlock, type Words, wordsOf } from '../../domain/closed/words.ts';
+import { labelDisputes } from '../../domain/disputes.ts';
+import { filesInTexts } from '../../domain/files/text-files.ts';
+import type { ItemId } from '../../domain/ids.ts';
+import type { Language } from '../../domain/language.ts';
+import type { Comment, MeetingRecord, Publication } from '../../domain/meeting.ts';
+import { formatEstimate, parseEstimate } from '../../domain/plan/estimate.ts';
+import { agendaItems } from '../../domain/plan/find-item.ts';
+import { thaw } from '../../domain/versions/frozen.ts';
+import { passagesIn } from '../../domain/versions/passages.ts';
+import { conflictsIn } from '../../text/crdt/conflicts.ts';
+import type { SharedText } from '../../text/crdt/model.ts';
+import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
+import { layoutOf } from '../../text/crdt/read/text-index.ts';
+import { removeLines } from '../../text/crdt/write/edit-lines.ts';
+import { draftsOf } from '../../text/crdt/write/write-rich-text.ts';
+import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
+import { textOf } from '../../text/runs.ts';
+import { writeComment } from '../comments/write-comment.ts';
+import { addEntity, lastKey, membersOf, patchEntity, setMembers } from '../entity.ts';
+import { writeUpdates } from '../follow-up/updates.ts';
+import { textsListedUnder, withheldLines } from '../moved-lines.ts';
+import { readClaims } from '../people/read-claims.ts';
+import { readRecord } from '../record.ts';
+import { isRemoved, markRemoved } from '../removal.ts';
+import { type Entity, type EntityRoot, entityOf } from '../schema.ts';
+import { itemText, proposalNotes, writeRichText } from '../texts.ts';
+import { clearTicketCache } from '../ticket-cache.ts';
+import { fieldOf, setField, writerOfField } from '../values.ts';
+import { readWriters } from '../writers.ts';
+
+const TEXTS = ['prep', 'minutes'] as const;
+const TYPED = ['title', 'presenterNote', 'cancelled', 'duration'] as const;
+
+const paragraph = (text: string): RichBlock => ({ type: 'paragraph', content: [{ type: 'text', text }] });
+const linesOf = (text: SharedText | null) => (text?.length ? layoutOf(text).lines : []);
+const plainLines = ({ content }: RichDoc): readonly string[] =>
+  draftsOf(content).map(({ runs }) => textOf(runs));
+
+export function readWords(doc: Y.Doc, covered: readonly ItemId[]): Words {
+  const words = wordsOf(labelDisputes(readRecord(doc)), covered);
+  // A record has only one side of a conflict. The others follow as lines of their own.
+  const withRivals = (content: RichDoc, text: SharedText | null): RichDoc => {
+    const rivals = linesOf(text).flatMap((line) =>
+      conflictsIn(doc, line)
+        .flatMap(({ readings }) => readings.map(({ chars }) => textOf(chars).trim()))
+        .filter((rival) => !textOf(line.spans).includes(rival)),
+    );
+    return rivals.length === 0
+      ? content
+      : { ...content, content: [...content.content, ...rivals.map(paragraph)] };
+  };
+  const claimed = Object.values(readClaims(doc)).map(({ person }) => person);
+  return {
+    ...words,
+    items: words.items.map((item) => ({
+      ...item,
+      prep: withRivals(item.prep, itemText(doc, item.id, 'prep')),
+      minutes: withRivals(item.minutes, itemText(doc, item.id, 'minutes')),
+    })),
+    proposals: words.proposals.map((each) => ({
+      ...each,
+      notes: withRivals(each.notes, proposalNotes(doc, each.id)),
+    })),
+    people: words.people.filter(({ id }) => !claimed.includes(id)),
+  };
+}
+
+/** Appends the blocks that the text lacks. They keep their ids, so an action item stays the same one. */
+function append(text: SharedText | null, blocks: readonly RichBlock[]): void {
+  const content = text?.length ? readRichText(text).doc.content : [];
+  const said = new Set(content.map((block) => JSON.stringify(block)));
+  const added = blocks.filter((block) => isBlankBlock(block) || !said.has(JSON.stringify(block)));
+  if (!text || added.every(isBlankBlock)) return;
+  const kept = content.every(isBlankBlock)
+    ? added
+    : [...content, ...added.filter((each) => !isBlankBlock(each))];
+  writeRichText(text, { type: 'doc', content: kept });
+}
+
+function copyItem(doc: Y.Doc, item: ItemWords, replaces: boolean): void {
+  const entity = entityOf(doc, 'items', item.id);
+  if (!entity) throw new Error('The words have no item to go to');
+  const lines = TYPED.flatMap((name) => {
+    const [value, present] = [item[name], fieldOf(entity, name)];
+    if (!value || value === present) return [];
+    if (!replaces && present) return paragraph(value);
+    setField(entity, name, value);
+    return [];
+  });
+  setMembers(entity, 'tickets', [...membersOf(entity, 'tickets'), ...item.tickets]);
+  append(itemText(doc, item.id, 'prep'), [...item.prep.content, ...lines]);
+  append(itemText(doc, item.id, 'minutes'), item.minutes.content);
+}
+
+/** The comment with its passage where those lines stand in `doc`. */
+function placed(doc: Y.Doc, words: Words, comment: Comment): Comment {
+  const { passage } = comment;
+  if (!passage) return comment;
+  const from = plainLines(
+    words.items.find(({ id }) => id === passage.item)?.[passage.field] ?? EMPTY_RICH_DOC,
+  );
+  const to = linesOf(itemText(doc, passage.item, passage.field)).map(({ spans }) => textOf(spans));
+  const ranges = passage.ranges.flatMap(([line, start, end]) => {
+    const appended = line + to.length - from.length;
+    const at = to[appended] === from[line] ? appended : to.lastIndexOf(from[line] ?? '');
+    return at < 0 ? [] : [[at, start, end] as const];
+  });
+  return { ...comment, passage: { ...passage, ranges } };
+}
+
+/**
+ * To be called in a transaction, on a document that has the items. Unless it `replaces`, a title or other field that
+ * differs from the one that is there becomes a line of the preparation notes.
+ */
+export function copyWords(doc: Y.Doc, words: Words, replaces: boolean): void {
+  const lacks = (root: EntityRoot, id: string): boolean => {
+    const entity = entityOf(doc, root, id);
+    return !entity || isRemoved(entity);
+  };
+  const add = (root: EntityRoot, id: string, fields: object): Entity | null =>
+    lacks(root, id) ? addEntity(doc, root, id, { ...fields, order: lastKey(doc, root, id) }) : null;
+  for (const { id, name, kind } of words.people) add('people', id, { name, kind });
+  for (const { id, ...file } of words.attachments) {
+    const item = file.item !== null && lacks('items', file.item) ? null : file.item;
+    add('attachments', id, { ...file, item });
+  }
+  for (const item of words.items) copyItem(doc, item, replaces);
+  for (const { id, notes, requestedBy, presenters, ...fields } of words.proposals) {
+    const entity = add('proposals', id, fields);
+    if (entity) setMembers(entity, 'requestedBy', requestedBy);
+    if (entity) setMembers(entity, 'presenters', presenters);
+    const isRetitled =
+      fields.title !== '' && fieldOf(entityOf(doc, 'proposals', id), 'title') !== fields.title;
+    append(proposalNotes(doc, id), [...notes.content, ...(isRetitled ? [paragraph(fields.title)] : [])]);
+  }
+  for (const comment of words.comments)
+    if (lacks('comments', comment.id)) writeComment(doc, placed(doc, words, comment));
+  writeUpdates(doc, { add: words.updates });
+}
+
+function blankItem(doc: Y.Doc, { id, cancelled, duration, tickets }: ItemWords): void {
+  const entity = entityOf(doc, 'items', id);
+  if (!entity) return;
+  const length = duration && parseEstimate(duration);
+  patchEntity(entity, {
+    presenterNote: '',
+    ...(cancelled && { cancelled: '' }),
+    ...(duration && { duration: length ? formatEstimate(length) : '' }),
+  });
+  // Yjs keeps the key of a deleted entry, and a ticket is a key.
+  if (tickets.length > 0) entity.set('tickets', new Y.Map());
+  if (tickets.length > 0) entity.delete(`${SEED}tickets`);
+  const own = TEXTS.map((field) => itemText(doc, id, field));
+  for (const text of [...textsListedUnder(doc, id)]) {
+    const strays = [...withheldLines(text)].flatMap(([line, item]) =>
+      item === id ? (linesOf(text)[line]?.segments[0]?.id ?? []) : [],
+    );
+    if (own.includes(text)) writeRichText(text, EMPTY_RICH_DOC);
+    else removeLines(text, new Set(strays));
+  }
+}
+
+/** To be called in a transaction. It only hides the words: an erasure has to follow. */
+export function blankWords(doc: Y.Doc, covered: readonly ItemId[], words: Words, language: Language): void {
+  const remove = (root: EntityRoot, parts: readonly { readonly id: string }[]): void => {
+    for (const entity of parts.flatMap(({ id }) => entityOf(doc, root, id) ?? []))
+      if (!isRemoved(entity)) markRemoved(entity);
+  };
+  for (const item of words.items) blankItem(doc, item);
+  for (const entity of covered.flatMap((id) => entityOf(doc, 'items', id) ?? []))
+    if (!isClosedTitle(fieldOf(entity, 'title'))) setField(entity, 'title', CLOSED_TITLES[language]);
+  remove('comments', words.comments);
+  remove('proposals', words.proposals);
+  remove('people', words.people);
+  writeUpdates(doc, { add: [], remove: words.updates });
+  // A picture that another item shows too stays for that one.
+  const gone = new Set<string>([...covered, ...words.proposals.map(({ id }) => id)]);
+  const shown =
+    words.attachments.length > 0 ? filesInTexts(readRecord(doc), (id) => !gone.has(id)) : new Set();
+  for (const file of words.attachments) {
+    const entity = entityOf(doc, 'attachments', file.id);
+    if (!shown.has(file.id)) remove('attachments', [file]);
+    else if (entity && gone.has(file.item ?? '')) setField(entity, 'item', null);
+  }
+  if (words.items.length > 0) clearTicketCache(doc);
+}
+
+/** Whether the items ever had a text or a typed value, which the document's history would still hold. */
+export function hadWords(doc: Y.Doc, covered: readonly ItemId[]): boolean {
+  return covered.some((id) => {
+    const entity = entityOf(doc, 'items', id);
+    const isTyped =
+      entity &&
+      ['title', 'presenterNote'].some(
+        (name) => hadEarlierValue(entity, name) && entity.get(name) !== undefined,
+      );
+    return isTyped || TEXTS.some((field) => itemText(doc, id, field)?.length);
+  });
+}
+
+/** Whether a stale standing agenda has put a title under the one that is shown. */
+export function hasCoveredTitle(doc: Y.Doc, covered: readonly ItemId[]): boolean {
+  return covered.some((id) =>
+    ['title', `${SEED}title`].some((key) => {
+      const title = entityOf(doc, 'items', id)?.get(key);
+      return title && !isClosedTitle(title);
+    }),
+  );
+}
+
+/** The users who wrote the words. */
+export function writersOfWords(doc: Y.Doc, words: Words): readonly string[] {
+  const clients = [
+    ...words.items.flatMap((item) => [
+      ...TYPED.map((name) => item[name] && writerOfField(entityOf(doc, 'items', item.id), name)),
+      ...TEXTS.flatMap((field) => linesOf(itemText(doc, item.id, field)))
+        .flatMap(({ spans }) => spans)
+        .map(({ client }) => client),
+    ]),
+    ...words.comments.map(({ id, text }) => text && writerOf(entityOf(doc, 'comments', id), 'text')),
+    ...words.attachments.map(({ id }) => writerOf(entityOf(doc, 'attachments', id), 'name')),
+  ];
+  const writers = readWriters(doc);
+  return [...new Set(clients.flatMap((client) => writers.get(Number(client))?.user ?? []))];
+}
+
+/** What a published version has of the items. */
+export function passagesInVersion(publication: Publication, covered: readonly ItemId[]): readonly string[] {
+  const record: MeetingRecord | undefined = thaw(publication)?.record;
+  if (!record || !agendaItems(record.days).some(({ id }) => covered.includes(id))) return [];
+  return [...passagesIn(wordsOf(record, covered), record.attachments).keys()];
+}

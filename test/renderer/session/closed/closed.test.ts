@@ -1,0 +1,308 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import { prepareOccurrence } from '../../../../renderer/session/series/occurrences.ts';
+import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
+import { writeEntry } from '../../../../renderer/sync/relay/closed-entries.ts';
+import { closedEntriesOf, readSigned } from '../../../../shared/doc/closed/closed-items.ts';
+import { appendAction } from '../../../../shared/doc/commands/append-action.ts';
+import { addSlot, editItem } from '../../../../shared/doc/commands/items.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import { sessionsIn, withSeats } from '../../../../shared/domain/closed/entries.ts';
+import type { PersonId } from '../../../../shared/domain/ids.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { dueActions } from '../../../../shared/domain/registers/due-actions.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
+import { newId, present, type } from '../../../shared/doc/peers.ts';
+import { wordsOf } from '../../../shared/text/edit.ts';
+import { startInternetTeam } from '../access/desktops.ts';
+import { addDevice } from '../access/own-devices.ts';
+import { eventually, startDevice, startServer, without } from '../access/team.ts';
+import { arrived, memberOf, SERIES } from '../access/weekly-team.ts';
+import { date, NEWS } from '../series/desk.ts';
+import { testPage } from '../test-session.ts';
+import {
+  boardRecord,
+  closedOn,
+  closeFor,
+  done,
+  idsOf,
+  note,
+  onDisk,
+  PAY,
+  plantedIn,
+  readersOf,
+  readOn,
+  sessionOf,
+  shownIn,
+  startBoard,
+  stateOf,
+  storedIn,
+} from './board.ts';
+
+vi.setConfig({ testTimeout: 180_000 });
+beforeEach(() => void testPage());
+
+const WEEKLY = parseRecurrence('2030-01-01/weekly/1');
+
+test('D191: what a colleague wrote offline moves into the session, and the colleague is told', async () => {
+  const { id, open, others } = await startBoard(['Cy']);
+  const [cy] = others;
+  note(open, 'zqMinutes');
+  const his = await cy.open(id);
+  await eventually(() => shownIn(his)).toEqual(['zqMinutes', 'zqTitle']);
+  cy.setNetwork(false);
+  note(his, 'zqOffline');
+  const session = await closeFor(open, []);
+  cy.setNetwork(true);
+  await eventually(() => wordsOf(present(itemText(session.doc, PAY, 'minutes')))).toEqual([
+    'zqMinutes',
+    'zqOffline',
+  ]);
+  await eventually(() => [storedIn(his), stateOf(his)?.wasExposed, stateOf(his)?.hasOpenWords]).toEqual([
+    [],
+    true,
+    false,
+  ]);
+  expect(stateOf(open)?.wasExposed).toBe(false);
+  his.closed.dismiss(PAY);
+  expect(stateOf(his)?.wasExposed).toBe(false);
+});
+
+test('two people who close an item apart lose no words, and each session shows its own readers', async () => {
+  const { id, open, others } = await startBoard(['Ben', 'Cy']);
+  const [ben, cy] = others;
+  const his = await ben.open(id);
+  await memberOf(ben, id, 'Cy');
+  ben.setNetwork(false);
+  note(await closeFor(open, ['Cy']), 'zqAna');
+  note(await closeFor(his, ['Cy']), 'zqBen');
+  ben.setNetwork(true);
+  await eventually(() => [readersOf(open), readersOf(his)]).toEqual([
+    ['Ana Cy', 'Ben Cy'],
+    ['Ben Cy', 'Ana Cy'],
+  ]);
+  await eventually(() => readOn(cy, id)).toEqual(['zqAna', 'zqBen', 'zqTitle']);
+  expect(await readOn(ben, id)).toEqual(['zqBen', 'zqTitle']);
+});
+
+test('two people who close an item apart for the same readers go on in one session', async () => {
+  const { id, open, others } = await startBoard(['Ben']);
+  const [ben] = others;
+  const his = await ben.open(id);
+  await memberOf(ben, id, 'Ana');
+  ben.setNetwork(false);
+  note(await closeFor(open, ['Ben']), 'zqAna');
+  note(await closeFor(his, ['Ana']), 'zqBen');
+  ben.setNetwork(true);
+  for (const each of [open, his]) {
+    await eventually(async () => shownIn(await sessionOf(each))).toEqual(['zqAna', 'zqBen', 'zqTitle']);
+    expect(readersOf(each)).toEqual(['Ana Ben']);
+  }
+  expect((await sessionOf(open)).id).toBe((await sessionOf(his)).id);
+});
+
+test('an editor who is not ticked can neither add himself nor undo the closing', async () => {
+  const { id, open, others } = await startBoard(['Gus']);
+  const [gus] = others;
+  await closeFor(open, []);
+  const his = await gus.open(id);
+  await eventually(() => readersOf(his)).toEqual(['Ana']);
+  const session = present(sessionsIn(readSigned(his.doc))[0]);
+  expect(await his.closed.add(session.session, await idsOf(his, 'Gus'))).toEqual({
+    ok: false,
+    error: 'not-reader',
+  });
+  expect(await his.closed.reopen(PAY)).toEqual({ ok: false, error: 'not-reader' });
+  const { device } = gus.hub;
+  const seats = [
+    ...withSeats(session.seats, [{ id: device.id, user: 'Gus', name: 'Gus', role: 'edit' }], true),
+  ];
+  const forged = writeEntry(device, session, session.entries, { seats, under: '', isReopened: true });
+  his.doc.transact(() => {
+    closedEntriesOf(his.doc).clear();
+    closedEntriesOf(his.doc).set(...forged);
+    editItem(his.doc, PAY, { confidential: false, readers: 'everybody' });
+  });
+  await eventually(() => [
+    readSigned(open.doc).length,
+    findItem(open.meeting.getState().days, PAY)?.item.readers,
+  ]).toEqual([2, 'ticked']);
+  expect([readersOf(open), shownIn(open), await closedOn(gus, id)]).toEqual([['Ana'], [], []]);
+});
+
+test('a second device reads the session unasked, and a chosen person after one press once they have joined', async () => {
+  const { ana, id, open, admit } = await startBoard([]);
+  const session = await closeFor(open, ['Ben']);
+  const awaited = () => stateOf(open)?.sessions[0]?.awaited ?? [];
+  expect(awaited()).toMatchObject([{ name: 'Ben', role: null }]);
+  const [phone, ben] = [await addDevice(ana), await admit('Ben')];
+  await eventually(() => readOn(phone, id)).toEqual(['zqTitle']);
+  await eventually(awaited).toMatchObject([{ name: 'Ben', role: 'edit' }]);
+  expect(await closedOn(ben, id)).toEqual([]);
+  await done(
+    open.closed.add(
+      session.id,
+      awaited().map((each) => each.id),
+    ),
+  );
+  expect([readersOf(open), awaited()]).toEqual([['Ana Ben'], []]);
+  await eventually(() => readOn(ben, id)).toEqual(['zqTitle']);
+});
+
+test('reopening moves the words back for everybody, and the item can be closed again', async () => {
+  const { id, open, others } = await startBoard(['Cy']);
+  const [cy] = others;
+  note(await closeFor(open, []), 'zqAfter');
+  await done(open.closed.reopen(PAY));
+  expect([stateOf(open), open.closed.store.getState().unanswered]).toEqual([undefined, []]);
+  expect(findItem(open.meeting.getState().days, PAY)?.item).toMatchObject({
+    title: 'zqTitle',
+    confidential: true,
+  });
+  await eventually(async () => plantedIn(await cy.library.read(id))).toEqual(['zqAfter', 'zqTitle']);
+  expect([shownIn(await closeFor(open, [])), storedIn(open)]).toEqual([['zqAfter', 'zqTitle'], []]);
+});
+
+test('a closed round takes its slots along, an empty item erases nothing, and a copy has no session', async () => {
+  const ana = await startDevice('Ana');
+  const id = await ana.library.create((doc) => writeRecord(doc, boardRecord('')));
+  const open = await ana.open(id);
+  editItem(open.doc, NEWS, { duration: '5' });
+  await closeFor(open, []);
+  expect(open.undo.undo()).toBe(true);
+  editItem(open.doc, NEWS, { kind: 'round' });
+  const slot = present(addSlot(open.doc, newId, NEWS, { title: 'zqSecond' }));
+  note(open, 'zqThird', slot);
+  expect([shownIn(await closeFor(open, [], NEWS)), storedIn(open)]).toEqual([['zqSecond', 'zqThird'], []]);
+  expect([stateOf(open, slot)?.item, (await open.closed.preview(slot)).refusal]).toEqual([
+    NEWS,
+    'closed-already',
+  ]);
+  expect(appendAction(open.doc, newId, slot, { text: 'zqLate', assignees: [], due: null })).toBe(false);
+  const copy = await ana.open(await ana.library.duplicate(id));
+  expect([readSigned(copy.doc), copy.closed.store.getState().unanswered]).toEqual([[], [NEWS, PAY]]);
+  await open.dispose();
+  await ana.library.purge(id);
+  expect(await onDisk(ana)).toEqual([]);
+});
+
+async function startSeries() {
+  const [server, ana, ben, cy] = [
+    await startServer(),
+    await startDevice('Ana'),
+    await startDevice('Ben'),
+    await startDevice('Cy'),
+  ];
+  const id = await ana.library.create((doc) => writeRecord(doc, boardRecord()));
+  const open = await ana.open(id);
+  const series = await setRepeat(ana.services, open, WEEKLY, new Set([NEWS, PAY]));
+  await open.sync.share([server.address]);
+  const link = await open.sync.inviteFor(SERIES);
+  for (const device of [ben, cy]) await device.join(link);
+  for (const device of [ben, cy])
+    await Promise.all([
+      arrived(device, id, series),
+      memberOf(ana, series, device.services.me.name),
+      memberOf(ana, id, device.services.me.name),
+    ]);
+  const week = (day: number) => occurrenceId(series, date(`2030-01-${String(day).padStart(2, '0')}`));
+  return { ana, ben, cy, id, open, series, link, week };
+}
+
+test('D193: a standing item is closed in the series and in every meeting to come, each with one session of its own', async () => {
+  const { ana, ben, cy, open, series, link, week } = await startSeries();
+  await ana.edit(series, (doc) => Boolean(type(itemText(doc, PAY, 'prep'), 'zqPrep') ?? true));
+  for (const day of [8, 15]) await prepareOccurrence(ana.services, week(day));
+  await ana.edit(week(15), (doc) => Boolean(type(itemText(doc, PAY, 'prep'), 'zqSecond') ?? true));
+  await eventually(() => onDisk(cy)).toEqual(['zqPrep', 'zqSecond', 'zqTitle']);
+  await arrived(cy, week(8));
+  expect((await open.closed.preview(PAY)).isStanding).toBe(true);
+  await closeFor(open, ['Ben']);
+  await eventually(() => onDisk(cy)).toEqual([]);
+  await eventually(() => readOn(ben, week(15))).toEqual(['zqPrep', 'zqSecond', 'zqTitle']);
+  await eventually(() => readOn(ben, series)).toEqual(['zqPrep', 'zqTitle']);
+  expect((await listMeetings(ana.library)).find(({ id }) => id === week(8))?.isUntouched).toBe(true);
+
+  ben.setNetwork(false);
+  const both = [await ana.open(week(22)), await ben.open(week(22))];
+  for (const [at, each] of both.entries()) {
+    await eventually(() => stateOf(each)).toMatchObject({
+      status: 'member',
+      sessions: [{ isPreview: true }],
+    });
+    await done(each.closed.start(PAY));
+    note(await sessionOf(each), at === 0 ? 'zqAna' : 'zqBen');
+  }
+  ben.setNetwork(true);
+  for (const each of both) {
+    await eventually(async () => shownIn(await sessionOf(each))).toEqual([
+      'zqAna',
+      'zqBen',
+      'zqPrep',
+      'zqTitle',
+    ]);
+    expect(readersOf(each)).toEqual(['Ana Ben']);
+  }
+  const nia = await startDevice('Nia');
+  await nia.join(link);
+  await arrived(nia, series, week(8), week(15), week(22));
+  const hers = await nia.open(week(29));
+  await eventually(() => stateOf(hers)?.status).toBe('outsider');
+  expect([await onDisk(nia), await onDisk(cy)]).toEqual([[], []]);
+});
+
+test('somebody who is removed from the series reads no later session of a standing item', async () => {
+  const { ana, ben, cy, id, open, week } = await startSeries();
+  const session = await closeFor(open, ['Ben', 'Cy']);
+  await eventually(() => readOn(cy, id)).toEqual(['zqTitle']);
+  await open.sync.changeAccess(without(await memberOf(ana, id, 'Cy')));
+  await eventually(() => readersOf(open)).toEqual(['Ana Ben']);
+  note(session, 'zqAfter');
+  const next = await ana.open(week(8));
+  await done(next.closed.start(PAY));
+  note(await sessionOf(next), 'zqSecond');
+  await eventually(async () => [await readOn(ben, id), await readOn(ben, week(8))]).toEqual([
+    ['zqAfter', 'zqTitle'],
+    ['zqSecond', 'zqTitle'],
+  ]);
+  expect([readersOf(next), await onDisk(cy)]).toEqual([['Ana Ben'], ['zqTitle']]);
+});
+
+test('an item that is closed before its meeting repeats is closed each time, and its action items are in no review', async () => {
+  const ana = await startDevice('Ana');
+  const id = await ana.library.create((doc) => writeRecord(doc, boardRecord()));
+  const open = await ana.open(id);
+  const session = await closeFor(open, []);
+  appendAction(session.doc, newId, PAY, {
+    text: 'zqTask',
+    assignees: ['ana' as PersonId],
+    due: date('2030-01-01'),
+  });
+  const series = await setRepeat(ana.services, open, WEEKLY, new Set([NEWS, PAY]));
+  await eventually(() => readOn(ana, series)).toEqual(['zqTitle']);
+  const next = await ana.open(occurrenceId(series, date('2030-01-08')));
+  note(next, 'Begun', NEWS);
+  expect([shownIn(await sessionOf(next)), plantedIn(readRecord(next.doc))]).toEqual([['zqTitle'], []]);
+  const due = async () => dueActions((await readRegisters(ana.library)).registers, 'Ana', date('2030-01-02'));
+  await eventually(due).toMatchObject([{ text: 'zqTask', confidential: true }]);
+  expect(plantedIn(seriesIn(await readRegisters(ana.library), series))).toEqual([]);
+  const listed = (await listMeetings(ana.library)).filter(({ template }) => !template);
+  expect(listed.map((each) => each.id).sort()).toEqual([id, next.id].sort());
+});
+
+test('without a server, the ticked people go on while the host, who is not ticked, is away', async () => {
+  const { internet, team, id } = await startInternetTeam('Ben', 'Cem');
+  const [ana, ben, cem] = team;
+  await memberOf(ben.device, id, 'Cem');
+  internet.cut('Ana');
+  const open = await ben.device.open(id);
+  note(await closeFor(open, ['Cem'], NEWS), 'zqAfter', NEWS);
+  await eventually(() => readOn(cem.device, id)).toEqual(['zqAfter']);
+  internet.cut();
+  const hers = await ana.device.open(id);
+  await eventually(() => stateOf(hers, NEWS)?.status).toBe('outsider');
+  expect(await onDisk(ana.device)).toEqual([]);
+});
