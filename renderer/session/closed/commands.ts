@@ -103,8 +103,8 @@ async function seatsFor(
   );
 }
 
-async function finish({ services, holder }: Survey, started: ItemId | null = null): Outcome {
-  await visit(services, holder, started);
+async function finish({ services, holder }: Survey): Outcome {
+  await visit(services, holder);
   return ok(undefined);
 }
 
@@ -136,7 +136,7 @@ export async function leaveOpen(state: Survey, item: ItemId): Outcome {
 }
 
 export async function start(services: ClosedServices, holder: Holder, item: ItemId): Outcome {
-  const state = await visit(services, holder, item);
+  const state = await visit(services, holder, { started: item });
   const isStarted = state.sessions.some((each) => each.item === item && signerFor(state, each));
   return isStarted ? ok(undefined) : fail(state.mayEdit ? 'not-reader' : 'read-only');
 }
@@ -176,7 +176,7 @@ export async function changeReaders(
 }
 
 export async function reopen(services: ClosedServices, holder: Holder, item: ItemId): Outcome {
-  const state = await visit(services, holder, item);
+  const state = await visit(services, holder, { started: item });
   const covered = state.closings.find((each) => each.item === item)?.covered ?? [];
   const sessions = state.sessions.filter((each) => each.item === item && !each.isReopened);
   if (!state.mayEdit) return fail('read-only');

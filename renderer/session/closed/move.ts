@@ -76,6 +76,7 @@ export async function moveIn(
   covered: readonly ItemId[],
 ): Promise<void> {
   const key = NOTE.moved(item);
+  let earlier: Words | undefined;
   for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
     const { all, note, hasTraces } = await open.read((doc) => {
       const noted = closedNotesOf(doc).get(key);
@@ -94,8 +95,9 @@ export async function moveIn(
     // As the app's own write, so that two readers who move the same words write them once.
     if (hasWords(words))
       await storedHolder(services, session).edit((doc) =>
-        writeDerived(doc, (to) => copyWords(to, words, isFirst)),
+        writeDerived(doc, (to) => copyWords(to, words, isFirst, earlier)),
       );
+    earlier = words;
     let isMoved = false;
     await open.edit((doc) => {
       const left = (): string => digestOf(without(readWords(doc, covered), missing));

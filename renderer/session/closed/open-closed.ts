@@ -47,6 +47,8 @@ export interface ClosedOptions<S> {
 
 /** Late words are moved after this long, so that a line that is still being typed moves whole. */
 const SETTLE_MS = 1_000;
+/** A reader who has not begun the session waits longer, so that two do not move the same words. */
+const SECOND_MS = 4_000;
 
 /** What this device has accepted, which decides from the first render on that an item is closed. */
 export async function readKnown(
@@ -73,7 +75,9 @@ export function openClosed<S extends { dispose(): Promise<void> }>(
   let closings: readonly Closing[] = [];
   /** What the last visit found. */
   let seen: Awaited<ReturnType<typeof Commands.describe>> | null = null;
-  let [isOn, isQueued, hasLateEdits] = [true, false, false];
+  let isOn = true;
+  /** The kinds of visit that wait for their turn: quick or not. */
+  const queued = new Set<boolean>();
   const store = createStore<ClosedState<S>>(() => ({ items: new Map(), unanswered: [] }));
 
   const holder: Holder = {
@@ -171,19 +175,25 @@ export function openClosed<S extends { dispose(): Promise<void> }>(
       return fail('not-saved');
     });
 
-  function visitSoon(): void {
+  function visitNow(isQuick: boolean): void {
     const isConcerned = closings.length + known.own.length + closedEntriesOf(doc).size > 0;
-    if (isQueued || !isOn || !isConcerned || !['current', 'older'].includes(checkVersion(doc))) return;
-    isQueued = true;
+    if (queued.has(isQuick) || !isOn || !isConcerned || !['current', 'older'].includes(checkVersion(doc)))
+      return;
+    queued.add(isQuick);
     inTurn(library, async () => {
-      const code = await import('./commands.ts').finally(() => {
-        [isQueued, hasLateEdits] = [false, false];
-      });
-      if (isOn) await code.visit(services, holder).finally(() => isOn && show(code));
+      const code = await import('./commands.ts').finally(() => queued.delete(isQuick));
+      if (isOn) await code.visit(services, holder, { isQuick }).finally(() => isOn && show(code));
+      if (isOn && isQuick) visitLater();
     }).catch((error: unknown) => isOn && console.warn('A closed session could not be updated', error));
   }
 
-  const visitLater = throttle(visitSoon, SETTLE_MS);
+  const visitSoon = (): void => visitNow(true);
+  const moveWords = throttle(() => visitNow(false));
+  function visitLater(): void {
+    const isFounder = known.own.some(({ entries }) => seen?.own.includes(entries[0]?.by ?? ''));
+    moveWords.after(isFounder ? SETTLE_MS : SECOND_MS);
+  }
+
   let wasUntouched = isUntouched(doc);
   function onTransaction({ changedParentTypes, origin }: Y.Transaction): void {
     const changed: ReadonlyMap<unknown, unknown> = changedParentTypes;
@@ -192,13 +202,12 @@ export function openClosed<S extends { dispose(): Promise<void> }>(
     if (changed.has(closedNotesOf(doc))) publish();
     if (origin === PURGE) return;
     if (isTouched || changed.has(closedEntriesOf(doc))) visitSoon();
-    if (closings.length === 0 || hasLateEdits) return;
+    if (closings.length === 0 || moveWords.isPending()) return;
     const items = closings.flatMap(({ covered }) => covered.map((item) => entityOf(doc, 'items', item)));
     const others = (['comments', 'attachments', 'proposals', 'people'] as const).map((root) =>
       rootOf(doc, root),
     );
-    hasLateEdits = [...items, ...others].some((type) => changed.has(type));
-    if (hasLateEdits) visitLater();
+    if ([...items, ...others].some((type) => changed.has(type))) visitLater();
   }
 
   let twins: string | undefined;
@@ -226,7 +235,7 @@ export function openClosed<S extends { dispose(): Promise<void> }>(
   let stamp = '';
   doc.on('afterTransaction', onTransaction);
   off.add(() => doc.off('afterTransaction', onTransaction));
-  off.add(visitLater.cancel);
+  off.add(moveWords.cancel);
   off.add(() => offSeries());
   off.add(
     meeting.subscribe(({ meta, days }, before) => {
@@ -274,7 +283,8 @@ export function openClosed<S extends { dispose(): Promise<void> }>(
       isOn = false;
       off.dispose();
       // A closed meeting is disposed during its open one's turn, and has no work of its own to wait for.
-      if (meeting.getState().meta.kind === 'closed' || (!seen && !isQueued && closings.length === 0)) return;
+      if (meeting.getState().meta.kind === 'closed' || (!seen && queued.size === 0 && closings.length === 0))
+        return;
       await inTurn(library, () => Promise.all([...opened.values()].map((each) => each.dispose())));
     },
   };

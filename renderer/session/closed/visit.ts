@@ -36,7 +36,7 @@ export async function seriesHolder(services: ClosedServices, holder: Holder): Pr
 }
 
 /** Adds one entry that is due, and says whether there was any. */
-async function addDueEntry(state: Survey, started: ItemId | null): Promise<boolean> {
+async function addDueEntry(state: Survey, started?: ItemId): Promise<boolean> {
   for (const session of state.sessions.filter(({ isReopened }) => !isReopened)) {
     const standing = state.closings
       .flatMap((each) => each.standing)
@@ -109,14 +109,20 @@ async function mergeTwins(
     await moveIn(services, storedHolder(services, twin.session), session, covered);
 }
 
-/** `started`: a standing item that gets its session although nobody has changed the meeting. */
+interface Visiting {
+  /** A standing item that gets its session although nobody has changed the meeting. */
+  readonly started?: ItemId;
+  /** It only joins the sessions, so that they can be shown at once, and moves no words. */
+  readonly isQuick?: boolean;
+}
+
 export async function visit(
   services: ClosedServices,
   holder: Holder,
-  started: ItemId | null = null,
+  { started, isQuick }: Visiting = {},
 ): Promise<Survey> {
   const series = await seriesHolder(services, holder);
-  const ofSeries = series && (await visit(services, series));
+  const ofSeries = series && (await visit(services, series, { isQuick: isQuick === true }));
   let state = await survey(services, holder);
   for (let count = 0; count < MAX_ENTRIES && (await addDueEntry(state, started)); count += 1)
     state = await survey(services, holder);
@@ -128,12 +134,20 @@ export async function visit(
     if (isShown || here.has(session.session)) await followRoom(state, session);
   }
   if (!state.mayEdit) return state;
-  await markItems(state);
+  try {
+    // The entries leave together with the blanking, so that no other reader moves the same words meanwhile.
+    for (const { sessions, covered } of isQuick ? [] : state.closings) {
+      const session = sessions.find((each) => signerFor(state, each));
+      if (session) await moveIn(services, holder, session, covered);
+    }
+  } finally {
+    await markItems(state);
+  }
+  if (isQuick) return state;
   for (const session of state.sessions) if (session.isReopened) await returnWords(state, session);
   for (const { sessions, covered } of state.closings) {
     const session = sessions.find((each) => signerFor(state, each));
     if (!session) continue;
-    await moveIn(services, holder, session, covered);
     for (const each of sessions) if (signerFor(state, each)) await mergeTwins(state, each, covered);
     if (session.parent) await takeTitle(state, session, covered);
     else if (series && ofSeries && isDueInSeries(ofSeries, session)) {

@@ -5,23 +5,32 @@ import { hadEarlierValue, writerOf } from '../../crdt/internals.ts';
 import { SEED } from '../../crdt/ranks.ts';
 import { CLOSED_TITLES, isClosedTitle } from '../../domain/closed/closed-title.ts';
 import { type ItemWords, isBlankBlock, type Words, wordsOf } from '../../domain/closed/words.ts';
-import { labelDisputes } from '../../domain/disputes.ts';
+import { labelText } from '../../domain/disputes.ts';
 import { filesInTexts } from '../../domain/files/text-files.ts';
 import type { ItemId } from '../../domain/ids.ts';
 import type { Language } from '../../domain/language.ts';
 import type { Comment, MeetingRecord, Publication } from '../../domain/meeting.ts';
 import { formatEstimate, parseEstimate } from '../../domain/plan/estimate.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
+import { plainText } from '../../domain/registers/registers.ts';
 import { thaw } from '../../domain/versions/frozen.ts';
 import { passagesIn } from '../../domain/versions/passages.ts';
 import { conflictsIn } from '../../text/crdt/conflicts.ts';
-import type { SharedText } from '../../text/crdt/model.ts';
+import { LOST, type SharedText } from '../../text/crdt/model.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import { layoutOf } from '../../text/crdt/read/text-index.ts';
 import { removeLines } from '../../text/crdt/write/edit-lines.ts';
 import { draftsOf } from '../../text/crdt/write/write-rich-text.ts';
-import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
-import { textOf } from '../../text/runs.ts';
+import { sameValue } from '../../text/flatten.ts';
+import {
+  EMPTY_RICH_DOC,
+  type RichBlock,
+  type RichDoc,
+  type RichInline,
+  type RichMark,
+} from '../../text/rich-text.ts';
+import { joinTexts } from '../../text/rich-text-check.ts';
+import { DISPUTED, textOf } from '../../text/runs.ts';
 import { writeComment } from '../comments/write-comment.ts';
 import { addEntity, lastKey, membersOf, patchEntity, setMembers } from '../entity.ts';
 import { writeUpdates } from '../follow-up/updates.ts';
@@ -29,6 +38,7 @@ import { textsListedUnder, withheldLines } from '../moved-lines.ts';
 import { readClaims } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
 import { isRemoved, markRemoved } from '../removal.ts';
+import { readMeta } from '../rows.ts';
 import { type Entity, type EntityRoot, entityOf } from '../schema.ts';
 import { itemText, proposalNotes, writeRichText } from '../texts.ts';
 import { clearTicketCache } from '../ticket-cache.ts';
@@ -43,48 +53,75 @@ const linesOf = (text: SharedText | null) => (text?.length ? layoutOf(text).line
 const plainLines = ({ content }: RichDoc): readonly string[] =>
   draftsOf(content).map(({ runs }) => textOf(runs));
 
+/**
+ * A record has only one side of a conflict, so the others follow as lines of their own. Words that were typed into a line
+ * after it had moved are in conflict only with its erased rest, which is no dispute.
+ */
+function withRivals(doc: Y.Doc, content: RichDoc, text: SharedText | null): RichDoc {
+  const rivals = linesOf(text).flatMap((line) =>
+    conflictsIn(doc, line)
+      .flatMap(({ kind, readings }) => readings.map(({ chars }) => ({ kind, words: textOf(chars) })))
+      .flatMap(({ kind, words }) => (kind === 'deleted-line' && words.includes(LOST) ? [] : words))
+      .map((words) => words.replaceAll(LOST, '').trim())
+      .filter((words) => !textOf(line.spans).includes(words)),
+  );
+  if (rivals.length === 0) return undisputed(content);
+  const labelled = labelText(content, readMeta(doc).language ?? 'en');
+  return { ...labelled, content: [...labelled.content, ...rivals.map(paragraph)] };
+}
+
+function undisputed<T extends object>(node: T): T {
+  const { content, marks, ...rest } = node as { content?: RichInline[]; marks?: RichMark[] };
+  const kept = marks?.filter(({ type }) => type !== DISPUTED) ?? [];
+  return {
+    ...rest,
+    ...(content && { content: joinTexts(content.map(undisputed)) }),
+    ...(kept.length > 0 && { marks: kept }),
+  } as T;
+}
+
 export function readWords(doc: Y.Doc, covered: readonly ItemId[]): Words {
-  const words = wordsOf(labelDisputes(readRecord(doc)), covered);
-  // A record has only one side of a conflict. The others follow as lines of their own.
-  const withRivals = (content: RichDoc, text: SharedText | null): RichDoc => {
-    const rivals = linesOf(text).flatMap((line) =>
-      conflictsIn(doc, line)
-        .flatMap(({ readings }) => readings.map(({ chars }) => textOf(chars).trim()))
-        .filter((rival) => !textOf(line.spans).includes(rival)),
-    );
-    return rivals.length === 0
-      ? content
-      : { ...content, content: [...content.content, ...rivals.map(paragraph)] };
-  };
+  const words = wordsOf(readRecord(doc), covered);
   const claimed = Object.values(readClaims(doc)).map(({ person }) => person);
   return {
     ...words,
     items: words.items.map((item) => ({
       ...item,
-      prep: withRivals(item.prep, itemText(doc, item.id, 'prep')),
-      minutes: withRivals(item.minutes, itemText(doc, item.id, 'minutes')),
+      prep: withRivals(doc, item.prep, itemText(doc, item.id, 'prep')),
+      minutes: withRivals(doc, item.minutes, itemText(doc, item.id, 'minutes')),
     })),
     proposals: words.proposals.map((each) => ({
       ...each,
-      notes: withRivals(each.notes, proposalNotes(doc, each.id)),
+      notes: withRivals(doc, each.notes, proposalNotes(doc, each.id)),
     })),
     people: words.people.filter(({ id }) => !claimed.includes(id)),
   };
 }
 
-/** Appends the blocks that the text lacks. They keep their ids, so an action item stays the same one. */
-function append(text: SharedText | null, blocks: readonly RichBlock[]): void {
-  const content = text?.length ? readRichText(text).doc.content : [];
-  const said = new Set(content.map((block) => JSON.stringify(block)));
-  const added = blocks.filter((block) => isBlankBlock(block) || !said.has(JSON.stringify(block)));
-  if (!text || added.every(isBlankBlock)) return;
-  const kept = content.every(isBlankBlock)
-    ? added
-    : [...content, ...added.filter((each) => !isBlankBlock(each))];
-  writeRichText(text, { type: 'doc', content: kept });
+/**
+ * Appends the blocks that the text lacks. They keep their ids, so an action item stays the same one. `earlier` is an outdated
+ * copy of them, which they replace if the text says nothing else.
+ */
+function append(text: SharedText | null, blocks: readonly RichBlock[], earlier?: RichDoc): void {
+  const present = text?.length ? readRichText(text).doc.content : [];
+  if (!text || blocks.every(isBlankBlock)) return;
+  const isCopy = (block: RichBlock): boolean =>
+    isBlankBlock(block) || [...blocks, ...(earlier?.content ?? [])].some((each) => sameValue(each, block));
+  const isReplaced = earlier ? present.every(isCopy) : present.every(isBlankBlock);
+  const idOf = (block: RichBlock): unknown => 'attrs' in block && 'id' in block.attrs && block.attrs.id;
+  const added = blocks.flatMap((block) => {
+    if (isBlankBlock(block) || present.some((each) => sameValue(each, block))) return [];
+    // Of a line that has moved before, only the late words are left.
+    const moved = present.find((each) => idOf(block) && idOf(each) === idOf(block));
+    const words = plainText(block).trim();
+    if (!moved) return block;
+    return plainText(moved).includes(words) ? [] : paragraph(words);
+  });
+  if (isReplaced || added.length > 0)
+    writeRichText(text, { type: 'doc', content: isReplaced ? blocks : [...present, ...added] });
 }
 
-function copyItem(doc: Y.Doc, item: ItemWords, replaces: boolean): void {
+function copyItem(doc: Y.Doc, item: ItemWords, replaces: boolean, earlier?: ItemWords): void {
   const entity = entityOf(doc, 'items', item.id);
   if (!entity) throw new Error('The words have no item to go to');
   const lines = TYPED.flatMap((name) => {
@@ -95,8 +132,8 @@ function copyItem(doc: Y.Doc, item: ItemWords, replaces: boolean): void {
     return [];
   });
   setMembers(entity, 'tickets', [...membersOf(entity, 'tickets'), ...item.tickets]);
-  append(itemText(doc, item.id, 'prep'), [...item.prep.content, ...lines]);
-  append(itemText(doc, item.id, 'minutes'), item.minutes.content);
+  append(itemText(doc, item.id, 'prep'), [...item.prep.content, ...lines], earlier?.prep);
+  append(itemText(doc, item.id, 'minutes'), item.minutes.content, earlier?.minutes);
 }
 
 /** The comment with its passage where those lines stand in `doc`. */
@@ -117,9 +154,9 @@ function placed(doc: Y.Doc, words: Words, comment: Comment): Comment {
 
 /**
  * To be called in a transaction, on a document that has the items. Unless it `replaces`, a title or other field that
- * differs from the one that is there becomes a line of the preparation notes.
+ * differs from the one that is there becomes a line of the preparation notes. `earlier` are the words that an outdated attempt has copied.
  */
-export function copyWords(doc: Y.Doc, words: Words, replaces: boolean): void {
+export function copyWords(doc: Y.Doc, words: Words, replaces: boolean, earlier?: Words): void {
   const lacks = (root: EntityRoot, id: string): boolean => {
     const entity = entityOf(doc, root, id);
     return !entity || isRemoved(entity);
@@ -131,7 +168,13 @@ export function copyWords(doc: Y.Doc, words: Words, replaces: boolean): void {
     const item = file.item !== null && lacks('items', file.item) ? null : file.item;
     add('attachments', id, { ...file, item });
   }
-  for (const item of words.items) copyItem(doc, item, replaces);
+  for (const item of words.items)
+    copyItem(
+      doc,
+      item,
+      replaces,
+      earlier?.items.find(({ id }) => id === item.id),
+    );
   for (const { id, notes, requestedBy, presenters, ...fields } of words.proposals) {
     const entity = add('proposals', id, fields);
     if (entity) setMembers(entity, 'requestedBy', requestedBy);

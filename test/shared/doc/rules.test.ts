@@ -7,7 +7,7 @@ const root = fileURLToPath(new URL('../../../', import.meta.url));
 test('every rule of the document is named by a test, and every rule a test names exists', () => {
   const rules = readFileSync(`${root}shared/doc/RULES.md`, 'utf8').matchAll(/\*\*(D\d+)\*\*/g);
   const files = globSync(
-    'test/{shared/doc,shared/publish,convergence,renderer/editor,renderer/session/series,renderer/session/library}/**/*.test.ts',
+    'test/{shared/doc,shared/publish,convergence,renderer/editor,renderer/session/series,renderer/session/library,renderer/session/closed}/**/*.test.ts',
     {
       cwd: root,
     },

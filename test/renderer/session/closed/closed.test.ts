@@ -12,11 +12,12 @@ import { sessionsIn, withSeats } from '../../../../shared/domain/closed/entries.
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { dueActions } from '../../../../shared/domain/registers/due-actions.ts';
+import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
 import { newId, present, type } from '../../../shared/doc/peers.ts';
-import { wordsOf } from '../../../shared/text/edit.ts';
+import { splice, wordsOf } from '../../../shared/text/edit.ts';
 import { startInternetTeam } from '../access/desktops.ts';
 import { addDevice } from '../access/own-devices.ts';
 import { eventually, startDevice, startServer, without } from '../access/team.ts';
@@ -69,6 +70,40 @@ test('D191: what a colleague wrote offline moves into the session, and the colle
   expect(stateOf(open)?.wasExposed).toBe(false);
   his.closed.dismiss(PAY);
   expect(stateOf(his)?.wasExposed).toBe(false);
+});
+
+test('words that were typed offline into an action item that has moved arrive once, as a line of their own', async () => {
+  const { id, open, others } = await startBoard(['Cy']);
+  const [cy] = others;
+  appendAction(open.doc, newId, PAY, { text: 'zqTask for HR', assignees: [], due: null });
+  const his = await cy.open(id);
+  await eventually(() => shownIn(his)).toEqual(['zqTask', 'zqTitle']);
+  cy.setNetwork(false);
+  splice(present(itemText(his.doc, PAY, 'minutes')), 0, 13, 0, ' zqLate');
+  const session = await closeFor(open, []);
+  cy.setNetwork(true);
+  await eventually(() => wordsOf(present(itemText(session.doc, PAY, 'minutes'))).filter(Boolean)).toEqual([
+    'zqTask for HR',
+    'HR zqLate',
+  ]);
+  expect(collectRegisters(readRecord(session.doc)).actions).toHaveLength(1);
+});
+
+test('a line that is being typed while the item closes arrives whole, and once', async () => {
+  const { ana, open } = await startBoard([]);
+  note(open, 'zqMinutes');
+  const { open: openStored } = ana.library;
+  let count = 0;
+  ana.library.open = (id, ...rest) => {
+    if (id !== open.id && ++count <= 2)
+      splice(present(itemText(open.doc, PAY, 'minutes')), 0, 9, 0, ` ${count}`);
+    return openStored(id, ...rest);
+  };
+  const session = await closeFor(open, []);
+  expect([wordsOf(present(itemText(session.doc, PAY, 'minutes'))), storedIn(open)]).toEqual([
+    ['zqMinutes 2 1'],
+    [],
+  ]);
 });
 
 test('two people who close an item apart lose no words, and each session shows its own readers', async () => {
