@@ -1,6 +1,6 @@
 // The only composition root of the page: makes the services once and hands them to the app.
 
-import { keepClosedSessions } from './session/closed/keep-closed.ts';
+import { startClosedKeeper } from './session/closed/start-keeper.ts';
 import './platform/polyfills.ts';
 import './app/routes/guest-code.ts';
 import '@fontsource-variable/inter/wght.css';
@@ -146,7 +146,7 @@ async function start(root: Root): Promise<void> {
     // A timer window only displays.
     if (readTimerAddress(location.hash.slice(1)) === null) {
       startBackgroundSync(services, relays, () => ({ ...identity, name: preferences.getState().name }));
-      keepClosedSessions(services);
+      startClosedKeeper(services);
     }
     leaveOldLog().catch(console.warn);
     // Precaching would take a guest's bandwidth. `PrepareForOffline` starts it once the meeting is shown.

@@ -12,7 +12,7 @@ import { probeRelay } from '../../../../renderer/platform/probe-relay.ts';
 import { createRelayService } from '../../../../renderer/session/access/relay-service.ts';
 import { startBackgroundSync } from '../../../../renderer/session/access/start-background.ts';
 import { createSyncHub } from '../../../../renderer/session/access/sync-hub.ts';
-import { keepClosedSessions } from '../../../../renderer/session/closed/keep-closed.ts';
+import { startClosedKeeper } from '../../../../renderer/session/closed/start-keeper.ts';
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import type { Act } from '../../../../renderer/session/library/lock.ts';
 import { unsentIn } from '../../../../renderer/session/library/rooms/room-memory.ts';
@@ -127,7 +127,7 @@ export async function startDevice(
       else for (const socket of network.sockets.splice(0)) socket.close();
     },
     launch: (): void => {
-      const stops = [startBackgroundSync(services, services.relays, () => me), keepClosedSessions(services)];
+      const stops = [startBackgroundSync(services, services.relays, () => me), startClosedKeeper(services)];
       stopBackground = () => stops.forEach((stop) => void stop());
     },
     quit: async (): Promise<void> => {
