@@ -17,10 +17,19 @@ export const run: { current: Run | null } = { current: null };
 /** Asks that minutes have the focus before the next key, which input methods and dictation need. */
 export const requestCaret = (reason: Reason, target?: Target): void => run.current?.request(reason, target);
 
+/** What replaces an item's editor may register before that has been disposed. */
+const registrations = new Map<ItemId, Dispose>();
+
 export function registerEditor(item: ItemId, editor: Editor | null): Dispose {
+  const dispose = (): void => {
+    if (registrations.get(item) !== dispose) return;
+    registrations.delete(item);
+    editors.delete(item);
+  };
+  registrations.set(item, dispose);
   editors.set(item, editor);
   run.current?.retry();
-  return () => void editors.delete(item);
+  return dispose;
 }
 
 /** Reads the line just typed on screen as Enter would, so that the next word begins a new one. Not in the minutes of `goesOnIn`. */

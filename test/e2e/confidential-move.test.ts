@@ -43,7 +43,7 @@ beforeAll(async () => {
     await button(chair, `Options for ${item}`).click();
     await chair.getByRole('menuitem', { name: 'Mark this item as confidential' }).click();
   }
-  mia = await second.open(new URL(await inviteLink(chair)).hash);
+  mia = await second.open(new URL(await inviteLink(chair, 2)).hash);
   await join(mia, 'Mia');
   await chair.getByRole('radio', { name: 'All notes' }).click();
   await minutes(mia, 'Discussion').waitFor();

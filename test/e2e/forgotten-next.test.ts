@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { toggleOffline } from './support/apart.ts';
 import { startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
-import { inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { inviteLink, leaveOpen, minutesOf, openView } from './support/meeting.ts';
 import { button, join } from './support/team.ts';
 
 const TITLE = 'Next item starts here';
@@ -135,6 +135,7 @@ test('a line that was written offline below lines that became confidential is mo
   await guest.keyboard.type('\nIt leaks');
   await moveLastLine(host);
   await runCommand(host, 'Mark this item as confidential');
+  await leaveOpen(host);
   await toggleOffline(guest);
   await host
     .getByRole('navigation', { name: 'Agenda' })
@@ -178,6 +179,7 @@ test('an attendee is asked before unmarking an item or unticking somebody, and b
   const question = guest.getByRole('alertdialog');
   const mark = guest.getByRole('article').getByText('Confidential', { exact: true });
   await runCommand(host, 'Mark this item as confidential');
+  await leaveOpen(host);
   await mark.waitFor();
   await runCommand(guest, 'Mark this item as not confidential');
   await question.getByRole('button', { name: 'Mark as not confidential' }).click();

@@ -230,7 +230,7 @@ test('no confidential word leaves the app unasked, and the public ones do', asyn
     await page.keyboard.type(note);
     await page.getByText(note, { exact: true }).waitFor();
   }
-  await inviteLink(page);
+  await inviteLink(page, 2);
   expect
     .soft(await page.getByRole('listitem').filter({ has: line }).allTextContents())
     .toEqual([expect.stringContaining('ZZACTION')]);

@@ -89,7 +89,7 @@ describe('with others played by the test', () => {
       await button('Copy link').click();
       await button('Copied').waitFor();
       expect(await clipboard()).toBe(written);
-      await page.getByText('Anyone with the link can read confidential items').waitFor();
+      await page.getByText('Anyone with the link can read everything except closed sessions').waitFor();
       // Loopback: nobody else gets there, so no camera is asked to, and the dialog says so.
       await page.getByText('This link only works on this device').waitFor();
       expect(await page.getByText('QR code').count()).toBe(0);

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
-import { exportAs, openView } from './support/meeting.ts';
+import { exportAs, leaveOpen, openView } from './support/meeting.ts';
 import { sendOtherWay } from './support/publish.ts';
 
 let served: ServedApp;
@@ -133,6 +133,7 @@ test('afterwards: a correction, a deletion and a confidential mark are the same 
   await openView(host, 'Plan');
   await host.getByRole('table').getByRole('button', { name: 'Options for Budget' }).click();
   await host.getByRole('menuitem', { name: 'Mark as confidential' }).click();
+  await leaveOpen(host);
   await openView(host, 'Run');
   await showItem(host, 'Discussion');
   await select(host, 'pay $500');

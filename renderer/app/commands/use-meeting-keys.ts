@@ -1,7 +1,10 @@
 import { useEffect } from 'react';
+import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isLocked } from '../../session/library/lock.ts';
+import { homeOf } from '../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
 import { wasCleared } from '../../ui/keyboard/cleared-field.ts';
 import { IS_MAC } from '../../ui/keyboard/shortcuts.ts';
@@ -15,10 +18,11 @@ import { useToasts } from '../../ui/overlays/toast.tsx';
  * `data-undoable` once it is submitted, and an entry field (`data-adds-to`) whenever it is empty.
  */
 export function useMeetingKeys(): void {
-  const { doc, undo } = useOpenMeeting();
+  const open = useOpenMeeting();
   const { drop, show } = useToasts();
   useEffect(() => {
     const step = (way: 'undo' | 'redo', done: string) => (event: KeyboardEvent) => {
+      const { doc, undo } = writtenIn(open);
       const isSubmitted =
         event.target instanceof Element &&
         event.target.closest('[data-undoable]') &&
@@ -52,5 +56,12 @@ export function useMeetingKeys(): void {
       // Before the editor sees them.
       { capture: true, repeat: false },
     );
-  }, [doc, undo, drop, show]);
+  }, [open, drop, show]);
+}
+
+/** The closed session whose text has the focus, once something was done in it. Otherwise the open meeting. */
+function writtenIn(open: OpenMeeting): OpenMeeting {
+  const item = document.activeElement?.closest<HTMLElement>('[data-files-of]')?.dataset.filesOf;
+  const home = isInRichText() && item ? homeOf(open, item as ItemId) : null;
+  return home?.undo.isUsed() ? home : open;
 }

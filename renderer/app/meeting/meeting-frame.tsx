@@ -5,6 +5,8 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'reac
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { wasReopened } from '../../../shared/doc/closed/closed-items.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { FilesProvider, preloadFiles } from '../../features/attachments/files-provider.tsx';
@@ -52,6 +54,7 @@ import { viewOfDay } from '../routes/view-of-day.ts';
 import { useArrival } from './arrival.ts';
 import type { BesideMeeting } from './beside.ts';
 import { BesideView, preloadBeside } from './beside-view.tsx';
+import { ClosedQuestions, preloadClosed } from './closed-sessions.tsx';
 import { useAsCurrent } from './current-meeting.tsx';
 import { DisclosureQuestion } from './disclosure-question.tsx';
 import { FollowLink } from './follow-link.tsx';
@@ -76,6 +79,7 @@ export function preloadAll(): void {
   preloadView('actions');
   preloadView('publish');
   preloadView('history');
+  preloadClosed();
 }
 
 export interface MeetingFrameProps extends MeetingViewProps {
@@ -102,13 +106,26 @@ function Opener(props: MeetingFrameProps) {
   useEffect(() => (place.ofDay ? undefined : preloadView(place.view)), [place.ofDay, place.view]);
   if (opening.kind === 'busy') return <Busy />;
   if (opening.kind === 'failed') return <NotOpened error={opening.error} onReopen={reopen} />;
+  // A session that was opened again can still hold words that somebody wrote offline.
+  const closedIn = !wasReopened(opening.open.doc) && opening.open.meeting.getState().meta.closedIn;
   return (
     <MeetingProvider open={opening.open}>
       <DraftHistoryContext value={opening.open.undo}>
-        <Entrance {...props} />
+        {closedIn ? <ToMeetingAround id={closedIn} /> : <Entrance {...props} />}
       </DraftHistoryContext>
     </MeetingProvider>
   );
+}
+
+/** Links from action items and search results name a closed session, which is shown only within its meeting. */
+function ToMeetingAround({ id }: { readonly id: MeetingId }): null {
+  const own = `/m/${useOpenMeeting().id}`;
+  const redirect = useRedirect(own);
+  useLayoutEffect(
+    () => redirect(location.hash.replace(/^#\/?/, '/').replace(own, `/m/${id}`)),
+    [redirect, own, id],
+  );
+  return null;
 }
 
 /** A meeting that was joined has nothing to show until the first copy has come; then it opens where its day asks for. */
@@ -198,6 +215,7 @@ function OpenFrame(props: MeetingFrameProps) {
     <div className={styles.meeting}>
       <KeptAwake />
       <DisclosureQuestion />
+      <ClosedQuestions />
       <MeetingPrint place={place} />
       <TopBar place={place} acts={props.acts} beside={beside} />
       <PanelBoundary>

@@ -14,6 +14,8 @@ import { useLocation } from 'wouter';
 import { createStore } from 'zustand/vanilla';
 import { updatesOf } from '../../../shared/doc/schema.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { type ClosedParts, ClosedPartsContext } from '../../session/meeting/closed/closed-scope.tsx';
+import type { OwnSession } from '../../session/meeting/closed/use-closed.ts';
 import { useIsOnRecord, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { QuestionsContext } from '../../session/meeting/question-slots.tsx';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
@@ -31,8 +33,10 @@ import {
   meetingPath,
   REPORT,
 } from '../routes/paths.ts';
+import { CLOSED_MINUTES, Readers, SessionScope } from './closed-sessions.tsx';
 import { VIEWS } from './meeting-code.ts';
 import { RunPaste } from './run-paste.tsx';
+import { SessionTabs } from './session-tabs.tsx';
 import { useRecord } from './use-record.ts';
 
 const REVIEW = lazyCode(
@@ -97,24 +101,42 @@ function View({ place, pdfWished, onPdfAnswered }: MeetingViewProps) {
         <ReviewContext value={review}>
           <FollowUp>
             <RunPaste>
-              <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+              <ClosedPartsContext value={CLOSED_PARTS}>
+                <LazyView
+                  code={VIEWS.run}
+                  props={place.item ? { item: place.item } : {}}
+                  waiting={<Busy />}
+                />
+              </ClosedPartsContext>
             </RunPaste>
           </FollowUp>
         </ReviewContext>
       );
     case 'actions':
-      return <Actions />;
+      return (
+        <SessionTabs
+          renderClosed={(session) => (
+            <SessionScope session={session}>
+              <Actions />
+            </SessionScope>
+          )}
+        >
+          <Actions />
+        </SessionTabs>
+      );
     case 'publish':
       return (
-        <Publish
-          itemPath={itemPath}
-          changesHref={(version) => `#${historyPath(place.id, `now-v${version}`)}`}
-          sendsMinutes={asksToSend(place, location.search)}
-          // The empty query clears `send=1`, so that a reload does not open the dialog again.
-          onSendClosed={() => go(`${meetingPath(place.id, 'publish')}?`, { replace: true })}
-          pdfWished={pdfWished}
-          onPdfAnswered={onPdfAnswered}
-        />
+        <SessionTabs renderClosed={(session) => <ClosedMinutes {...{ session, pdfWished, onPdfAnswered }} />}>
+          <Publish
+            itemPath={itemPath}
+            changesHref={(version) => `#${historyPath(place.id, `now-v${version}`)}`}
+            sendsMinutes={asksToSend(place, location.search)}
+            // The empty query clears `send=1`, so that a reload does not open the dialog again.
+            onSendClosed={() => go(`${meetingPath(place.id, 'publish')}?`, { replace: true })}
+            pdfWished={pdfWished}
+            onPdfAnswered={onPdfAnswered}
+          />
+        </SessionTabs>
       );
     case 'history':
       return <History place={place} itemPath={itemPath} />;
@@ -156,6 +178,15 @@ function FollowUp({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
+const CLOSED_PARTS: ClosedParts = {
+  Readers,
+  Scope: ({ session, children }) => (
+    <SessionScope session={session}>
+      <FollowUp>{children}</FollowUp>
+    </SessionScope>
+  ),
+};
+
 interface RecordViewProps {
   readonly itemPath: (item: ItemId) => string;
 }
@@ -188,6 +219,13 @@ function Publish(
 ) {
   const record = useRecord();
   return <LazyView code={VIEWS.publish} props={{ ...props, record }} waiting={<Busy />} />;
+}
+
+function ClosedMinutes(
+  props: { readonly session: OwnSession } & Pick<MeetingViewProps, 'pdfWished' | 'onPdfAnswered'>,
+): ReactNode {
+  const record = useRecord(props.session.open);
+  return <LazyView code={CLOSED_MINUTES} props={{ ...props, record }} waiting={<Busy />} />;
 }
 
 function History(props: RecordViewProps & { readonly place: MeetingPlace }) {

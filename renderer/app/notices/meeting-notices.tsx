@@ -16,7 +16,6 @@ import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { historyPath, type MeetingPlace } from '../routes/paths.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
-import { GuestWarning } from './guest-warning.tsx';
 import { HostingNotice } from './hosting-notice.tsx';
 import { KeepTabNotice } from './keep-tab-notice.tsx';
 import { LostFilesNotice } from './lost-files-notice.tsx';
@@ -48,10 +47,6 @@ export function MeetingNotices(props: {
       <NoticeArea placement={floats ? 'floating' : isLive ? 'bottom' : 'top'} />
       <StateNotices onShowHistory={() => go(historyPath(place.id))} onRestore={props.onRestore} />
       <MovedOnStrip shown={place.view === 'run' ? place.item : null} />
-      <GuestWarning
-        shown={place.view === 'run' ? place.item : null}
-        onShare={() => beside.show({ kind: 'share' })}
-      />
       <SyncStrips
         onShowMerge={(id) => beside.show({ kind: 'merge', id })}
         onShowConnection={() => beside.show({ kind: 'connection' })}

@@ -6,6 +6,7 @@ import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useClosedItems } from '../../session/meeting/closed/use-closed.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Form } from '../../ui/controls/form.tsx';
@@ -27,7 +28,8 @@ export function DetailsDialog({
   readonly onClose: () => void;
 }) {
   const { doc } = useOpenMeeting();
-  const items = useMeeting(({ days }) => agendaItems(days));
+  const closed = useClosedItems();
+  const items = useMeeting(({ days }) => agendaItems(days)).filter(({ id }) => !closed.has(id));
   const [name, setName] = useState(file.name);
   const [label, setLabel] = useState(shownLabel(file.label));
   const [place, setPlace] = useState<string>(file.item ?? MEETING);

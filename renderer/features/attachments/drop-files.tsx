@@ -2,13 +2,16 @@
 // its item, '' is the meeting as a whole. Everywhere else slides, images and the like go to the meeting, and what may be
 // a meeting itself is left to the import.
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { homeOf, useClosedItems } from '../../session/meeting/closed/use-closed.ts';
+import { MeetingProvider, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useListen } from '../../stores/listen.ts';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './attachments.module.css';
 import { useAttach } from './use-attach.ts';
 
@@ -18,10 +21,26 @@ interface Goal {
   readonly element: HTMLElement | null;
 }
 
-export function DropFiles() {
-  const { meeting } = useOpenMeeting();
+/** A file for a closed item goes to its session. */
+export function DropFiles(): ReactNode {
+  const open = useOpenMeeting();
+  const homes = new Set([open, ...[...useClosedItems().keys()].flatMap((item) => homeOf(open, item) ?? [])]);
+  return [...homes].map((home) => (
+    <MeetingProvider key={home.id} open={home}>
+      <DropInto around={open} />
+    </MeetingProvider>
+  ));
+}
+
+function DropInto({ around }: { readonly around: OpenMeeting }): ReactNode {
+  const home = useOpenMeeting();
   const readOnly = useReadOnly();
-  const attach = useAttach();
+  const { files: attachFiles } = useAttach();
+  const { show } = useToasts();
+  const attach = (files: readonly File[], item: ItemId | null): void => {
+    if (homeOf(around, item)) void attachFiles(files, item);
+    else show({ text: t('closed.noFiles'), tone: 'warn' });
+  };
   const [over, setOver] = useState<Goal | null>(null);
 
   /** `shown` is meant where the event is about nothing else. */
@@ -30,8 +49,9 @@ export function DropFiles() {
     if (readOnly || !data?.types.includes('Files')) return null;
     const at = event.target instanceof Element ? event.target.closest('[data-files-of]') : null;
     const element = at ?? shown;
-    if (element instanceof HTMLElement)
-      return { item: (element.dataset.filesOf || null) as ItemId | null, element };
+    const item = ((element instanceof HTMLElement && element.dataset.filesOf) || null) as ItemId | null;
+    if ((homeOf(around, item) ?? around) !== home) return null;
+    if (element instanceof HTMLElement) return { item, element };
     return [...data.items].some(({ type }) => mayBeMeeting(type)) ? null : { item: null, element: null };
   };
   // On the document, before the import on the window hears of them.
@@ -48,7 +68,7 @@ export function DropFiles() {
       const goal = event.defaultPrevented ? null : goalOf(event, event.dataTransfer);
       if (!goal) return;
       event.preventDefault();
-      void attach.files([...(event.dataTransfer?.files ?? [])], goal.item);
+      attach([...(event.dataTransfer?.files ?? [])], goal.item);
     },
     paste: (event) => {
       const { clipboardData: data } = event;
@@ -63,12 +83,12 @@ export function DropFiles() {
       const goal = dialog && !shown ? null : goalOf(event, data, shown);
       if (!goal) return;
       event.preventDefault();
-      void attach.files(files, goal.item);
+      attach(files, goal.item);
     },
   });
 
   if (!over) return null;
-  const item = over.item && findItem(meeting.getState().days, over.item)?.item;
+  const item = over.item && findItem(home.meeting.getState().days, over.item)?.item;
   const place = over.element?.getBoundingClientRect();
   return (
     <div

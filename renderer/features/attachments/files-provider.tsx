@@ -47,6 +47,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const { forText } = useAttach();
   const { show: showToast } = useToasts();
   const hasTranscript = useMeeting(({ attachments }) => attachments.some(isTranscript));
+  const isClosed = useMeeting(({ meta }) => meta.kind === 'closed');
   const acts = useFileActs();
   const [showsAll, setShowsAll] = useState(false);
   const [transcript, setTranscript] = useState<{ id: AttachmentId; from: ItemId | undefined } | null>(null);
@@ -106,7 +107,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   return (
     <FilesViewProvider filesView={filesView}>
       <TextImagesProvider images={images}>{children}</TextImagesProvider>
-      <DropFiles />
+      {!isClosed && <DropFiles />}
       {hasTranscript && (
         <div hidden>
           <LazyView code={QUOTES} props={{}} waiting={null} />

@@ -14,7 +14,6 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { submitEntries } from '../../session/meeting/agenda/submit-entries.ts';
 import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
-import { asksAboutGuests } from '../../session/meeting/people/guests.ts';
 import { appendPress } from '../../session/meeting/run/press.ts';
 import { toStart, toWrite } from '../../session/meeting/run/to-write.ts';
 import { readRunners, useRunners } from '../../session/meeting/run/use-runners.ts';
@@ -54,7 +53,6 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
       // Run asks whether it is meant, or what becomes of the rehearsal's times.
       if (!includesMe || reopens || rehearsed?.id === day)
         return void navigate(itemPath(item), { state: toStart(item) });
-      if (asksAboutGuests(open, services, item, () => start(item))) return;
       appendPress(open, services, { type: 'start', item });
       holdTyping({ changesView: true });
       navigate(itemPath(item), { state: toWrite(item) });

@@ -5,14 +5,12 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { type Follow, FollowContext, type FollowState } from '../../session/meeting/people/follow.ts';
 import { itemOf } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
-import { useWithheld } from '../../session/meeting/people/use-withheld.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
 import { listen } from '../../stores/listen.ts';
 import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
@@ -24,7 +22,6 @@ const LOOK_FOR = 3000;
 export function FollowProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
   const { people } = open.sync;
-  const withheld = useWithheld();
   const [location, navigate] = useLocation();
   const [state] = useState(() => createStore<FollowState>(() => NOBODY));
   const { user, keeps } = useStore(state);
@@ -35,7 +32,7 @@ export function FollowProvider({ children }: { readonly children: ReactNode }) {
 
   const follow = useMemo<Follow>(() => {
     const begin = (whom: string, stays: boolean) => {
-      const path = pathOf(open, find(people.getState().people, whom), withheld, at.current);
+      const path = pathOf(open, find(people.getState().people, whom));
       if (path === null) return;
       taken.current = path;
       state.setState({ user: whom, keeps: stays });
@@ -51,11 +48,9 @@ export function FollowProvider({ children }: { readonly children: ReactNode }) {
         if (now.user === whom && !now.keeps) state.setState(NOBODY);
       },
     };
-  }, [open, people, state, navigate, withheld]);
+  }, [open, people, state, navigate]);
 
-  const path = useStore(people, (now) =>
-    user === null ? null : pathOf(open, find(now.people, user), withheld, taken.current),
-  );
+  const path = useStore(people, (now) => (user === null ? null : pathOf(open, find(now.people, user))));
   useEffect(() => {
     if (!keeps) return;
     if (path === null) follow.stop();
@@ -77,16 +72,10 @@ function find(people: readonly PersonHere[], user: string): PersonHere | undefin
   return people.find((person) => person.user === user && isPresent(person));
 }
 
-/** The address of where somebody is; `null` when that is not known here. A guest `stays` while they are in a `withheld` item. */
-function pathOf(
-  { id, meeting }: OpenMeeting,
-  person: PersonHere | undefined,
-  withheld: readonly ItemId[],
-  stays: string,
-): string | null {
+/** The address of where somebody is; `null` when that is not known here. */
+function pathOf({ id, meeting }: OpenMeeting, person: PersonHere | undefined): string | null {
   if (!person || !VIEWS.includes(person.view)) return null;
   const item = person.view === 'run' ? itemOf(person) : null;
-  if (withheld.some((each) => each === item)) return stays;
   const isKnown = item !== null && findItem(meeting.getState().days, item) !== null;
   return `/m/${id}/${person.view}${isKnown ? `/${item}` : ''}`;
 }

@@ -13,7 +13,6 @@ import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/mee
 import { useFollow } from '../../session/meeting/people/follow.ts';
 import { firstName } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
-import { useWithheld } from '../../session/meeting/people/use-withheld.ts';
 import { useTakeBack } from '../../session/meeting/run/timer-history.ts';
 import { useRunners } from '../../session/meeting/run/use-runners.ts';
 import { useServices } from '../../session/services.tsx';
@@ -58,14 +57,7 @@ function MoveStrip(props: {
   const { includesMe } = useRunners();
   const isLocked = useLocked();
   const takeBack = useTakeBack(useUndoToast(history));
-  const isWithheld = useWithheld().includes(move.to);
   if (title === null) return null;
-  if (isWithheld)
-    return (
-      <Notice kind="moved-on">
-        <Strip role="status">{t('people.guests.stays')}</Strip>
-      </Notice>
-    );
   const undo = (): void => {
     onClose();
     const step = readRunSteps(doc).find(({ presses }) => presses.some((press) => press.id === move.press));

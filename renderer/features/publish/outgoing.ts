@@ -49,14 +49,19 @@ export function outgoingOf(
   return { record, stored, series, numbered: [own, ...new Set(origins)] };
 }
 
-/** The meeting as it is at this moment, with its numbers fixed, or a version of it. Throws where that cannot be read. */
-export function useHandOut(): (series: Series | null, version?: PublicationId) => Outgoing {
+/**
+ * The meeting as it is at this moment, with its numbers fixed, or a version of it. Throws where that cannot be read.
+ * `complete` adds what the document does not store.
+ */
+export function useHandOut(
+  complete = (stored: MeetingRecord): MeetingRecord => stored,
+): (series: Series | null, version?: PublicationId) => Outgoing {
   const services = useServices();
   const open = useOpenMeeting();
   const fix = useFixNumbers(useToasts().show);
   return (series, id) => {
     const read = (): Outgoing => {
-      const stored = readRecord(open.doc);
+      const stored = complete(readRecord(open.doc));
       return outgoingOf(open, stored, series, todayIn(services, stored.meta.timeZone));
     };
     const today = read();

@@ -9,6 +9,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { isRunning, meetingLabel } from '../../session/desktop/report-page.ts';
 import { editOpen, editStored } from '../../session/library/edit-stored.ts';
 import { useMeetings } from '../../session/library/use-meetings.ts';
+import { homeOf } from '../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
@@ -75,12 +76,10 @@ function ActionForm({
   const add = async ({ id, label }: Choice<ItemId>): Promise<void> => {
     setBusy(true);
     // Where the open meeting cannot be edited, editStored says why.
-    const edit =
-      open?.id === meeting && open.access.getState().kind === 'edit'
-        ? editOpen(open.doc)
-        : editStored(services);
+    const home = open?.id === meeting ? homeOf(open, id) : null;
+    const edit = home?.access.getState().kind === 'edit' ? editOpen(home.doc) : editStored(services);
     const added = await edit(
-      meeting,
+      home?.id ?? meeting,
       (doc) =>
         appendAction(doc, () => timedId(services.newId(), services.now()), id, {
           text: text.trim(),

@@ -1,11 +1,14 @@
 import { useEffect, useState } from 'react';
+import { closedItems } from '../../../shared/doc/closed/closed-items.ts';
 import type { ItemId, MeetingId, PersonId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { distinctName } from '../../../shared/domain/people/namesakes.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import { shownName, shownTitle } from '../../../shared/i18n/display-names.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
+import { homeOf } from '../../session/meeting/closed/use-closed.ts';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Choice } from '../../ui/controls/select.tsx';
@@ -20,11 +23,20 @@ export interface Destination {
 
 const NOWHERE: Destination = { items: [], suggested: null, people: [] };
 
-function destinationIn({ days, people, run }: Pick<Meeting, 'days' | 'people' | 'run'>): Destination {
-  const items = agendaItems(days)
-    .filter(({ kind, cancelled }) => kind !== 'break' && kind !== 'close' && cancelled === null)
-    .map((item) => ({ id: item.id, label: shownTitle(item) }));
-  const latest = deriveRun(run).stays.findLast(({ item }) => items.some(({ id }) => id === item));
+/** A closed item is offered only while its session is `open` here. While it runs, no other is suggested in its place. */
+function destinationIn(
+  { days, people, run }: Pick<Meeting, 'days' | 'people' | 'run'>,
+  open?: OpenMeeting,
+): Destination {
+  const talks = agendaItems(days).filter(
+    ({ kind, cancelled }) => kind !== 'break' && kind !== 'close' && cancelled === null,
+  );
+  const items = talks.flatMap((item) => {
+    const home = open && homeOf(open, item.id);
+    if (open ? !home : closedItems({ days }).includes(item.id)) return [];
+    return { id: item.id, label: itemTitle(home?.meeting.getState().days ?? days, item.id) ?? '' };
+  });
+  const latest = deriveRun(run).stays.findLast(({ item }) => talks.some(({ id }) => id === item));
   return {
     items,
     ...(items.length === 0 && { problem: t('desktop.quick.noItems') }),
@@ -42,8 +54,11 @@ export function useDestination(id: MeetingId, open: OpenMeeting | null): Destina
     if (isOpen) return;
     void library
       .read(id)
-      .then(destinationIn, (error: unknown) => ({ ...NOWHERE, problem: errorText(error) }))
+      .then(
+        (meeting) => destinationIn(meeting),
+        (error: unknown) => ({ ...NOWHERE, problem: errorText(error) }),
+      )
       .then((destination) => setLoaded((others) => ({ ...others, [id]: destination })));
   }, [library, id, isOpen]);
-  return isOpen ? destinationIn(open.meeting.getState()) : (loaded[id] ?? NOWHERE);
+  return isOpen ? destinationIn(open.meeting.getState(), open) : (loaded[id] ?? NOWHERE);
 }

@@ -11,8 +11,8 @@ import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.
 import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
 import type { Runners } from '../../../shared/domain/run/runners.ts';
+import { useClosedItems } from '../../session/meeting/closed/use-closed.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { useWithheld } from '../../session/meeting/people/use-withheld.ts';
 import { isOver } from '../../session/meeting/run/moment-words.ts';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
@@ -37,8 +37,6 @@ export interface Run extends RunFacts {
   readonly passed: ReadonlySet<ItemId>;
   /** With the slots of confidential rounds. */
   readonly confidential: ReadonlySet<ItemId>;
-  /** The confidential items that this page does not show by itself, because its user is a guest. */
-  readonly withheld: readonly ItemId[];
   /** The running item, if it can be skipped for now. */
   readonly skippable: ItemId | null;
   /** What *Back* returns to. */
@@ -109,12 +107,19 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   useEffect(() => {
     if (shown && shown.item.id !== props.item) redirect(`/m/${id}/run/${shown.item.id}`);
   }, [id, shown, props.item, redirect]);
-  const withheld = useWithheld();
-  useFollowLive(state.item, shownId, show, withheld, confidential);
-  const isOnPublic = !readOnly && shownId !== null && !confidential.has(shownId);
-  const isSecret = state.item !== null && confidential.has(state.item) && !withheld.includes(state.item);
+  useFollowLive(state.item, shownId, show, confidential);
+  const closed = useClosedItems();
+  /** How few can read an item: everybody, everybody but the readers of exports, or the readers of its session. */
+  const secrecy = (item: ItemId | null): number =>
+    item && closed.has(item) ? 2 : Number(item && confidential.has(item));
+  const mayFollow =
+    !readOnly && shownId !== null && (state.item && closed.get(state.item)?.status) !== 'outsider';
   // Its key listener has to come before that of `useTypingFocus`.
-  useFollowConfidential(state.item, shownId, isOnPublic && isSecret ? state.item : null);
+  useFollowConfidential(
+    state.item,
+    shownId,
+    mayFollow && secrecy(state.item) > secrecy(shownId) ? state.item : null,
+  );
   useShownAnnounced(shown?.item, state.item, confidential);
   const canControl = !readOnly && runners.includesMe;
   useTypingFocus(shownId, { canControl, hasEnded: isOver(inOrder) }, show);
@@ -129,7 +134,6 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     ...facts,
     passed,
     confidential,
-    withheld,
     skippable,
     previous,
     shown,

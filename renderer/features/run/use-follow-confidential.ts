@@ -14,7 +14,7 @@ import { READING_KEYS } from './controls/caret-rules.ts';
 /** Milliseconds between looks at a line whose writer has paused. */
 const CHECK_EVERY = 1_000;
 
-/** `secret` is the running item if it is confidential, the shown one is not, and this person can write in it. */
+/** `secret` is the running item if it is confidential or closed, the shown one is less so, and this person can write in it. */
 export function useFollowConfidential(
   live: ItemId | null,
   shown: ItemId | null,

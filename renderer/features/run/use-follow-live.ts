@@ -1,6 +1,5 @@
 // A reader who is on the current item moves on with the meeting. Someone who is typing, has paused in mid-sentence or is
 // selecting stays, and so does a reader of All notes who has scrolled away.
-// A guest waits out a confidential item, and goes on with the next public one.
 
 import type { TiptapEditorHTMLElement } from '@tiptap/core';
 import { useEffect, useEffectEvent, useRef } from 'react';
@@ -16,7 +15,6 @@ export function useFollowLive(
   live: ItemId | null,
   shown: ItemId | null,
   show: (item: ItemId) => void,
-  withheld: readonly ItemId[],
   confidential: ReadonlySet<ItemId>,
 ): void {
   const typedAt = useRef(Number.NEGATIVE_INFINITY);
@@ -24,11 +22,8 @@ export function useFollowLive(
     null,
   );
   const previous = useRef(live);
-  /** The last item that the page did not follow into. A guest may have gone there by hand. */
-  const skipped = useRef<ItemId | null>(null);
   /** The item that stayed selected when its reader had scrolled away. Scrolling back to the running item follows again. */
   const scrolledFrom = useRef<ItemId | null>(null);
-  const isWithheld = live !== null && withheld.includes(live);
 
   const onInput = (): void => {
     typedAt.current = performance.now();
@@ -47,23 +42,16 @@ export function useFollowLive(
       isWriting ||
       getSelection()?.isCollapsed === false ||
       document.activeElement?.closest('input, textarea, [role$="dialog"], [role="menu"]');
-    const wasAlong =
-      from === null || (shown !== null && [from, skipped.current, scrolledFrom.current].includes(shown));
-    const isAway =
-      from !== null && isOutOfSight(from) && isOutOfSight(to) && isOutOfSight(skipped.current ?? from);
+    const wasAlong = from === null || (shown !== null && [from, scrolledFrom.current].includes(shown));
+    const isAway = from !== null && isOutOfSight(from) && isOutOfSight(to);
     scrolledFrom.current = wasAlong && isAway ? shown : null;
     if (!isBusy && !isAway && shown !== to && wasAlong) show(to);
   });
   useEffect(() => {
-    if (isWithheld) {
-      skipped.current = live;
-      return;
-    }
     const from = previous.current;
     previous.current = live;
     if (live !== null && live !== from) follow(from, live);
-    skipped.current = null;
-  }, [live, isWithheld]);
+  }, [live]);
 }
 
 /** Whether All notes is scrolled so that nothing of the item shows. */

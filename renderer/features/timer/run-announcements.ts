@@ -3,7 +3,6 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { liveLength } from '../../../shared/domain/run/fixed-starts.ts';
@@ -19,8 +18,6 @@ import { watchPhases } from '../../session/meeting/run/watch-phases.ts';
 
 export interface RunListener {
   readonly now: () => Instant;
-  /** Whether the item is confidential and the listener a guest. Its title is then not said. */
-  readonly isWithheld: (item: ItemId) => boolean;
   readonly say: (words: string) => void;
 }
 
@@ -30,7 +27,7 @@ interface Reading {
 }
 
 /** Says what is running, if anything is, and from then on each change. */
-export function announceRun(meeting: StoreApi<Meeting>, { now, isWithheld, say }: RunListener): Dispose {
+export function announceRun(meeting: StoreApi<Meeting>, { now, say }: RunListener): Dispose {
   const read = (): Reading => {
     const { days, run, meta } = meeting.getState();
     const state = deriveRun(run);
@@ -49,7 +46,7 @@ export function announceRun(meeting: StoreApi<Meeting>, { now, isWithheld, say }
     const time = `${timerName({ ...clock, phase: 'on-time' })}.`;
     const paused = phase === 'paused' ? [t('timer.spoken.paused')] : [];
     if (item !== before?.state.item) {
-      const title = isWithheld(item) ? t('timer.spoken.withheld') : itemTitle(days, item);
+      const title = itemTitle(days, item);
       return title === null ? '' : [t('timer.spoken.item', { title }), ...paused, time].join(' ');
     }
     if (phase !== before.state.phase) return `${paused[0] ?? t('timer.spoken.resumed')} ${time}`;

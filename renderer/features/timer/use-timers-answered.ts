@@ -15,7 +15,6 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { isLocked } from '../../session/library/lock.ts';
 import { plannedDay } from '../../session/meeting/agenda/day-plan.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { asksAboutGuests } from '../../session/meeting/people/guests.ts';
 import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
 import { answerTimers } from '../../session/meeting/run/timer-line.ts';
 import { readRunners } from '../../session/meeting/run/use-runners.ts';
@@ -67,11 +66,6 @@ export function useTimersAnswered(): void {
           text: t('timer.leftRunning'),
           subject: 'meeting',
         });
-        return;
-      }
-      if (asksAboutGuests(open, services, to, () => onNext(from))) {
-        // The small timer has no room for the question, so this window asks.
-        window.focus();
         return;
       }
       const press =

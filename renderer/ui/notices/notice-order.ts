@@ -1,6 +1,6 @@
 // The priorities of a meeting's notices.
 
-/** Work is at risk, cannot go on, or is being read by guests. A viewer always has `read-only`, so what they must see precedes it. */
+/** Work is at risk, cannot go on, or was read by others. A viewer always has `read-only`, so what they must see precedes it. */
 const URGENT = [
   'save-failed',
   'damaged',
@@ -9,7 +9,7 @@ const URGENT = [
   'read-only',
   'split',
   'repaired',
-  'guests',
+  'exposed',
   'hosting',
 ] as const;
 /** These leave after a few seconds, so they would be missed behind one that waits for an answer. */
@@ -21,6 +21,7 @@ export const NOTICE_ORDER = [
   ...PASSING,
   // These stay until somebody acts.
   'large-deletion',
+  'awaited-reader',
   'recovered',
   'lost-files',
   'approved',

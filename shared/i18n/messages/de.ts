@@ -3,6 +3,7 @@ import actions from './de/actions.json' with { type: 'json' };
 import app from './de/app.json' with { type: 'json' };
 import attachments from './de/attachments.json' with { type: 'json' };
 import calendar from './de/calendar.json' with { type: 'json' };
+import closed from './de/closed.json' with { type: 'json' };
 import comments from './de/comments.json' with { type: 'json' };
 import common from './de/common.json' with { type: 'json' };
 import desktop from './de/desktop.json' with { type: 'json' };
@@ -29,6 +30,7 @@ export const MESSAGES: Catalog = {
   ...app,
   ...attachments,
   ...calendar,
+  ...closed,
   ...comments,
   ...common,
   ...desktop,

@@ -2,6 +2,7 @@ import actions from './en/actions.json' with { type: 'json' };
 import app from './en/app.json' with { type: 'json' };
 import attachments from './en/attachments.json' with { type: 'json' };
 import calendar from './en/calendar.json' with { type: 'json' };
+import closed from './en/closed.json' with { type: 'json' };
 import comments from './en/comments.json' with { type: 'json' };
 import common from './en/common.json' with { type: 'json' };
 import desktop from './en/desktop.json' with { type: 'json' };
@@ -28,6 +29,7 @@ export const MESSAGES = {
   ...app,
   ...attachments,
   ...calendar,
+  ...closed,
   ...comments,
   ...common,
   ...desktop,

@@ -3,6 +3,7 @@ import actions from './es/actions.json' with { type: 'json' };
 import app from './es/app.json' with { type: 'json' };
 import attachments from './es/attachments.json' with { type: 'json' };
 import calendar from './es/calendar.json' with { type: 'json' };
+import closed from './es/closed.json' with { type: 'json' };
 import comments from './es/comments.json' with { type: 'json' };
 import common from './es/common.json' with { type: 'json' };
 import desktop from './es/desktop.json' with { type: 'json' };
@@ -29,6 +30,7 @@ export const MESSAGES: Catalog = {
   ...app,
   ...attachments,
   ...calendar,
+  ...closed,
   ...comments,
   ...common,
   ...desktop,

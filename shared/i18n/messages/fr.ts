@@ -3,6 +3,7 @@ import actions from './fr/actions.json' with { type: 'json' };
 import app from './fr/app.json' with { type: 'json' };
 import attachments from './fr/attachments.json' with { type: 'json' };
 import calendar from './fr/calendar.json' with { type: 'json' };
+import closed from './fr/closed.json' with { type: 'json' };
 import comments from './fr/comments.json' with { type: 'json' };
 import common from './fr/common.json' with { type: 'json' };
 import desktop from './fr/desktop.json' with { type: 'json' };
@@ -29,6 +30,7 @@ export const MESSAGES: Catalog = {
   ...app,
   ...attachments,
   ...calendar,
+  ...closed,
   ...comments,
   ...common,
   ...desktop,

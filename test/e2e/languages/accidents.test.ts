@@ -69,6 +69,10 @@ test('confidential lines are moved, unmarked and deleted', async () => {
   await minutesOf(host).click();
   for (let line = 1; line <= 7; line++) await host.keyboard.type(own(`Roof offer number ${line}\n`));
   await command(host, 'run.markConfidential');
+  await check(host, 'readers', 'closed.ask.ticked');
+  await host.getByText(t('closed.ask.everybody')).click();
+  await pressExactly(host, 'closed.ask.leaveOpen');
+  await host.getByRole('alertdialog').waitFor({ state: 'detached' });
   await minutesOf(host).getByText(own('number 5')).click();
   await command(host, 'editor.split.title');
   await check(host, 'split', 'editor.split.confidential');

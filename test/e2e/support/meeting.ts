@@ -34,9 +34,19 @@ export async function appendToMinutes(page: Page, text: string): Promise<void> {
   await page.keyboard.type(text);
 }
 
-/** In a series, the team's link. */
-export async function inviteLink(page: Page): Promise<string> {
+/** Answers "Who can read…?" with everybody, so that the mark only keeps the item out of exports. */
+export async function leaveOpen(page: Page): Promise<void> {
+  const question = page.getByRole('alertdialog', { name: /^Who can read/ });
+  const answered = await question.elementHandle();
+  await question.getByText(/^Everyone invited/).click();
+  await question.getByRole('button', { name: 'Mark as confidential' }).click();
+  await answered?.waitForElementState('hidden');
+}
+
+/** In a series, the team's link. Share first asks about the `marked` items, which are left open. */
+export async function inviteLink(page: Page, marked = 0): Promise<string> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
+  for (let asked = 0; asked < marked; asked++) await leaveOpen(page);
   const field = page.getByRole('textbox', { name: 'Invite link' });
   const team = page.getByRole('button', { name: 'Copy team link' });
   await field.or(team).first().waitFor();

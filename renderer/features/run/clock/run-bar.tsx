@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { isOver } from '../../../session/meeting/run/moment-words.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
@@ -26,7 +27,8 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
   const timed = isOver(run) ? shown : state.item === null ? next : findItem(days, state.item);
   // The title says where typing goes. The timer's item is named below it if it is another.
   const named = shown ?? timed;
-  const title = named && shownTitle(named.item);
+  const readable = useReadableItem(named?.item);
+  const title = readable ? shownTitle(readable) : null;
   const timing =
     timed && timed.item.id !== named?.item.id && t('run.timing', { title: shownTitle(timed.item) });
   const isPaused = state.phase === 'paused';

@@ -3,6 +3,7 @@ import { debounce } from '../../../../shared/base/debounce.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { itemAfterSkip } from '../../../../shared/domain/run/next-item.ts';
+import { useClosedItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
@@ -13,7 +14,9 @@ const SETTLE = 200;
 /** The running item, while it can be skipped for now: it has no minutes or earlier time, and another can take its place. */
 export function useSkippableLive({ state, live, next }: RunFacts, canControl: boolean): ItemId | null {
   const { doc } = useOpenMeeting();
-  const item = canControl && live?.item.slots.length === 0 ? live.item.id : null;
+  // Not everybody can see whether a closed item has minutes.
+  const isClosed = useClosedItem(state.item) !== undefined;
+  const item = canControl && !isClosed && live?.item.slots.length === 0 ? live.item.id : null;
   const [written, setWritten] = useState<ItemId | null>(null);
   useEffect(() => {
     const text = item && itemText(doc, item, 'minutes');

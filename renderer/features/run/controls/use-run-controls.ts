@@ -30,7 +30,6 @@ import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { asksAboutGuests } from '../../../session/meeting/people/guests.ts';
 import { takeUp } from '../../../session/meeting/run/change-day.ts';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import {
@@ -139,7 +138,6 @@ export function useRunControls(deps: {
     };
     const move = (wanted: Move) => {
       if (blocked()) return;
-      if ('to' in wanted && asksAboutGuests(open, services, wanted.to, () => move(wanted))) return;
       const gap = gapBefore(
         wanted,
         meeting.getState(),
@@ -164,7 +162,6 @@ export function useRunControls(deps: {
       const rehearsed = rehearsedDay(days, state, zone, now);
       const isOffPlan = day && (isOtherDate(day, state, zone, now) || isReopening(days, day, state));
       if (!isAsked && (rehearsed || isOffPlan || !runners.includesMe)) return ask({ start: item, rehearsed });
-      if (asksAboutGuests(open, services, item, () => start(item, true))) return;
       const first = withTypedLines(item);
       finishBefore(first);
       const press = () => append({ type: 'start', item: first });
@@ -175,7 +172,7 @@ export function useRunControls(deps: {
     const skipRunning = (item: ItemId): void => {
       const to = next?.item.id ?? null;
       const shown = to ?? state.stays.at(-2)?.item;
-      if (!shown || asksAboutGuests(open, services, shown, () => skipRunning(item))) return;
+      if (!shown) return;
       const edits = editTimes(open.id).read() ?? [];
       const gap = gapBefore({ type: 'next', to: shown }, meeting.getState(), zone, sync.clock.now(), edits);
       // A colleague may have written in it, or moved on, while a menu or a question was open.
@@ -201,8 +198,8 @@ export function useRunControls(deps: {
       // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
       answer: (asked, endedAt) =>
         make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
-      reset: function reset(item) {
-        if (blocked() || (item && asksAboutGuests(open, services, item, () => reset(item)))) return;
+      reset: (item) => {
+        if (blocked()) return;
         const started = item && withTypedLines(item);
         const timed = sittingsByDay(days, state, zone).at(-1)?.day;
         doc.transact(() => {

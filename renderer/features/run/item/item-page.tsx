@@ -25,6 +25,7 @@ import { TicketName, useTicketsIn } from '../../../ui/text/tickets.tsx';
 import { RoomFact } from '../people/room-fact.tsx';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
+import { WithItemAccess } from './closed-item.tsx';
 import { DiscussedBefore } from './discussed-before.tsx';
 import { FromProposals } from './from-proposals.tsx';
 import { ItemDetails } from './item-details.tsx';
@@ -36,6 +37,39 @@ import { useCaretSource } from './use-caret-source.ts';
 import { useShownFromTop } from './use-shown-from-top.ts';
 
 export function ItemPage({ found }: { readonly found: FoundItem }) {
+  const page = useShownFromTop(found.item.id);
+  return (
+    <article ref={page} className={styles.sheet} data-files-of={found.item.id}>
+      <WithItemAccess item={found.item}>
+        {({ item, readers, hasWords }) =>
+          hasWords ? (
+            <Sheet found={{ ...found, item }} readers={readers} />
+          ) : (
+            <Cover found={found} readers={readers} />
+          )
+        }
+      </WithItemAccess>
+    </article>
+  );
+}
+
+interface SheetProps {
+  readonly found: FoundItem;
+  readonly readers: ReactNode;
+}
+
+/** A closed item without its words. */
+function Cover({ found, readers }: SheetProps): ReactNode {
+  return (
+    <>
+      <h1>{shownTitle(found.item)}</h1>
+      <Facts found={found} people={usePeople()} isClosed />
+      {readers}
+    </>
+  );
+}
+
+function Sheet({ found, readers }: SheetProps): ReactNode {
   const { item } = found;
   const { doc } = useOpenMeeting();
   const services = useTextServices(item.id);
@@ -46,18 +80,21 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const carets = useCaretSource(item.id, 'minutes');
   const title = shownTitle(item);
   const { listOf } = useFilesView();
-  const page = useShownFromTop(item.id);
   return (
-    <article ref={page} className={styles.sheet} data-files-of={item.id}>
+    <>
       <ItemDetails item={item} prep={prep} start={<StartThis found={found} />}>
         <ItemTitle key={item.id} item={item} />
-        <Facts found={found} people={people} />
+        <Facts found={found} people={people} isClosed={readers !== null} />
         {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
       </ItemDetails>
-      {confidential.has(item.id) && <ConfidentialLine />}
-      <NoteCaretsContext value={carets}>
-        <ReviewSlot item={item.id} />
-      </NoteCaretsContext>
+      {readers ?? (
+        <>
+          {confidential.has(item.id) && <ConfidentialLine />}
+          <NoteCaretsContext value={carets}>
+            <ReviewSlot item={item.id} />
+          </NoteCaretsContext>
+        </>
+      )}
       {minutes && (
         <section
           className={styles.minutes}
@@ -81,11 +118,16 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
         </section>
       )}
       {listOf(item.id)}
-    </article>
+    </>
   );
 }
 
-function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {
+function Facts(props: {
+  readonly found: FoundItem;
+  readonly people: readonly Person[];
+  readonly isClosed: boolean;
+}) {
+  const { found, people, isClosed } = props;
   const { item, day } = found;
   const named = useTicketsIn(item.title);
   const { days, state, plans, zone, floating, times, confidential } = useRun();
@@ -120,7 +162,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
         <Fact icon={<Clock />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
       )}
       {spans.length > 0 && <Fact icon={<Play />}>{spans.join(' · ')}</Fact>}
-      {confidential.has(item.id) && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
+      {confidential.has(item.id) && !isClosed && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
       {[...new Set([...item.tickets, ...named])].map((ticket) => (
         <li key={ticket}>
@@ -130,9 +172,9 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
         </li>
       ))}
       <FromProposals item={item.id} people={people} />
-      <DiscussedBefore item={item.id} />
+      {!isClosed && <DiscussedBefore item={item.id} />}
       <StartThis found={found} isFact />
-      <RoundOffer found={found} />
+      {!isClosed && <RoundOffer found={found} />}
     </ul>
   );
 }

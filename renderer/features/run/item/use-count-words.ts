@@ -3,10 +3,11 @@ import { reviewNoteText } from '../../../../shared/doc/follow-up/review.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { idsOf } from '../../../../shared/domain/people/aliases.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import type { Finder } from '../../../editor/find/find-words.ts';
 import { knownLines } from '../../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../../editor/find/use-steps.ts';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { homeOf } from '../../../session/meeting/closed/use-closed.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useReview } from '../../../session/meeting/use-review.ts';
 
@@ -15,7 +16,7 @@ import { useReview } from '../../../session/meeting/use-review.ts';
  * after it has changed: while one types the words to look for, nothing is read.
  */
 export function useCountWords(): (find: Finder) => readonly FoundItem[] {
-  const { doc } = useOpenMeeting();
+  const open = useOpenMeeting();
   const days = useMeeting((meeting) => meeting.days);
   const people = useMeeting((meeting) => meeting.people);
   const review = useReview();
@@ -28,17 +29,19 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
   return useCallback(
     (find) =>
       agendaItems(days).map((item) => {
+        const { doc, meeting } = homeOf(open, item.id) ?? open;
+        const title = itemTitle(meeting.getState().days, item.id) ?? '';
         const tasks = review?.own.reviewItem === item.id ? review.tasks : [];
         const notes = tasks.map(({ id }) => reviewNoteText(doc, item.id, id));
         const texts = [itemText(doc, item.id, 'prep'), itemText(doc, item.id, 'minutes'), ...notes];
         const lines = [
-          shownTitle(item),
+          title,
           ...tasks.map(({ text }) => text),
           ...texts.flatMap((text) => (text ? known.read(text) : [])),
         ];
         const count = lines.reduce((sum, line) => sum + find(line).length, 0);
-        return { id: item.id, title: shownTitle(item), count };
+        return { id: item.id, title, count };
       }),
-    [doc, days, known, review],
+    [open, days, known, review],
   );
 }

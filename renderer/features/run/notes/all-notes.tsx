@@ -15,7 +15,7 @@ import { NotesSection } from './notes-section.tsx';
 
 export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }): ReactNode {
   const { id } = useOpenMeeting();
-  const { days, shown, state, times, confidential, withheld } = useRun();
+  const { days, shown, state, times, confidential } = useRun();
   const title = useMeeting(({ meta }) => meta.title);
   const [, navigate] = useLocation();
   const select = useCallback(
@@ -35,7 +35,6 @@ export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElemen
               isSelected={item.id === shown?.item.id}
               isLive={item.id === state.item}
               isConfidential={confidential.has(item.id)}
-              isWithheld={withheld.includes(item.id)}
               scroller={scroller}
               onSelect={select}
             />

@@ -12,7 +12,6 @@ import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
-import { GuestCover } from '../item/guest-cover.tsx';
 import { ItemPage } from '../item/item-page.tsx';
 import { useItemCommands } from '../item/use-item-commands.ts';
 import { useRun } from '../run-context.tsx';
@@ -30,10 +29,9 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { isReading, stopReading, readOnly, withheld } = useRun();
+  const { isReading, stopReading, readOnly } = useRun();
   const { id } = props.found.item;
-  const itemCommands = useItemCommands(id);
-  useOffered(withheld.includes(id) ? [] : itemCommands);
+  useOffered(useItemCommands(id));
   const [splitAt, setSplitAt] = useState<MinutesLine | null>(null);
   if (splitAt && readOnly) setSplitAt(null);
   const [chosen, setLayout] = useState<Layout>('item');
@@ -72,13 +70,7 @@ export function MinutesPage(props: {
         </div>
       )}
       <NextItemContext value={setSplitAt}>
-        {isAll ? (
-          <AllNotes scroller={props.scroller} />
-        ) : (
-          <GuestCover item={id} isWithheld={withheld.includes(id)} isPage>
-            <ItemPage found={props.found} />
-          </GuestCover>
-        )}
+        {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}
       </NextItemContext>
       {splitAt && (
         <LazyDialog

@@ -3,14 +3,18 @@
 import { type ReactNode, useState } from 'react';
 import { type FoundItem, findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { finishLine, requestCaret } from '../../../editor/open-minutes.ts';
 import { addAfter } from '../../../session/meeting/agenda/add-after.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { addClosedAfter } from '../../../session/meeting/closed/add-closed-after.ts';
+import { ownSessions, useClosedItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
+import { holdTyping } from '../../../ui/hold-typing.ts';
 import { FormDialog } from '../../../ui/overlays/dialog.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import form from '../controls/length-dialog.module.css';
 import { useRun } from '../run-context.tsx';
@@ -22,18 +26,33 @@ export function NewItemDialog({
   readonly shown: FoundItem;
   readonly onClose: () => void;
 }): ReactNode {
-  const { doc, meeting, undo, sync } = useOpenMeeting();
+  const open = useOpenMeeting();
+  const { doc, meeting, undo, sync } = open;
   const services = useServices();
   const tell = useUndoToast(undo);
-  const { days, state, times, confidential, withheld, canControl, controls, show } = useRun();
+  const { days, state, times, confidential, canControl, controls, show } = useRun();
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState('');
   const { item: current } = findItem(days, state.item) ?? shown;
   const isConfidential = confidential.has(current.id) || confidential.has(shown.item.id);
+  const [session] = [...ownSessions(useClosedItem(current.id)), ...ownSessions(useClosedItem(shown.item.id))];
+  const toasts = useToasts();
   const starts = canControl && state.item !== null;
 
   const submit = (): void => {
     finishLine();
+    if (session) {
+      const adding = addClosedAfter(open, services, { after: current.id, times, session }, line).then(
+        (item) => {
+          if (starts) controls.start(item);
+          else show(item);
+          requestCaret('change');
+        },
+      );
+      adding.catch((error: unknown) => toasts.show({ text: errorText(error), tone: 'warn' }));
+      onClose();
+      return void holdTyping({ work: adding, changesView: true });
+    }
     const added = addAfter(
       doc,
       { ...services, times },
@@ -68,12 +87,10 @@ export function NewItemDialog({
           setLine(typed);
           setProblem('');
         }}
-        description={
-          withheld.includes(current.id) ? '' : t('editor.newItem.after', { title: shownTitle(current) })
-        }
+        description={t('editor.newItem.after', { title: shownTitle(current) })}
         error={problem}
       />
-      {isConfidential && <p>{t('editor.newItem.confidential')}</p>}
+      {isConfidential && <p>{t(session ? 'closed.newItem' : 'editor.newItem.confidential')}</p>}
     </FormDialog>
   );
 }

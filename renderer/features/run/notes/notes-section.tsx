@@ -18,7 +18,7 @@ import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Chip } from '../../../ui/display/chip.tsx';
 import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
-import { GuestCover } from '../item/guest-cover.tsx';
+import { type ItemAccess, WithItemAccess } from '../item/closed-item.tsx';
 import { ItemTitle } from '../item/item-title.tsx';
 import { Preparation } from '../item/preparation.tsx';
 import { useCaretSource } from '../item/use-caret-source.ts';
@@ -30,7 +30,6 @@ interface SectionProps {
   readonly isSelected: boolean;
   readonly isLive: boolean;
   readonly isConfidential: boolean;
-  readonly isWithheld: boolean;
   readonly scroller: RefObject<HTMLElement | null>;
   readonly onSelect: (item: ItemId) => void;
 }
@@ -63,7 +62,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
     box.current?.scrollIntoView({ block: 'start' });
   }, [isSelected]);
 
-  // A covered item has no editor, and is passed over.
+  // An item that is closed to this user has no editor, and is passed over.
   const findNeighbour: FindNeighbour = (step) => {
     const sibling = step > 0 ? 'nextElementSibling' : 'previousElementSibling';
     for (let next = box.current?.[sibling]; next; next = next[sibling]) {
@@ -85,13 +84,22 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       style={isMounted ? undefined : { height: height.current }}
       onFocusCapture={() => !isSelected && onSelect(item.id)}
     >
-      <GuestCover item={item.id} isWithheld={props.isWithheld}>
-        {isMounted ? (
-          <SectionBody {...props} findNeighbour={findNeighbour} />
-        ) : (
-          <h2 data-unmounted>{shownTitle(item)}</h2>
-        )}
-      </GuestCover>
+      {isMounted ? (
+        <WithItemAccess item={item}>
+          {(access) =>
+            access.hasWords ? (
+              <SectionBody {...props} {...access} findNeighbour={findNeighbour} />
+            ) : (
+              <>
+                <h2>{shownTitle(item)}</h2>
+                {access.readers}
+              </>
+            )
+          }
+        </WithItemAccess>
+      ) : (
+        <h2 data-unmounted>{shownTitle(item)}</h2>
+      )}
     </div>
   );
 });
@@ -101,8 +109,9 @@ function SectionBody({
   isSelected,
   isLive,
   isConfidential,
+  readers,
   findNeighbour,
-}: SectionProps & { readonly findNeighbour: FindNeighbour }): ReactNode {
+}: SectionProps & ItemAccess & { readonly findNeighbour: FindNeighbour }): ReactNode {
   const { doc } = useOpenMeeting();
   const services = useTextServices(item.id);
   const readOnly = useLocked();
@@ -118,13 +127,11 @@ function SectionBody({
         <ItemTitle as="h2" item={item} />
         {presenters && <span className={styles.presenters}>{presenters}</span>}
         {isLive && <Chip tone="accent">{t('run.now')}</Chip>}
-        {isConfidential && <Chip>{t('run.confidential')}</Chip>}
+        {isConfidential && !readers && <Chip>{t('run.confidential')}</Chip>}
       </div>
-      {isConfidential && <ConfidentialLine />}
+      {readers ?? (isConfidential && <ConfidentialLine />)}
       {prep && <Preparation item={item} text={prep} people={people} isCompact />}
-      <NoteCaretsContext value={carets}>
-        <ReviewSlot item={item.id} />
-      </NoteCaretsContext>
+      <NoteCaretsContext value={carets}>{!readers && <ReviewSlot item={item.id} />}</NoteCaretsContext>
       {minutes && (
         <div
           className={styles.minutes}

@@ -24,6 +24,7 @@ import { requestCaret } from '../../../editor/open-minutes.ts';
 import { addAfter } from '../../../session/meeting/agenda/add-after.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { useClosedItems } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { appendPress } from '../../../session/meeting/run/press.ts';
 import { splitItem } from '../../../session/meeting/text/split-item.ts';
@@ -56,16 +57,14 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
   );
   const [proposed] = useState(() => written ?? (state.item === from ? sync.clock.now() : null));
   const [typed, setTyped] = useState(proposed === null ? '' : times.bare.time(proposed));
+  const closed = useClosedItems();
+  const targetsIn = (some: typeof days) => splitTargets(some, from).filter(({ id }) => !closed.has(id));
   const [chosen, choose] = useState(() => likelyTarget(days, state, from));
   const [title, setTitle] = useState('');
   const [refusal, setRefusal] = useState('');
   const [problem, setProblem] = useState<MoveObstacle | 'time' | null>(null);
 
-  const [targets, isNew, isConfidential] = [
-    splitTargets(days, from),
-    title.trim() !== '',
-    confidential.has(from),
-  ];
+  const [targets, isNew, isConfidential] = [targetsIn(days), title.trim() !== '', confidential.has(from)];
   const target = isNew ? undefined : targets.find(({ id }) => id === chosen);
   const stays = staysOf(state, from);
   const asksTime = canControl && stays.length > 0;
@@ -128,7 +127,7 @@ export function SplitDialog(props: { readonly line: MinutesLine; readonly onClos
         <Select
           label={t('editor.split.item')}
           items={days.flatMap((day) =>
-            splitTargets([day], from).map((item) => ({
+            targetsIn([day]).map((item) => ({
               id: item.id,
               label: shownTitle(item),
               description: days.length > 1 ? plannedDay(times, day).date('short') : undefined,

@@ -27,11 +27,12 @@ import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { guestOfSeries } from '../../../../shared/domain/people/series-guest.ts';
+import { seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { type PastedPerson, parseTypedPerson } from '../../../../shared/grammar/pasted-people.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { registerStoreOf } from '../../../session/library/register-store.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { seriesOfOpen } from '../../../session/meeting/people/guests.ts';
 import { useServices } from '../../../session/services.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
@@ -96,7 +97,8 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
       record(own, (now) => now);
   };
   const wasGuest = ({ id }: Person): boolean => {
-    const series = seriesOfOpen(open, services);
+    const { all } = registerStoreOf(services.library).getState();
+    const series = all && seriesOfMeeting(all, open.id, open.meeting.getState().meta.seriesId);
     return series !== null && guestOfSeries(series, [id]) !== null;
   };
   const come = (person: Person, votes: number, from = since) => {

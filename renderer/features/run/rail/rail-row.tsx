@@ -15,6 +15,7 @@ import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { finishLine } from '../../../editor/open-minutes.ts';
 import { isRoughTime, roughly } from '../../../session/meeting/agenda/day-plan.ts';
+import { homeOf, useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
@@ -32,8 +33,10 @@ export function RailRow(props: {
   readonly isSlot: boolean;
   readonly projected: ProjectedItem | undefined;
 }) {
-  const { item, day, projected } = props;
-  const { id, doc, meeting } = useOpenMeeting();
+  const { day, projected } = props;
+  const item = useReadableItem(props.item);
+  const open = useOpenMeeting();
+  const { id, meeting } = open;
   const { days, state, passed, plans, zone, times, shown, confidential } = useRun();
   const plan = plans.get(day.id);
   const slot = plan?.slots.get(item.id);
@@ -56,7 +59,7 @@ export function RailRow(props: {
     wasDiscussed:
       passed.has(item.id) &&
       wasDiscussed(item, state, {
-        hasMinutes: (id) => hasMinutes(doc, id),
+        hasMinutes: (id) => hasMinutes((homeOf(open, id) ?? open).doc, id),
         isAdded: wasAddedDuring(day, state.stays, meeting.getState()),
       }),
     isRough: isRoughTime(day, item.id),

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
@@ -12,6 +12,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { NameField } from '../../../ui/controls/name-field.tsx';
 import { useDraft } from '../../../ui/editing/use-draft.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { Unanswered } from '../closed/unanswered.tsx';
 import { type AccessAsk, AccessQuestion, ResetQuestion } from '../members/access-question.tsx';
 import { ownerKey } from '../members/access-words.ts';
 import { MemberList } from '../members/member-list.tsx';
@@ -32,7 +33,16 @@ export interface ShareDialogProps extends RelayPreference {
   readonly onClose: () => void;
 }
 
-export function ShareDialog(props: ShareDialogProps) {
+/** No link is made or shown until somebody has said who may read each marked item. */
+export function ShareDialog(props: ShareDialogProps): ReactNode {
+  return (
+    <Unanswered onClose={props.onClose}>
+      <Sharing {...props} />
+    </Unanswered>
+  );
+}
+
+function Sharing(props: ShareDialogProps) {
   const room = useStore(useSync().room, ({ room }) => room);
   const hint = useStore(useSync().status, ({ hint }) => hint);
   const point = useOwnServer();

@@ -3,6 +3,7 @@ import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { setPresenters } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import { readMeta } from '../../../../shared/doc/rows.ts';
 import type { Reader } from '../../../../shared/domain/calendar/time-format.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
@@ -28,7 +29,8 @@ export function nameItem(
   writer?: User,
   setDuration: (id: ItemId, text: string) => unknown = (id, duration) => editItem(doc, id, { duration }),
 ): string | null {
-  if (item.title !== '') {
+  // A closed session has no times of its own.
+  if (item.title !== '' || readMeta(doc).kind === 'closed') {
     editItem(doc, item.id, { title: line });
     return null;
   }

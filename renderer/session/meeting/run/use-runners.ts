@@ -22,7 +22,7 @@ export function readRunners(open: OpenMeeting, services: Pick<Services, 'me' | '
 }
 
 /** Who runs the meeting in `room`, or did so when the user lost access to it. */
-export function runnersInRoom(
+function runnersInRoom(
   { doc, meeting: store, sync }: OpenMeeting,
   { me, ownZone }: Pick<Services, 'me' | 'ownZone'>,
   room: Room,
@@ -57,11 +57,8 @@ export function useRunners(): Runners {
   return useRunnerValue(readRunners);
 }
 
-/** Keeps what `read` returns up to date, also as `source` changes, and re-renders only if it differs. Both must be stable. */
-export function useRunnerValue<T>(
-  read: (open: OpenMeeting, services: Services) => T,
-  source?: { subscribe(onChange: () => void): Dispose },
-): T {
+/** Keeps what `read` returns up to date, and re-renders only if it differs. `read` must be stable. */
+export function useRunnerValue<T>(read: (open: OpenMeeting, services: Services) => T): T {
   const open = useOpenMeeting();
   const services = useServices();
   const [value, setValue] = useState(() => read(open, services));
@@ -71,11 +68,8 @@ export function useRunnerValue<T>(
       setValue((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
     };
     update();
-    const off = createDisposer();
-    off.add(watchRunners(open, update));
-    if (source) off.add(source.subscribe(update));
-    return off.dispose;
-  }, [open, services, read, source]);
+    return watchRunners(open, update);
+  }, [open, services, read]);
   return value;
 }
 

@@ -4,7 +4,7 @@ import { announceRun } from '../../../../renderer/features/timer/run-announcemen
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
-import { A, at, B, back, C, extend, next, plain, skip, start, undo } from '../../../shared/domain/presses.ts';
+import { A, at, B, back, extend, next, plain, skip, start, undo } from '../../../shared/domain/presses.ts';
 import { day, item } from '../plan/builders.ts';
 
 beforeEach(() => void vi.useFakeTimers({ now: at(0) }));
@@ -18,7 +18,7 @@ const agenda = (title = 'News') => [
   ]),
 ];
 
-/** `heard` returns what was said since it was last called. The listener is a guest, from whom Salaries is withheld. */
+/** `heard` returns what was said since it was last called. */
 function listen(...run: readonly RunEvent[]) {
   const meeting = createStore(
     () => ({ meta: { timeZone: 'UTC' }, days: agenda(), run }) as unknown as Meeting,
@@ -26,7 +26,6 @@ function listen(...run: readonly RunEvent[]) {
   const said: string[] = [];
   const stop = announceRun(meeting, {
     now: () => Date.now() as Instant,
-    isWithheld: (id) => id === C,
     say: (words) => said.push(words),
   });
   const heard = () => said.splice(0);
@@ -92,10 +91,4 @@ test('a colleague who types a title or skips a later item is not announced', () 
   heard();
   meeting.setState({ days: agenda('News and') });
   expect(press(skip('2', at(0), B))).toEqual([]);
-});
-
-test('a guest is not told the title of a confidential item', () => {
-  expect(listen().press(start('1', at(0), C))).toEqual([
-    'Current item: confidential. 10 minutes left of 10.',
-  ]);
 });

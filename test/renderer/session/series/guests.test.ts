@@ -1,29 +1,27 @@
-// Gus joined by the series' link, and was made a guest of its first meeting. The next one has a confidential item.
+// Gus joined by the series' link, and was made a guest of its first meeting. He is not ticked for a closed session of the next.
 
 import { beforeEach, expect, test } from 'vitest';
-import { createStore } from 'zustand/vanilla';
+import { candidatesIn } from '../../../../renderer/session/closed/candidates.ts';
 import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
-import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
-import { guestsWithAccess, readWithheld } from '../../../../renderer/session/meeting/people/guests.ts';
 import { joinPeople, listViewers } from '../../../../renderer/session/meeting/people/join-people.ts';
 import { spreadGuest } from '../../../../renderer/session/meeting/people/spread-guest.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
-import type { Member, Room } from '../../../../renderer/session/sync-types.ts';
-import { editItem } from '../../../../shared/doc/commands/items.ts';
+import type { Member } from '../../../../renderer/session/sync-types.ts';
 import { editPerson } from '../../../../shared/doc/commands/people.ts';
 import { WRITER } from '../../../../shared/doc/origins.ts';
 import { writeUnattended } from '../../../../shared/doc/people/write-claims.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
-import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
+import { guestOfSeries, personIdsIn } from '../../../../shared/domain/people/series-guest.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { weekdayOf, weeklyOn } from '../../../../shared/domain/series/recurrence.ts';
+import { seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
 import { testPage } from '../test-session.ts';
 import { date, NEWS, startDesk, weekly } from './desk.ts';
 
 const GUS = { user: 'u-gus', name: 'Gus', device: 'u-gus' };
-const [ID, MEMBERS] = [ownPersonId(GUS.user), [GUS as unknown as Member]];
+const ID = ownPersonId(GUS.user);
 const TODAY = date('2026-10-27');
 
 beforeEach(() => void testPage());
@@ -45,43 +43,35 @@ async function setUp(role: 'edit' | 'view' = 'edit') {
   await spreadGuest(services, first.id, ID);
   await first.dispose();
 
-  /** Opens a meeting of the series as a shared one, with a confidential item. */
-  const share = async (id: MeetingId, room: Partial<Room> = {}): Promise<OpenMeeting> => {
-    const open = await desk.open(id);
-    editItem(open.doc, NEWS, { confidential: true });
-    const store = createStore(() => ({ room: { guest: true, invite: {}, ...room } as Room }));
-    return { ...open, sync: { ...open.sync, room: store } };
-  };
-  const seen = async (open: OpenMeeting) => {
-    registerStoreOf(library).setState({ all: await readRegisters(library) });
+  const member: Member = { key: 'gus', user: GUS.user, name: GUS.name, role };
+  /** Why he is not ticked by default, and whether that is because the series has him as a guest. */
+  const seen = async ({ id, doc, meeting }: OpenMeeting) => {
+    const found = seriesOfMeeting(await readRegisters(library), id, series);
+    const circle = { members: [member], own: [], guests: [] };
     return {
-      named: guestsWithAccess(open, services, MEMBERS).map(({ name }) => name),
-      withheld: readWithheld(open, asGus),
+      doubt: candidatesIn(doc, meeting.getState().people, circle, found)[0]?.doubt,
+      isGuest: found !== null && guestOfSeries(found, personIdsIn(found, GUS.user)) !== null,
     };
   };
   const week = (day: string) => occurrenceId(series, date(day));
-  return { ...desk, asGus, first: first.id, series, week, enter, share, seen };
+  return { ...desk, series, week, enter, seen };
 }
-
-const AS_GUEST = { named: ['Gus'], withheld: [NEWS] };
-const AS_ATTENDEE = { named: [], withheld: [] };
 
 test.each(['edit', 'view'] as const)(
   'a guest with the series’ link to %s is a guest next week too, before and after he opens that meeting',
   async (role) => {
-    const { share, week, seen, enter, services } = await setUp(role);
-    const next = await share(week('2026-11-03'));
-    expect(await seen(next)).toEqual(AS_GUEST);
+    const { open, week, seen, enter } = await setUp(role);
+    const next = await open(week('2026-11-03'));
+    const asGuest = { isGuest: true, doubt: role === 'view' ? 'viewer' : 'guest' };
+    expect(await seen(next)).toEqual(asGuest);
     await enter(next);
-    expect(await seen(next)).toEqual(AS_GUEST);
+    expect(await seen(next)).toEqual(asGuest);
     expect(next.meeting.getState().people.at(-1)).toMatchObject({ name: 'Gus', kind: 'named' });
-    expect(guestsWithAccess(next, services, MEMBERS)).toMatchObject([{ hasSeries: true }]);
-    expect(guestsWithAccess(next, services, []), 'once he is removed').toEqual([]);
   },
 );
 
 test.each(['series', 'meeting'])('he is no guest once a %s has made him an attendee', async (where) => {
-  const { share, week, seen, series, edit, open, enter } = await setUp();
+  const { week, seen, series, edit, open, enter } = await setUp();
   if (where === 'series') await edit(series, (doc) => editPerson(doc, ID, { kind: 'attendee' }));
   else {
     const next = await open(week('2026-11-03'));
@@ -89,21 +79,5 @@ test.each(['series', 'meeting'])('he is no guest once a %s has made him an atten
     next.doc.transact(() => editPerson(next.doc, ID, { kind: 'attendee' }), WRITER);
     await next.dispose();
   }
-  expect(await seen(await share(week('2026-11-10')))).toEqual(AS_ATTENDEE);
+  expect(await seen(await open(week('2026-11-10')))).toMatchObject({ isGuest: false });
 });
-
-test('his page does not show a confidential item while the series is still being read', async () => {
-  const { share, week, library, asGus } = await setUp();
-  const next = await share(week('2026-11-03'));
-  registerStoreOf(library).setState({ all: null });
-  expect(readWithheld(next, asGus)).toEqual([NEWS]);
-});
-
-test.each(['his own', 'a later'])(
-  'an item of %s meeting stays covered for a guest who was removed',
-  async (which) => {
-    const { share, first, week, seen } = await setUp();
-    const open = await share(which === 'his own' ? first : week('2026-11-03'), { ended: 'removed' });
-    expect(await seen(open)).toEqual({ named: [], withheld: [NEWS] });
-  },
-);

@@ -25,9 +25,9 @@ import { timeOfDay } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { useListedDays } from '../../../../session/library/use-listed-days.ts';
 import { plannedStart } from '../../../../session/meeting/agenda/day-plan.ts';
-import { useDisclose } from '../../../../session/meeting/agenda/disclosure.ts';
 import { type Step, stepTarget } from '../../../../session/meeting/agenda/move-target.ts';
-import { useSync } from '../../../../session/meeting/meeting-context.tsx';
+import { useMarkCommands } from '../../../../session/meeting/closed/use-mark-commands.ts';
+import { useOpenMeeting, useSync } from '../../../../session/meeting/meeting-context.tsx';
 import { toPrepare } from '../../../../session/meeting/run/to-prepare.ts';
 import { earlierPath, useEarlierTalk } from '../../../../session/meeting/text/earlier-talk.tsx';
 import { Ellipsis } from '../../../../ui/display/dots-icons.tsx';
@@ -91,7 +91,8 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
 } {
   const { doc, read } = usePlan();
   const { moves, select, openDialog } = useDayActs();
-  const disclose = useDisclose();
+  const { closed: closedItems } = useOpenMeeting();
+  const commandsFor = useMarkCommands();
   const acts = useItemActs();
   const round = useRoundEntries();
   const standing = useStandingEntry();
@@ -118,12 +119,16 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
             icon: <PinOff />,
             onAction: () => editItem(doc, item.id, { start: null }),
           };
-    const toggleMark = (): boolean => editItem(doc, item.id, { confidential: !item.confidential });
-    const confidential: MenuEntry = {
-      label: item.confidential ? t('plan.item.unmarkConfidential') : t('plan.item.markConfidential'),
-      icon: item.confidential ? <LockOpen /> : <Lock />,
-      onAction: item.confidential ? () => disclose(toggleMark) : toggleMark,
-    };
+    const closed = closedItems.store.getState().items.get(item.id);
+    const marks = commandsFor(item, closed).map(
+      ({ id, run }): MenuEntry => ({
+        label: t(id === 'mark' || id === 'unmark' ? `plan.item.${id}Confidential` : `closed.command.${id}`),
+        icon: id === 'unmark' || id === 'reopen' ? <LockOpen /> : <Lock />,
+        onAction: run,
+      }),
+    );
+    /** These would write a closed item's words to the open meeting, or part it from its session. */
+    const unlessClosed = (...entries: readonly MenuEntry[]): readonly MenuEntry[] => (closed ? [] : entries);
     const isTalk = !isSlot && (item.kind === 'topic' || item.kind === 'round');
     const cancel: MenuEntry =
       item.cancelled === null
@@ -139,9 +144,13 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
           };
     return {
       own: [
-        { label: t('plan.item.details'), icon: <Pencil />, onAction: () => openDialog('details', [item.id]) },
+        ...unlessClosed({
+          label: t('plan.item.details'),
+          icon: <Pencil />,
+          onAction: () => openDialog('details', [item.id]),
+        }),
         pin,
-        ...(isTalk ? [...round(item), confidential] : []),
+        ...(isTalk || closed?.item === item.id ? [...unlessClosed(...round(item)), ...marks] : []),
         ...(isSlot ? [] : standing(item)),
       ],
       shared: [
@@ -163,32 +172,34 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
           shortcut: 'Alt Shift Down',
           onAction: () => step('down'),
         },
-        isSlot
-          ? {
-              label: t('plan.item.outOfRound'),
-              icon: <IndentDecrease />,
-              shortcut: 'Alt Shift Left',
-              onAction: () => step('out-of-round'),
-            }
-          : {
-              label: t('plan.item.intoRound'),
-              icon: <IndentIncrease />,
-              shortcut: 'Alt Shift Right',
-              disabled: stepTarget(read().days, group(), 'into-round') === null,
-              onAction: () => step('into-round'),
-            },
+        ...unlessClosed(
+          isSlot
+            ? {
+                label: t('plan.item.outOfRound'),
+                icon: <IndentDecrease />,
+                shortcut: 'Alt Shift Left',
+                onAction: () => step('out-of-round'),
+              }
+            : {
+                label: t('plan.item.intoRound'),
+                icon: <IndentIncrease />,
+                shortcut: 'Alt Shift Right',
+                disabled: stepTarget(read().days, group(), 'into-round') === null,
+                onAction: () => step('into-round'),
+              },
+        ),
         {
           label: t('plan.item.shift', { count }),
           icon: <Clock />,
           disabled: !hasStart || isSlot,
           onAction: () => openDialog('shift', group()),
         },
-        {
+        ...unlessClosed({
           label: t('plan.item.duplicate', { count }),
           icon: <Copy />,
           separated: true,
           onAction: () => acts.duplicate(group()),
-        },
+        }),
         cancel,
         {
           label: t('plan.item.delete', { count }),

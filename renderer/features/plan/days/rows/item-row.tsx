@@ -16,6 +16,7 @@ import { isReviewItem } from '../../../../../shared/domain/series/standing.ts';
 import { MINUTE, minutes } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
+import { useReadableItem } from '../../../../session/meeting/closed/use-closed.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
 import { extraMinutes, totalMinutes } from '../../../../session/meeting/run/change-duration.ts';
@@ -35,6 +36,7 @@ import { FromProposals } from '../../proposals/from-proposals.tsx';
 import { useDayActs } from '../day-acts.tsx';
 import styles from '../day-table.module.css';
 import { Grip } from '../moving/grip.tsx';
+import { InItemHome } from './in-item-home.tsx';
 import { ItemMenu } from './item-menu.tsx';
 import { PresentersCell } from './presenters-cell.tsx';
 import { TimeCell } from './time-cell.tsx';
@@ -57,12 +59,11 @@ export interface ItemRowProps extends RowTimes {
 }
 
 export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
-  const { item, round, together, isNew } = props;
+  const { round, together, isNew } = props;
+  const item = useReadableItem(props.item);
   const isSlot = round !== null;
-  const { doc, newId, readOnly } = usePlan();
-  const { me } = useServices();
-  const changeDuration = useChangeDuration();
-  const { startTitle, setAnchors } = useDayActs();
+  const { readOnly } = usePlan();
+  const { startTitle } = useDayActs();
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
     if (isNew) startTitle(null);
@@ -92,7 +93,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         {readOnly ? (
           props.pinned && <Pin size={14} aria-hidden />
         ) : (
-          <Grip item={item} name={name} pinned={props.pinned} isSelected={together > 0} />
+          <Grip item={props.item} name={name} pinned={props.pinned} isSelected={together > 0} />
         )}
       </td>
       <td className={styles.time}>
@@ -108,28 +109,20 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
       </td>
       <td className={styles.topic}>
         <h3 className={styles.title}>
-          <EditCell
-            cell="title"
-            label={t('plan.topic')}
-            spoken={isCut ? t('plan.item.cancelledName', { name }) : name}
-            value={item.title}
-            startEditing={isNew}
-            findNext={() => document.querySelector(`[data-adds-to="${CSS.escape(round ?? props.block)}"]`)}
-            onEnterAfterClick={() => setAnchors([item.id])}
-            autosave={item.title !== ''}
-            onCommit={(title) => nameItem(doc, newId, item, title, props.format.times, me, changeDuration)}
-            readOnly={readOnly}
-            placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
-          >
-            {name}
-          </EditCell>
+          <InItemHome item={item.id}>
+            <TitleCell {...props} item={item} name={name} />
+          </InItemHome>
         </h3>
         <RowPeople item={item.id} />
         {item.kind === 'round' && <Chip>{t('plan.round')}</Chip>}
-        {item.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+        {item.confidential && (
+          <Chip icon={<Lock aria-hidden />}>
+            {t(item === props.item ? 'plan.item.confidential' : 'closed.session')}
+          </Chip>
+        )}
         {(isReviewItem(item) || readsAsReview(item.title)) && <ReviewCount item={item.id} />}
         <FromProposals item={item.id} />
-        <UsualTime item={item} />
+        <UsualTime item={props.item} />
         {isCut && (
           <Chip className={styles.reason}>
             {item.cancelled
@@ -147,11 +140,37 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         <PresentersCell item={item} name={name} />
       </td>
       <td className={styles.menu}>
-        <ItemMenu item={item} name={name} isSlot={isSlot} together={Math.max(1, together)} />
+        <ItemMenu item={props.item} name={name} isSlot={isSlot} together={Math.max(1, together)} />
       </td>
     </tr>
   );
 });
+
+function TitleCell(props: ItemRowProps & { readonly name: string }): ReactNode {
+  const { item, name, round, isNew } = props;
+  const { doc, newId, readOnly } = usePlan();
+  const { me } = useServices();
+  const changeDuration = useChangeDuration();
+  const { setAnchors } = useDayActs();
+  const isCut = item.cancelled !== null;
+  return (
+    <EditCell
+      cell="title"
+      label={t('plan.topic')}
+      spoken={isCut ? t('plan.item.cancelledName', { name }) : name}
+      value={item.title}
+      startEditing={isNew}
+      findNext={() => document.querySelector(`[data-adds-to="${CSS.escape(round ?? props.block)}"]`)}
+      onEnterAfterClick={() => setAnchors([item.id])}
+      autosave={item.title !== ''}
+      onCommit={(title) => nameItem(doc, newId, item, title, props.format.times, me, changeDuration)}
+      readOnly={readOnly}
+      placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
+    >
+      {name}
+    </EditCell>
+  );
+}
 
 /** Who is at this row; apart, so that comings and goings draw no row. */
 const RowPeople = memo(function RowPeople({ item }: { readonly item: ItemId }) {

@@ -1,0 +1,78 @@
+// What a closed session needs from the user, in any view: to let in a chosen person who has joined, or to know of exposed words.
+
+import type { ReactNode } from 'react';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import type { Candidate } from '../../../session/closed/closed-types.ts';
+import { orThrow } from '../../../session/meeting/closed/or-throw.ts';
+import { ownSessions, useClosedItems } from '../../../session/meeting/closed/use-closed.ts';
+import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
+import { Notice } from '../../../ui/notices/notice.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { readerList } from './reader-words.ts';
+
+export function ClosedNotices(): ReactNode {
+  const { closed } = useOpenMeeting();
+  const readOnly = useReadOnly();
+  const { show } = useToasts();
+  const items = [...useClosedItems()].flatMap(([id, each]) => (id === each.item ? each : []));
+  const exposed = items.find(({ wasExposed }) => wasExposed);
+  const waiting = items.flatMap((each) =>
+    ownSessions(each).flatMap(({ id, awaited }) =>
+      awaited.flatMap((person) => (person.role ? { session: id, person, isStanding: each.isStanding } : [])),
+    ),
+  );
+  // One person at a time: a name is self-chosen, so each is a decision.
+  const person: Candidate | undefined = waiting[0]?.person;
+  const answer = async (admits: boolean): Promise<void> => {
+    try {
+      for (const { session, isStanding, person: each } of waiting) {
+        if (each.id !== person?.id) continue;
+        const scope = isStanding ? 'series' : 'meeting';
+        await orThrow(admits ? closed.add(session, [each.id], scope) : closed.remove(session, [each.id]));
+      }
+    } catch (error) {
+      show({ text: errorText(error), tone: 'warn' });
+    }
+  };
+  return (
+    <>
+      {exposed && (
+        <Notice kind="exposed">
+          <Strip
+            tone="warn"
+            role="status"
+            actions={
+              <Button size="sm" preventFocusOnPress onPress={() => closed.dismiss(exposed.item)}>
+                {t('closed.dismiss')}
+              </Button>
+            }
+          >
+            {t('closed.exposed', { hasMoved: !exposed.hasOpenWords })}
+          </Strip>
+        </Notice>
+      )}
+      {person && !readOnly && (
+        <Notice kind="awaited-reader">
+          <Strip
+            role="status"
+            actions={
+              <>
+                <Button size="sm" preventFocusOnPress onPress={() => void answer(true)}>
+                  {t('closed.joined.admit')}
+                </Button>
+                <Button size="sm" variant="quiet" preventFocusOnPress onPress={() => void answer(false)}>
+                  {t('closed.joined.refuse')}
+                </Button>
+              </>
+            }
+          >
+            {t('closed.joined.text', { name: readerList([person]) })}{' '}
+            {person.doubt === 'doubled' && t('closed.joined.doubled')}
+          </Strip>
+        </Notice>
+      )}
+    </>
+  );
+}

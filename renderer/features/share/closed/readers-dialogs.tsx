@@ -1,0 +1,105 @@
+// The dialogs about who reads an item: choosing that, changing a closed session's readers, and opening it to everybody.
+
+import { type ReactNode, useEffect, useState } from 'react';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { Candidate } from '../../../session/closed/closed-types.ts';
+import { orThrow } from '../../../session/meeting/closed/or-throw.ts';
+import { ownSessions, useClosedItem } from '../../../session/meeting/closed/use-closed.ts';
+import type { ReadersAsk } from '../../../session/meeting/closed/use-mark-commands.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { ConfirmDialog } from '../../../ui/overlays/confirm-dialog.tsx';
+import { ReaderTicks } from './reader-ticks.tsx';
+import { readerList } from './reader-words.ts';
+import { ReadersQuestion } from './readers-question.tsx';
+import { Unanswered } from './unanswered.tsx';
+import { useLoaded } from './use-loaded.ts';
+
+interface DialogProps {
+  readonly item: ItemId;
+  readonly onClose: () => void;
+}
+
+/** Without `ask`, it asks about all marked items that need an answer. */
+export function ReadersDialogs(props: {
+  readonly ask: ReadersAsk | null;
+  readonly onClose: () => void;
+}): ReactNode {
+  const { ask, onClose } = props;
+  if (!ask)
+    return (
+      <Unanswered onClose={onClose}>
+        <Done onClose={onClose} />
+      </Unanswered>
+    );
+  if (ask.kind === 'choose') return <ReadersQuestion item={ask.item} onDone={onClose} onClose={onClose} />;
+  const Shown = ask.kind === 'change' ? ChangeReaders : ReopenQuestion;
+  return <Shown item={ask.item} onClose={onClose} />;
+}
+
+function Done({ onClose }: Pick<DialogProps, 'onClose'>): null {
+  useEffect(onClose, [onClose]);
+  return null;
+}
+
+function ChangeReaders({ item, onClose }: DialogProps): ReactNode {
+  const { closed } = useOpenMeeting();
+  const current = useClosedItem(item);
+  const [session] = ownSessions(current);
+  const [before] = useState(() => (session ? [...session.readers, ...session.awaited] : []));
+  const [ticked, setTicked] = useState<readonly string[]>(() => before.map(({ id }) => id));
+  const members = useLoaded(() => closed.candidates(), onClose);
+  if (!members) return null;
+  const isIn = (list: readonly Candidate[], { id }: Candidate): boolean =>
+    list.some((each) => each.id === id);
+  const candidates = [...members, ...before.filter((reader) => !isIn(members, reader))];
+  const added = candidates.filter((each) => ticked.includes(each.id) && !isIn(before, each));
+  const removed = before.filter(({ id }) => !ticked.includes(id));
+  const idsOf = (list: readonly Candidate[]): readonly string[] => list.map(({ id }) => id);
+  const save = async (): Promise<void> => {
+    if (!session) return;
+    // A removal moves the session to a new room, under a new id.
+    if (added.length > 0)
+      await orThrow(closed.add(session.id, idsOf(added), current?.isStanding ? 'series' : 'meeting'));
+    if (removed.length > 0) await orThrow(closed.remove(session.id, idsOf(removed)));
+    onClose();
+  };
+  return (
+    <ConfirmDialog
+      title={t('closed.change.title')}
+      act={t('common.save')}
+      isDisabled={!session || added.length + removed.length === 0}
+      run={save}
+      onClose={onClose}
+    >
+      <ReaderTicks candidates={candidates} ticked={ticked} onChange={setTicked} />
+      <p role="status">
+        {added.length > 0 && t('closed.change.added', { names: readerList(added), count: added.length })}{' '}
+        {removed.length > 0 &&
+          t('closed.change.removed', { names: readerList(removed), count: removed.length })}{' '}
+        {current?.isStanding && t('closed.change.standing')}
+      </p>
+    </ConfirmDialog>
+  );
+}
+
+function ReopenQuestion({ item, onClose }: DialogProps): ReactNode {
+  const { closed } = useOpenMeeting();
+  const members = useLoaded(() => closed.candidates(), onClose);
+  return (
+    members && (
+      <ConfirmDialog
+        title={t('closed.reopen.title')}
+        act={t('closed.reopen.confirm')}
+        isDestructive
+        run={() => orThrow(closed.reopen(item)).then(onClose)}
+        onClose={onClose}
+      >
+        <p>
+          {t('closed.reopen.who', { names: readerList(members.filter(({ role, isMe }) => role || isMe)) })}
+        </p>
+        <p>{t('closed.reopen.effect')}</p>
+      </ConfirmDialog>
+    )
+  );
+}

@@ -1,0 +1,23 @@
+import { type ReactNode, useMemo } from 'react';
+import { readFloor } from '../../../shared/doc/read-floor.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
+import { type Voting, VotingContext } from '../../ui/text/voting.ts';
+
+/** A vote in a closed session is counted under the rules and attendance of the meeting around it, which learns nothing of it. */
+export function ClosedVoting(props: {
+  readonly around: OpenMeeting;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { doc } = useOpenMeeting();
+  const { meeting } = props.around;
+  const voting = useMemo(
+    (): Voting => ({
+      floorOf: (text) => readFloor(doc, meeting.getState(), text),
+      noteVote: () => {},
+      openRules: null,
+    }),
+    [doc, meeting],
+  );
+  return <VotingContext value={voting}>{props.children}</VotingContext>;
+}
