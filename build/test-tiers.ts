@@ -48,7 +48,7 @@ export const SIMULATION_TESTS: readonly string[] = [
   'test/renderer/editor/merge/{beside-random,random}.test.ts',
   'test/renderer/session/access/{access,bad-day,change-access,devices,erase,lifetime,namesakes,receipts,returning}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,stand-ins,store-and-forward}.test.ts',
-  'test/renderer/session/closed/*.test.ts',
+  'test/renderer/session/closed/{at-random,closed,planted-words}.test.ts',
   'test/renderer/session/meeting/room/crowd.test.ts',
   'test/shared/doc/{restore-version,texts}.test.ts',
 ];
@@ -56,7 +56,7 @@ export const SIMULATION_TESTS: readonly string[] = [
 /** Long runs of a fixed seed and full matrices, in Node. `test:release` runs them; an earlier tier has examples of each. */
 export const LONG_TESTS: readonly string[] = [
   'test/renderer/editor/{corrections/rule,merge/pairs,typists/phrase-pairs,typists/random}.test.ts',
-  'test/renderer/session/{access/many-desktops,access/whoever-drops,series/weeks}.test.ts',
+  'test/renderer/session/{access/many-desktops,access/whoever-drops,closed/changes-of-access,series/weeks}.test.ts',
   'test/shared/{doc/hostile,import/hostile-pages}.test.ts',
 ];
 

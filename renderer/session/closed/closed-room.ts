@@ -1,5 +1,7 @@
 // Keeps a closed meeting's keys with its readers alone, and this device in the room that its entries name.
 
+import { equalBytes } from '@noble/ciphers/utils.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import {
   belongs,
   holdersOf,
@@ -10,6 +12,7 @@ import {
 import { fixedRelays } from '../../../shared/invite/stand-in.ts';
 import { openRoom } from '../../sync/relay/closed-entries.ts';
 import { mergeStandIns } from '../access/stand-ins/stand-in-list.ts';
+import { rotationsOf } from '../access/stored-rotations.ts';
 import { type RoomMemory, sameInvite } from '../library/rooms/room-memory.ts';
 import { readMemory, updateMemory } from '../library/rooms/shared-meetings.ts';
 import { addEntry, isReader, type Survey, signerFor } from './survey.ts';
@@ -29,14 +32,43 @@ function goneFrom(
   return knowsMembers ? readers.filter((seat) => !isCurrent(seat)) : [];
 }
 
+/** These readers under their new keys, if they have only lost a device. An owner names that key by handing the room to it. */
+async function successorsOf(
+  { services, memory: { room }, circle }: Survey,
+  gone: readonly Seat[],
+): Promise<readonly Seat[]> {
+  const named = await services.library.settings.get('secret:successors');
+  const rotations = rotationsOf(room?.seals);
+  const heirs = rotations.map(({ owner, readers }, at) => {
+    const next = rotations[at + 1]?.owner ?? room?.invite.owner;
+    const isLost = !readers.some((key) => equalBytes(key, owner));
+    return [bytesToHex(owner), next && isLost && bytesToHex(next)] as const;
+  });
+  const successors = new Map<string, unknown>([...heirs, ...Object.entries(named)]);
+  // The new room lists its members a moment after the rotation has named them.
+  const admitted = [
+    ...circle.members.map(({ key }) => key),
+    ...(rotations.at(-1)?.readers ?? []).map(bytesToHex),
+  ];
+  return gone.flatMap((seat) => {
+    const id = admitted.find((key) => key === successors.get(seat.id));
+    return id ? { ...seat, id } : [];
+  });
+}
+
 /** Adds an entry if a reader has gone or lacks the keys, or if no room is safe. Resolves with whether it did. */
 export async function mendSeats(state: Survey, session: Session, seats: readonly Seat[]): Promise<boolean> {
   const signer = signerFor(state, session);
   const [self] = state.circle.members;
   if (!signer || !self) return false;
   const lost = session.readers.filter(({ id }) => state.lost.includes(id));
-  const staying = withSeats(seats, [...goneFrom(state, session), ...lost], false);
-  const next = withSeats(staying, lost.length > 0 ? [{ ...self, id: self.key }] : [], true);
+  const gone = goneFrom(state, session);
+  const heirs = [
+    ...(await successorsOf(state, gone)),
+    ...(lost.length > 0 ? [{ ...self, id: self.key }] : []),
+  ];
+  const staying = withSeats(seats, [...gone, ...lost], false);
+  const next = withSeats(staying, heirs, true);
   const holders = session.room === null ? [] : holdersOf(session.entries, session.room);
   const isSame = JSON.stringify(next) === JSON.stringify(session.seats);
   if (isSame && session.readers.every(({ id }) => holders.includes(id))) return false;
