@@ -110,8 +110,8 @@ async function visitLists(path: string): Promise<void> {
     .getByRole('button', { name: /A\d ZZACTION/ })
     .first()
     .click();
-  await print(`${path} with details`, TASK, 'zoom.us/j/123', 'confidential is left out');
-  await exportList(path, TASK, 'https://zoom.us/j/123');
+  await print(`${path} with details`, TASK, '[Zoom]', 'confidential is left out');
+  await exportList(path, TASK, '[Zoom]');
   for (const [list, secret, open] of [
     [/^Decisions/, 'ZZDECISION', DECISION],
     [/^Questions/, 'ZZQUESTION', QUESTION],

@@ -84,7 +84,7 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
     expect(
       await app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label), null),
     ).toContain('Datei');
-    expect(await page.evaluate(() => window.desktop?.listBackups('export'))).toMatchObject({
+    expect(await page.evaluate(() => window.desktop?.listBackups('restore'))).toMatchObject({
       error: { message: 'Wählen Sie zuerst einen Ordner.' },
     });
 
