@@ -7,10 +7,13 @@ import { SECRET_LENGTH } from '../../../shared/invite/invite.ts';
 import { withLock } from '../../storage/window-lock.ts';
 import { ownerSigner } from '../../sync/relay/keys.ts';
 import { RelayError } from '../../sync/relay/room-admin.ts';
+import { listMeetings } from '../library/read-library.ts';
+import { isOwner } from '../library/rooms/room-memory.ts';
+import { readMemories } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { AccessChange, OnProgress, Room } from '../sync-types.ts';
 import { rotateKeys } from './rotate-keys.ts';
-import { forgetChange, planChange, type StoredChange, storeChange } from './stored-changes.ts';
+import { coversInvite, forgetChange, planChange, type StoredChange, storeChange } from './stored-changes.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export async function changeAccess(
@@ -26,8 +29,33 @@ export async function changeAccess(
   if (hub.routes.online(invite).length === 0) throw new RelayError('offline');
   const self = { key: device.id, user, name, role: 'edit' } as const;
   const stored = planChange({ ...change, invite, self, seed: randomBytes(SECRET_LENGTH) });
-  if (!(await storeChange(library.settings, stored))) throw new RelayError('stale-policy');
-  await finishChange(hub, stored, onProgress);
+  const all = await withOtherLinks(hub, stored);
+  if (!(await storeChange(library.settings, ...all))) throw new RelayError('stale-policy');
+  for (const each of all) await finishChange(hub, each, onProgress);
+}
+
+/**
+ * What a change takes from somebody in a series, it takes on every link to a part of that series that this device owns:
+ * meetings that were shared separately, and a series that was merged with it. What a change gives stays with its own link.
+ */
+async function withOtherLinks(hub: SyncHub, change: StoredChange): Promise<readonly StoredChange[]> {
+  const roles = Object.fromEntries(Object.entries(change.roles ?? {}).filter(([, role]) => role !== 'edit'));
+  const all = [change];
+  if (!change.invite.series || Object.keys(roles).length === 0) return all;
+  const [meetings, memories] = await Promise.all([listMeetings(hub.library), readMemories(hub.library)]);
+  const series = meetings.find(({ id }) => id === change.invite.meeting)?.seriesId;
+  for (const { id, seriesId, kind } of series ? meetings : []) {
+    const room = (seriesId ?? id) === series && memories.get(id)?.room;
+    if (!room || room.ended || (kind && !room.invite.series)) continue;
+    const { invite, members = [] } = room;
+    const loses = members.some(({ key, role }) => key in roles && roles[key] !== role);
+    if (!loses || all.some((each) => coversInvite(each, invite))) continue;
+    const { device } = await hub.inRoom(room);
+    if (!isOwner(room) || !ownerSigner(invite.series ?? invite, device)) continue;
+    const self = { ...change.self, key: device.id };
+    all.push(planChange({ roles, invite, self, seed: randomBytes(SECRET_LENGTH) }));
+  }
+  return all;
 }
 
 /** By library, and there by change. */

@@ -31,12 +31,14 @@ export function coversInvite(change: StoredChange, { meeting, series }: Invite):
   );
 }
 
-/** False if an earlier change of the same link is unfinished. */
-export async function storeChange(settings: Settings, change: StoredChange): Promise<boolean> {
+/** Stores all or none. False if an earlier change of one of their links is unfinished. */
+export async function storeChange(settings: Settings, ...changes: readonly StoredChange[]): Promise<boolean> {
   const all = await settings.update('secret:access-changes', (earlier) =>
-    earlier.some((other) => coversInvite(other, change.invite)) ? earlier : [...earlier, change],
+    earlier.some((other) => changes.some(({ invite }) => coversInvite(other, invite)))
+      ? earlier
+      : [...earlier, ...changes],
   );
-  return all.includes(change);
+  return changes.every((change) => all.includes(change));
 }
 
 export async function forgetChange(settings: Settings, { seed }: StoredChange): Promise<void> {

@@ -84,10 +84,13 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
   };
   const takes = to === 'remove' || to === 'view';
   const keeping = whoKeeps(to, reach, keys);
-  const apart = useSharedApart(room, takes ? devices.map(({ key }) => key) : []).map(
-    ({ meeting, firstDay, title }) =>
-      firstDay ? listed(meeting, firstDay).date('medium') : title || t('common.untitledMeeting'),
-  );
+  const { foreign } = useSharedApart(room, takes ? devices.map(({ key }) => key) : []);
+  const datesOf = (meetings: typeof foreign): string =>
+    formatList(
+      meetings.map(({ meeting, firstDay, title }) =>
+        firstDay ? listed(meeting, firstDay).date('medium') : title || t('common.untitledMeeting'),
+      ),
+    );
   /** While keys are being changed, the meetings that have yet to follow would look as if shared separately. */
   const [confirmed, setConfirmed] = useState<readonly string[] | null>(null);
   const exceptions =
@@ -95,7 +98,7 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
     [
       keeping.length > 0 &&
         t('share.change.keeps', { to, names: formatList(keeping), count: keeping.length }),
-      apart.length > 0 && t('share.change.apart', { meetings: formatList(apart) }),
+      foreign.length > 0 && t('share.change.apart', { meetings: datesOf(foreign) }),
     ].filter((words) => words !== false);
   const isWhole =
     exceptions.length === 0 && (to === 'owner' || person.devices.every(({ key }) => keys.includes(key)));

@@ -3,6 +3,7 @@ import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { seriesIn, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
 import { useKnownSeriesMembers } from '../../../session/access/use-series-members.ts';
+import { isOwner } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -44,11 +45,21 @@ export function usePeopleWithAccess(room: Room | null): readonly PersonWithAcces
   }).map((person) => (person.isGuest ? { ...person, meetings: meetingsOf(person) } : person));
 }
 
-/** The meetings of the open series that these keys keep, whatever is changed in `room`. */
-export function useSharedApart(room: Room, keys: readonly string[]): readonly MeetingRegister[] {
+/** The meetings of the open series that these keys have by another link. A change in `room` reaches those that this device owns. */
+export function useSharedApart(
+  room: Room,
+  keys: readonly string[],
+): Record<'owned' | 'foreign', readonly MeetingRegister[]> {
   const [all, memoryOf, { id }] = [useRegisters(), useSharingStates(), useOpenMeeting()];
   const named = useMeeting(({ meta }) => meta.seriesId);
   const own = all && seriesOfMeeting(all, id, named ?? id);
   const series = all && own?.mergedInto ? seriesIn(all, own.mergedInto) : own;
-  return (series?.all ?? []).filter(({ meeting }) => isSharedApart(memoryOf(meeting).room, room, keys));
+  const apart = (series?.all ?? []).filter(({ meeting }) =>
+    isSharedApart(memoryOf(meeting).room, room, keys),
+  );
+  const owned = apart.filter(({ meeting }) => {
+    const other = memoryOf(meeting).room;
+    return other && isOwner(other);
+  });
+  return { owned, foreign: apart.filter((each) => !owned.includes(each)) };
 }
