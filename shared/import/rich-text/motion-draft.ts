@@ -2,8 +2,8 @@
 
 import { plainText } from '../../domain/registers/registers.ts';
 import { asVoted } from '../../domain/voting/motions.ts';
-import { type MotionResult, NO_RESULT } from '../../domain/voting/result.ts';
-import { isRuling } from '../../domain/voting/tally.ts';
+import { countOf, type MotionResult, NO_RESULT } from '../../domain/voting/result.ts';
+import { isRuling, outcomeOf } from '../../domain/voting/tally.ts';
 import {
   AMENDMENT,
   BARE_APPROVAL,
@@ -127,4 +127,14 @@ export function recordOf(verdicts: readonly Vote[], wording: string): MotionResu
   const result: MotionResult = { ...NO_RESULT, declared: read.stated, count, wording: asVoted(wording) };
   // "Defeated 5-2" may give the larger side first.
   return isRuling(result) ? { ...result, count: null } : result;
+}
+
+/**
+ * `null` where only a divided vote is given, since the text does not say which majority was needed. The figures stay in
+ * the text. A motion that is recorded as a resolution has carried.
+ */
+export function withStatedOutcome(result: MotionResult | null, isResolution: boolean): MotionResult | null {
+  const count = result && !result.declared && countOf(result);
+  if (!count) return result;
+  return outcomeOf(result) === 'carried' && (isResolution || count.no + count.abstain === 0) ? result : null;
 }

@@ -24,6 +24,7 @@ import {
   NEAR,
   recordOf,
   sentencesOf,
+  withStatedOutcome,
 } from './motion-draft.ts';
 import { inlineText, sliceInline } from './rich-inline.ts';
 
@@ -182,11 +183,8 @@ export function createMotionReader(context: TextContext): MotionReader {
       if (isRefused)
         report.find('correction', draft.line, text, { key: 'import.finding.correctedNotCarried' });
       if (draft.isDecided && !isRefused) draft.verdicts.push({ outcome: 'carried', text: '' });
-      const result = recordOf(draft.verdicts, text);
-      const isUnsure =
-        !result || (!result.declared && typeof result.count === 'object' && result.count?.no !== 0);
-      if (isUnsure && (context.isMinutes || isMoved))
-        warn(draft.line, text, result ? 'import.finding.motionCounted' : 'import.finding.motionOpen');
+      const result = withStatedOutcome(recordOf(draft.verdicts, text), block.type === 'decision');
+      if (!result && (context.isMinutes || isMoved)) warn(draft.line, text, 'import.finding.motionOpen');
       if (!draft.hasWording) warn(draft.line, text, 'import.finding.motionWording');
       if (draft.amendment) warn(draft.line, text, 'import.finding.motionAmended');
       const [mover = null, seconder = null] = [draft.mover, draft.seconder].map((name) =>

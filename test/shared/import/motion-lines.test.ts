@@ -165,7 +165,10 @@ test.each([
     ['motionAmended'],
   ],
   ['Bo moved to amend it to a bus. The amendment carried.', 'open', ['motionOpen', 'motionAmended']],
-  ['Vote: 5-4', 'carried 5-4-0', ['motionCounted']],
+  ['Vote: 5-4', 'open', ['motionOpen']],
+  ['Vote: 4-5', 'open', ['motionOpen']],
+  ['Vote: 2-0-7', 'open', ['motionOpen']],
+  ['Vote: 9-0', 'carried 9-0-0', []],
 ])('warns of %j', (after, outcome, warnings) => {
   expect(read(`${MOVED} / ${after}`)).toEqual({
     motions: [`${MOVED} | Ann Lee/Bo Ek | ${outcome}`],
