@@ -25,6 +25,13 @@ const LABELS: Readonly<Record<string, string>> = {
   'utf-16-be': 'utf-16be',
   'utf-16-le': 'utf-16le',
 };
+const DOS = 'cp850';
+/** The Western DOS code pages, which no `TextDecoder` knows. They agree on the common accented letters. */
+const WESTERN_DOS = /^cp(?:437|850|858)$/i;
+/** The characters of code page 850 from byte 0x80 on. */
+const DOS_UPPER_HALF =
+  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
+  '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0';
 
 export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem> {
   const decoded = decodeBytes(bytes);
@@ -43,7 +50,12 @@ export function decodeBytes(bytes: Uint8Array, charset = ''): DecodedText {
     return { text: utf8, sure: true };
   const { encoding, confidence } = detectEncoding(bytes);
   const sure = confidence >= chardet.DETERMINISTIC_CONFIDENCE;
-  return { text: legacyHookDecode(bytes, !sure && isMostlyUtf8(bytes) ? 'utf-8' : encoding), sure };
+  if (!sure && isMostlyUtf8(bytes)) return { text: legacyHookDecode(bytes, 'utf-8'), sure };
+  return { text: encoding === DOS ? decodeDos(bytes) : legacyHookDecode(bytes, encoding), sure };
+}
+
+function decodeDos(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => DOS_UPPER_HALF[byte - 0x80] ?? String.fromCharCode(byte)).join('');
 }
 
 /**
@@ -54,11 +66,13 @@ function detectEncoding(bytes: Uint8Array): { readonly encoding: string; readonl
   const candidates = chardet
     .detectAll(bytes, { ignoreThreshold: true, excludeEncodings: ['ascii', 'utf-8', 'utf-8-sig'] })
     .flatMap(({ encoding: name, confidence }) => {
+      if (name && WESTERN_DOS.test(name)) return { encoding: DOS, confidence };
       const encoding = name && orNull(() => new TextDecoder(LABELS[name] ?? name).encoding);
       return encoding ? { encoding, confidence } : [];
     });
   const [best = { encoding: WESTERN, confidence: 0 }] = candidates;
-  const western = candidates.find(({ encoding }) => encoding === WESTERN);
+  // Windows-1252 has no character for 0x81, which is "ü" in DOS.
+  const western = candidates.find(({ encoding }) => encoding === (bytes.includes(0x81) ? DOS : WESTERN));
   const evidence = bytes.filter((byte) => byte > 0x7f).length;
   // Western text does not pass for four Chinese, Japanese or Korean characters.
   const lead = evidence >= 8 && /big5|euc|gb|jis/.test(best.encoding) ? 0 : 0.02 + 0.2 / evidence;
