@@ -67,7 +67,7 @@ async function exchange(
   const isEmpty = isEmptyDocument(doc);
   const quarantined = !isEmpty && checkDocument(doc).length > 0;
   const replica = await openReplica(hub, pass.relay, { room: pass.room, stored, meeting, me, quarantined });
-  const files = followFiles({ shelf: hub.library.shelf(id), meeting, memory, keeper });
+  const files = followFiles({ shelf: hub.library.shelf(id), meeting, doc, memory, keeper });
   const finishLostValues = keepLostValues(hub.library.settings, stored, me().user);
   const off = createDisposer();
   let hasNews = false;

@@ -15,8 +15,9 @@ export async function eraseBlobs(log: RoomLog, doc: Y.Doc): Promise<void> {
   const kept = new Set(keptFiles(readMeeting(doc)).map(({ sha256 }) => sha256));
   const removed = stored.filter((sha256) => !kept.has(sha256));
   for (const sha256 of removed) {
-    await orThrow(log.requests.deleteBlobs(manifestOf(sha256)));
+    // The manifest goes last, because a second attempt finds the file by it.
     await orThrow(log.requests.deleteBlobs(piecesOf(sha256)));
+    await orThrow(log.requests.deleteBlobs(manifestOf(sha256)));
   }
   // A colleague who has just attached one of them learns from this that it must be uploaded again.
   if (removed.length > 0) await orThrow(log.append(writeRecord(log.keys, { type: 'files' })));

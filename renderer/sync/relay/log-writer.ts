@@ -22,6 +22,7 @@ import { eraseBlobs } from './erase-blobs.ts';
 import type { LogReader } from './log-reader.ts';
 import { createRecordSender } from './record-sender.ts';
 import { draftRecord } from './records.ts';
+import { RelayError } from './room-admin.ts';
 import type { RoomLog } from './room-log.ts';
 
 export interface LogWriter {
@@ -138,6 +139,19 @@ export function writeLog(
     return reply.ok ? null : reply.error;
   }
 
+  /** The snapshot marks an erasure as done, so it follows the deletion of files. The next connection repeats both. */
+  async function erase(covers: Cursor): Promise<LogWriter['refusal']> {
+    const state = Y.encodeStateAsUpdate(doc);
+    try {
+      await eraseBlobs(log, doc);
+    } catch (error) {
+      if (error instanceof RelayError && error.code === 'offline') return 'offline';
+      // A relay that refuses to delete files must still lose the text.
+      console.warn(error);
+    }
+    return append(state, true, covers);
+  }
+
   async function compact(): Promise<void> {
     const covers = coverable();
     if (!log.live || !covers) return;
@@ -183,8 +197,8 @@ export function writeLog(
     // The records before an erasure hold the erased text, and so may the batch. A snapshot replaces them all.
     const isErasing = erasuresFinished > reader.erasures;
     const covers = (isErasing || needsSpace) && coverable();
-    if (covers && isErasing) eraseBlobs(log, doc).catch(console.warn);
-    if (covers) void upload(null, append(Y.encodeStateAsUpdate(doc), true, covers), true);
+    if (covers && isErasing) void upload(null, erase(covers), true);
+    else if (covers) void upload(null, append(Y.encodeStateAsUpdate(doc), true, covers), true);
     else if (!batch) {
       const update = reader.coverage.missing(doc);
       void upload(null, update && append(update, !isNewcomer));

@@ -2,9 +2,11 @@
 // why. The document only names them, by the SHA-256 of what is in them (lowercase hex). Small ones come by themselves.
 
 import { equalityDeep } from 'lib0/function';
+import type * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { debounce } from '../../../../shared/base/debounce.ts';
+import { debounce, throttle } from '../../../../shared/base/debounce.ts';
 import { createDisposer, type Dispose } from '../../../../shared/base/disposer.ts';
+import { withListedFiles } from '../../../../shared/doc/pasted-files.ts';
 import { isSha256, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
 import type { Attachment, Meeting } from '../../../../shared/domain/meeting.ts';
 import { keptFiles } from '../../../../shared/domain/versions/frozen.ts';
@@ -52,6 +54,8 @@ export interface FollowedFiles {
 export interface FilesOptions {
   readonly shelf: MeetingShelf;
   readonly meeting: StoreApi<Meeting>;
+  /** Its texts tell which pasted pictures were deleted. */
+  readonly doc: Y.Doc;
   /** What was remembered when the meeting was opened. */
   readonly memory: RoomMemory;
   readonly keeper: MemoryKeeper;
@@ -72,8 +76,9 @@ const SMALL_FILE = 2 * MB;
 const SMALL_PICTURE = 10 * MB;
 /** Milliseconds without any news of a file, after which an export goes on without it. */
 const PATIENCE = 8_000;
+const RECHECK_MS = 200;
 
-export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): FollowedFiles {
+export function followFiles({ shelf, meeting, doc, memory, keeper }: FilesOptions): FollowedFiles {
   const states = createStore<ReadonlyMap<string, FileState>>(() => new Map());
   const off = createDisposer();
   const asked = new Set(memory.wantedFiles);
@@ -83,6 +88,8 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
   const onlyCopies = new Set(memory.onlyCopies);
   let storedOnlyCopies = [...onlyCopies].join();
   let listed: ReadonlyMap<string, Attachment> = new Map();
+  /** The hashes of the listed files, without pictures that no text shows. A newcomer must not get those. */
+  let shown: ReadonlySet<string | null> = new Set();
   let kept: KeptFiles = { whole: new Map(), damaged: new Set() };
   /** Nothing is said, or asked for, before it is known what is here. */
   let isKnown = true;
@@ -113,7 +120,9 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
 
   /** Those that were asked for first, and those that were here once, then the smallest. */
   const wanted = (): readonly string[] => {
-    const small = [...listed.values()].filter(({ sha256 }) => !declined.has(sha256 ?? '')).filter(isSmall);
+    const small = [...listed.values()]
+      .filter(({ sha256 }) => shown.has(sha256) && !declined.has(sha256 ?? ''))
+      .filter(isSmall);
     const bySize = small.sort((a, b) => (a.size ?? 0) - (b.size ?? 0)).flatMap(({ sha256 }) => sha256 ?? []);
     const damaged = [...kept.damaged].filter((sha256) => !declined.has(sha256));
     return [...new Set([...asked, ...damaged, ...bySize])].filter(
@@ -174,6 +183,9 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
 
   const update = (): void => {
     if (!isKnown) return;
+    const lacksAny = [...listed.keys()].some((sha256) => !kept.whole.has(sha256));
+    if (lacksAny)
+      shown = new Set(keptFiles(withListedFiles(doc, meeting.getState())).map(({ sha256 }) => sha256));
     exchange?.update({ listed, here: kept.whole, wanted: wanted() });
     show();
   };
@@ -263,6 +275,15 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
       show();
     }),
   );
+  // A picture is attached before its text shows it, and an undo may bring a deleted one back.
+  const recheck = throttle(update, RECHECK_MS);
+  const onEdit = (): void => {
+    const isAnyHeldBack = [...listed.keys()].some((sha256) => !shown.has(sha256) && !kept.whole.has(sha256));
+    if (isAnyHeldBack) recheck();
+  };
+  doc.on('update', onEdit);
+  off.add(() => doc.off('update', onEdit));
+  off.add(() => recheck.cancel());
   off.add(() => offKept());
   follow(meeting.getState());
 

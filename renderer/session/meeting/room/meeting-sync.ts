@@ -67,7 +67,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   off.add(clock.dispose);
   const log = createSyncLog(clock.shared.now);
 
-  const files = followFiles({ shelf: library.shelf(id), meeting, memory, keeper });
+  const files = followFiles({ shelf: library.shelf(id), meeting, doc, memory, keeper });
   off.add(files.dispose);
   const unsentFiles = (): number | null =>
     countUnsentFiles(keptFiles(meeting.getState()), files.files.states.getState());

@@ -7,7 +7,8 @@ import { renameSeries } from '../../../../renderer/session/series/edit-series.ts
 import { prepareOccurrence } from '../../../../renderer/session/series/occurrences.ts';
 import { editDocument } from '../../../../renderer/session/series/series-services.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
-import { readEntries } from '../../../../renderer/sync/relay/room-admin.ts';
+import { orThrow, readEntries, withLog } from '../../../../renderer/sync/relay/room-admin.ts';
+import { removeAttachment } from '../../../../shared/doc/commands/attachments.ts';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem, editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
@@ -23,8 +24,11 @@ import { eraseFromVersions } from '../../../../shared/doc/versions/later-changes
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { freezeVersion } from '../../../../shared/publish/versions/freeze-version.ts';
+import { decode } from '../../../../shared/relay/codec.ts';
+import { CLIENT_MESSAGE } from '../../../../shared/relay/messages.ts';
 import { date, newId, outline, present, type, updatesOf } from '../../../shared/doc/peers.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
+import { append, deleteLast, picture } from '../../ways-out/plant.ts';
 import { testPage } from '../test-session.ts';
 import { type Device, eventually, startDevice, startTeam } from './team.ts';
 import { arrived, startSharedWeekly, targetOf } from './weekly-team.ts';
@@ -191,4 +195,52 @@ test('an old name and a deleted standing item leave a meeting that was only open
   await prepareOccurrence(services, next);
   expect(JSON.stringify(await ana.library.read(next))).toContain('Later');
   expect((await listMeetings(ana.library)).find(({ id }) => id === next)?.isUntouched).toBe(true);
+});
+
+test('files leave the relay although the connection drops while an erasure deletes them', async () => {
+  const { ana, id, open, invite } = await startTeam();
+  const blobs = async () =>
+    withLog(await targetOf(ana, invite, invite), (log) => orThrow(log.requests.listBlobs('')));
+  await ana.attach(open, new File(['hunter2'], 'keys.txt'));
+  await eventually(blobs).toHaveLength(2);
+  removeAttachment(open.doc, present(readMeeting(open.doc).attachments[0]).id);
+  await ana.synced(id);
+  const send = WebSocket.prototype.send;
+  const dropped = new Promise<void>((resolve) => {
+    const spy = vi.spyOn(WebSocket.prototype, 'send').mockImplementation(function (this: WebSocket, data) {
+      send.call(this, data);
+      if (decode(CLIENT_MESSAGE, data as Uint8Array)?.type !== 'deleteBlobs') return;
+      spy.mockRestore();
+      ana.setNetwork(false);
+      resolve();
+    });
+  });
+  eraseDeletedText(open.doc, ana.services.now());
+  await dropped;
+  ana.setNetwork(true);
+  await eventually(blobs).toEqual([]);
+});
+
+test('a newcomer downloads a deleted picture only once a text shows it again', async () => {
+  const { ana, ben, id, open, invite } = await startTeam();
+  const { doc } = open;
+  const block = present(addBlock(doc, newId, addDay(doc, newId, { date: date('2030-01-08') }), {}));
+  const item = present(addItem(doc, newId, block, { title: 'Roof' }));
+  // Smaller files come first, so the deleted one would be here before the other.
+  const [deleted, shown] = [await picture(ana, open, item, 'x'), await picture(ana, open, item, 'the roof')];
+  append(doc, item, shown, deleted);
+  deleteLast(doc, item, 1);
+  await eventually(async () =>
+    withLog(await targetOf(ana, invite, invite), (log) => orThrow(log.requests.listBlobs(''))),
+  ).toHaveLength(4);
+  await ana.synced(id);
+  await ben.join(invite);
+  await arrived(ben, id);
+  const { files } = await ben.open(id);
+  const bySize = readMeeting(doc).attachments.toSorted((a, b) => Number(a.size) - Number(b.size));
+  const states = () => bySize.map(({ sha256 }) => files.states.getState().get(present(sha256)));
+  await eventually(() => states()[1]?.here).toBe(true);
+  expect(states()[0]).toMatchObject({ here: false, fetched: null });
+  append(doc, item, deleted);
+  await eventually(() => states()[0]?.here).toBe(true);
 });
