@@ -19,6 +19,7 @@ export const OUTPUT_FLAGS = {
   'dial-in': { type: 'boolean' },
   'absence-reasons': { type: 'boolean' },
   confidential: { type: 'boolean' },
+  quotes: { type: 'boolean' },
   'deleted-text': { type: 'boolean' },
   status: { type: 'string' },
   days: { type: 'string' },
@@ -54,6 +55,7 @@ export interface OutputArguments {
   readonly footer?: string | undefined;
   readonly confidential?: boolean | undefined;
   readonly absenceReasons?: boolean | undefined;
+  readonly quotes?: boolean | undefined;
   readonly deletedText?: boolean | undefined;
   readonly approval?: boolean | undefined;
   readonly embed?: boolean | undefined;
@@ -107,6 +109,7 @@ export function readOutputArguments(format: FormatId, values: Values): Result<Ou
     },
     preparation: values.preparation ?? true,
     dialIn: values['dial-in'] ?? null,
+    quotes: values.quotes,
     absenceReasons: values['absence-reasons'],
     deletedText: values['deleted-text'],
     status: values.status ?? null,

@@ -3,7 +3,11 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { disputedTitles } from '../../shared/domain/disputes.ts';
 import type { BundleHistory } from '../../shared/domain/files/bundle-history.ts';
-import { confidentialQuotes } from '../../shared/domain/files/confidential-quotes.ts';
+import {
+  confidentialQuotes,
+  type DisclosureTest,
+  disclosureTest,
+} from '../../shared/domain/files/confidential-quotes.ts';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { agendaItems } from '../../shared/domain/plan/find-item.ts';
@@ -71,11 +75,11 @@ export async function renderOutput(
     const given = Object.entries(asked).filter(([name]) => command.given?.includes(name));
     const options = version ? { ...version.options, ...Object.fromEntries(given) } : asked;
     warnOfOldLines(oldLinesOf(version?.record ?? meeting.record, meeting.record, options), warn);
-    if (!options.confidential) await warnOfQuotes(meeting, record, warn);
+    const discloses = options.confidential || command.quotes ? null : await findQuotes(meeting, record, warn);
     const { bytes, warnings } = await exportCopy(
       format,
       record,
-      options,
+      { ...options, discloses },
       createExportHost(meeting.attachments),
     );
     for (const message of describeWarnings(warnings)) warn(message);
@@ -86,11 +90,12 @@ export async function renderOutput(
   }
 }
 
-async function warnOfQuotes(
+/** Names the lines that the returned test withholds. */
+async function findQuotes(
   { record, attachments }: OpenedMeeting,
   printed: MeetingRecord,
   warn: (message: string) => void,
-): Promise<void> {
+): Promise<DisclosureTest | null> {
   const cues = await readSensitiveCues(record, async (sha256) => {
     const bytes = attachments.get(sha256);
     return bytes ? new Blob([new Uint8Array(bytes)]) : null;
@@ -99,7 +104,10 @@ async function warnOfQuotes(
     JSON.stringify(`${title} · ${text}`),
   );
   if (quotes.length > 0)
-    warn(`These quotes are in public items, but may be from a confidential one: ${quotes.join(', ')}`);
+    warn(
+      `These lines may repeat confidential talk, and are left out (--quotes prints them): ${quotes.join(', ')}`,
+    );
+  return disclosureTest(record, cues);
 }
 
 function warnOfDisputes(record: MeetingRecord, warn: (message: string) => void): void {

@@ -34,6 +34,7 @@ What the export shows (json and quorum always hold everything, confidential item
   --absence-reasons    say why people were absent (--no-absence-reasons hides it)
   --dial-in            show call links, numbers and passcodes (--no-dial-in hides them)
   --confidential       include confidential items
+  --quotes             print public lines that match a transcript's confidential talk
   --deleted-text       json, quorum: published versions keep confidential text that was deleted since
   --status TEXT        e.g. "Minutes v2" instead of "Draft minutes"
   --paper A4|Letter    A4 unless given

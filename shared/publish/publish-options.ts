@@ -1,4 +1,5 @@
 import type { Region } from '../domain/calendar/region.ts';
+import type { DisclosureTest } from '../domain/files/confidential-quotes.ts';
 import type { AttachmentId, DayId, PersonId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
 import type { Attachment } from '../domain/meeting.ts';
@@ -54,6 +55,8 @@ export interface PublishOptions {
   readonly comments: boolean;
   /** Items that are marked confidential; off unless asked for, and then nothing of them is left anywhere. */
   readonly confidential: boolean;
+  /** Finds public lines that repeat a transcript's confidential talk. They are left out, unless `confidential` is set. */
+  readonly discloses?: DisclosureTest | null;
   /** What the copy calls itself, instead of what the record says: "Draft minutes", "Minutes, version 2", "Agenda". */
   readonly status?: string;
   /** With `actions`: only those of this person. */

@@ -38,6 +38,7 @@ import { withoutAccess } from './without-access.ts';
 import { withoutBlankLines } from './without-blank-lines.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
+import { cutQuotes } from './without-quotes.ts';
 
 /** A line of approved minutes that reads differently now. '' where it is new, or gone. */
 export interface Amendment {
@@ -146,7 +147,8 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
   const allowed = redactSeries(cut, whole, options, meeting.publications.at(-1));
   const withheld = allowed.review ? (whole.review?.tasks.length ?? 0) - allowed.review.tasks.length : 0;
-  const record = withoutBlankLines(allowed);
+  const unquoted = cutQuotes(allowed, options, t);
+  const record = withoutBlankLines(unquoted.record);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, string>([
@@ -180,6 +182,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     status: isConfidential ? `${t('confidential')} · ${status}` : status,
     leftOut: [
       ...leftOut,
+      ...unquoted.leftOut,
       ...(withheld > 0 ? [t('omitReviewed', withheld)] : []),
       ...(whole === labelled ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),

@@ -1,13 +1,21 @@
-// Withholds confidential talk from a copy that is made where no warning can be shown.
+// Withholds the lines of a copy that repeat a transcript's confidential talk.
 
-import type { DisclosureTest } from '../domain/files/confidential-quotes.ts';
+import { type DisclosureTest, isSecret } from '../domain/files/confidential-quotes.ts';
 import type { Translations } from '../domain/language.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { plainText, type RichNode } from '../domain/registers/registers.ts';
 import { mapItems } from '../domain/versions/said.ts';
 import { mapBlocks } from '../text/map-blocks.ts';
 import type { RichDoc } from '../text/rich-text.ts';
-import type { Copy } from './redact.ts';
+import type { Translate } from './labels/labels.ts';
+import type { PublishOptions } from './publish-options.ts';
+
+/** The parts of a copy that may hold a quotation. */
+interface Quoting {
+  readonly record: MeetingRecord;
+  readonly amendments: readonly Readonly<Record<'place' | 'before' | 'after', string>>[];
+  readonly t: Translate;
+}
 
 const WITHHELD: Translations = [
   '[Left out: a quotation that may be confidential]',
@@ -16,7 +24,7 @@ const WITHHELD: Translations = [
   '[Omitido: una cita que puede ser confidencial]',
 ];
 
-export function withoutQuotes(copy: Copy, discloses: DisclosureTest | null): Copy {
+export function withoutQuotes<C extends Quoting>(copy: C, discloses: DisclosureTest | null): C {
   if (!discloses) return copy;
   const shown = (line: string): string => (isSecret(line, true, discloses) ? copy.t(WITHHELD) : line);
   return {
@@ -30,10 +38,33 @@ export function withoutQuotes(copy: Copy, discloses: DisclosureTest | null): Cop
   };
 }
 
+const LEFT_OUT: Translations = [
+  'quotations that may be confidential',
+  'möglicherweise vertrauliche Zitate',
+  'citations peut-être confidentielles',
+  'citas que pueden ser confidenciales',
+];
+
+/** Also names the loss, because a list of action items or decisions has no place where a withheld line stood. */
+export function cutQuotes(
+  record: MeetingRecord,
+  { discloses, confidential }: PublishOptions,
+  t: Translate,
+): { readonly record: MeetingRecord; readonly leftOut: readonly string[] } {
+  if (!discloses || confidential) return { record, leftOut: [] };
+  let isCut = false;
+  const noting: DisclosureTest = (line, isQuoted) => {
+    const isFound = discloses(line, isQuoted);
+    isCut ||= isFound;
+    return isFound;
+  };
+  return { record: recordWithoutQuotes(record, noting, t), leftOut: isCut ? [t(LEFT_OUT)] : [] };
+}
+
 export function recordWithoutQuotes(
   record: MeetingRecord,
   discloses: DisclosureTest | null,
-  t: Copy['t'],
+  t: Translate,
 ): MeetingRecord {
   if (!discloses) return record;
   const cut = (doc: RichDoc): RichDoc => {
@@ -49,10 +80,6 @@ export function recordWithoutQuotes(
     ...mapItems(record, (item) => ({ ...item, prep: cut(item.prep), minutes: cut(item.minutes) })),
     ...(reviewNotes && { reviewNotes }),
   };
-}
-
-function isSecret(lines: string, isQuoted: boolean, discloses: DisclosureTest): boolean {
-  return lines.split('\n').some((line) => line !== '' && discloses(line, isQuoted));
 }
 
 function quotedIn(node: RichNode, isQuoted: boolean): readonly RichNode[] {

@@ -62,7 +62,7 @@ export function PrintSheet(props: {
       ...(logoUrl && { logo: PLACEHOLDER }),
       images: new Map([...urls.keys()].map((id) => [id, PLACEHOLDER])),
     };
-    // Only Publish, which gives the options, shows a warning about quotes.
+    // The options that Publish gives say which quotes to leave out.
     const printable = layOut(
       options
         ? redactWithAmendments(record, chosen)

@@ -3,6 +3,7 @@
 import { FileDown, Send } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
+import type { CuesByFile } from '../../../shared/domain/files/confidential-quotes.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { isLanguage } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -11,6 +12,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { FORMAT_IDS, isRedacted } from '../../../shared/publish/export-formats.ts';
 import { hasMinutes } from '../../../shared/publish/publish-options.ts';
 import { seriesWhenRead, useRegisters } from '../../session/library/use-registers.ts';
+import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
@@ -25,7 +27,7 @@ import { CopyWarnings } from './copy-warnings.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
 import { MinutesState } from './minutes-state.tsx';
-import { type Outgoing, outgoingOf } from './outgoing.ts';
+import { type CopyOptions, type Outgoing, outgoingOf } from './outgoing.ts';
 import { Preview } from './preview.tsx';
 import { PrintSheet } from './print-sheet.ts';
 import { PublishOptionsForm } from './publish-options-form.tsx';
@@ -33,6 +35,7 @@ import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
 import { SendDialog } from './send-dialog.tsx';
 import { type Choose, useChoices } from './use-choices.ts';
+import { QuotesContext, useQuotes } from './use-quotes.ts';
 import { keptRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
 import { type Shown, useShownVersion } from './use-shown-version.ts';
@@ -86,8 +89,12 @@ function WithSeries(props: PublishViewProps & { readonly series: Series | null }
   const today = todayIn(useServices(), record.meta.timeZone);
   const [choices, choose] = useChoices(record.meta.series, series);
   const outgoing = useMemo(() => outgoingOf(open, record, series, today), [open, record, series, today]);
-  // Nothing is shown or saved with the defaults while the kept choices are being read.
-  return choices && <Publish {...props} outgoing={outgoing} choices={choices} choose={choose} />;
+  // A transcript that arrives later does not take the view away.
+  const [cues, setCues] = useState<CuesByFile | null>(null);
+  const read = useTranscriptCues();
+  if (read && read !== cues) setCues(read);
+  // Nothing is shown or saved while the kept choices and the transcripts are being read.
+  return choices && cues && <Publish {...props} {...{ outgoing, choices, choose, cues }} />;
 }
 
 function Publish(
@@ -95,6 +102,7 @@ function Publish(
     readonly outgoing: Outgoing;
     readonly choices: Choices;
     readonly choose: Choose;
+    readonly cues: CuesByFile;
   },
 ) {
   const { outgoing, choices, choose, pdfWished } = props;
@@ -130,19 +138,24 @@ function Publish(
   }, [choices, format, record, series, now, ownZone, paper, clock, dateOrder, language]);
 
   const versions = useShownVersion(outgoing);
-  const [shown, pdf, minutes] = useMemo(
-    (): readonly [Shown, Shown, Shown] => [
+  const quotes = useQuotes(record, props.cues);
+  const { discloses } = quotes;
+  const [shown, pdf, minutes] = useMemo((): readonly [Shown, Shown, Shown] => {
+    const show = (chosen: CopyOptions): Shown => {
+      const version = versions.show(chosen);
+      return { ...version, options: { ...version.options, discloses } };
+    };
+    return [
       isRedacted(format)
-        ? versions.show(working.options)
-        : { outgoing, options: working.options, problem: '' },
-      versions.show(working.pdfOptions),
-      versions.show(working.minutesOptions),
-    ],
-    [versions, working, outgoing, format],
-  );
+        ? show(working.options)
+        : { outgoing, options: { ...working.options, discloses }, problem: '' },
+      show(working.pdfOptions),
+      show(working.minutesOptions),
+    ];
+  }, [versions, working, outgoing, format, discloses]);
   const { options, problem } = shown;
   const sent = sending === 'minutes' ? minutes : pdf;
-  const printed = pdf.problem ? working.pdfOptions : pdf.options;
+  const printed = pdf.problem ? { ...working.pdfOptions, discloses } : pdf.options;
 
   const changes =
     !isRedacted(format) && !omitDeleted
@@ -181,12 +194,14 @@ function Publish(
             <VersionPicker publications={record.publications} shown={versions} />
           )}
           <SaveStatus saving={saving} />
-          <CopyWarnings
-            outgoing={shown.outgoing}
-            format={format}
-            options={options}
-            itemPath={props.itemPath}
-          />
+          <QuotesContext value={quotes}>
+            <CopyWarnings
+              outgoing={shown.outgoing}
+              format={format}
+              options={options}
+              itemPath={props.itemPath}
+            />
+          </QuotesContext>
         </div>
         <div className={styles.scroll}>
           <details className={styles.choice}>
@@ -227,16 +242,18 @@ function Publish(
         <Preview format={format} record={shown.outgoing.record} options={options} />
       )}
       {sending && (
-        <SendDialog
-          outgoing={sent.outgoing}
-          options={sent.options}
-          itemPath={props.itemPath}
-          onClose={(madeCopy) => {
-            setSending(null);
-            if (sending === 'minutes') props.onSendClosed();
-            if (madeCopy) withdrawConfidential();
-          }}
-        />
+        <QuotesContext value={quotes}>
+          <SendDialog
+            outgoing={sent.outgoing}
+            options={sent.options}
+            itemPath={props.itemPath}
+            onClose={(madeCopy) => {
+              setSending(null);
+              if (sending === 'minutes') props.onSendClosed();
+              if (madeCopy) withdrawConfidential();
+            }}
+          />
+        </QuotesContext>
       )}
     </div>
   );

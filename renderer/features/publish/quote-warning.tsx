@@ -1,24 +1,26 @@
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, use, useMemo } from 'react';
 import { confidentialQuotes } from '../../../shared/domain/files/confidential-quotes.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
+import { Checkbox } from '../../ui/controls/checkbox.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import styles from './old-lines.module.css';
 import type { Outgoing } from './outgoing.ts';
+import { QuotesContext } from './use-quotes.ts';
 
-/** Lists the lines of public items that may repeat what a transcript has under a confidential one. */
+/** Lists the public lines that are left out because they may repeat confidential talk, and lets the user release each. */
 export function QuoteWarning(props: {
   readonly outgoing: Outgoing;
   readonly itemPath: ((item: ItemId) => string) | undefined;
 }): ReactNode {
-  const { stored, record } = props.outgoing;
-  const cues = useTranscriptCues();
+  const { record, today = record } = props.outgoing;
+  const choice = use(QuotesContext);
+  const cues = choice?.cues;
   const quotes = useMemo(
-    () => (cues ? confidentialQuotes(stored, record.days, cues) : []),
-    [stored, record, cues],
+    () => (cues ? confidentialQuotes(today, record.days, cues) : []),
+    [today, record, cues],
   );
-  if (quotes.length === 0) return null;
+  if (!choice || quotes.length === 0) return null;
   return (
     <Strip tone="warn" boxed role="status" className={styles.lines}>
       {t('attachments.transcript.printed')}
@@ -27,6 +29,13 @@ export function QuoteWarning(props: {
           <li key={item + text} dir="auto">
             {props.itemPath && title ? <a href={props.itemPath(item)}>{title}</a> : title} ·{' '}
             {text.replace(/(?<=^.{120}).+/su, '…')}
+            <fieldset aria-label={text} className={styles.release}>
+              <Checkbox
+                label={t('attachments.transcript.release')}
+                checked={choice.released.includes(text)}
+                onChange={(isOn) => choice.release(text, isOn)}
+              />
+            </fieldset>
           </li>
         ))}
       </ul>

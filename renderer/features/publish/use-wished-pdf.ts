@@ -3,7 +3,7 @@ import { type CuesByFile, confidentialQuotes } from '../../../shared/domain/file
 import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
 import type { Shown } from './use-shown-version.ts';
 
-/** Saves the PDF that Ctrl P asked for. If it would print confidential talk, Publish only shows its warning. */
+/** Saves the PDF that Ctrl P asked for. If lines would be left out as confidential talk, Publish lists them first. */
 export function useWishedPdf(
   isWished: boolean,
   { outgoing, options }: Shown,

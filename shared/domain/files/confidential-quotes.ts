@@ -26,6 +26,22 @@ const lettersOf = (text: string): string => text.toLowerCase().replace(/[^\p{L}\
 /** Tells whether a line may repeat confidential talk. */
 export type DisclosureTest = (line: string, isQuoted: boolean) => boolean;
 
+/** A paragraph is tested as a whole, and line by line. */
+const partsOf = (text: string): readonly string[] => [...new Set([text, ...text.split('\n')])];
+
+export function isSecret(text: string, isQuoted: boolean, discloses: DisclosureTest): boolean {
+  return partsOf(text).some((part) => part !== '' && discloses(part, isQuoted));
+}
+
+/** Lets the paragraphs pass that the user has released. */
+export function exceptReleased(
+  test: DisclosureTest | null,
+  released: readonly string[],
+): DisclosureTest | null {
+  const open = new Set(released.flatMap(partsOf));
+  return test && ((line, isQuoted) => !open.has(line) && test(line, isQuoted));
+}
+
 export function sensitiveTranscripts({
   days,
   attachments,
@@ -60,7 +76,7 @@ export function confidentialQuotes(
     if (!inner.some(({ type }) => type === 'text'))
       return inner.flatMap((child) => search(child, isQuoted || node.type === 'blockquote'));
     const text = plainText(node);
-    return test(text, isQuoted) ? [text] : [];
+    return isSecret(text, isQuoted, test) ? [text] : [];
   };
   const notesUnder = (id: string): readonly RichNode[] =>
     meeting.reviewNotes?.flatMap(({ item, text }) => (item === id ? text : [])) ?? [];
