@@ -84,7 +84,7 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
   };
   const takes = to === 'remove' || to === 'view';
   const keeping = whoKeeps(to, reach, keys);
-  const { foreign } = useSharedApart(room, takes ? devices.map(({ key }) => key) : []);
+  const { owned, foreign } = useSharedApart(room, takes ? devices.map(({ key }) => key) : []);
   const datesOf = (meetings: typeof foreign): string =>
     formatList(
       meetings.map(({ meeting, firstDay, title }) =>
@@ -145,6 +145,7 @@ export function AccessQuestion({ to, person, people, room, scope, ...rest }: Acc
           />
         ))}
       <div role="status">{exceptions.length > 0 && <strong>{exceptions.join(' ')}</strong>}</div>
+      {!confirmed && owned.length > 0 && <p>{t('share.change.alsoApart', { meetings: datesOf(owned) })}</p>}
       <p>{t('share.reset.effect', { scope })}</p>
       <p>{t(usesStandIns(room.invite) ? 'share.change.othersLater' : 'share.change.others')}</p>
     </Question>
