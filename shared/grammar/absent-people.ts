@@ -8,7 +8,7 @@ const BETWEEN_NAMES = new RegExp(`([,;]| ${anyOf('and')} | & )(?![^(]*\\))`);
 const RARE_PARTICLE = /^(?:af|av|ben|binti|das|dem|den|do|e|ibn|las|los|vom|zur)$/;
 /** Reasons that look like a name when they are capitalised. */
 const USUAL_REASON =
-  /\b(?:leave|sick(?:ness)?|ill(?:ness)?|unwell|covid|hospital|surgery|funeral|vacation|jury (?:service|duty)|krank|urlaub|malade|enferm[oa])$/i;
+  /\b(?:leave|sick(?:ness)?|ill(?:ness)?|unwell|covid|hospital|surgery|funeral|vacation|jury (?:service|duty)|treatment|appointment|therapy|rehab|krank|urlaub|malade|enferm[oa])$|^(?:\p{L}*(?:termin|urlaub|reise|therapie|krankheit|krankenhaus|elternzeit|mutterschutz)|\p{L}{5,}ung|reha|kur)$/iu;
 const REASON_SIGN = /:| [-–—] /;
 
 /**
@@ -37,7 +37,9 @@ export function splitAbsent(line: string, isList: boolean): readonly string[] {
   return entries;
 }
 
-const nameIn = (entry: string): string => entry.split(/ ?[(<@]| [-–—] /, 1)[0] ?? '';
+export const isUsualReason = (words: string): boolean => USUAL_REASON.test(words);
+
+export const nameIn = (entry: string): string => entry.split(/ ?[(<@]| [-–—] /, 1)[0] ?? '';
 
 /** Puts a dash before a reason that follows a colon, or the name itself: "Di East is ill". */
 function withSign(entry: string): string {
@@ -46,7 +48,7 @@ function withSign(entry: string): string {
   );
   const words = nameIn(signed).split(' ');
   const end = words.findIndex(
-    (word) => /^\p{Ll}+$/u.test(word) && !PARTICLES.has(word) && !RARE_PARTICLE.test(word),
+    (word) => /^\p{Ll}[\p{Ll}'’]*$/u.test(word) && !PARTICLES.has(word) && !RARE_PARTICLE.test(word),
   );
   const name = words.slice(0, end).join(' ');
   return end > 0 ? `${name} -${signed.slice(name.length)}` : signed;

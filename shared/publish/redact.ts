@@ -39,6 +39,7 @@ import { withoutBlankLines } from './without-blank-lines.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
 import { cutQuotes } from './without-quotes.ts';
+import { withoutTypedReasons } from './without-typed-reasons.ts';
 
 /** A line of approved minutes that reads differently now. '' where it is new, or gone. */
 export interface Amendment {
@@ -132,7 +133,8 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status = options.status ?? statusWords(meeting, options.what, t);
-  const whole = options.dialIn ? labelled : withoutAccess(labelled, seriesCalls);
+  const told = options.absenceReasons ? labelled : withoutTypedReasons(labelled);
+  const whole = options.dialIn ? told : withoutAccess(told, seriesCalls);
   const derive = predates('skippedItems', meeting.asVersion) ? deriveRunWithPausedSkips : deriveRun;
   const run = derive(hasMinutes(options.what) ? meeting.run : []);
   const plan: typeof statedPlan = predates('statedFacts', meeting.asVersion)
@@ -181,10 +183,10 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     isConfidential,
     status: isConfidential ? `${t('confidential')} · ${status}` : status,
     leftOut: [
-      ...leftOut,
+      ...new Set([...leftOut, ...(told === labelled ? [] : [t('omitAbsenceReasons')])]),
       ...unquoted.leftOut,
       ...(withheld > 0 ? [t('omitReviewed', withheld)] : []),
-      ...(whole === labelled ? [] : [t('omitDialIn')]),
+      ...(whole === told ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],
     approved: approved ? { name: approved.name, approval: approved.approval } : null,

@@ -11,7 +11,7 @@ import { type BodyPart, bodyLines } from '../../tree/sections.ts';
 import { textNode } from '../agenda/agenda-draft.ts';
 import { isPlanned } from '../agenda/item-line.ts';
 import { findHeader, zoneOfTable } from '../columns.ts';
-import { listsPeople, personEntries } from '../people/person-entries.ts';
+import { listsPeople, personEntries, withLooseReasons } from '../people/person-entries.ts';
 import { type Placed, placedText } from '../placed-part.ts';
 import { type Zone, zoneOf } from '../vocabulary.ts';
 
@@ -152,6 +152,7 @@ function applies(label: Label, line: NodeLine, next: NodeLine | undefined, aroun
   }
   const isTopic = line.label || (line.listed && around === 'agenda' && label.text === label.name);
   if (isTopic && !PEOPLE_ZONES.includes(label.zone)) return false;
+  if (label.zone === 'apologies' && linesWithin(label.value, line.line).some(withLooseReasons)) return true;
   if (PEOPLE_ZONES.includes(label.zone)) return linesWithin(label.value, line.line).some(listsPeople);
   // "Agenda: https://..." points elsewhere, and "Action: ..." is a line of the text.
   return ['agenda', 'actions', 'decisions', 'proposals', 'attachments'].includes(label.zone)

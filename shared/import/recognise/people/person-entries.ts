@@ -1,5 +1,6 @@
 // One line of an attendance list, taken apart into people.
 
+import { isUsualReason, splitAbsent } from '../../../grammar/absent-people.ts';
 import { CHECK, markerOf } from '../../../grammar/markers.ts';
 import { CODE, isCompoundName, looksLikeName, ORGANISATION } from '../../../grammar/names.ts';
 import { cleanNodes, DONE_MARK } from '../../tree/clean-nodes.ts';
@@ -128,6 +129,17 @@ export function personEntries({ nodes: written, line, listed }: NodeLine): Perso
   const isOffice = OFFICE.test(group) && !GROUP.test(group) && zoneOf(group) !== 'attendees';
   if (isGroup && isOffice) return [...inGroup(entries.slice(0, 1), group), ...entries.slice(1)];
   return isGroup ? inGroup(entries, group) : entries;
+}
+
+/** The people of a line of apologies, where reasons stand between the names: "Ann Lee, off sick, Bo Ek is abroad". Else `null`. */
+export function withLooseReasons(line: NodeLine): PersonEntry[] | null {
+  const isLoose = ({ name }: PersonEntry): boolean => name === '' || isUsualReason(name);
+  const [text = '', more] = linesOf(cleanNodes(line.nodes, line.line).nodes);
+  if (more !== undefined || text.length > LONGEST_LINE || !personEntries(line).some(isLoose)) return null;
+  const entries = splitAbsent(text, !line.listed).map((piece) => entryOf(piece));
+  // "Ann Lee welcomed everybody." may follow the list, and says no absence.
+  const isSentence = entries.length === 1 && /^[^,(]*\.$/.test(text);
+  return !isSentence && looksLikeName(entries[0]?.name ?? '') && !entries.some(isLoose) ? entries : null;
 }
 
 function namesSeveral(text: string): boolean {

@@ -15,7 +15,7 @@ import { fold, labelKey } from '../label-key.ts';
 import type { Placed } from '../placed-part.ts';
 import { type Column, columnOf, type Zone, zoneOf } from '../vocabulary.ts';
 import type { PeopleBook, PersonFields } from './people-book.ts';
-import { listsPeople, type PersonEntry, personEntries } from './person-entries.ts';
+import { listsPeople, type PersonEntry, personEntries, withLooseReasons } from './person-entries.ts';
 
 const ABSENT =
   /(?:^|[(;,–-] ?)(?:(?:sen[td]s? )?(?:apologies|regrets)|absente?|excusee?d?|declined|not (?:present|attending)|did not attend|no[- ]show|entschuldigt|abwesend|ausente|excusad[oa])\b(?! (?:from|for|until|after|before|at|on)\b)/;
@@ -68,10 +68,8 @@ export function readPeople(
       }
       // A single bullet holds the whole list.
       const isWhole = lines.length === 1 && /^[^, ]+ /.test(textOf(line.nodes));
-      const found = personEntries({
-        ...line,
-        listed: !isWhole && (line.listed || (isOneEach && pairs.includes(line))),
-      });
+      const shaped = { ...line, listed: !isWhole && (line.listed || (isOneEach && pairs.includes(line))) };
+      const found = (zone === 'apologies' && withLooseReasons(shaped)) || personEntries(shaped);
       if (found.length === 0) report.read(line.line, textOf(line.nodes), 'placeholder');
       return found.map((entry) => ({ ...entry, line: line.line, label: line.label, nodes: line.nodes }));
     });
