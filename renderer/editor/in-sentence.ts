@@ -1,6 +1,9 @@
 import type { Editor } from '@tiptap/core';
 
 const SENTENCE_END = /\p{Sentence_Terminal}[\p{Pe}\p{Pf}\p{Pi}"'\s]*$/u;
+/** A space after the end of a sentence. The dot of an initial, a title, an ordinal or a usual abbreviation ends none. */
+const BETWEEN_SENTENCES =
+  /(?:[!?]|(?<!(?<![\p{L}\d])(?:\p{Lu}\p{Ll}{1,3}|\p{L}|\d\d?|etc|vs|ca|cf|no|approx|incl|inkl|bzw|ggf|usw|env|aprox)|\.)\.)[\p{Pe}\p{Pf}"']*\s+$/u;
 /** Milliseconds without a key after which a line counts as written. "Dr." goes on sooner than either. */
 const PAUSE = { afterSentence: 3_000, inSentence: 60_000 } as const;
 
@@ -16,6 +19,8 @@ export function isInSentence(editor: Editor | undefined): boolean {
 /** Whether the next word belongs to another line than the last, when the writer has paused for `pause` milliseconds. */
 export function isLineOver(editor: Editor, pause: number): boolean {
   if (editor.view.composing) return false;
-  const isFinished = !editor.state.selection.$head.nodeAfter && !isInSentence(editor);
+  const { nodeAfter, parent } = editor.state.selection.$head;
+  const isFinished = !nodeAfter && !isInSentence(editor);
+  if (isFinished && BETWEEN_SENTENCES.test(parent.textContent.slice(-20))) return true;
   return editor.can().beginLine() || pause >= PAUSE[isFinished ? 'afterSentence' : 'inSentence'];
 }

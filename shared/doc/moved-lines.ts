@@ -1,6 +1,6 @@
 // Where "Next item starts here" took each line. What a colleague wrote meanwhile in or below those lines stays in the old text
 // as a stray line. If the others went to a confidential item, a record has it there too, until somebody decides.
-// The strays of a cut and paste (cut-lines.ts) are treated the same.
+// The strays of a cut and paste (cut-lines.ts), and lines whose writer had missed a move (late-lines.ts), are treated the same.
 
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
@@ -12,6 +12,7 @@ import { placeOfText } from './comments/anchors.ts';
 import { findSecrets } from './confidential.ts';
 import { cutStrays } from './cut-lines.ts';
 import { command } from './entity.ts';
+import { lateLines } from './late-lines.ts';
 import { readRows } from './rows.ts';
 import { entityOf, movedLinesOf, rootOf } from './schema.ts';
 import { itemText } from './texts.ts';
@@ -46,6 +47,7 @@ export function withheldLines(text: SharedText): ReadonlyMap<number, ItemId> {
   const place = doc && text.length > 0 && placeOfText(text);
   if (!doc || !place) return new Map();
   const strays = [
+    ...lateLines(text).map(({ line, item }) => [line, item] as const),
     ...repairStrays(doc, text),
     ...cutStrays(text).map(({ line, item }) => [line, item] as const),
   ];
@@ -82,7 +84,7 @@ export function keepLineHere(text: SharedText, kept: number): void {
   const { doc } = indexOf(text);
   const strays = repairStrays(doc, text);
   command(doc, () => {
-    for (const { line, key } of cutStrays(text)) if (line === kept) movedLinesOf(doc).set(key, null);
+    for (const { line, key } of [...cutStrays(text), ...lateLines(text)]) if (line === kept) movedLinesOf(doc).set(key, null);
     for (const [i, line] of layoutOf(text).lines.entries()) {
       const item = strays.get(i);
       if (item) noteDestination(doc, line, i === kept ? null : { item, segment: '' });

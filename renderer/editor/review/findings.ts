@@ -4,6 +4,7 @@ import { namesOf } from '../../../shared/doc/changes-between.ts';
 import { moveMinutes, moveObstacle } from '../../../shared/doc/commands/move-minutes.ts';
 import { placeOfText } from '../../../shared/doc/comments/anchors.ts';
 import { readItemFate } from '../../../shared/doc/item-fate.ts';
+import { lateLines } from '../../../shared/doc/late-lines.ts';
 import { keepLineHere, withheldLines } from '../../../shared/doc/moved-lines.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { isRemoved } from '../../../shared/doc/removal.ts';
@@ -120,7 +121,8 @@ function ofWithheld(text: SharedText): Finding[] {
   const index = indexOf(text);
   const [{ doc }, { lines }] = [index, index.layout()];
   const [withheld, place] = [withheldLines(text), placeOfText(text)];
-  if (!place) return [];
+  if (!place || withheld.size === 0) return [];
+  const late = lateLines(text).map(({ line }) => line);
   return [...withheld].map(([line, to]) => {
     const from = { item: place.item, segment: lines[line]?.segments[0]?.id ?? '' };
     const item = readItemFate(doc, to)?.title || t('common.untitledItem');
@@ -132,7 +134,7 @@ function ofWithheld(text: SharedText): Finding[] {
     const keep = { label: t('editor.review.withheldKeep'), apply: () => keepLineHere(text, line) };
     return {
       key: `withheld ${from.segment} ${canMove}`,
-      title: t('editor.review.withheld', { item }),
+      title: t(late.includes(line) ? 'editor.review.withheldLate' : 'editor.review.withheld', { item }),
       isConflict: true,
       line,
       versions: [],

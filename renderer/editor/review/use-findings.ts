@@ -3,7 +3,8 @@ import { useEffect, useState } from 'react';
 import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
 import { cutsOf } from '../../../shared/doc/cut-lines.ts';
-import { movedLinesOf, writersOf } from '../../../shared/doc/schema.ts';
+import { lineStartsOf } from '../../../shared/doc/late-lines.ts';
+import { movedLinesOf, runOf, writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
@@ -44,7 +45,7 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
       wasCut ||= transaction.getMeta('uiEvent') === 'cut';
     };
     const { doc } = indexOf(text);
-    const watched = [text, writersOf(doc), movedLinesOf(doc), cutsOf(doc)];
+    const watched = [text, writersOf(doc), movedLinesOf(doc), cutsOf(doc), lineStartsOf(doc), runOf(doc)];
     // Which lines are withheld depends on which items are confidential.
     const onItems = ({ changed }: Y.Transaction): void => {
       if ([...changed.values()].some((keys) => keys.has('confidential'))) soon();

@@ -30,6 +30,7 @@ import { changesSettled, type RepeatChanges, watchRepeatChanges } from '../serie
 import type { Services } from '../services.tsx';
 import type { MeetingSync } from '../sync-types.ts';
 import { type Access, keepBeforeNewer, type Spoilt, watchAccess } from './access.ts';
+import { noteLineStarts } from './text/note-line-starts.ts';
 import { noteOwnPresence } from './people/note-presence.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
 import { isWhole } from './room/first-copy.ts';
@@ -155,6 +156,7 @@ export async function openMeeting(
     me,
     now: sync.clock.now,
   });
+  const offStarts = noteLineStarts(doc, session.parts.meeting.getState, sync.clock.now);
   const offLines = keepLinesApart(doc, mayEdit);
   const offSettling = keepVersionsSettled(doc, mayEdit);
   const marked = createStore(() => ({ count: 0 }));
@@ -193,6 +195,7 @@ export async function openMeeting(
     versions.dispose();
     offWriting();
     offPresence();
+    offStarts();
     offLines();
     offSettling();
     offSeries();

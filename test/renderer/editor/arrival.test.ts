@@ -4,6 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isLineOver } from '../../../renderer/editor/in-sentence.ts';
 import { addAttachment, attachPasted } from '../../../shared/doc/commands/attachments.ts';
+import { clockOf } from '../../../shared/crdt/internals.ts';
+import { linesBegun } from '../../../shared/doc/late-lines.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { present } from '../../shared/doc/peers.ts';
@@ -39,6 +41,12 @@ describe('a writer’s line', () => {
 
   test.each([
     ['We asked Dr.', 500, false],
+    ['We asked Dr. ', 500, false],
+    ['We meet on 3. ', 500, false],
+    ['Tools, e.g. ', 500, false],
+    ['It costs 400.', 500, false],
+    ['It costs 400. ', 0, true],
+    ['We agreed to it. ', 0, true],
     ['We agreed.', 3_000, true],
     ['We agreed that', 30_000, false],
     ['We agreed that', 60_000, true],
@@ -232,4 +240,15 @@ describe('the file of a pasted picture', () => {
     peer.editor.commands.deleteRange({ from: 0, to: 1 });
     expect([filesAfter('undo'), filesAfter('redo')]).toEqual([1, 0]);
   });
+});
+
+test('typing begins a line with its first letter only', () => {
+  const peer = open('Roof').after('Roof');
+  const begins = (act: () => unknown): number => {
+    const since = clockOf(peer.doc, peer.doc.clientID);
+    act();
+    return linesBegun(present(itemText(peer.doc, peer.item, 'minutes')), since).length;
+  };
+  const acts = [() => peer.type('s'), () => peer.press('Enter'), () => peer.type('R'), () => peer.type('a')];
+  expect(acts.map(begins)).toEqual([0, 0, 1, 0]);
 });
