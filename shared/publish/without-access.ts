@@ -54,6 +54,11 @@ const ROOM_NUMBER = new RegExp(
   ].join('|'),
   'gi',
 );
+/** A passcode that follows a meeting's number or link, where a short label without a colon is enough: "…, pw tulip77". */
+const CODE_AFTER_ROOM = new RegExp(
+  String.raw`(?<=(?:zoom|teams|webex).{0,40}(?:\d{3}|…)\S{0,60}[ ,;(/–-]{1,3}(?:pwd?|p/w|(?:pass(?:code|word|wort)?|kenn(?:code|wort)|code|pin)(?=[ :]+\S{0,19}\d))(?::? |:))${TOKEN}`,
+  'giu',
+);
 const MEET_CODE = /\b[a-z]{3}-[a-z]{4}-[a-z]{3}\b/g;
 /** A room's name may have letters that other addresses encode. */
 const LINK = new RegExp(String.raw`${WEB_ADDRESS.source}(?:[À-ɏ][\wÀ-ɏ-]*)?`, 'gi');
@@ -115,6 +120,7 @@ function codeRules({ links, lines }: CallSecrets): readonly Replacement[] {
     ...invitationRules(lines),
     [ONE_TAP, labelOnly],
     [/^.*\d{2}.*/gm, withoutCodedNumbers],
+    [CODE_AFTER_ROOM, () => '…'],
     [ROOM_NUMBER, (words) => withoutDialled(words).replace(MEET_CODE, '…')],
     ...CODES.map((code): Replacement => [code, labelOnly]),
     [PASSCODE_LINE, (line) => (isRemark(line) ? line : labelOnly(line))],

@@ -51,10 +51,11 @@ export function invitationLines(words: unknown): CallSecrets['lines'] {
       [...codes].map(([at, found]) => [lines[at]?.replace(TARGET, '') ?? '', found] as const),
     );
   });
-  const byLine = new Map(invitations);
+  const byLine = new Map<string, readonly string[]>();
   const plain = texts.map((text) => text.replace(TARGET, ''));
   // A bare "code" is known only by the number before it, so it is noted before that number is removed.
-  for (const [line, numbers] of [...plain.flatMap(labelledNumbers), ...plain.flatMap(codedNumbers)])
+  const found = [...invitations, ...plain.flatMap(labelledNumbers), ...plain.flatMap(codedNumbers)];
+  for (const [line, numbers] of found)
     byLine.set(line, [...new Set([...(byLine.get(line) ?? []), ...numbers, ...codedNumbersIn(line)])]);
   return [...byLine];
 }

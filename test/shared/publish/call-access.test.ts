@@ -73,6 +73,9 @@ test.each([
   ['01 99 00 12 34, code d’accès : 552 901', '…, code d’accès : …'],
   ['+34 910 55 01 77 con el código 552901', '… con el código …'],
   ['+44 20 7946 0958, 55290177#', '…, …'],
+  ['Dial 020 7946 0123 and enter 4455667#', 'Dial … and enter …'],
+  ['Next call: Zoom 812 3456 7890, pw tulip777', 'Next call: Zoom …, pw …'],
+  ['Teams 812 3456 7890 (passcode 771234)', 'Teams … (passcode …)'],
   ['Dial in on 020 7946 0958.', 'Dial in on ….'],
   ['Conference code 552 901 77', 'Conference code …'],
   ['Zoom 811 1222 3334, or Google Meet: abc-defg-hij', 'Zoom …, or Google Meet: …'],
@@ -96,6 +99,11 @@ test.each([
 ])('%j is no way into a call', (words) => {
   const record = typed(words);
   expect(withoutAccess(record)).toBe(record);
+});
+
+test('a number is removed with its code below an invitation too', () => {
+  const words = 'https://zoom.us/j/81234567890\nOne tap mobile +13126266799,,81234567890#\nDial 020 7946 0123 and enter 4455667#';
+  expect(printed(typed(words))).not.toMatch(/\d{3}/);
 });
 
 test('a long run of digits and separators is searched without backtracking for ever', () => {
