@@ -19,7 +19,7 @@ const ALONE = new RegExp(String.raw`^\s*(?:${LABEL})(?: from)?\s*:?\s*$`, 'iu');
 /** A list ends with its sentence, which the dot of "Dr. Lee" or "A. Lee" does not end, or before "were accepted". */
 const UP_TO_END = String.raw`(?:\([^()\n]*\)|(?!(?<=[\p{L}\d]{3}|\))(?<!\b(?:Mrs|Mme|Sra|Cllr|Prof|Rev))[.!?](?:\s|$)|\.$|,? (?:which )?(?:were|was|are|be) (?:accepted|approved|noted|received)).)+`;
 const LABELLED = new RegExp(
-  String.raw`(?<=(?<!\p{L})(?:${LABEL})(?:\s?:| [-–—]| from:?) ) *${UP_TO_END}`,
+  String.raw`(?<=(?<!\p{L})(?:${LABEL})(?:\s?:| [-–—]|(?<=apologies|absence|regrets|received|accepted|noted) from:?) ) *${UP_TO_END}`,
   'gimu',
 );
 const BECAUSE = String.raw`(?:because|due to|owing to|wegen|aufgrund|pour cause|en raison|por|debido a)\b`;
@@ -90,7 +90,9 @@ function namesOnly(list: string, people: readonly Person[]): string {
   });
   const [first] = entries;
   const isName = (name: string): boolean =>
-    Boolean(personNamed(name, people)) || isPersonal(name) || looksLikeName(name);
+    Boolean(personNamed(name, people)) ||
+    isFullName(name) ||
+    ((isPersonal(name) || looksLikeName(name)) && ENTRY_REST.test(spaced(list).trim().slice(name.length)));
   // "Apologies from Ann Lee for the late report" is no absence.
   if (!first || !isName(first.name) || /^ - for the /.test(first.rest)) return list;
   if (entries.every(({ rest }) => rest === '' || OFFICE.test(rest))) return list;

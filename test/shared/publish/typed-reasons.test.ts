@@ -60,6 +60,8 @@ describe('a reason for absence in the minutes', () => {
     'Apologies: none received (all present)',
     'Apologies: The projector was broken, so we began late.',
     'Apologies from Dina Fox for the late report.',
+    'What is absent: Insurance for the hall.',
+    'Dina Fox was absent from Oak Lane meetings in May.',
     'Funding was absent because the grant ended.',
     'Dina Fox (Acme) presented the budget, which was approved.',
   ])('is not seen in "%s"', (typed) => {
