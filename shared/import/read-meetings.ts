@@ -3,7 +3,7 @@
 import type { MeetingRecord } from '../domain/meeting.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import type { MessageKey } from '../i18n/message.ts';
-import { allConfidential, isConfidentialCopy, splitMarkedRows, withSecretRows } from './confidential-copy.ts';
+import { allConfidential, isConfidentialCopy, splitMarkedRows, withSecretRows, withSecretTitles } from './confidential-copy.ts';
 import { applyOverrides } from './corrections/apply-overrides.ts';
 import type { Overrides } from './corrections/override-lines.ts';
 import { ENGLISH_TITLES } from './default-titles.ts';
@@ -66,7 +66,10 @@ export function readMeetings(
     );
   }
   const [open = page, rows] = splitMarkedRows(page) ?? [];
-  const meetings = read(open);
+  const meetings = read(open).map((meeting) => {
+    const record = withSecretTitles(meeting.record);
+    return record ? told(record, meeting.report, 'import.finding.confidentialTitles') : meeting;
+  });
   const [[first, ...earlier], [secret, ...more]] = [meetings, rows ? read(rows) : []];
   if (!first || !secret) return meetings;
   const record = [secret, ...more].reduce(
