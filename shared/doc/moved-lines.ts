@@ -84,7 +84,8 @@ export function keepLineHere(text: SharedText, kept: number): void {
   const { doc } = indexOf(text);
   const strays = repairStrays(doc, text);
   command(doc, () => {
-    for (const { line, key } of [...cutStrays(text), ...lateLines(text)]) if (line === kept) movedLinesOf(doc).set(key, null);
+    for (const { line, key } of [...cutStrays(text), ...lateLines(text)])
+      if (line === kept) movedLinesOf(doc).set(key, null);
     for (const [i, line] of layoutOf(text).lines.entries()) {
       const item = strays.get(i);
       if (item) noteDestination(doc, line, i === kept ? null : { item, segment: '' });

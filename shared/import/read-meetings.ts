@@ -3,7 +3,13 @@
 import type { MeetingRecord } from '../domain/meeting.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import type { MessageKey } from '../i18n/message.ts';
-import { allConfidential, isConfidentialCopy, splitMarkedRows, withSecretRows, withSecretTitles } from './confidential-copy.ts';
+import {
+  allConfidential,
+  isConfidentialCopy,
+  splitMarkedRows,
+  withSecretRows,
+  withSecretTitles,
+} from './confidential-copy.ts';
 import { applyOverrides } from './corrections/apply-overrides.ts';
 import type { Overrides } from './corrections/override-lines.ts';
 import { ENGLISH_TITLES } from './default-titles.ts';

@@ -30,7 +30,6 @@ import { changesSettled, type RepeatChanges, watchRepeatChanges } from '../serie
 import type { Services } from '../services.tsx';
 import type { MeetingSync } from '../sync-types.ts';
 import { type Access, keepBeforeNewer, type Spoilt, watchAccess } from './access.ts';
-import { noteLineStarts } from './text/note-line-starts.ts';
 import { noteOwnPresence } from './people/note-presence.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
 import { isWhole } from './room/first-copy.ts';
@@ -41,6 +40,7 @@ import { hurryWhenHidden } from './saving/hurry-when-hidden.ts';
 import { type SaveState, watchSaveState } from './saving/save-state.ts';
 import { guardUnsaved } from './saving/unsaved-guard.ts';
 import { purgeExpired } from './text/deleted-text.ts';
+import { noteLineStarts } from './text/note-line-starts.ts';
 import { keepLinesApart } from './text/part-lines.ts';
 import { openUndo, type Undo } from './undo.ts';
 import { type OwnVersions, openVersions, type Versions } from './versions.ts';

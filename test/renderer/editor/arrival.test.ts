@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isLineOver } from '../../../renderer/editor/in-sentence.ts';
-import { addAttachment, attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { clockOf } from '../../../shared/crdt/internals.ts';
+import { addAttachment, attachPasted } from '../../../shared/doc/commands/attachments.ts';
 import { linesBegun } from '../../../shared/doc/late-lines.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';

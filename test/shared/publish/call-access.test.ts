@@ -102,7 +102,8 @@ test.each([
 });
 
 test('a number is removed with its code below an invitation too', () => {
-  const words = 'https://zoom.us/j/81234567890\nOne tap mobile +13126266799,,81234567890#\nDial 020 7946 0123 and enter 4455667#';
+  const words =
+    'https://zoom.us/j/81234567890\nOne tap mobile +13126266799,,81234567890#\nDial 020 7946 0123 and enter 4455667#';
   expect(printed(typed(words))).not.toMatch(/\d{3}/);
 });
 

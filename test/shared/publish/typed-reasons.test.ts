@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
+import type { Instant } from '../../../shared/domain/time.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
-import type { Instant } from '../../../shared/domain/time.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { allItems, importText } from '../import/import-fixture.ts';
 import { exportedText, minuted } from './export-samples.ts';
