@@ -14,6 +14,12 @@ export function beginRestoring(): Dispose {
   return end;
 }
 
+/** The work goes on if the user leaves the dialog, as by opening a link. */
+export function whileRestoring<T>(work: () => Promise<T>): Promise<T> {
+  const end = beginRestoring();
+  return work().finally(end);
+}
+
 export function untilRestored(): Promise<unknown> {
   return restoring;
 }

@@ -2,6 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createBackups } from '../../../renderer/session/library/backups.ts';
+import { whileRestoring } from '../../../renderer/session/library/restoring.ts';
+import { joinByInvite } from '../../../renderer/session/meeting/room/join-meeting.ts';
 import { addTopic } from '../../../renderer/session/series/edit-series.ts';
 import { setRepeat } from '../../../renderer/session/series/repeat.ts';
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
@@ -38,6 +40,20 @@ test('an export brings text, named versions and attachments into another library
   expect(await storedText(fresh)).toBe('abc');
   expect((await listVersions(fresh, MEETING)).map(({ name }) => name)).toContain('Första');
   expect(await getBlob(fresh, sha256)).toMatchObject({ size: PART_BYTES + 3 });
+});
+
+test('a link that is opened during a restore waits, so that the meeting comes back as itself', async () => {
+  testPage();
+  const { backups } = await setUp();
+  const { db, services } = await startDesk('2026-11-02');
+  const restorer = createBackups(db, undefined, now, () => 'copy');
+  const file = await restorer.open(await exportOf(backups));
+  const invite = { secret: new Uint8Array(32), meeting: MEETING, title: '', relays: [] };
+  const [restored] = await Promise.all([
+    whileRestoring(() => restorer.restore(MEETING, now(), file)),
+    joinByInvite(services, invite),
+  ]);
+  expect(restored.id).toBe(MEETING);
 });
 
 test('an export brings a series’ inbox into another library', async () => {

@@ -10,7 +10,7 @@ import {
   type RestoreSource,
 } from '../../../session/library/backups.ts';
 import type { ListedDays } from '../../../session/library/meeting-times.ts';
-import { beginRestoring } from '../../../session/library/restoring.ts';
+import { beginRestoring, whileRestoring } from '../../../session/library/restoring.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -95,6 +95,8 @@ export function StandaloneRestoreDialog(
     await refresh();
     return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
   };
+  const start = (wanted: readonly BackupEntry[], time?: number): void =>
+    void run(() => whileRestoring(() => restore(wanted, time)));
   const dateOf = ({ meeting }: BackupEntry): string | null => {
     const date = dates[meeting];
     return date ? props.listed(meeting as MeetingId, date).date('shortWithYear') : null;
@@ -119,7 +121,7 @@ export function StandaloneRestoreDialog(
             variant="primary"
             isPending={busy}
             onPress={() =>
-              missing.length > 0 ? void run(() => restore(missing)) : props.onClose(hasRestored.current)
+              missing.length > 0 ? start(missing) : props.onClose(hasRestored.current)
             }
           >
             {missing.length > 0
@@ -138,7 +140,7 @@ export function StandaloneRestoreDialog(
             date={dateOf(entry)}
             ownZone={props.ownZone}
             busy={busy}
-            onRestore={(time) => void run(() => restore([entry], time))}
+            onRestore={(time) => start([entry], time)}
             onDelete={() => void run(async () => (await folder?.remove(entry.meeting).then(refresh)) ?? '')}
           />
         ))}

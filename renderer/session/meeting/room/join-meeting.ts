@@ -4,6 +4,7 @@ import type { Invite } from '../../../../shared/invite/invite.ts';
 import { noteToken } from '../../access/relay-tokens.ts';
 import type { Declined, Vetted } from '../../access/vet-invite.ts';
 import { withInvite } from '../../access/with-invite.ts';
+import { untilRestored } from '../../library/restoring.ts';
 import { sameInvite } from '../../library/rooms/room-memory.ts';
 import { readMemory } from '../../library/rooms/shared-meetings.ts';
 import type { Services } from '../../services.tsx';
@@ -27,6 +28,7 @@ export async function joinByInvite(
   { library, now, relays }: Pick<Services, 'library' | 'now' | 'relays'>,
   offered: Invite,
 ): Promise<Declined | undefined> {
+  await untilRestored();
   const id = offered.meeting;
   const [{ room: held }, logEnd] = await Promise.all([readMemory(library, id), library.logEnd(id)]);
   if (held) for (const relay of offered.relays) await noteToken(library.settings, relay, 'offered');
