@@ -127,7 +127,7 @@ async function warnOfWithheld(
   const titles = withWithheldLines(history.state, agendaItems(record.days)).map(({ title }) => `'${title}'`);
   if (titles.length > 0)
     warn(
-      `Conflicting edits are unresolved in ${titles.join(', ')}. What was written among lines that moved to a confidential item counts as part of that item.`,
+      `Conflicting edits are unresolved in ${titles.join(', ')}. What was written among lines that moved to a confidential item, or unaware that one had begun, counts as part of that item.`,
     );
 }
 

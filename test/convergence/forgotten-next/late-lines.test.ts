@@ -1,6 +1,8 @@
 // Ben writes minutes offline while Ana moves the meeting on to a confidential item.
 
 import { expect, test } from 'vitest';
+import { findQuestions } from '../../../renderer/features/publish/questions/find-questions.ts';
+import { readFacts } from '../../../renderer/features/publish/questions/read-facts.ts';
 import { noteLineStarts } from '../../../renderer/session/meeting/text/note-line-starts.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { countConflicts } from '../../../shared/doc/conflicts.ts';
@@ -47,6 +49,12 @@ test('lines begun offline while a confidential item was live are withheld, on bo
   for (const each of [ana, ben])
     expect([printed(each), countConflicts(each.doc, A)]).toEqual([['Rota', 'weekly', 'Fete'], 2]);
   expect(JSON.stringify(readRecord(ana.doc))).toMatch(/Fete.*Bonus 900.*Payroll/);
+});
+
+test('Publish says that late lines are left out, and points to their item', () => {
+  const { doc, services } = meeting(true).ana;
+  const [first] = findQuestions(readRecord(doc), { what: 'minutes' }, readFacts(doc, services.me));
+  expect(first).toMatchObject({ places: [{ item: A }], text: expect.stringMatching(/^Lines are left out/) });
 });
 
 test('one press releases a late line, and Undo withholds it again', () => {

@@ -3,11 +3,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isLineOver } from '../../../renderer/editor/in-sentence.ts';
-import { clockOf } from '../../../shared/crdt/internals.ts';
+import { noteLineStarts } from '../../../renderer/session/meeting/text/note-line-starts.ts';
 import { addAttachment, attachPasted } from '../../../shared/doc/commands/attachments.ts';
-import { linesBegun } from '../../../shared/doc/late-lines.ts';
+import { editItem } from '../../../shared/doc/commands/items.ts';
+import { lineStartsOf } from '../../../shared/doc/late-lines.ts';
+import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import type { Instant } from '../../../shared/domain/time.ts';
 import { present } from '../../shared/doc/peers.ts';
 import { Peer, startWith, sync } from './merge/peer.ts';
 import { expectShown } from './merge/perform.ts';
@@ -242,13 +245,21 @@ describe('the file of a pasted picture', () => {
   });
 });
 
-test('typing begins a line with its first letter only', () => {
+test('typing notes the start of a line at its first letter only, and Undo still takes the typing back', () => {
   const peer = open('Roof').after('Roof');
-  const begins = (act: () => unknown): number => {
-    const since = clockOf(peer.doc, peer.doc.clientID);
-    act();
-    return linesBegun(present(itemText(peer.doc, peer.item, 'minutes')), since).length;
-  };
-  const acts = [() => peer.type('s'), () => peer.press('Enter'), () => peer.type('R'), () => peer.type('a')];
-  expect(acts.map(begins)).toEqual([0, 0, 1, 0]);
+  editItem(peer.doc, peer.item, { confidential: true });
+  let now = 0;
+  noteLineStarts(
+    peer.doc,
+    () => readMeeting(peer.doc),
+    () => now as Instant,
+  );
+  for (const keys of ['s', '\n', 'R', 'avi']) {
+    now += 1;
+    if (keys === '\n') peer.press('Enter');
+    else peer.type(keys);
+  }
+  expect([shown(peer), [...lineStartsOf(peer.doc).values()]]).toEqual(['Roofs¶Ravi', [[3]]]);
+  peer.editor.commands.undo();
+  expect(shown(peer)).not.toContain('¶R');
 });

@@ -41,7 +41,7 @@ export function findQuestions(record: MeetingRecord, scope: Scope, facts: Facts 
       return question.places?.some(({ item }) => secret.has(item)) ? pointer : question;
     });
   }
-  const { conflicts = [], left = [] } = facts;
+  const { conflicts = [], withheld = [], left = [] } = facts;
   const omitted = new Set([
     ...(scope.confidential ? [] : confidentialItems(record.days)),
     ...agendaItems(record.days.filter(({ id }) => scope.days && !scope.days.includes(id))).map(
@@ -52,9 +52,15 @@ export function findQuestions(record: MeetingRecord, scope: Scope, facts: Facts 
   const isShown = ({ item }: Place): boolean => !omitted.has(item);
   const same = sameQuestions(record.people).filter(({ key }) => !left.includes(key));
   const unsure = same.flatMap(({ offer }) => (offer?.kind === 'same' ? [offer.person, ...offer.others] : []));
-  const disputed = conflicts.map((item) => ({ item, part: 'conflicts' })).filter(isShown);
+  const undecided = (key: MessageKey, isWithheld: boolean): readonly Question[] => {
+    const places = conflicts
+      .flatMap((item) => (withheld.includes(item) === isWithheld ? { item, part: 'conflicts' } : []))
+      .filter(isShown);
+    return places.length > 0 ? [{ ...pointTo(t(key), places), stays: true }] : [];
+  };
   const all: readonly Question[] = [
-    ...(disputed.length > 0 ? [{ ...pointTo(t('publish.conflicts'), disputed), stays: true }] : []),
+    ...undecided('publish.conflicts', false),
+    ...undecided('questions.withheld', true),
     ...nameQuestions(record, facts),
     ...same,
     ...(hasMinutes(scope.what) ? ofMinutes(record, items, facts, isShown) : ofAgenda(record, isShown)),

@@ -1,4 +1,5 @@
 import { idOfType } from '../../../../shared/crdt/internals.ts';
+import { withheldLines } from '../../../../shared/doc/moved-lines.ts';
 import { listedUser } from '../../../../shared/doc/people/implied-presence.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRunSteps } from '../../../../shared/doc/runners.ts';
@@ -51,5 +52,9 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
       });
     }),
     conflicts: lastingConflicts(doc, items),
+    withheld: items.filter((item) => {
+      const text = itemText(doc, item, 'minutes');
+      return text && withheldLines(text).size > 0;
+    }),
   };
 }

@@ -120,9 +120,7 @@ export function StandaloneRestoreDialog(
           <Button
             variant="primary"
             isPending={busy}
-            onPress={() =>
-              missing.length > 0 ? start(missing) : props.onClose(hasRestored.current)
-            }
+            onPress={() => (missing.length > 0 ? start(missing) : props.onClose(hasRestored.current))}
           >
             {missing.length > 0
               ? t('desktop.restore.allMissing', { count: missing.length })
