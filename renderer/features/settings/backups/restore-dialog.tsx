@@ -37,7 +37,9 @@ export function StandaloneRestoreDialog(
   const { backups } = props;
   const { folder } = backups;
   const [entries, setEntries] = useState<readonly BackupEntry[]>([]);
+  /** Whether something was restored, and `onClose` has yet to be told. */
   const hasRestored = useRef(false);
+  const restoring = useRef<Promise<void>>(Promise.resolve());
   const source = useRef<RestoreSource>('backups');
   const dates = useMeetingDates(backups, entries);
   const { busy, message, run } = useTask();
@@ -48,7 +50,16 @@ export function StandaloneRestoreDialog(
     if (typeof source.current !== 'string') return t('desktop.restore.emptyFile');
     return t(backups.folder ? 'desktop.restore.empty' : 'desktop.restore.chooseExport');
   }, [backups]);
+  const close = (): void => {
+    const restored = hasRestored.current;
+    hasRestored.current = false;
+    props.onClose(restored);
+  };
+  const closeIfRestored = useRef(close);
+  closeIfRestored.current = () => hasRestored.current && close();
   useEffect(beginRestoring, []);
+  // A link or the Back button removes the dialog without closing it. The restore goes on, and ends as it would have.
+  useEffect(() => () => void restoring.current.then(() => closeIfRestored.current()), []);
   useEffect(() => void run(refresh), [run, refresh]);
 
   const chooseFolder = async (): Promise<string> => {
@@ -95,8 +106,9 @@ export function StandaloneRestoreDialog(
     await refresh();
     return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
   };
-  const start = (wanted: readonly BackupEntry[], time?: number): void =>
-    void run(() => whileRestoring(() => restore(wanted, time)));
+  const start = (wanted: readonly BackupEntry[], time?: number): void => {
+    restoring.current = run(() => whileRestoring(() => restore(wanted, time)));
+  };
   const dateOf = ({ meeting }: BackupEntry): string | null => {
     const date = dates[meeting];
     return date ? props.listed(meeting as MeetingId, date).date('shortWithYear') : null;
@@ -106,7 +118,7 @@ export function StandaloneRestoreDialog(
     <Dialog
       title={t('desktop.restore.title')}
       size="lg"
-      onClose={() => busy || props.onClose(hasRestored.current)}
+      onClose={() => busy || close()}
       footer={
         <>
           <Button isPending={busy} onPress={() => void run(chooseFile)}>
@@ -120,7 +132,7 @@ export function StandaloneRestoreDialog(
           <Button
             variant="primary"
             isPending={busy}
-            onPress={() => (missing.length > 0 ? start(missing) : props.onClose(hasRestored.current))}
+            onPress={() => (missing.length > 0 ? start(missing) : close())}
           >
             {missing.length > 0
               ? t('desktop.restore.allMissing', { count: missing.length })
