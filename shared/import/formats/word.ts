@@ -64,7 +64,7 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
     })),
   });
   const { html: value, findings: repeats } = isOwn
-    ? withoutRepeats(converted.value)
+    ? withoutRepeats(converted.value, true)
     : { html: converted.value, findings: [] };
   const html = labelsAsAttributes(value).replace(MARGIN_LINE, '\n');
   const page = readHtmlPage(html.replace(/<\/(?:p|h\d|li)>/g, '$&\n'), { nodes: MAX_NODES });

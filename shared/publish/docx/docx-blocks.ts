@@ -14,11 +14,12 @@ import {
   TableRow,
   TextRun,
 } from 'docx';
+import { ROW_BOOKMARK, rowChecksum } from '../../domain/files/row-checksum.ts';
 import type { ActionStatus } from '../../text/rich-text.ts';
 import type { ExportWarning } from '../exported.ts';
 import { cleanText } from '../html-text.ts';
 import { bytesOfAddress, pictureWidth, readPicture } from '../images.ts';
-import { estimateLines, isRtl, numericColumns, textOf, textOfSpans } from '../layout/blocks.ts';
+import { descendants, estimateLines, isRtl, numericColumns, textOf, textOfSpans } from '../layout/blocks.ts';
 import { COLUMN_GAP, TABLE_POINTS } from '../layout/fit-table.ts';
 import type { Block, ImageBlock, ListBlock, Span, TableBlock } from '../layout/model.ts';
 import { INDENT } from '../layout/pages.ts';
@@ -44,6 +45,8 @@ export interface Place {
 /** For the first paragraph of some blocks only. */
 interface Lead {
   readonly anchor?: string | undefined;
+  /** The name of a second bookmark (row-checksum.ts). */
+  readonly checksum?: string | undefined;
   readonly numbering?: IParagraphOptions['numbering'];
 }
 
@@ -111,7 +114,7 @@ function paragraph(
   spans: readonly Span[],
   options: IParagraphOptions,
   place: Place,
-  { anchor, numbering }: Lead = {},
+  { anchor, checksum, numbering }: Lead = {},
 ): Paragraph {
   return new Paragraph({
     ...(numbering
@@ -121,7 +124,9 @@ function paragraph(
     ...(place.alignEnd && { alignment: 'right' }),
     ...options,
     children: [
-      ...(anchor ? [new Bookmark({ id: bookmarkName(anchor), children: [] })] : []),
+      ...[anchor, checksum].flatMap((name) =>
+        name ? new Bookmark({ id: bookmarkName(name), children: [] }) : [],
+      ),
       ...spans.flatMap((span) => runs(span, place)),
     ],
   });
@@ -176,6 +181,12 @@ function table(block: TableBlock, place: Place): Table {
   const numeric = isGrid ? numericColumns(block.rows, header) : [];
   const rows = block.rows.map(({ anchor, shaded, cells }, index) => {
     const isHead = header && index === 0;
+    const text = descendants(cells.flat())
+      .flatMap((each) => ('spans' in each ? each.spans : []))
+      .map((span) => (span.tick ? TICKS[span.tick] : span.text));
+    const hasChecksum = !isHead && (style === 'register' || style === 'form');
+    const checksum = hasChecksum ? `${ROW_BOOKMARK}${rowChecksum(text.join(''))}_${index}` : undefined;
+    const first = cells.findIndex((cell) => cell.length > 0);
     const children = cells.map((cell, column) => {
       const width = widths[column] ?? 0;
       const share = isGrid || column === cells.length - 1 ? 0 : (block.widths[column] ?? 0);
@@ -197,7 +208,12 @@ function table(block: TableBlock, place: Place): Table {
         children:
           cell.length === 0
             ? [new Paragraph({ style: styleId('cell') })]
-            : [...docxBlocks(cell, inner, column === 0 ? { anchor } : {})],
+            : [
+                ...docxBlocks(cell, inner, {
+                  ...(column === 0 && { anchor }),
+                  ...(column === first && { checksum }),
+                }),
+              ],
       });
     });
     return new TableRow({

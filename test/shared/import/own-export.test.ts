@@ -7,7 +7,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import { ended, tasks } from '../publish/ended-meeting.ts';
-import { exported, minuted, reopen, withMeta } from '../publish/export-samples.ts';
+import { exported, minuted, reopen, sample, withMeta } from '../publish/export-samples.ts';
 import { action, day, doc, item, para, remark } from '../publish/sample-record.ts';
 import { importDocument } from './documents.ts';
 
@@ -197,4 +197,71 @@ test('a row that was added to the summary in Word is kept', async () => {
     'paint the door',
     expect.stringContaining('oil the gate'),
   ]);
+});
+
+describe('a row that was edited only in a summary table in Word', () => {
+  const MEETING = minuted(action('a', 'paint the door', { due: '2026-04-01' as never }), action('b', 'mow'));
+  /** Up to 0.9.0, rows had no checksums. */
+  const asReleased = (xml: string) => xml.replaceAll('w:name="_row', 'w:name="_old');
+  const textOf = (record: MeetingRecord) =>
+    agendaItems(record.days)
+      .map(({ minutes }) => plainText(minutes.content))
+      .join('\n');
+  const inTable = (from: string | RegExp, to: string) => (xml: string) =>
+    xml.replace(/<w:tr>(?:(?!<w:tr>).)*?paint the door.*?<\/w:tr>/s, (row) => row.replace(from, to));
+
+  test.each([
+    ['a new word', 'paint the door', 'paint the gate', 'paint the gate'],
+    ['a word less', 'paint the door', 'paint door', 'paint door'],
+    ['another date', /(?<=<w:t [^>]*>[^<]*)2026/, '2028', '2028'],
+  ])('is kept as text, with %s', async (_, from, to, kept) => {
+    const { record } = await fromWord(MEETING, {}, inTable(from, to));
+    expect(textOf(record)).toContain(kept);
+    expect(textOf(record).match(/mow/g)).toHaveLength(1);
+    expect(outcomes(record).actions).toEqual(outcomes(MEETING).actions);
+  });
+
+  test('is kept from a file without checksums if it has a new word', async () => {
+    const edit = (xml: string) => inTable('door', 'gate')(asReleased(xml));
+    expect(textOf((await fromWord(MEETING, {}, edit)).record)).toContain('paint the gate');
+  });
+
+  test.each(['en', 'de', 'fr', 'es'] as const)(
+    'is not found in an unedited file without checksums, from %s',
+    async (language) => {
+      const meeting = withMeta(spring, { language });
+      const [old, today] = [await fromWord(meeting, {}, asReleased), await fromWord(meeting)];
+      expect(textOf(old.record)).toEqual(textOf(today.record));
+    },
+  );
+
+  test('is not confused with a row whose line was edited in the minutes', async () => {
+    const edit = (xml: string) => xml.replace(/(paint the door.*)paint the door/s, '$1paint the gate');
+    const { record } = await fromWord(MEETING, {}, edit);
+    expect(textOf(record).match(/paint the \w+/g)).toEqual(['paint the gate']);
+  });
+
+  test('is not found in an unedited file with every table, and text in several scripts', async () => {
+    const { record } = await fromWord(sample('awkward.quorum').record, {
+      timesTable: true,
+      actualTimes: true,
+    });
+    expect(JSON.stringify(record)).not.toContain('Word · ');
+  });
+
+  test('is no second decision', async () => {
+    const edit = (xml: string) =>
+      xml.replace(/(w:name="decisions".*?<w:tr>.*?<w:tr>.*?<w:tc>.*?<w:tc>.*?<w:t [^>]*>)/s, '$1Perhaps ');
+    const { record } = await fromWord(spring, {}, edit);
+    expect(textOf(record)).toContain('Perhaps ');
+    expect(agendaItems(record.days)[0]?.title).toBe('Word · Decisions');
+    expect(outcomes(record).decisions).toEqual(outcomes(spring).decisions);
+  });
+
+  test('is kept from the approval form too', async () => {
+    const edit = (xml: string) =>
+      xml.replace(/(w:name="approval".*?<w:tr>.*?<w:t [^>]*>[^<]*)/s, '$1 subject to the audit');
+    const { record } = await fromWord(MEETING, {}, edit);
+    expect(JSON.stringify(record)).toContain('subject to the audit');
+  });
 });

@@ -1,8 +1,10 @@
 // Quorum's own Word and PDF exports print some things twice, and decorate their lines. This turns the HTML of one back into
 // plain minutes. It goes by bookmarks and styles, which outlast editing in Word.
 
+import { ROW_BOOKMARK, rowChecksum } from '../../../domain/files/row-checksum.ts';
 import { message } from '../../../i18n/message.ts';
 import { createFinding, type Finding } from '../../report/fidelity-report.ts';
+import { textOfHtml } from '../office-package.ts';
 
 /** For mammoth. Link targets are listed for paper; the links themselves are in the text. */
 export const OWN_STYLES: readonly string[] = [
@@ -24,6 +26,7 @@ const LINK_NOTE = /(?<=<a href="[^#][^>]*>(?:(?!<\/a>).){1,500}<\/a>)<sup>\d{1,3
 const ITEM_NUMBER = /<a id="item_\d+"><\/a>\d+(?= )/g;
 const SUMMARY =
   /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval|amendments)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
+const CHECKSUM = new RegExp(`<a id="${ROW_BOOKMARK}([0-9a-f]+)_\\d+"></a>`, 'g');
 const ACTION =
   /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+[b-z]*<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
 /** A task of an earlier meeting. It comes back as text, or it would be counted twice. */
@@ -40,11 +43,20 @@ const FACTS = {
   helpers: /^(?:with|mit|avec|con) (.+)$/,
 } as const;
 
-export function withoutRepeats(html: string): { html: string; findings: Finding[] } {
+/** Only a file that `isEditable` can have rows that were edited in its summary tables. */
+export function withoutRepeats(html: string, isEditable = false): { html: string; findings: Finding[] } {
   const findings: Finding[] = [];
   const anchors = new Set([...html.matchAll(/<a id="(\w+)">/g)].map(([, id]) => id));
   const isRepeat = (row: string): boolean => anchors.has(/<a href="#(\w+)">/.exec(row)?.[1]);
+  const checksums = new Set([...html.matchAll(CHECKSUM)].map(([, sum]) => sum));
+  const known = new Set(isEditable && checksums.size === 0 ? wordsIn(html.replace(SUMMARY, '')) : []);
+  // Up to 0.9.0, rows had no checksums: there only a word that the minutes lack shows an edit.
+  const isEdited = (row: string): boolean =>
+    checksums.size > 0
+      ? !checksums.has(rowChecksum(textOfHtml(row.replace(/<[^>]*>/g, '')))) && cellsOf(row).length > 0
+      : isEditable && isRepeat(row) && wordsIn(cellsOf(row)[1] ?? '').some((word) => !known.has(word));
   const plain = html
+    .replace(CHECKSUM, '')
     .replace(CONTENTS, '')
     .replace(POINTER, '')
     .replace(LINK_NOTE, '')
@@ -56,8 +68,16 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
         ? []
         : rows.filter((row) => !isRepeat(row));
       if (added.length === rows.length) return whole;
-      findings.push(createFinding('furniture', null, title, message('import.finding.ownSummary')));
-      return added.length === 0 ? '' : `<h2>${title}</h2><table>${head}${added.join('')}</table>`;
+      const reason = checksums.size > 0 ? 'import.finding.ownRows' : 'import.finding.ownSummary';
+      findings.push(createFinding('furniture', null, title, message(reason)));
+      // An edited row stays text, under a heading that makes it no decision or action item: its line is one already.
+      const edited = rows
+        .filter((row) => !added.includes(row) && isEdited(row))
+        .map((row) => `<p>${cellsOf(row).join(' · ')}</p>`);
+      return [
+        added.length > 0 ? `<h2>${title}</h2><table>${head}${added.join('')}</table>` : '',
+        edited.length > 0 ? `<h2>Word · ${title}</h2>${edited.join('')}` : '',
+      ].join('');
     })
     .replace(LIST, (whole, body: string) => listedActions(body) ?? whole)
     .replace(REVIEWED, '')
@@ -65,6 +85,29 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
       isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
     );
   return { html: plain, findings };
+}
+
+/** The cells of a row that have text, without markup. */
+function cellsOf(row: string): string[] {
+  return row
+    .split('</td>')
+    .map((cell) =>
+      cell
+        .replace(/<\/p>|<br \/>/g, ' ')
+        .replace(/<[^>]*>/g, '')
+        .trim(),
+    )
+    .filter(Boolean);
+}
+
+function wordsIn(html: string): string[] {
+  return (
+    html
+      .replace(/<\/(?:p|li|td|h\d)>|<br \/>/g, ' ')
+      .replace(LINK_NOTE, '')
+      .replace(/<[^>]*>/g, '')
+      .match(/[\p{L}\p{N}]+/gu) ?? []
+  );
 }
 
 interface Action {
