@@ -57,6 +57,8 @@ const MEETING = {
   'publish.meeting.*': or(MEETING_CHOICES, null),
   'publish.single.*': LAYOUT,
   'calendar.links': recordOf(EVENT_LINK),
+  /** The details of a meeting's event when they last reached it, by their hashes. */
+  'calendar.details': recordOf(v.record(v.string(), v.string())),
   /** The earlier addresses of restored meetings that this computer is yet to host. */
   'hosting.restored': recordOf(STRINGS),
 };

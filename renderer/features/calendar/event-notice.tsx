@@ -1,4 +1,4 @@
-// Tells a meeting that its calendar event has moved, or is gone. The meeting changes only if the user says so.
+// Tells a meeting that its calendar event has moved, or is gone. Its time changes only if the user says so.
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { timeFormat } from '../../../shared/domain/calendar/time-format.ts';

@@ -11,9 +11,10 @@ interface Answer {
 /** So that Home does not shift when it is shown again. */
 let comingDays: Answer | null = null;
 
-/** `null` until the first answer. An answer stays while a newer copy is read. */
+/** `null` until the first answer. An answer stays while a newer copy is read. Each one updates its events' meetings. */
 export function useListing(status: CalendarStatus, only: EventQuery['only']): Answer['listing'] | null {
-  const { host, ownZone: zone } = useServices();
+  const services = useServices();
+  const { host, ownZone: zone } = services;
   const today = useToday();
   const { uid, date } = only ?? {};
   const key = [status.id, zone, uid, date].join();
@@ -25,6 +26,10 @@ export function useListing(status: CalendarStatus, only: EventQuery['only']): An
       if (!isCurrent) return;
       if (!uid) comingDays = { key, listing };
       setAnswer({ key, listing });
+      if (listing !== 'failed')
+        import('../../session/series/event-changes.ts')
+          .then(({ followEvents }) => followEvents(services, listing.events))
+          .catch(console.warn);
     };
     host.calendar
       ?.events({ zone, only: uid && date ? { uid, date } : null })

@@ -19,6 +19,7 @@ import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
 import { createSeries } from './create-series.ts';
+import { followEvents } from './event-changes.ts';
 import { isLinkTo, linkTo, saveLink } from './event-links.ts';
 import { eventRecord, inSeries } from './event-record.ts';
 import { addMeeting } from './occurrences.ts';
@@ -36,7 +37,11 @@ export function openEvent(
   event: FeedEvent,
   calendar: string,
 ): Promise<EventTarget> {
-  const run = last.then(() => targetOf(services, event, calendar));
+  const run = last.then(async () => {
+    const target = await targetOf(services, event, calendar);
+    await followEvents(services, [event]);
+    return target;
+  });
   last = run.catch(() => undefined);
   return run;
 }

@@ -267,7 +267,7 @@ describe('the library', () => {
       'room: checkpoints: refused: purge. publish.meeting. publish.single. publish.seriesId. calendar.sent. fetch-tickets/';
     const rowsOf = (...ids: string[]) => [
       ...prefixes.split(' ').flatMap((prefix) => ids.map((each) => ({ key: prefix + each, value: 1 }))),
-      ...['calendar.links', 'hosting.restored'].map((key) => ({
+      ...['calendar.links', 'calendar.details', 'hosting.restored'].map((key) => ({
         key,
         value: Object.fromEntries(ids.map((each) => [each, 1])),
       })),

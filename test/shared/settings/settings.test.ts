@@ -24,6 +24,7 @@ const STORED: [SettingKey, unknown, unknown][] = [
   ['secret:access-changes', [{ invite, self, seed: key(4), roles: { a: null, b: 'view' }, owner: self }], []],
   ['secret:successors', { a: 'b', c: null }, {}],
   ['calendar.links', { m: link }, {}],
+  ['calendar.details', { m: { a1: 'link' } }, {}],
   [
     'calendar.sent.tasks',
     [{ uid: 'u', date: '2026-03-02', repeats: false, meeting: '', isCancelled: true }],

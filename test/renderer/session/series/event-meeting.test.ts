@@ -5,6 +5,7 @@ import { type FeedJob, listEvents } from '../../../../electron/calendar/list-eve
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { changeRule } from '../../../../renderer/session/series/edit-series.ts';
+import { followEvents } from '../../../../renderer/session/series/event-changes.ts';
 import { eventOfLink } from '../../../../renderer/session/series/event-links.ts';
 import { openEvent } from '../../../../renderer/session/series/event-meeting.ts';
 import {
@@ -13,9 +14,13 @@ import {
   takeEventTime,
 } from '../../../../renderer/session/series/event-time.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
-import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { editDocument } from '../../../../renderer/session/series/series-services.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
+import { editJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
+import { addPerson, editPerson } from '../../../../shared/doc/commands/people.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { hoursOf, scheduleOf } from '../../../../shared/domain/series/series-schedule.ts';
@@ -279,4 +284,82 @@ test.each([
     return true;
   });
   expect(hoursOf(await library.read(id))).toMatchObject([hours]);
+});
+
+const single = (lines: readonly string[]) => vevent('a', ...at('20270316T1400', '20270316T1430'), ...lines);
+const CHANGED = BUDGET.map((line) =>
+  line
+    .replace('Bo Chen:mailto:bo', 'Cy Diaz:mailto:cy')
+    .replace('Reserves', 'Audit')
+    .replace('10 min', '15 min')
+    .replace('j/1', 'j/2'),
+);
+const detailsOf = ({ logistics, people, days }: MeetingRecord) => [
+  logistics.flatMap(({ kind, value }) => (kind === 'link' ? value : [])).join(),
+  people.map(({ name }) => name).join(),
+  agendaItems(days)
+    .map(({ title, duration }) => `${title} ${Number.parseInt(duration, 10)}`)
+    .join(),
+];
+
+test('an event’s new call link, people and agenda reach its meeting, which keeps its start', async () => {
+  const { click, read, library, services } = await setUp();
+  const id = await click(single(BUDGET));
+  await followEvents(services, read([single(CHANGED)]).events);
+  const record = await library.read(id);
+  expect(detailsOf(record)).toEqual(['https://example.org/j/2', 'Ana Ruiz,Cy Diaz', 'Audit 20,Grants 15']);
+  expect(hoursOf(record)).toMatchObject([{ start: 600 }]);
+  await click(single(BUDGET));
+  expect(detailsOf(await library.read(id))).toEqual([
+    'https://example.org/j/1',
+    'Ana Ruiz,Bo Chen',
+    'Reserves 20,Grants 10',
+  ]);
+});
+
+test('what somebody changed in a meeting stays when its event changes', async () => {
+  const { click, library, services } = await setUp();
+  const id = await click(single(BUDGET));
+  const { logistics, people, days } = await library.read(id);
+  await editDocument(services, id, (doc) => {
+    for (const way of logistics) editJoinWay(doc, way.id, { value: 'https://example.org/ours' });
+    for (const person of people) editPerson(doc, person.id, { role: 'Trustee' });
+    for (const item of agendaItems(days)) editItem(doc, item.id, { duration: '5' });
+    return true;
+  });
+  await click(single(CHANGED));
+  expect(detailsOf(await library.read(id))).toEqual([
+    'https://example.org/ours',
+    'Ana Ruiz,Bo Chen,Cy Diaz',
+    'Audit 20,Reserves 5,Grants 5',
+  ]);
+});
+
+test('minutes on record stay as they are when their event changes', async () => {
+  const { click, read, clock, library, services } = await setUp();
+  const id = await click(single(BUDGET));
+  const [before, { events }] = [await library.read(id), read([single(CHANGED)])];
+  clock.today = '2027-03-17';
+  await followEvents(services, events);
+  expect(await library.read(id)).toEqual(before);
+});
+
+test('a meeting from a standing agenda gets the call link that its event has by then', async () => {
+  const { click, clock, library, services } = await setUp();
+  const series = (await library.read(await click(WEEKLY))).meta.seriesId ?? expect.unreachable();
+  await changeRule(services, series, date('2027-03-16'), parseRecurrence('2027-03-16/weekly/1'));
+  clock.today = '2027-03-22';
+  const [link] = detailsOf(await library.read(await click(WEEKLY.replace('j/1', 'j/2'))));
+  expect(link).toBe('https://example.org/j/2');
+});
+
+test('an invite that is put into an event is not written into its meeting', async () => {
+  const { click, library } = await setUp();
+  const id = await click(single(BUDGET));
+  const invite = { secret: new Uint8Array(32), meeting: id, title: '', relays: ['ws://127.0.0.1/signal'] };
+  const link = inviteLink(invite, 'https://example.org/');
+  await click(single([...CHANGED, `URL:${link}`, `LOCATION:${link}`]));
+  const record = await library.read(id);
+  expect(detailsOf(record)[0]).toBe('https://example.org/j/2');
+  expect(JSON.stringify(record)).not.toContain(link.slice(-30));
 });
