@@ -64,6 +64,8 @@ describe('checking a document', () => {
             new Y.Map<unknown>([
               ['confidential', true],
               ['offset', -5],
+              ['invited', true],
+              ['seenAt', 1],
               ...['mergedInto', 'author', 'mentions', 'replacement', 'shortName'].map(
                 (name) => [name, 'y'] as const,
               ),
@@ -75,6 +77,7 @@ describe('checking a document', () => {
       if (root === 'days') (doc.getMap(root).get(id) as Y.Map<unknown>).set('unplannedStart', 600);
       if (root === 'days') (doc.getMap(root).get(id) as Y.Map<unknown>).set('undated', true);
       if (root === 'items') (doc.getMap(root).get(id) as Y.Map<unknown>).set('addedAfter', 1);
+      if (root === 'items') (doc.getMap(root).get(id) as Y.Map<unknown>).set('readers', 'everybody');
       const approval = { at: 1, date: '2027-03-03' };
       if (root === 'publications')
         for (const [name, value] of Object.entries({ number: 1, frozen: '', withheld: ['y'], approval }))
