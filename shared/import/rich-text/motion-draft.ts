@@ -130,11 +130,13 @@ export function recordOf(verdicts: readonly Vote[], wording: string): MotionResu
 }
 
 /**
- * `null` where only a divided vote is given, since the text does not say which majority was needed. The figures stay in
- * the text. A motion that is recorded as a resolution has carried.
+ * `null` where only a count is given, and the outcome depends on whether a simple or a two-thirds majority was needed, or on
+ * the abstentions. The figures stay in the text. A motion that is recorded as a resolution has carried.
  */
 export function withStatedOutcome(result: MotionResult | null, isResolution: boolean): MotionResult | null {
   const count = result && !result.declared && countOf(result);
   if (!count) return result;
-  return outcomeOf(result) === 'carried' && (isResolution || count.no + count.abstain === 0) ? result : null;
+  const { yes, no, abstain } = count;
+  if (outcomeOf(result) !== 'carried') return !isResolution && yes < no ? result : null;
+  return isResolution || (yes >= 2 * no && yes > no + abstain) ? result : null;
 }

@@ -140,6 +140,8 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
     }
   }
 
+  /** By week, what its chair had not received of the action items that she reviewed. Those minutes stay without it. */
+  const missed = new Map<number, readonly Act[]>();
   for (const week of WEEKS) {
     play(week, false);
     const chair = oneOf(random, editors);
@@ -148,6 +150,11 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
     play(week, true);
     chair.press(week, 'end');
     for (const each of known(chair)) if (each.at <= timeOf(week)) each.week = Math.min(each.week, week);
+    const listed: readonly string[] = chair.review(week).map(({ id }) => id);
+    missed.set(
+      week,
+      acts.filter((each) => each.week < week && listed.includes(each.task) && !known(chair).has(each)),
+    );
   }
   for (const one of all) for (const other of all) sync(one, other, [LIST, 1, ...WEEKS]);
 
@@ -156,7 +163,9 @@ test.each(SEEDS)('each week prints what was done in it, and the guest gets none 
     const record = reader.exported(week);
     for (const each of editors) expect(each.exported(week).review).toEqual(record.review);
     for (const id of TASKS) {
-      const until = acts.filter((each) => each.task === id && each.week <= week);
+      const until = acts.filter(
+        (each) => each.task === id && each.week <= week && !missed.get(week)?.includes(each),
+      );
       const isDone = until.some(({ kind }) => kind === 'done');
       const task = record.review?.tasks.find((each) => each.id === id);
       if (!task) {

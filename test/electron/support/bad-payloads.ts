@@ -12,7 +12,7 @@ const place = { title: TEXT, route: '/m/a' };
 export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'backup:settings': true,
   'backup:choose': 'restore',
-  'backup:move': 'a',
+  'backup:move': TEXT,
   'backup:list': 'backups',
   'backup:read': { ...backup, source: 'backups' },
   'backup:remove': 'a',

@@ -362,9 +362,9 @@ test('a motion that is marked as a decision keeps its wording before a resolutio
 
 test('a count of three figures needs no word beside it', async () => {
   const { motions } = await marked(
-    'Ann moves to buy tiles. Bo seconds.\n\n11-0-0 the tiles have been approved.',
+    'Ann moves to buy tiles. Bo seconds.\n\n10-1-0 the tiles have been approved.',
   );
-  expect(motions).toEqual(['Ann moves to buy tiles. | Ann Lee | 11-0']);
+  expect(motions).toEqual(['Ann moves to buy tiles. | Ann Lee | 10-1']);
 });
 
 test('the boxes of a form are no tasks', async () => {
