@@ -17,7 +17,8 @@ import { openSample } from './support/sample-meeting.ts';
 let app: App;
 let page: Page;
 let folder: string;
-const PICTURE = join(ROOT, 'docs', 'pictures', 'run.png');
+const PICTURES = join(ROOT, 'docs', 'pictures');
+const PICTURE = join(PICTURES, 'run.png');
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorum-attachments-'));
@@ -134,7 +135,7 @@ test('an image pasted into the minutes is a file of the item, in print, and in t
         new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }),
       );
     },
-    Buffer.concat([await readFile(PICTURE), Buffer.from('another')]).toString('base64'),
+    await readFile(join(PICTURES, 'plan.png'), 'base64'),
   );
   await files().getByRole('button', { name: 'Whiteboard.png', exact: true }).waitFor();
   const image = minutes.getByRole('group', { name: /^Image/ });
@@ -179,7 +180,7 @@ test('pasted HTML brings its embedded picture, and a linked one is named', async
   const minutes = page.getByRole('textbox', { name: /^Minutes/ });
   await minutes.getByText('The whiteboard:').click();
   await page.keyboard.press('End');
-  const bytes = Buffer.concat([await readFile(PICTURE), Buffer.from('embedded')]).toString('base64');
+  const bytes = await readFile(join(PICTURES, 'votes.png'), 'base64');
   await minutes.evaluate((field, html) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/html', html);

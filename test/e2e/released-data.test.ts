@@ -134,6 +134,8 @@ test.each([
   for (const [index, { id, inOrder, lines = inOrder }] of weeks.slice(0, 3).entries()) {
     await page.evaluate((hash) => location.assign(hash), `#/m/${id}/publish`);
     await page.locator(`nav a[href$="${id}/publish"]`).waitFor();
+    // The third week's review is confidential.
+    if (index === 2) await leaveReadersUnanswered(page);
     await chooseFormat(page, 'Web page');
     await pickVersion(page, 'Version 1');
     const minutes = String(await exportAs(page, 'Web page')).replace(/<[^>]*>/g, '');
@@ -154,6 +156,7 @@ test('the database of b22b09d0 opens whole, with its days’ ends and its unsent
   const fields = () =>
     page.getByRole('textbox').evaluateAll((all) => all.map((field) => Reflect.get(field, 'value')));
   await page.evaluate((hash) => location.assign(hash), `#/m/${expected.id}/run`);
+  await leaveReadersUnanswered(page);
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: 'Outlook' }).click();
   await expect.poll(fields).toContain(expected.unsentComment);
   await openView(page, 'Plan');
@@ -265,6 +268,13 @@ async function openProfile(options: AppOptions, today?: string, readsPdf = false
   if (today) await app.context.clock.setSystemTime(today);
   if (!readsPdf) await app.context.addInitScript(dropPdfJobs);
   return app.open('#/meetings');
+}
+
+/** The owner of a shared meeting is asked who may read an item that an earlier release marked as confidential. */
+async function leaveReadersUnanswered(page: Page): Promise<void> {
+  const question = page.getByRole('alertdialog', { name: /^Who can read/ });
+  await question.getByRole('button', { name: 'Cancel' }).click();
+  await question.waitFor({ state: 'detached' });
 }
 
 /** Publish typesets a preview when it opens, which takes seconds in each new browser. */
