@@ -27,7 +27,7 @@ export function useListing(status: CalendarStatus, only: EventQuery['only']): An
       if (!uid) comingDays = { key, listing };
       setAnswer({ key, listing });
       if (listing !== 'failed')
-        import('../../session/series/event-changes.ts')
+        import('../../session/series/event-meeting.ts')
           .then(({ followEvents }) => followEvents(services, listing.events))
           .catch(console.warn);
     };

@@ -26,6 +26,9 @@ import { addMeeting } from './occurrences.ts';
 import { languageOfMinutes } from './series-language.ts';
 import { createDerived, editDocument, type SeriesServices } from './series-services.ts';
 
+/** The calendar's screens load this module on demand, and that function with it. */
+export { followEvents };
+
 /** `invitedTo` is the meeting's date, where the user clicked another and may not add it. */
 export type EventTarget = Readonly<{ meeting: MeetingId; invitedTo?: CalendarDate } | { invite: string }>;
 
