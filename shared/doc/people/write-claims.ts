@@ -46,7 +46,8 @@ export function addAttendee(
 function listedKind(doc: Y.Doc, kind: PersonKind): PersonKind {
   if (kind !== 'attendee') return kind;
   const { people, attendance } = readMeeting(doc);
-  const isTicked = ({ id }: Person): boolean => attendance.some(({ person }) => person === id);
+  const isTicked = ({ id }: Person): boolean =>
+    attendance.some(({ person, seenAt }) => person === id && seenAt === undefined);
   return people.filter(isMember).some(isTicked) ? 'named' : kind;
 }
 
