@@ -45,7 +45,7 @@ const LEFT_OUT: Translations = [
   'citas que pueden ser confidenciales',
 ];
 
-/** Also names the loss, because a list of action items or decisions has no place where a withheld line stood. */
+/** The copy also says that lines are left out, because a list of action items or decisions has no place where a withheld line stood. */
 export function cutQuotes(
   record: MeetingRecord,
   { discloses, confidential }: PublishOptions,

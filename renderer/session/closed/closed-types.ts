@@ -29,7 +29,7 @@ export interface ClosedSession<S> {
   readonly isPreview: boolean;
   /** Everybody who has its keys. */
   readonly readers: readonly Candidate[];
-  /** Those who were ticked before they joined. One with a `role` has joined since, and waits for `add`. */
+  /** The people who were ticked before they joined. One with a `role` has joined since, and waits for `add`. */
   readonly awaited: readonly Candidate[];
 }
 
@@ -87,7 +87,7 @@ export interface ClosingPreview {
   /** How many published versions lose its words. */
   readonly versions: number;
   readonly isStanding: boolean;
-  /** Its earlier words also stand in other meetings or the series' inbox, and stay there. */
+  /** The item's earlier words also stand in other meetings or the series' inbox, and stay there. */
   readonly hasCopies: boolean;
 }
 

@@ -46,7 +46,7 @@ export interface Survey {
   readonly lost: readonly string[];
   readonly circle: Circle;
   readonly accepted: readonly Signed[];
-  /** Those of this meeting, reopened ones included. */
+  /** The closed sessions of this meeting, reopened ones included. */
   readonly sessions: readonly Session[];
   readonly meeting: Meeting;
   readonly closings: readonly Closing[];

@@ -47,7 +47,7 @@ const ONE_TICK = MINUTE;
 /** A day that is taken up again this soon was ended by mistake. */
 const ONE_SITTING = 30 * MINUTE;
 
-/** With `all`, it also has the implied spans of sittings without a tick, which must not be counted (A4). */
+/** With `all`, the result also has the implied spans of sittings without a tick, which must not be counted (A4). */
 export function readAttendance(
   { people, attendance }: Pick<Meeting, 'people' | 'attendance'>,
   stays: readonly Live[],

@@ -12,7 +12,7 @@ const NUMBERS_LABEL = new RegExp(
   String.raw`\b(?:${JOINING})(?:[^:\n]{0,20}:|(?: ?numbers?|nummer)?(?: (?:is|on|at|via|unter|über))? (?=[+(\d]))`,
   'i',
 );
-/** With a country code, with a leading zero, or in the North American form. */
+/** A phone number with a country code, with a leading zero, or in the North American form. */
 const PHONE = String.raw`(?:\+\d[\d \u00a0().-]{6,20}\d|(?<![\w.,/-])(?:\(?0\d(?:[ \u00a0).-]{0,2}\d){7,13}|(?:1[ -])?\(?\d{3}\)?[ .-]\d{3}[.-]\d{4}))`;
 const NUMBER = new RegExp(String.raw`(?!\d\d\.\d\d\.\d{4})${PHONE}`, 'g');
 

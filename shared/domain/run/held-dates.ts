@@ -67,7 +67,7 @@ function readDates({ days, run, meta }: Timed<Day>, ownZone?: TimeZone, isLegacy
   };
 }
 
-/** Its days in their planned order, each with its real date; the timer also dates an undated one. `ownZone` is for a meeting that has no zone. */
+/** The meeting's days in their planned order, each with its real date; the timer also dates an undated one. `ownZone` is for a meeting that has no zone. */
 export function daysAsHeld<D extends Day>(
   meeting: Timed<D>,
   ownZone?: TimeZone,

@@ -27,7 +27,7 @@ export function followStatus(text: string, before: Attached, now: Attached): str
   return text.replace(before.status, () => now.status);
 }
 
-/** Also replaces the user's own "v1" or "(draft)", but not inside the meeting's title. */
+/** The new version also replaces the user's own "v1" or "(draft)", but not inside the meeting's title. */
 export function followVersion(subject: string, before: Attached, now: Attached, { record, t }: Copy): string {
   if (before.status === now.status) return subject;
   const own = new RegExp(String.raw`(${VERSION_WORD})${before.version}(?![\p{L}\d]|\.\d)`, 'giu');

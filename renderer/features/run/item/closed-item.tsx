@@ -21,7 +21,7 @@ import { usePeople } from '../use-names.ts';
 import styles from './item-page.module.css';
 
 export interface ItemAccess {
-  /** With the title that this user may read. */
+  /** The item, with the title that this user may read. */
   readonly item: AgendaItem;
   /** For a closed item, the line that says who reads it. */
   readonly readers: ReactNode;

@@ -16,7 +16,7 @@ import { findSitting, type Sitting } from './sitting.ts';
 
 export interface Room {
   readonly attendance: Attendance;
-  /** Also has whoever works the timer or writes minutes before anybody is ticked. It is shown, and not counted. */
+  /** This attendance includes whoever works the timer or writes minutes before anybody is ticked. It is shown, and not counted. */
   readonly withImplied: Attendance;
   /** The sitting that runs, is about to, or was the last. */
   readonly sitting: Sitting;

@@ -54,7 +54,7 @@ export interface FollowedFiles {
 export interface FilesOptions {
   readonly shelf: MeetingShelf;
   readonly meeting: StoreApi<Meeting>;
-  /** Its texts tell which pasted pictures were deleted. */
+  /** The document's texts tell which pasted pictures were deleted. */
   readonly doc: Y.Doc;
   /** What was remembered when the meeting was opened. */
   readonly memory: RoomMemory;
