@@ -55,7 +55,7 @@ const STATUS =
 const LAST_STATUS = new RegExp(`(?: [–—-]|(?<=\\.)) (?=${STATUS}\\.?$)`, 'i');
 /** A remark in capitals: a sentence, or a status that is no part of the task, as it is in "move it to DONE". */
 const IN_CAPITALS = new RegExp(
-  `(?<=\\p{Ll}\\P{L}{0,12})(?:(?<=\\.) (?=\\p{Lu}{2,} \\p{Lu}{2})|(?: [–—-]|(?<!\\b(?:as|to|is|are|be|in|not|of|the|when|until|almost|nearly|half|partly|date|time|(?:[Gg]et|[Mm]ark) [^.]{0,80}))) (?=${STATUS}\\b))(?=\\P{Ll}*$)`,
+  `(?<=\\p{Ll}\\P{L}{0,12})(?:(?<=\\.) (?=\\p{Lu}{2,} \\p{Lu}{2})|(?: [–—-]|(?<!\\b(?:as|to|is|are|be|in|not|of|the|when|until|almost|nearly|half|partly|date|time|(?:[Gg]et|[Mm]ark|[Ll]abel|[Rr]ename) [^.]{0,80}))) (?=${STATUS}\\b))(?=\\P{Ll}*$)`,
   'u',
 );
 const DONE = new RegExp(`(?: [–—-] | [([]|(?<=\\.) )${anyOf('done')}[)\\]]?\\.?$`, 'i');

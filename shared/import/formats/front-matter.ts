@@ -2,6 +2,7 @@
 // "title: Board: March", and one such field would spoil the others. The strings and arrays of TOML are valid YAML too.
 
 import { parse } from 'yaml';
+import { isCallLink } from '../../domain/plan/call-links.ts';
 import { message } from '../../i18n/message.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
 import { zoneOf } from '../recognise/vocabulary.ts';
@@ -15,6 +16,8 @@ const BLOCK = /^(---|\+\+\+)[ \t]*\n((?:.*\n){0,1000}?)(?:\1|\.\.\.)[ \t]*$/my;
 const FIELD = /^([\p{L}\d_][\p{L}\d_ -]*)[:=](.*)$/su;
 /** The heading of a table in TOML, such as "[taxonomies]". */
 const TABLE = /^\[[\w.]+\]\s*$/;
+/** A site generator writes a date as a timestamp. */
+const MIDNIGHT = /(?<=\d{4}-\d\d-\d\d)T00:00:00(?:\.0+)?(?:Z|[+-][\d:]{4,5})?/;
 const LONGEST_FIELD = 10_000;
 /** What site generators and note apps keep for themselves. */
 const SETTING =
@@ -37,10 +40,11 @@ export function withFrontMatter(written: string, read: (text: string) => Page): 
   for (const field of fields) {
     const [, key = '', rest = field] = FIELD.exec(field) ?? [];
     const label = key.replace(/_|(?<=\p{Ll})(?=\p{Lu})/gu, ' ').trim();
-    const value = parseValue(rest);
+    const value = parseValue(rest.replace(MIDNIGHT, ''));
     const isSwitch = /^(?:true|false)$/.test(wordsOf(value)) && !/quor|approved|confidential/i.test(label);
+    const isSetting = SETTING.test(label) && !isCallLink(wordsOf(value));
     if (/^title$/i.test(label)) title = wordsOf(value) || title;
-    else if (SETTING.test(label) || isSwitch || field.startsWith('#') || TABLE.test(field))
+    else if (isSetting || isSwitch || field.startsWith('#') || TABLE.test(field))
       findings.push(createFinding('furniture', line, field.trim(), message('import.finding.setting')));
     else
       for (const nodes of linesOf(label, value, line))

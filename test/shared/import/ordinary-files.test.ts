@@ -322,3 +322,25 @@ test('the first of several like sheets is read as the others are', async () => {
     'Oar',
   ]);
 });
+
+test('a template’s instructions under "Action items" are no action items', () => {
+  const instructions = 'Please add new action items here.\nMake sure that each action item has an owner.';
+  const tasks = 'Ana Roth to circulate the action items\nMake sure that the roof is covered';
+  const actionsOf = (lines: string) => read(`${HEAD}${TOPICS}## New Action items\n${lines}\n`).actions;
+  expect([actionsOf(instructions), actionsOf(tasks).length]).toEqual([[], 2]);
+});
+
+test('in front matter, a url that joins a call is kept, and a page’s own address is not', () => {
+  const detailsOf = (url: string) =>
+    JSON.stringify(importText('a.md', `---\ntitle: Board\nurl: ${url}\n---\n\n${TOPICS}`).record);
+  expect(detailsOf('https://zoom.us/j/123456789')).toContain('zoom.us/j/123456789');
+  expect(detailsOf('https://example.org/minutes/march')).not.toContain('example.org');
+});
+
+test('in front matter, a timestamp at midnight is a date', () => {
+  const { record } = importText(
+    'a.md',
+    `+++\ntitle = "Board"\ndate = 2026-03-04T00:00:00Z\n+++\n\n${TOPICS}`,
+  );
+  expect([record.days[0]?.date, record.logistics]).toEqual(['2026-03-04', []]);
+});

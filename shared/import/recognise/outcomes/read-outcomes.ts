@@ -150,12 +150,19 @@ function outcomeNodes(
 const NOTHING =
   /^\W*(?:none|n\/a|nothing|no (?:new )?(?:actions?|decisions?))\b.{0,30}$|:$|^next meeting\S*:/i;
 
+/** What a template says about filling in the section. */
+const INSTRUCTION =
+  /^(?:please )?(?:add|copy|enter|list|note|put|record|write|ensure|make sure)\b.{0,40}\baction items?\b/i;
+
 function markLines(lines: readonly NodeLine[], mark: string, isProse = false): HtmlNode[] {
   return lines.flatMap(({ nodes: written, line, listed, label }) => {
     const { first, rest } = firstLine(written);
     const nodes = [...first.nodes, ...rest];
     const hasMark = markerOf(textOf(cleanNodes(nodes, line).nodes)) !== null;
-    if (NOTHING.test(textOf(nodes)) || (!listed && (isProse || first.text.length > 200)))
+    if (
+      NOTHING.test(textOf(nodes)) ||
+      (!listed && (isProse || first.text.length > 200 || INSTRUCTION.test(first.text)))
+    )
       return element('div', nodes, line);
     return joinLines([
       { nodes: hasMark ? nodes : [textFor(nodes, mark), ...nodes], line, listed: true, label },

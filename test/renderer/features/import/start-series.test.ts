@@ -188,6 +188,7 @@ test.each([
   ['Ann- Fix the gate. AFTER THE THAW', 'open 1 Fix the gate. | AFTER THE THAW'],
   ['Ann- Move the card to DONE', 'open 1 Move the card to DONE'],
   ['Ann- Get the gate DONE', 'open 1 Get the gate DONE'],
+  ['Ann- Rename the last column DONE', 'open 1 Rename the last column DONE'],
   ['Ann- List the fees pending', 'open 1 List the fees pending'],
   ['Ann- FIX THE GATE WHEN DONE', 'open 1 FIX THE GATE WHEN DONE'],
   ['Lee- and windward berths need rope', 'open 0 Lee- and windward berths need rope'],
