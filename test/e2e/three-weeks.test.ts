@@ -216,6 +216,8 @@ test('week 3: the host opens Quorum offline, and has a new meeting beside the on
   await meetings(sam, 'Upcoming').click();
   await minutes(sam, REVIEW).getByText('Written on the train').waitFor();
   await meetings(host, 'Upcoming').click();
+  // Her answer was about the first minutes. The later meetings have only inherited the mark, so she is asked once about them.
+  await leaveOpen(host);
   await showItem(host, REVIEW);
   await expect.poll(() => ticks(host)).toEqual(['book the hall', 'offer Ruth a rise', 'pay $5000']);
 });
