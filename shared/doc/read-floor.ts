@@ -1,11 +1,12 @@
 import type * as Y from 'yjs';
 import { type Attendance, readAttendance } from '../domain/attendance/attendance.ts';
 import { timesOfItem } from '../domain/attendance/room-words.ts';
+import { type Around, floorInside } from '../domain/closed/outside.ts';
 import type { Meeting } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
 import type { Instant } from '../domain/time.ts';
-import { type Floor, floorAt, lastMomentOf } from '../domain/voting/quorum.ts';
+import { type Floor, lastMomentOf } from '../domain/voting/quorum.ts';
 import { isVote, type MotionResult } from '../domain/voting/result.ts';
 import { lineAttrs, linesWithId } from '../text/crdt/lines.ts';
 import type { MotionNode } from '../text/rich-text.ts';
@@ -13,9 +14,10 @@ import type { Entity } from './schema.ts';
 import { allTexts, itemText } from './texts.ts';
 
 /** What a vote in `text` is taken under. */
-export function readFloor(doc: Y.Doc, meeting: Meeting, text: Y.XmlFragment): Floor {
+export function readFloor(doc: Y.Doc, meeting: Around, text: Y.XmlFragment): Floor {
   const attendance = readAttendance(meeting, deriveRun(meeting.run).stays);
-  return floorAt(meeting.meta, meeting.people, attendance, momentOfVote(doc, meeting, attendance, text));
+  const at = momentOfVote(doc, meeting, attendance, text);
+  return floorInside(meeting.meta, meeting.people, attendance, at, meeting.outside);
 }
 
 /** `null` for now. A vote that is written up after its item ended belongs to that end. */

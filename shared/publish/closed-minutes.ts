@@ -1,6 +1,7 @@
 // A closed session stores its words alone. Its minutes take the times, the attendance and the rules from the meeting around it.
 
 import { meets, readAttendance } from '../domain/attendance/attendance.ts';
+import { type Around, headcountWithout, type Outside, without } from '../domain/closed/outside.ts';
 import type { AttendanceId, EventId, ItemId, PersonId } from '../domain/ids.ts';
 import type { AttendanceSpan, Meeting, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
 import { findPerson } from '../domain/people/aliases.ts';
@@ -20,11 +21,11 @@ export function placeIn(open: Meeting): NonNullable<PublishOptions['partOf']> {
 
 /**
  * It lists the `participants`, except for a guest who came just for another item. Under voting rules it also lists all
- * voters, since the quorum and the votes count them. Nothing of another item is taken.
+ * voters, since the quorum and the votes count them, and one who left the room is absent for that time. Nothing of another item is taken.
  */
 export function closedMinutes(
   closed: MeetingRecord,
-  open: Meeting,
+  open: Around,
   participants: readonly PersonId[],
 ): MeetingRecord {
   const around = findItem(open.days, agendaItems(closed.days)[0]?.id ?? null);
@@ -42,9 +43,8 @@ export function closedMinutes(
     };
   };
   const own = agendaItems(closed.days).map(({ id }) => id);
-  const attendance = attendanceAt(own, open);
-  const isAmong = (spans: readonly AttendanceSpan[], id: PersonId): boolean =>
-    spans.some(({ person }) => person === id);
+  const attendance = attendanceAt(own, open, open.outside ?? []);
+  const gone = attendanceAt(own, open, []).filter(({ person }) => !isAmong(attendance, person));
   const wasThere = ({ id, guestOf }: Person): boolean =>
     isAmong(open.attendance, id)
       ? isAmong(attendance, id)
@@ -66,7 +66,10 @@ export function closedMinutes(
   return {
     ...closed,
     meta: {
-      ...meta,
+      ...headcountWithout(
+        meta,
+        open.people.filter(({ id }) => isAmong(gone, id)),
+      ),
       kind: 'closed',
       // The open meeting calls the item "Closed session", in its language.
       title: [meta.title, around.item.title].filter(Boolean).join(' – '),
@@ -84,18 +87,30 @@ export function closedMinutes(
   };
 }
 
+function isAmong(spans: readonly Pick<AttendanceSpan, 'person'>[], id: PersonId): boolean {
+  return spans.some(({ person }) => person === id);
+}
+
 /** Who was there during `items`. Only the whole run tells when a span without an end was over, such as a guest's or one of the day before. */
-function attendanceAt(items: readonly ItemId[], open: Meeting): readonly AttendanceSpan[] {
+function attendanceAt(
+  items: readonly ItemId[],
+  open: Meeting,
+  outside: readonly Outside[],
+): readonly AttendanceSpan[] {
   const { presences, items: times } = readAttendance(open, deriveRun(open.run).stays, 'all');
   const held = items.flatMap((id) => times.get(id) ?? []);
-  if (held.length === 0) return open.attendance;
+  if (held.length === 0) return open.attendance.filter(({ person }) => !isAmong(outside, person));
   return [...presences].flatMap(([person, all]) =>
     all.flatMap((presence) => {
-      const { from, to, left, note, spans, isImplied } = presence;
-      const met = held.find((each) => meets(each, presence));
-      if (!met) return [];
-      const seen = isImplied && { seenAt: Math.max(from, met.from) as Instant };
-      return { id: spans[0] as AttendanceId, person, from, to: left ? to : null, note, ...seen };
+      const { left, note, spans, isImplied } = presence;
+      const cuts = outside.filter((each) => each.person === person);
+      return without(presence, cuts).flatMap(({ from, to }, index) => {
+        const met = held.find((each) => meets(each, { from, to }));
+        if (!met) return [];
+        const id = `${spans[0]}${index > 0 ? `-${index}` : ''}` as AttendanceId;
+        const seen = isImplied && { seenAt: Math.max(from, met.from) as Instant };
+        return { id, person, from, to: left || to !== presence.to ? to : null, note, ...seen };
+      });
     }),
   );
 }

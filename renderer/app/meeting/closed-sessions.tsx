@@ -63,7 +63,7 @@ export function SessionScope(props: {
       <DraftHistoryContext value={open.undo}>
         <FilesProvider>
           <MeetingTickets>
-            <ClosedVoting around={around}>
+            <ClosedVoting around={around} outside={props.session.outside}>
               <CommentsProvider>{props.children}</CommentsProvider>
             </ClosedVoting>
           </MeetingTickets>

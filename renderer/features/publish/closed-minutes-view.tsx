@@ -43,7 +43,8 @@ export function ClosedMinutesView(props: ClosedMinutesProps): ReactNode {
   const series = useMemo(() => all && seriesOfMeeting(all, open.id, seriesId), [all, open.id, seriesId]);
   const [choices] = useChoices(meeting.meta.series, series);
   const complete = useCallback(
-    (stored: MeetingRecord) => closedMinutes(stored, meeting, session.participants),
+    (stored: MeetingRecord) =>
+      closedMinutes(stored, { ...meeting, outside: session.outside }, session.participants),
     [session, meeting],
   );
   const record = useMemo(() => complete(props.record), [complete, props.record]);

@@ -54,9 +54,13 @@ export function MeetingVoting({ children }: { readonly children: ReactNode }): R
   useEffect(() => {
     if (readOnly) return;
     const sessions = [...new Set(closed.values())].flatMap(ownSessions).filter(({ isPreview }) => !isPreview);
-    const parts = [{ doc, meeting, access }, ...sessions.map(({ open }) => open)];
+    const parts = [
+      { doc, meeting, access, outside: [] },
+      ...sessions.map(({ open, outside }) => ({ ...open, outside })),
+    ];
     const update = debounce(() => {
-      for (const part of parts) if (part.access.getState().kind === 'edit') updateVotes(part.doc, doc);
+      for (const part of parts)
+        if (part.access.getState().kind === 'edit') updateVotes(part.doc, doc, part.outside);
     }, UPDATE_DELAY);
     const off = createDisposer();
     for (const part of parts) {

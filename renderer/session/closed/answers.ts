@@ -9,7 +9,7 @@ import { foldName } from '../../../shared/domain/people/person-search.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { listMeetings } from '../library/read-library.ts';
-import type { Candidate, ClosedSessions, ClosingPreview, Outcome } from './closed-types.ts';
+import type { Candidate, ClosedSessions, ClosingChoices, ClosingPreview, Outcome } from './closed-types.ts';
 import type * as Commands from './commands.ts';
 import { type ClosedServices, inTurn, storedHolder } from './holder.ts';
 import type { Survey } from './survey.ts';
@@ -53,7 +53,7 @@ function storedClosed(services: ClosedServices, id: MeetingId): Answering {
     candidates: () => inStored(services, id, (code, state) => code.candidates(state)),
     preview: (item) => inStored(services, id, (code, state) => code.preview(state, item)),
     close: (item, ticked, how) =>
-      inStored(services, id, (code, state) => code.close(state, item, ticked, how?.erasesVersions === true)),
+      inStored(services, id, (code, state) => code.close(state, item, ticked, how)),
     leaveOpen: (item) => inStored(services, id, (code, state) => code.leaveOpen(state, item)),
   };
 }
@@ -120,16 +120,19 @@ export async function answer(
   services: ClosedServices,
   question: Question,
   ticked: readonly string[] | null,
-  how: { readonly erasesVersions?: boolean } = {},
+  how: ClosingChoices = {},
 ): Outcome {
   const listed = candidatesOf(question);
-  const isTicked = (own: Candidate): boolean => {
-    const shown = listed.find(({ id }) => id === own.id) ?? listed.find((each) => standsFor(each, own));
-    return ticked?.includes(shown?.id ?? '') === true;
-  };
+  const idsIn = (candidates: readonly Candidate[], chosen?: readonly string[] | null): readonly string[] =>
+    candidates.flatMap((own) => {
+      const shown = listed.find(({ id }) => id === own.id) ?? listed.find((each) => standsFor(each, own));
+      return chosen?.includes(shown?.id ?? '') ? own.id : [];
+    });
   for (const { closed, item, candidates, preview } of question.marked) {
-    const ids = candidates.filter(isTicked).map(({ id }) => id);
-    const result = await (ticked && !preview.refusal ? closed.close(item, ids, how) : closed.leaveOpen(item));
+    const [ids, left] = [idsIn(candidates, ticked), idsIn(candidates, how.left)];
+    const result = await (ticked && !preview.refusal
+      ? closed.close(item, ids, { ...how, left })
+      : closed.leaveOpen(item));
     // Closing a standing item in one meeting closes it in the meetings to come.
     if (!result.ok && (result.error !== 'closed-already' || question.marked.length === 1))
       return fail(result.error);

@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Result } from '../../../shared/base/result.ts';
+import type { Outside } from '../../../shared/domain/closed/outside.ts';
 import type { Words } from '../../../shared/domain/closed/words.ts';
 import type { ItemId, MeetingId, PersonId } from '../../../shared/domain/ids.ts';
 import type { MemberRole } from '../../../shared/invite/invite.ts';
@@ -17,6 +18,8 @@ export interface Candidate {
   readonly role: MemberRole | null;
   /** The user, who always reads what they close. */
   readonly isMe: boolean;
+  /** The meeting has voting rules, under which they may vote. */
+  readonly isVoter?: boolean;
   /** Why they are not ticked by default; `null` if they are. `unlisted`: they are no attendee. */
   readonly doubt: 'guest' | 'viewer' | 'doubled' | 'unlisted' | null;
 }
@@ -34,6 +37,10 @@ export interface ClosedSession<S> {
   readonly awaited: readonly Candidate[];
   /** The people who were ticked while it was held, whoever reads it today. */
   readonly participants: readonly PersonId[];
+  /** Who was out of the room while it was held. Empty without voting rules. */
+  readonly outside: readonly Outside[];
+  /** The ids of the candidates who leave the room for it today. */
+  readonly left: readonly string[];
 }
 
 export interface ClosedItem<S> {
@@ -107,6 +114,12 @@ export interface ClosingPreview {
   readonly hasCopies: boolean;
 }
 
+export interface ClosingChoices {
+  readonly erasesVersions?: boolean;
+  /** The ids of the unticked candidates who leave the room. */
+  readonly left?: readonly string[];
+}
+
 export type Outcome = Promise<Result<void, ClosedRefusal>>;
 
 export interface ClosedSessions<S> {
@@ -115,15 +128,18 @@ export interface ClosedSessions<S> {
   candidates(): Promise<readonly Candidate[]>;
   preview(item: ItemId): Promise<ClosingPreview>;
   /** Marks the item too. `ticked` are candidates' ids. Resolves when its words have moved and `store` shows it. */
-  close(item: ItemId, ticked: readonly string[], how?: { readonly erasesVersions?: boolean }): Outcome;
+  close(item: ItemId, ticked: readonly string[], how?: ClosingChoices): Outcome;
   /** Marks the item, and records that everybody in the meeting may read it. */
   leaveOpen(item: ItemId): Outcome;
   /** Gives this meeting its own session of a standing item. */
   start(item: ItemId): Outcome;
   /** Adds readers, who get all that the session has. With `series`, they also read the item's future sessions. */
   add(session: MeetingId, ids: readonly string[], scope?: 'meeting' | 'series'): Outcome;
-  /** Removes readers, here and in a standing item's future sessions. They keep what they have, and get nothing more. */
-  remove(session: MeetingId, ids: readonly string[]): Outcome;
+  /**
+   * Removes readers, here and in a standing item's future sessions. They keep what they have, and get nothing more.
+   * Those in `left` leave the room and the others stay in it, which can be said of somebody who is no reader too.
+   */
+  remove(session: MeetingId, ids: readonly string[], left?: readonly string[]): Outcome;
   /** Moves its words back into this meeting, for everybody in it. The item stays marked. */
   reopen(item: ItemId): Outcome;
   /** Moves late words into their item. */

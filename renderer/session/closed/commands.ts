@@ -14,6 +14,7 @@ import {
   type Session,
   sessionId,
   twinsOf,
+  withLeft,
   withSeats,
 } from '../../../shared/domain/closed/entries.ts';
 import { hasWords } from '../../../shared/domain/closed/words.ts';
@@ -21,12 +22,13 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
+import { mayVote } from '../../../shared/domain/voting/quorum.ts';
 import { isPast } from '../library/gate.ts';
 import { isLocked } from '../library/lock.ts';
 import { readRegisters } from '../library/read-library.ts';
 import { todayIn } from '../series/series-services.ts';
 import { candidatesIn } from './candidates.ts';
-import type { Candidate, ClosedRefusal, ClosingPreview, Outcome } from './closed-types.ts';
+import type { Candidate, ClosedRefusal, ClosingChoices, ClosingPreview, Outcome } from './closed-types.ts';
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { addLateWords, findLateWords } from './late-words.ts';
 import { copyFiles } from './move.ts';
@@ -42,7 +44,12 @@ export async function candidates({
   circle,
 }: Survey): Promise<readonly Candidate[]> {
   const series = seriesOfMeeting(await readRegisters(services.library), holder.id, meeting.meta.seriesId);
-  return holder.read((doc) => candidatesIn(doc, meeting.people, circle, series));
+  const { voting } = meeting.meta;
+  const voters = meeting.people.flatMap((person) => (voting && mayVote(person, voting) ? person.id : []));
+  const found = await holder.read((doc) => candidatesIn(doc, meeting.people, circle, series));
+  return found.map((each) =>
+    each.person && voters.includes(each.person) ? { ...each, isVoter: true } : each,
+  );
 }
 
 /** The series document, if the item is a standing one and the user may change it there. */
@@ -120,7 +127,7 @@ export async function close(
   state: Survey,
   item: ItemId,
   ticked: readonly string[],
-  erasesVersions: boolean,
+  { erasesVersions = false, left = [] }: ClosingChoices = {},
 ): Outcome {
   const { services, holder, keys, meeting } = state;
   const { refusal, versions } = await preview(state, item);
@@ -128,7 +135,8 @@ export async function close(
   const [signer] = keys;
   const name = { open: holder.id, item, parent: null, origin: `${signer.id} ${services.newId()}` };
   const since = todayIn(services, meeting.meta.timeZone);
-  const seats = withSeats([], await seatsFor(state, [signer.id, ...ticked]), true);
+  const readers = withSeats([], await seatsFor(state, [signer.id, ...ticked]), true);
+  const seats = withLeft(readers, await seatsFor(state, left), true);
   await addEntry(state, signer, { ...name, session: sessionId(name), at: services.now(), since }, { seats });
   return finish(state);
 }
@@ -158,7 +166,11 @@ export async function changeReaders(
   state: Survey,
   id: MeetingId,
   ids: readonly string[],
-  { isIn, inSeries }: Readonly<Record<'isIn' | 'inSeries', boolean>>,
+  {
+    isIn,
+    inSeries,
+    left = [],
+  }: Readonly<Record<'isIn' | 'inSeries', boolean>> & Pick<ClosingChoices, 'left'>,
 ): Outcome {
   const standing = state.closings.flatMap((each) => each.standing);
   const session = [...state.sessions, ...standing].find((each) => each.session === id && !each.isReopened);
@@ -175,7 +187,10 @@ export async function changeReaders(
       isIn
         ? people.some(({ role, person }) => role && person === seat)
         : ids.includes(seat) || people.some(({ person }) => person === seat);
-    const seats = withSeats(withSeats(each.seats, each.seats.filter(isOut), false), isIn ? people : [], true);
+    const earlier = each.seats.filter(isOut);
+    const changed = withSeats(withSeats(each.seats, earlier, false), isIn ? people : [], true);
+    const leaving = people.filter((person) => left.includes(person.id));
+    const seats = withLeft(withLeft(changed, earlier, false), leaving, true);
     if (signer) await addEntry(where, signer, each, { seats });
   };
   const isPreview = session.open !== state.holder.id;

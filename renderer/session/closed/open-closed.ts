@@ -122,7 +122,8 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       ...{ id: session.session, isPreview: session.open !== id, readers },
       open: (isMine(session) && opened.get(session.session)) || null,
       awaited: awaited.filter((each) => !readers.includes(each)),
-      participants: participantsOf(doc, meeting.getState(), session, covered, services.ownZone),
+      left: session.seats.flatMap((seat) => (seat.hasLeft ? asCandidate(seat).id : [])),
+      ...participantsOf(doc, meeting.getState(), session, covered, services.ownZone),
     };
   }
 
@@ -302,16 +303,17 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       store,
       candidates: () => run((code, state) => code.candidates(state)),
       preview: (item) => run((code, state) => code.preview(state, item)),
-      close: (item, ticked, how) =>
-        command((code, state) => code.close(state, item, ticked, how?.erasesVersions === true)),
+      close: (item, ticked, how) => command((code, state) => code.close(state, item, ticked, how)),
       leaveOpen: (item) => command((code, state) => code.leaveOpen(state, item)),
       start: (item) => command((code) => code.start(services, holder, item)),
       add: (session, ids, scope) =>
         command((code, state) =>
           code.changeReaders(state, session, ids, { isIn: true, inSeries: scope === 'series' }),
         ),
-      remove: (session, ids) =>
-        command((code, state) => code.changeReaders(state, session, ids, { isIn: false, inSeries: true })),
+      remove: (session, ids, left = []) =>
+        command((code, state) =>
+          code.changeReaders(state, session, ids, { isIn: false, inSeries: true, left }),
+        ),
       reopen: (item) => command((code) => code.reopen(services, holder, item)),
       addLate: (words) => command((code, state) => code.addLateWords(state, words)),
       dismiss: (item) => {

@@ -1,11 +1,12 @@
 import type * as Y from 'yjs';
 import { readAttendance } from '../../domain/attendance/attendance.ts';
+import { type Around, floorInside, type Outside } from '../../domain/closed/outside.ts';
 import type { DecisionId } from '../../domain/ids.ts';
 import type { Meeting } from '../../domain/meeting.ts';
 import { idsOf } from '../../domain/people/aliases.ts';
 import { deriveRun } from '../../domain/run/run-state.ts';
 import { type Instant, MINUTE } from '../../domain/time.ts';
-import { floorAt, numberKnown } from '../../domain/voting/quorum.ts';
+import { numberKnown } from '../../domain/voting/quorum.ts';
 import { withNumbers } from '../../domain/voting/record-vote.ts';
 import { type Conditions, isVote, type MotionResult } from '../../domain/voting/result.ts';
 import type { Headcount, VotingRules } from '../../domain/voting/rules.ts';
@@ -52,10 +53,10 @@ export function noteVote(doc: Y.Doc, motion: DecisionId, now: Instant, around = 
  * Gives each vote what is known by now about its moment, whoever gave that and whenever. It is nobody's edit.
  * A closed session has no attendance or times, so its votes are counted only with the open meeting `around` it.
  */
-export function updateVotes(doc: Y.Doc, around = doc): void {
+export function updateVotes(doc: Y.Doc, around = doc, outside: readonly Outside[] = []): void {
   const { voting, kind } = readMeta(around);
   if (!voting || kind === 'closed') return;
-  const meeting = readMeeting(around);
+  const meeting = { ...readMeeting(around), outside };
   doc.transact(() => {
     for (const vote of readVotes(doc)) {
       const noted = readVoteNote(doc, vote.ref.id) ?? readVoteNote(around, vote.ref.id);
@@ -128,7 +129,7 @@ function newNote(doc: Y.Doc, meeting: Meeting, { ref }: StoredVote, now: Instant
   return { at, voting, membersPresent, proxies, listed: meeting.people.map(({ id }) => id), late: {} };
 }
 
-function conditionsOf(meeting: Meeting, note: VoteNote): Conditions {
+function conditionsOf(meeting: Around, note: VoteNote): Conditions {
   const attendance = attendanceOf(meeting);
   const { sittings, presences } = attendance;
   const people = meeting.people.filter(
@@ -140,18 +141,18 @@ function conditionsOf(meeting: Meeting, note: VoteNote): Conditions {
   // A meeting that is started or ticked off after its vote was typed is being written up.
   const isTickedSince = ![...presences.values()].flat().some(({ from }) => from <= note.at);
   const at = sittings[0] ? (Math.max(note.at, sittings[0].from) as Instant) : isTickedSince ? null : note.at;
-  return floorAt(note, people, attendance, at).conditions;
+  return floorInside(note, people, attendance, at, meeting.outside).conditions;
 }
 
 /** Not if the numbers give fewer than the vote is known to have had: then people have left since. */
-function isWaitingFor(numbers: Headcount, meeting: Meeting, { result }: StoredVote, note: VoteNote): boolean {
+function isWaitingFor(numbers: Headcount, meeting: Around, { result }: StoredVote, note: VoteNote): boolean {
   if (result.atLeast === undefined) return false;
   const known = numberKnown({ conditions: conditionsOf(meeting, { ...note, ...numbers }) }) ?? 0;
   return known >= result.atLeast || quorumAtVote(result)?.verdict === 'unchecked';
 }
 
 /** Writing settles a dispute, so a disputed motion waits, unless its versions differ only in their numbers present. */
-function recount(doc: Y.Doc, meeting: Meeting, { entity, ref, result }: StoredVote, note: VoteNote): void {
+function recount(doc: Y.Doc, meeting: Around, { entity, ref, result }: StoredVote, note: VoteNote): void {
   const [head] = ref.line.segments;
   if (isRemoved(entity) || !head) return;
   writeVoteNote(doc, ref.id, note);

@@ -28,6 +28,8 @@ const SEAT = v.object({
   role: v.nullable(v.picklist(['edit', 'view'])),
   /** How often they were added or removed, so it is odd while they belong. The highest counts. */
   changes: COUNT,
+  /** Somebody who does not belong leaves the room for the session. Without it, the meeting's attendance counts them. */
+  hasLeft: v.optional(v.literal(true)),
 });
 
 const ENTRY = v.object({
@@ -92,7 +94,8 @@ export function belongs({ changes }: Seat): boolean {
 
 export function mergeSeats(all: readonly Seat[]): readonly Seat[] {
   const seats = new Map<string, Seat>();
-  for (const seat of all) if (seat.changes > (seats.get(seat.id)?.changes ?? 0)) seats.set(seat.id, seat);
+  const rank = (seat?: Seat): number => (seat ? seat.changes + (seat.hasLeft ? 0.5 : 0) : 0);
+  for (const seat of all) if (rank(seat) > rank(seats.get(seat.id))) seats.set(seat.id, seat);
   return [...seats.values()];
 }
 
@@ -110,19 +113,30 @@ export function withSeats(
   return mergeSeats([...seats, ...changed]);
 }
 
-/** Whoever belonged at `from`, or was added until `to`. The first entry counts even if it was signed later. */
-export function seatsDuring(
-  { entries }: Pick<Session, 'entries'>,
-  from: number,
-  to: number,
+/** The seats with a record of whether these people leave the room. It does not change who belongs. */
+export function withLeft(
+  seats: readonly Seat[],
+  people: readonly Omit<Seat, 'changes'>[],
+  hasLeft: boolean,
 ): readonly Seat[] {
-  const seatsAt = (time: number): readonly Seat[] =>
-    mergeSeats(
-      entries.flatMap(({ generation, signedAt, seats }) =>
-        generation === 0 || signedAt <= time ? seats : [],
-      ),
-    );
-  return mergeSeats([...seatsAt(from), ...seatsAt(to)].filter(belongs));
+  const changed = people.flatMap(({ id, user, name, role }): Seat | [] => {
+    const known = seats.find((seat) => seat.id === id);
+    if ((known && belongs(known)) || Boolean(known?.hasLeft) === hasLeft) return [];
+    return { id, user, name, role, changes: (known?.changes ?? 0) + 2, ...(hasLeft && { hasLeft }) };
+  });
+  return mergeSeats([...seats, ...changed]);
+}
+
+/** The first entry counts even if it was signed later. */
+export function seatsAt({ entries }: Pick<Session, 'entries'>, time: number): readonly Seat[] {
+  return mergeSeats(
+    entries.flatMap(({ generation, signedAt, seats }) => (generation === 0 || signedAt <= time ? seats : [])),
+  );
+}
+
+/** Whoever belonged at `from`, or was added until `to`. */
+export function seatsDuring(session: Pick<Session, 'entries'>, from: number, to: number): readonly Seat[] {
+  return mergeSeats([...seatsAt(session, from), ...seatsAt(session, to)].filter(belongs));
 }
 
 export function readersAmong(seats: readonly Seat[]): readonly Seat[] {

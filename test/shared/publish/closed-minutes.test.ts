@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
 import { appendBlocks } from '../../../shared/doc/commands/append-action.ts';
@@ -7,10 +7,11 @@ import { noteVote, updateVotes } from '../../../shared/doc/commands/voting.ts';
 import { readFloor, readVotes } from '../../../shared/doc/read-floor.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
-import type { AttendanceId, ItemId } from '../../../shared/domain/ids.ts';
+import type { Around } from '../../../shared/domain/closed/outside.ts';
+import type { AttendanceId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { AttendanceSpan, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
-import type { TimeZone } from '../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { changeResult } from '../../../shared/domain/voting/record-vote.ts';
 import { USUAL_RULES } from '../../../shared/domain/voting/rules.ts';
 import { closedMinutes, placeIn } from '../../../shared/publish/closed-minutes.ts';
@@ -233,3 +234,52 @@ test.each(['in the session', 'before the item was closed'])(
     expect(counted()).toEqual([2]);
   },
 );
+
+describe('a voter who leaves the room for a closed session', () => {
+  const voters = people.map((each) => ({ ...each, kind: 'attendee' as const }));
+  const meeting = withMeta(
+    { ...open, people: voters, attendance: withSpan('s', { to: null }) },
+    { voting: USUAL_RULES },
+  );
+  const leaving = (from: Instant, around = meeting) => ({
+    ...around,
+    outside: [{ person: 'z' as PersonId, from, to: null }],
+  });
+  const floorIn = (around: Around) => {
+    const session = new Y.Doc();
+    writeRecord(session, closed);
+    return readFloor(session, around, present(itemText(session, PAY, 'minutes')));
+  };
+
+  test('is absent from its minutes, its quorum and its roll call', async () => {
+    expect(await printed(meeting)).toContain('4 of 4');
+    const text = await printed(leaving(0 as Instant));
+    expect(text).toMatch(/Absent.*Zeno/);
+    expect(text).toContain('3 of 4');
+    const { voters, conditions } = floorIn(leaving(0 as Instant));
+    expect([voters.map(({ name }) => name), conditions.present]).toEqual([['Nora', 'Sam', 'Lena'], 3]);
+  });
+
+  test('is present until then, if the session had begun', async () => {
+    expect(await printed(leaving(time('09:45')))).toMatch(/Zeno \(until 09:45\)/);
+    expect(floorIn(leaving(time('09:45'))).conditions.present).toBe(3);
+  });
+
+  test('is taken off a number of members that was entered for the whole meeting', async () => {
+    const counted = withMeta(meeting, { voting: { ...USUAL_RULES, members: 9 }, membersPresent: 7 });
+    expect(await printed(leaving(0 as Instant, counted))).toContain('6 of 9');
+    expect(floorIn(leaving(0 as Instant, counted)).conditions.present).toBe(6);
+  });
+
+  test('is taken out of a vote that was recorded on a device which had not heard of it', () => {
+    const [around, session] = [new Y.Doc(), new Y.Doc()];
+    writeRecord(around, meeting);
+    writeRecord(session, withMeta(closed, { voting: USUAL_RULES, kind: 'closed' }));
+    const count = { yes: 3, no: 0, abstain: 0 };
+    const result = changeResult(null, { count }, floorIn(meeting).conditions, 'A rise');
+    appendBlocks(session, PAY, [motion('m', 'A rise', { result })]);
+    noteVote(session, 'm' as never, time('11:00'), around);
+    updateVotes(session, around, leaving(0 as Instant).outside);
+    expect([result?.present, readVotes(session)[0]?.result.present]).toEqual([4, 3]);
+  });
+});

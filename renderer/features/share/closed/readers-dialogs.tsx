@@ -10,7 +10,7 @@ import { ownSessions, useClosedItem } from '../../../session/meeting/closed/use-
 import type { ReadersAsk } from '../../../session/meeting/closed/use-mark-commands.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ConfirmDialog } from '../../../ui/overlays/confirm-dialog.tsx';
-import { ReaderTicks } from './reader-ticks.tsx';
+import { ReaderTicks, type Ticks } from './reader-ticks.tsx';
 import { readerList } from './reader-words.ts';
 import { ReadersQuestion } from './readers-question.tsx';
 import { useLoaded } from './use-loaded.ts';
@@ -47,7 +47,9 @@ function ChangeReaders({ item, onClose }: DialogProps): ReactNode {
   const current = useClosedItem(item);
   const [session] = ownSessions(current);
   const [before] = useState(() => (session ? [...session.readers, ...session.awaited] : []));
-  const [ticked, setTicked] = useState<readonly string[]>(() => before.map(({ id }) => id));
+  const [first] = useState<Ticks>(() => ({ ticked: before.map(({ id }) => id), left: session?.left ?? [] }));
+  const [ticks, setTicks] = useState(first);
+  const { ticked, left } = ticks;
   const members = useLoaded(() => closed.candidates(), onClose);
   const typeAhead = useTypeAhead();
   if (!members) return null;
@@ -56,23 +58,26 @@ function ChangeReaders({ item, onClose }: DialogProps): ReactNode {
   const candidates = [...members, ...before.filter((reader) => !isIn(members, reader))];
   const added = candidates.filter((each) => ticked.includes(each.id) && !isIn(before, each));
   const removed = before.filter(({ id }) => !ticked.includes(id));
+  const hasMoved = ({ id, isVoter }: Candidate): boolean =>
+    isVoter === true && !ticked.includes(id) && left.includes(id) !== first.left.includes(id);
+  const outsiders = [...removed, ...members.filter((each) => hasMoved(each) && !isIn(removed, each))];
   const idsOf = (list: readonly Candidate[]): readonly string[] => list.map(({ id }) => id);
   const save = async (): Promise<void> => {
     if (!session) return;
     // A removal moves the session to a new room, under a new id.
     if (added.length > 0)
       await orThrow(closed.add(session.id, idsOf(added), current?.isStanding ? 'series' : 'meeting'));
-    if (removed.length > 0) await orThrow(closed.remove(session.id, idsOf(removed)));
+    if (outsiders.length > 0) await orThrow(closed.remove(session.id, idsOf(outsiders), left));
   };
   return (
     <ConfirmDialog
       title={t('closed.change.title')}
       act={t('common.save')}
-      isDisabled={!session || added.length + removed.length === 0}
+      isDisabled={!session || added.length + outsiders.length === 0}
       run={() => typeAhead(save()).then(onClose)}
       onClose={onClose}
     >
-      <ReaderTicks candidates={candidates} ticked={ticked} onChange={setTicked} />
+      <ReaderTicks candidates={candidates} ticks={ticks} onChange={setTicks} />
       <p role="status">
         {added.length > 0 && t('closed.change.added', { names: readerList(added), count: added.length })}{' '}
         {removed.length > 0 &&

@@ -9,7 +9,7 @@ import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { RadioGroup } from '../../../ui/controls/radio-group.tsx';
 import { ConfirmDialog } from '../../../ui/overlays/confirm-dialog.tsx';
 import styles from './closed.module.css';
-import { ReaderTicks } from './reader-ticks.tsx';
+import { ReaderTicks, type Ticks } from './reader-ticks.tsx';
 import { readerList } from './reader-words.ts';
 
 const titlesOf = (marked: readonly Marked[]): readonly string[] => [
@@ -32,9 +32,11 @@ export function ReadersQuestion(props: {
   const previews = marked.flatMap(({ preview }) => (preview.refusal ? [] : preview));
   const refused = marked.filter(({ preview }) => preview.refusal);
   const [who, setWho] = useState<'ticked' | 'everybody' | null>(previews.length > 0 ? 'ticked' : null);
-  const [ticked, setTicked] = useState<readonly string[]>(() =>
-    candidates.filter(({ doubt, isMe }) => isMe || doubt === null).map(({ id }) => id),
-  );
+  const [ticks, setTicks] = useState<Ticks>(() => ({
+    ticked: candidates.filter(({ doubt, isMe }) => isMe || doubt === null).map(({ id }) => id),
+    left: [],
+  }));
+  const { ticked, left } = ticks;
   const [erasesVersions, setErasesVersions] = useState(false);
   const [leavesRefused, setLeavesRefused] = useState(false);
   const closes = who === 'ticked';
@@ -61,7 +63,7 @@ export function ReadersQuestion(props: {
       isDisabled={who === null || (closes && lacksConsent)}
       onClose={props.onClose}
       run={async () => {
-        const work = orThrow(answer(services, question, closes ? ticked : null, { erasesVersions }));
+        const work = orThrow(answer(services, question, closes ? ticked : null, { erasesVersions, left }));
         await (props.onAnswer?.(work) ?? work);
         props.onDone();
       }}
@@ -79,7 +81,7 @@ export function ReadersQuestion(props: {
         />
         {closes && (
           <>
-            <ReaderTicks candidates={candidates} ticked={ticked} onChange={setTicked} />
+            <ReaderTicks candidates={candidates} ticks={ticks} onChange={setTicks} />
             <p>{t('closed.ask.othersSee')}</p>
             {effects.length > 0 && <p role="status">{effects.join(' ')}</p>}
             {versions > 0 && (

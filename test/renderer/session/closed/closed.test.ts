@@ -22,6 +22,7 @@ import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
 import { newId, present, type } from '../../../shared/doc/peers.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
 import { startInternetTeam } from '../access/desktops.ts';
@@ -166,6 +167,46 @@ test('adding or removing a reader after a closed session was held does not chang
     ['Ana Cy'],
     ['ana', 'ben'],
   ]);
+});
+
+const underRules = () => ({ ...boardRecord(), meta: { ...boardRecord().meta, voting: USUAL_RULES } });
+const outsideOf = (open: Parameters<typeof stateOf>[0]) =>
+  stateOf(open)?.sessions[0]?.outside.map(({ person, from, to }) => [person, from > 0, to !== null]);
+
+test('every reader learns who leaves the room for a closed session, and who comes back or stays', async () => {
+  const { id, open, others } = await startBoard(['Ben', 'Cy'], underRules());
+  const cy = await idsOf(open, 'Cy');
+  await done(open.closed.close(PAY, await idsOf(open, 'Ben'), { left: cy }));
+  const his = await others[0].open(id);
+  await eventually(() => outsideOf(his)).toEqual([['cy', false, false]]);
+  const session = present(stateOf(open)?.sessions[0]).id;
+  await done(open.closed.remove(session, cy, []));
+  await eventually(() => [outsideOf(his), readersOf(his)]).toEqual([[], ['Ana Ben']]);
+  await done(open.closed.remove(session, cy, cy));
+  expect(stateOf(open)?.sessions[0]?.left).toEqual(cy);
+  await done(open.closed.add(session, cy));
+  await eventually(() => [outsideOf(his), readersOf(his)]).toEqual([[], ['Ana Ben Cy']]);
+});
+
+test('a voter is outside a closed session only from when he was sent out, and never after it ended', async () => {
+  const { ana, open } = await startBoard(['Ben', 'Cy'], underRules());
+  const [ben, cy] = [await idsOf(open, 'Ben'), await idsOf(open, 'Cy')];
+  const { id } = await closeFor(open, ['Ben', 'Cy']);
+  runOf(open.doc).push([{ id: newId(), at: ana.services.now(), by: 'Ana', type: 'start', item: PAY }]);
+  await done(open.closed.remove(id, ben, ben));
+  runOf(open.doc).push([{ id: newId(), at: ana.services.now(), by: 'Ana', type: 'end', from: PAY }]);
+  await done(open.closed.remove(id, cy, cy));
+  expect(outsideOf(open)).toEqual([['ben', true, false]]);
+});
+
+test('closing an item after it was held in the open takes nobody out of its attendance', async () => {
+  const { ana, open } = await startBoard(['Ben'], underRules());
+  runOf(open.doc).push([
+    { id: newId(), at: ana.services.now(), by: 'Ana', type: 'start', item: PAY },
+    { id: newId(), at: ana.services.now(), by: 'Ana', type: 'end', from: PAY },
+  ]);
+  await done(open.closed.close(PAY, [], { left: await idsOf(open, 'Ben') }));
+  expect(outsideOf(open)).toEqual([]);
 });
 
 test('what a colleague types while the item closes follows its earlier words', async () => {
