@@ -75,6 +75,7 @@ test('imports a scan that has a comment, and attaches it without the comment', a
   await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
   const download = page.waitForEvent('download');
   await button('Imported original').click();
+  await button('Save as…').click();
   const kept = await PDFDocument.load(await readFile(await (await download).path()));
   const plain = Buffer.from(await kept.save({ useObjectStreams: false })).toString('latin1');
   expect(plain).toContain('7 7 77 77 re f');

@@ -221,11 +221,12 @@ test('the series page keeps topics and dates, and tasks outlive their meeting', 
   await page.keyboard.type('\n\na: Book the boat');
   await button('Meeting options').click();
   await page.getByRole('menuitem', { name: 'Delete', exact: true }).click();
+  // The lunch is done, but the next meeting's review lists it.
   await page
     .getByRole('alertdialog')
-    .getByText(/^It has 1 action item that is open/)
+    .getByText(/^It has 2 action items that are open/)
     .waitFor();
-  await button('Move action item and delete').click();
+  await button('Move action items and delete').click();
   await page.getByText('Deleted Summer days').first().waitFor();
 
   await page.keyboard.press('ControlOrMeta+k');
