@@ -69,7 +69,7 @@ test('a late modal dialog stays closed until it is asked for again', async () =>
 });
 
 test('a late find bar leaves the focus until it is asked for again', async () => {
-  const deliver = await openWithout('find-bar');
+  const deliver = await openWithout('run-find-bar');
   await minutesOf(page).click();
   await page.keyboard.press(shortcut('find'));
   await appendToMinutes(page, ' Before the bar');
@@ -82,7 +82,7 @@ test('a late find bar leaves the focus until it is asked for again', async () =>
 });
 
 test.each([
-  ['the find bar', 'find-bar', 'find'],
+  ['the find bar', 'run-find-bar', 'find'],
   ['the palette', 'command-palette', 'palette'],
   ['a comment', 'text-comments', 'comment'],
 ] as const)('keys that follow the shortcut for %s wait for its field', async (_, chunk, keys) => {
@@ -105,7 +105,7 @@ test.each([
 });
 
 test.each([
-  ['the find bar', 'find-bar', 'find'],
+  ['the find bar', 'run-find-bar', 'find'],
   ['the palette', 'command-palette', 'palette'],
   ['a comment', 'text-comments', 'comment'],
 ] as const)('Escape gives up waiting for %s, and typing goes on', async (_, chunk, keys) => {
@@ -122,7 +122,7 @@ test.each([
 });
 
 test.each([
-  ['the find bar', 'find-bar', 'find'],
+  ['the find bar', 'run-find-bar', 'find'],
   ['the palette', 'command-palette', 'palette'],
   ['a comment', 'text-comments', 'comment'],
 ] as const)('a composition waits for %s, and leaves the selected words alone', async (_, chunk, keys) => {
