@@ -24,7 +24,7 @@ const CHANGES = {
   quorumToEnd: 7,
   /** A skipped item is "Not discussed", and the wait for it is no part of the next item in the table of times or in attendance. */
   skippedItems: 8,
-  /** Without a roll call, whoever is not known to have come is "Invited". */
+  /** Without a roll call, whoever is not known to have come is "Invited". With one, an unticked guest is not taken to have come. */
   invited: 8,
   /** The total in the table of times is the time that was spent, not the sum of rows that were each rounded alone. */
   exactTotal: 8,

@@ -118,8 +118,9 @@ export function createContext(copy: Copy): Context {
     const address = copy.options.images?.get(id);
     return address?.startsWith('data:image/') ? address : undefined;
   };
-  const areGuestsTicked =
-    !isOld && record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id));
+  const isGuestInDoubt =
+    (hasRoll && !predates('invited', copy)) ||
+    (!isOld && record.people.some(({ id, kind }) => kind === 'guest' && attendance.presences.has(id)));
   return {
     ...copy,
     title: record.meta.title.trim() || t('untitledMeeting'),
@@ -151,7 +152,7 @@ export function createContext(copy: Copy): Context {
     },
     attendanceOf: (person) => {
       if (isAwaited(person))
-        return areGuestsTicked ? { came: true, missed: true, words: copy.t('notRecorded') } : null;
+        return isGuestInDoubt ? { came: true, missed: true, words: copy.t('notRecorded') } : null;
       if (sittings.every(({ attended }) => !attended?.has(person.id))) return null;
       const own = daysOf(
         person,

@@ -94,3 +94,7 @@ test.each([
   const { record } = await importDocument(name, await exportedText(format, PLANNED));
   expect(await lists(record)).toEqual(['Invited: Mia, Ravi']);
 });
+
+test('after a roll call, a guest who was not ticked is not printed as having come', async () => {
+  expect(await exportedText('readable', RECORD)).toContain('Gia (attendance not recorded)');
+});
