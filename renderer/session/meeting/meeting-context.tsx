@@ -59,8 +59,10 @@ export const isApproved = ({ publications }: Meeting): boolean =>
 
 /** For what the minutes say: read-only, or approved and not being amended. Tasks and comments go on. */
 export function useLocked(): boolean {
-  const [readOnly, approved] = [useReadOnly(), useMeeting(isApproved)];
-  const isAmending = useStore(useOpenMeeting().amending);
+  const { meeting, around, amending } = useOpenMeeting();
+  // A closed session is approved with the meeting around it.
+  const [readOnly, approved] = [useReadOnly(), useStore(around?.meeting ?? meeting, isApproved)];
+  const isAmending = useStore(amending);
   return readOnly || (approved && !isAmending);
 }
 

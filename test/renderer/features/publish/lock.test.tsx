@@ -5,12 +5,13 @@ import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type * as Y from 'yjs';
+import { createStore } from 'zustand/vanilla';
 import { useFileActs } from '../../../../renderer/features/attachments/use-file-acts.ts';
 import { CommentsDialog } from '../../../../renderer/features/comments/comments-dialog.tsx';
 import { useTimersAnswered } from '../../../../renderer/features/timer/use-timers-answered.ts';
 import { editOpen, editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import type { Act } from '../../../../renderer/session/library/lock.ts';
-import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
+import { MeetingProvider, useLocked } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
 import type { Room } from '../../../../renderer/session/sync-types.ts';
@@ -96,6 +97,21 @@ function Answers(): null {
   useTimersAnswered();
   return null;
 }
+
+const State = () => (useLocked() ? 'It is locked' : 'It takes words');
+
+test('a closed session is locked and amended with the approved meeting around it', async () => {
+  const { open, show } = await approved();
+  const meeting = createStore(() => ({ ...open.meeting.getState(), publications: [] }));
+  show(
+    <MeetingProvider open={{ ...open, meeting, around: open } as OpenMeeting}>
+      <State />
+    </MeetingProvider>,
+  );
+  await says(/It is locked/);
+  open.amending.setState(true, true);
+  await says(/It takes words/);
+});
 
 const CHART = { id: 'chart', name: 'chart.png' } as Attachment;
 
