@@ -3,6 +3,7 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { type Opened, readQuestion } from '../../../session/closed/answers.ts';
 import type { PendingQuestion } from '../../../session/closed/ask-first.ts';
 import { useServices } from '../../../session/services.tsx';
+import { useLateFocusGuard } from '../../../ui/late-focus.ts';
 import { ReadersQuestion } from './readers-question.tsx';
 import { useLoaded } from './use-loaded.ts';
 
@@ -11,11 +12,14 @@ export function Unanswered(props: {
   readonly meetings: () => Promise<readonly MeetingId[]>;
   readonly open: Opened | null;
   readonly onClose: () => void;
+  /** The user has gone on with something else while the question was being read. */
+  readonly onMovedOn?: () => void;
   readonly children: ReactNode;
 }): ReactNode {
   const { open, onClose } = props;
   const services = useServices();
   const question = useLoaded(async () => readQuestion(services, await props.meetings(), open), onClose);
+  useLateFocusGuard(question === null, props.onMovedOn);
   const [isAnswered, setAnswered] = useState(false);
   if (!question) return null;
   if (isAnswered || question.marked.length === 0) return props.children;

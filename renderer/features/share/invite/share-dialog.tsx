@@ -43,7 +43,7 @@ export function ShareDialog(props: ShareDialogProps): ReactNode {
   const [services, open] = [useServices(), useOpenMeeting()];
   const meetings = async () => (await linkedMeetings(services, open.id)).all;
   return (
-    <Unanswered meetings={meetings} open={open} onClose={props.onClose}>
+    <Unanswered meetings={meetings} open={open} onClose={props.onClose} onMovedOn={props.onClose}>
       <Sharing {...props} />
     </Unanswered>
   );
