@@ -1,7 +1,7 @@
 // A closed session stores its words alone. Its minutes take the times, the attendance and the rules from the meeting around it.
 
 import { meets, readAttendance } from '../domain/attendance/attendance.ts';
-import { type Around, headcountWithout, type Outside, without } from '../domain/closed/outside.ts';
+import { type Around, attendanceInside, headcountWithout, type Outside } from '../domain/closed/outside.ts';
 import type { AttendanceId, EventId, ItemId, PersonId } from '../domain/ids.ts';
 import type { AttendanceSpan, Meeting, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
 import { findPerson } from '../domain/people/aliases.ts';
@@ -97,20 +97,19 @@ function attendanceAt(
   open: Meeting,
   outside: readonly Outside[],
 ): readonly AttendanceSpan[] {
-  const { presences, items: times } = readAttendance(open, deriveRun(open.run).stays, 'all');
+  const { presences, items: times } = attendanceInside(
+    readAttendance(open, deriveRun(open.run).stays, 'all'),
+    outside,
+  );
   const held = items.flatMap((id) => times.get(id) ?? []);
   if (held.length === 0) return open.attendance.filter(({ person }) => !isAmong(outside, person));
   return [...presences].flatMap(([person, all]) =>
     all.flatMap((presence) => {
-      const { left, note, spans, isImplied } = presence;
-      const cuts = outside.filter((each) => each.person === person);
-      return without(presence, cuts).flatMap(({ from, to }, index) => {
-        const met = held.find((each) => meets(each, { from, to }));
-        if (!met) return [];
-        const id = `${spans[0]}${index > 0 ? `-${index}` : ''}` as AttendanceId;
-        const seen = isImplied && { seenAt: Math.max(from, met.from) as Instant };
-        return { id, person, from, to: left || to !== presence.to ? to : null, note, ...seen };
-      });
+      const { from, to, left, note, spans, isImplied } = presence;
+      const met = held.find((each) => meets(each, presence));
+      if (!met) return [];
+      const seen = isImplied && { seenAt: Math.max(from, met.from) as Instant };
+      return { id: spans[0] as AttendanceId, person, from, to: left ? to : null, note, ...seen };
     }),
   );
 }

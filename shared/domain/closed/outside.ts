@@ -1,7 +1,7 @@
 // Voting members who leave the room for a closed session. They attend the meeting around it, but do not count in the session.
 
-import type { Attendance, Stretch } from '../attendance/attendance.ts';
-import type { PersonId } from '../ids.ts';
+import type { Attendance, Presence, Stretch } from '../attendance/attendance.ts';
+import type { AttendanceId, PersonId } from '../ids.ts';
 import type { Meeting, Person } from '../meeting.ts';
 import type { Instant } from '../time.ts';
 import { type Floor, floorAt, mayVote, type VotingMeta } from '../voting/quorum.ts';
@@ -32,13 +32,27 @@ export function floorInside(
     at === null ? to === null : from <= at && (to === null || at < to);
   const isOut = (id: PersonId): boolean => outside.some((each) => each.person === id && holds(each));
   const gone = people.filter(({ id }) => isOut(id) && attendance.presences.get(id)?.some(holds));
-  const presences = new Map([...attendance.presences].filter(([id]) => !isOut(id)));
-  const floor = floorAt(headcountWithout(meta, gone), people, { ...attendance, presences }, at);
+  const floor = floorAt(headcountWithout(meta, gone), people, attendanceInside(attendance, outside), at);
   return meta.voting?.proxies ? floor : { ...floor, voters: floor.voters.filter(({ id }) => !isOut(id)) };
 }
 
+/** `attendance` without the time that people spent `outside`. */
+export function attendanceInside(attendance: Attendance, outside: readonly Outside[]): Attendance {
+  const inside = ([person, all]: readonly [PersonId, readonly Presence[]]) => {
+    const cuts = outside.filter((each) => each.person === person);
+    const parts = all.flatMap((presence) =>
+      without(presence, cuts).map((part, index) => ({
+        ...{ ...presence, ...part, left: presence.left || part.to !== presence.to },
+        spans: presence.spans.map((id) => (index > 0 ? (`${id}-${index}` as AttendanceId) : id)),
+      })),
+    );
+    return [person, parts] as const;
+  };
+  return { ...attendance, presences: new Map([...attendance.presences].map(inside)) };
+}
+
 /** The parts of `stretch` that none of `cuts` covers. */
-export function without(stretch: Stretch, cuts: readonly Stretch[]): readonly Stretch[] {
+function without(stretch: Stretch, cuts: readonly Stretch[]): readonly Stretch[] {
   return cuts.reduce<readonly Stretch[]>(
     (parts, cut) =>
       parts

@@ -1,11 +1,14 @@
 import { Users } from 'lucide-react';
+import { useStore } from 'zustand';
 import { attendedIn } from '../../../../shared/domain/attendance/attended.ts';
 import { timesOfItem } from '../../../../shared/domain/attendance/room-words.ts';
+import { attendanceInside } from '../../../../shared/domain/closed/outside.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { mayVote } from '../../../../shared/domain/voting/quorum.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { firstName } from '../../../session/meeting/people/people-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
-import { usePeople } from '../use-names.ts';
 import styles from './attendance.module.css';
 import { useRoom } from './room-context.tsx';
 import { roomWords } from './room-summary.ts';
@@ -14,9 +17,16 @@ import { roomWords } from './room-summary.ts';
 export function RoomFact({ item }: { readonly item: AgendaItem }) {
   const { times, readOnly } = useRun();
   const { attendance, take } = useRoom();
-  const people = usePeople();
+  const open = useOpenMeeting();
+  const { meeting, closed } = open.around ?? open;
+  const people = useStore(meeting, (state) => state.people);
   const within = timesOfItem(attendance, item);
-  const attended = attendedIn(attendance, people, within);
+  const voting = useStore(meeting, ({ meta }) => meta.voting);
+  const session = useStore(closed.store, ({ items }) => items.get(item.id)?.sessions[0]);
+  const listed = people.filter(
+    (person) => !session || session.participants.includes(person.id) || (voting && mayVote(person, voting)),
+  );
+  const attended = attendedIn(attendanceInside(attendance, session?.outside ?? []), listed, within);
   const [first] = within;
   if (!attended || !first) return null;
   const shared = (name: string) =>
