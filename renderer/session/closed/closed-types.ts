@@ -56,6 +56,8 @@ export interface ClosedItem<S> {
   readonly hasOpenWords: boolean;
   /** The user wrote in it before their device knew that it was closed, or under another item while it was live, so others could see those words. */
   readonly wasExposed: boolean;
+  /** What the user wrote in it before they were removed as a reader. */
+  readonly formerLines: readonly string[];
 }
 
 /** What a reopened session still holds (late-words.ts). */

@@ -25,14 +25,15 @@ import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { mayVote } from '../../../shared/domain/voting/quorum.ts';
 import { isPast } from '../library/gate.ts';
 import { isLocked } from '../library/lock.ts';
-import { readRegisters } from '../library/read-library.ts';
+import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { todayIn } from '../series/series-services.ts';
 import { candidatesIn } from './candidates.ts';
 import type { Candidate, ClosedRefusal, ClosingChoices, ClosingPreview, Outcome } from './closed-types.ts';
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { addLateWords, findLateWords } from './late-words.ts';
 import { copyFiles } from './move.ts';
-import { addEntry, type Survey, signerFor, survey } from './survey.ts';
+import { addEntry, isReader, type Survey, signerFor, survey } from './survey.ts';
+import { ownLines } from './taken-lines.ts';
 import { seriesHolder, visit } from './visit.ts';
 
 export { addLateWords, findLateWords, survey, visit };
@@ -221,10 +222,27 @@ export async function reopen(services: ClosedServices, holder: Holder, item: Ite
   return finish(state);
 }
 
+/** By item: what the user wrote in sessions that they no longer read. */
+async function formerLines(state: Survey): Promise<ReadonlyMap<ItemId, readonly string[]>> {
+  const { services, closings, circle } = state;
+  const found = new Map<ItemId, readonly string[]>();
+  for (const { item, covered, sessions } of closings)
+    for (const session of sessions) {
+      if (isReader(state, session) || !session.seats.some(({ id }) => circle.own.includes(id))) continue;
+      if (!(await listMeetings(services.library)).some(({ id }) => id === session.session)) continue;
+      const lines = await storedHolder(services, session.session).read((doc) =>
+        ownLines(doc, covered, services.me.user),
+      );
+      found.set(item, [...(found.get(item) ?? []), ...lines]);
+    }
+  return found;
+}
+
 /** What the screens need beside the sessions: the user's keys, the closed items, those with words in the open meeting, and those for which the user has written lines under another item. */
 export async function describe(state: Survey): Promise<
   Readonly<Record<'own' | 'items' | 'withWords' | 'withOwnLines', readonly string[]>> & {
     readonly candidates: readonly Candidate[];
+    readonly formerLines: ReadonlyMap<ItemId, readonly string[]>;
   }
 > {
   const { holder, closings, circle } = state;
@@ -241,5 +259,6 @@ export async function describe(state: Survey): Promise<
       ),
     ),
     candidates: await candidates(state),
+    formerLines: await formerLines(state),
   };
 }

@@ -153,6 +153,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
           sessions: seen ? sessions.map((session) => shown(session, covered)) : [],
           isStanding: standing.length > 0 || now.meta.kind === 'series',
           hasOpenWords: seen?.withWords.includes(item) ?? false,
+          formerLines: seen?.formerLines.get(item) ?? [],
           wasExposed:
             closedNotesOf(doc).has(NOTE.exposed(item, me.user)) ||
             (seen?.withOwnLines.includes(item) === true && !dismissed.has(item)),

@@ -1,10 +1,11 @@
 // A line that somebody began offline under a public item, while a closed one was live, moves into the closed session.
 // If its writer does not read that session, their device keeps a copy, so that they can put it back where they meant it.
+// A reader who is removed still sees what they wrote, because its last words may have reached nobody.
 
 import type * as Y from 'yjs';
 import { lateLines } from '../../../shared/doc/late-lines.ts';
 import { closedLines, lateSentences } from '../../../shared/doc/moved-lines.ts';
-import { allTexts } from '../../../shared/doc/texts.ts';
+import { allTexts, itemText } from '../../../shared/doc/texts.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
@@ -25,6 +26,16 @@ export function ownStrays(doc: Y.Doc, items: readonly ItemId[], user: string): L
     }),
   );
   return Object.fromEntries(entries);
+}
+
+/** The lines of a session's `items` in which the user has written. */
+export function ownLines(doc: Y.Doc, items: readonly ItemId[], user: string): readonly string[] {
+  const writers = readWriters(doc);
+  const texts = items.flatMap((item) => [itemText(doc, item, 'prep'), itemText(doc, item, 'minutes')]);
+  return texts
+    .flatMap((text) => (text ? layoutOf(text).lines : []))
+    .filter(({ spans }) => spans.some(({ client }) => writers.get(client)?.user === user))
+    .flatMap(({ spans }) => textOf(spans).trim() || []);
 }
 
 export async function keepTakenLines(

@@ -6,7 +6,7 @@ import { prepareOccurrence } from '../../../../renderer/session/series/occurrenc
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { writeEntry } from '../../../../renderer/sync/relay/closed-entries.ts';
 import { closedEntriesOf, readSigned } from '../../../../shared/doc/closed/closed-items.ts';
-import { appendAction } from '../../../../shared/doc/commands/append-action.ts';
+import { appendAction, appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
 import { addSlot, editItem } from '../../../../shared/doc/commands/items.ts';
 import { linesBegun, noteLinesBegun } from '../../../../shared/doc/late-lines.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
@@ -24,6 +24,7 @@ import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
 import { newId, present, type } from '../../../shared/doc/peers.ts';
+import { para } from '../../../shared/publish/sample-record.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
 import { startInternetTeam } from '../access/desktops.ts';
 import { addDevice } from '../access/own-devices.ts';
@@ -166,6 +167,24 @@ test('adding or removing a reader after a closed session was held does not chang
   expect([readersOf(open), stateOf(open)?.sessions[0]?.participants.toSorted()]).toEqual([
     ['Ana Cy'],
     ['ana', 'ben'],
+  ]);
+});
+
+test('a reader who is removed while he writes still sees his own lines, and nobody else’s', async () => {
+  const { id, open, others } = await startBoard(['Ben']);
+  const [ben] = others;
+  const session = await closeFor(open, ['Ben']);
+  note(session, 'zqAna');
+  const his = await ben.open(id);
+  const hisSession = await sessionOf(his);
+  await eventually(() => shownIn(hisSession)).toContain('zqAna');
+  ben.setNetwork(false);
+  await done(open.closed.remove(session.id, await idsOf(open, 'Ben')));
+  appendBlocks(hisSession.doc, PAY, [para('zqOffline')]);
+  ben.setNetwork(true);
+  await eventually(() => [stateOf(his)?.status, stateOf(his)?.formerLines]).toEqual([
+    'outsider',
+    ['zqOffline'],
   ]);
 });
 
