@@ -117,9 +117,14 @@ function isVoteResult(words: string): boolean {
 
 export const isBox = ({ label }: Marker): boolean => label !== '' && !/\p{L}{2}/u.test(label);
 
-/** "Action: none", or a box of a form. */
+const BLANK =
+  /[[<](?:owner|assignee|name|who|action(?: item)?|task|what|description|(?:due )?date|deadline|when)[\]>]/gi;
+
+/** "Action: none", a box of a form, or a template's row such as "[Owner] - [Action]". */
 export function saysNothing(line: string, marker: Marker): boolean {
   const words = line.slice(marker.length);
+  const unfilled = words.replace(BLANK, '');
+  if (unfilled !== words && !/[\p{L}\d]/u.test(unfilled)) return true;
   return isBox(marker) ? NO_OUTCOME.test(words) || CHOICE.test(words) : isPlaceholder(words);
 }
 

@@ -330,6 +330,15 @@ test('a template’s instructions under "Action items" are no action items', () 
   expect([actionsOf(instructions), actionsOf(tasks).length]).toEqual([[], 2]);
 });
 
+test('a template’s unfilled row is no action item, and names nobody', () => {
+  const rows = '- [ ] [Owner] - [Action] - [Due date]\n- [ ] Mia Holt: paint the [name] sign\n';
+  const { actions, people } = read(`${HEAD}${TOPICS}## Action items\n\n${rows}`);
+  expect([actions, people]).toEqual([
+    ['open Mia Holt: paint the [name] sign | null'],
+    ['Ana Roth', 'Mia Holt'],
+  ]);
+});
+
 test('in front matter, a url that joins a call is kept, and a page’s own address is not', () => {
   const detailsOf = (url: string) =>
     JSON.stringify(importText('a.md', `---\ntitle: Board\nurl: ${url}\n---\n\n${TOPICS}`).record);
