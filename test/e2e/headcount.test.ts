@@ -100,6 +100,11 @@ test('a member who is sent out for a closed session counts neither for the quoru
     await page.getByRole('checkbox', { name }).press('Space');
   await page.getByText(/^No quorum: 2 of 4/).waitFor();
   await button(page, '2 present').waitFor();
+  await button(page, 'Done').click();
+  await page
+    .getByRole('region', { name: 'In the room' })
+    .filter({ hasText: /2 of 4.*Outside.*Di Vale/ })
+    .waitFor();
   await minutesOf(page).click();
   await page.keyboard.type('Motion: Buy a van 2-0-0\n');
   await page.getByText('No quorum: 2 for, 0 against, 0 abstentions (the quorum is 3)').waitFor();

@@ -15,6 +15,7 @@ import { awayPeople } from './away-people.ts';
 import { useRoom } from './room-context.tsx';
 import { isHere, presencesIn } from './sitting.ts';
 import { useConnected } from './use-connected.ts';
+import { useOutside } from './use-outside.ts';
 import { useTaking } from './use-taking.ts';
 
 export function InTheRoom() {
@@ -22,7 +23,9 @@ export function InTheRoom() {
   const { attendance, sitting } = useRoom();
   const people = usePeople();
   const presencesOf = ({ id }: Person) => presencesIn(attendance, id, sitting);
+  const outside = useOutside() ?? [];
   const here = people.filter((person) => isHere(presencesOf(person), sitting));
+  const waiting = here.filter(({ id }) => outside.some(({ person, to }) => person === id && to === null));
   const { absent, unrecorded } = awayPeople(useOpenMeeting().meeting.getState(), attendance, sitting, zone);
   const why = (person: Person) => {
     const left = presencesOf(person).at(-1)?.to;
@@ -34,9 +37,17 @@ export function InTheRoom() {
       <div className={clock.sectionHead}>
         <h3>{sitting.state === 'over' ? t('people.present') : t('people.inRoom')}</h3>
         <span>
-          {t('common.partOf', { part: here.length, total: here.length + absent.length + unrecorded.length })}
+          {t('common.partOf', {
+            part: here.length - waiting.length,
+            total: here.length + absent.length + unrecorded.length,
+          })}
         </span>
       </div>
+      {waiting.length > 0 && (
+        <p className={styles.summary}>
+          {t('closed.outside', { names: nameList(waiting.map(({ name }) => name)) })}
+        </p>
+      )}
       {absent.length > 0 && (
         <p className={styles.summary}>{t('people.absentNames', { names: nameList(absent.map(why)) })}</p>
       )}

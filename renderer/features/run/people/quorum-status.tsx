@@ -4,15 +4,14 @@ import { sayIn } from '../../../../shared/domain/voting/motion-words.ts';
 import { lastMomentOf, numberKnown, quorumWords } from '../../../../shared/domain/voting/quorum.ts';
 import { quorumOf } from '../../../../shared/domain/voting/tally.ts';
 import { shownLanguage, t } from '../../../../shared/i18n/translate.ts';
-import { useClosedItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { HeadcountFields } from '../../../ui/text/headcount-fields.tsx';
 import { missingForQuorum } from '../../../ui/text/motion-facts.ts';
 import { VotingContext } from '../../../ui/text/voting.ts';
-import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './attendance.module.css';
 import { useRoom } from './room-context.tsx';
+import { useOutside } from './use-outside.ts';
 
 /** Whether enough voting members are in the room, and the numbers that attendance does not give. */
 export function QuorumStatus(): ReactNode {
@@ -20,8 +19,8 @@ export function QuorumStatus(): ReactNode {
   const people = usePeople();
   const { attendance, sitting } = useRoom();
   const { headcount } = use(VotingContext);
-  const outside = useClosedItem(useRun().state.item)?.sessions[0]?.outside;
-  if (!meta.voting) return null;
+  const outside = useOutside();
+  if (!meta.voting || !outside) return null;
   const floor = floorInside(meta, people, attendance, lastMomentOf([sitting]), outside);
   const quorum = quorumOf(floor.conditions);
   // Where all members are listed, ticking them comes first.

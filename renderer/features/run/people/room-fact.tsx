@@ -22,13 +22,14 @@ export function RoomFact({ item }: { readonly item: AgendaItem }) {
   const people = useStore(meeting, (state) => state.people);
   const within = timesOfItem(attendance, item);
   const voting = useStore(meeting, ({ meta }) => meta.voting);
-  const session = useStore(closed.store, ({ items }) => items.get(item.id)?.sessions[0]);
+  const closing = useStore(closed.store, ({ items }) => items.get(item.id));
+  const session = closing?.sessions[0];
   const listed = people.filter(
     (person) => !session || session.participants.includes(person.id) || (voting && mayVote(person, voting)),
   );
   const attended = attendedIn(attendanceInside(attendance, session?.outside ?? []), listed, within);
   const [first] = within;
-  if (!attended || !first) return null;
+  if (!attended || !first || (closing && !session)) return null;
   const shared = (name: string) =>
     people.filter((other) => firstName(other.name) === firstName(name)).length > 1;
   const words = roomWords(
