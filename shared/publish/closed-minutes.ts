@@ -11,8 +11,10 @@ import { itemNumbers } from '../domain/registers/registers.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
 import { type Instant, timeOfDay } from '../domain/time.ts';
+import { approvedVersions } from '../domain/versions/versions.ts';
 import { mayVote } from '../domain/voting/quorum.ts';
 import type { PublishOptions } from './publish-options.ts';
+import { latestPublished } from './published.ts';
 
 /** The item keeps its number, and its minutes are a draft for as long as the open ones are. */
 export function placeIn(open: Meeting): NonNullable<PublishOptions['partOf']> {
@@ -63,7 +65,7 @@ export function closedMinutes(
   );
   const named = [...known.values()].filter(({ id }) => !isListed(id));
   const { seriesId: _, occurrence: __, repeat: ___, ...meta } = open.meta;
-  return {
+  return withAmended(open, {
     ...closed,
     meta: {
       ...headcountWithout(
@@ -84,7 +86,17 @@ export function closedMinutes(
       ...(around.day.undated && { undated: true }),
       blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(timed) })),
     })),
-  };
+  });
+}
+
+/** `minutes` keep the version that a reader stored as approved only if they have been amended since its approval. */
+function withAmended(open: Meeting, minutes: MeetingRecord): MeetingRecord {
+  const { id, approval } = approvedVersions(open.publications).at(-1)?.publication ?? {};
+  const publications = minutes.publications.flatMap((each) =>
+    approval && each.id === id ? { ...each, approval } : [],
+  );
+  const approved = { ...minutes, publications };
+  return latestPublished(approved)?.approved?.isAmended ? approved : { ...minutes, publications: [] };
 }
 
 function isAmong(spans: readonly Pick<AttendanceSpan, 'person'>[], id: PersonId): boolean {

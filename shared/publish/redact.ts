@@ -134,7 +134,8 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status =
-    options.status ?? (partOf?.isPublished ? t(options.what) : statusWords(meeting, options.what, t));
+    options.status ??
+    (partOf?.isPublished && !approved ? t(options.what) : statusWords(meeting, options.what, t));
   const told = options.absenceReasons ? labelled : withoutTypedReasons(labelled);
   const whole = options.dialIn ? told : withoutAccess(told, seriesCalls);
   const derive = predates('skippedItems', meeting.asVersion) ? deriveRunWithPausedSkips : deriveRun;

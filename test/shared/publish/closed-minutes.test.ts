@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
+import { keepApprovedWording } from '../../../renderer/features/share/closed/keep-approved.ts';
 import { appendBlocks } from '../../../shared/doc/commands/append-action.ts';
 import { recordAttendance } from '../../../shared/doc/commands/attendance.ts';
 import { noteVote, updateVotes } from '../../../shared/doc/commands/voting.ts';
@@ -234,6 +235,23 @@ test.each(['in the session', 'before the item was closed'])(
     expect(counted()).toEqual([2]);
   },
 );
+
+test('a change to an approved closed session is printed as an amendment, and storing the wording changes nothing', async () => {
+  const version = freezeVersion(open, { by: '', options: defaultPublishOptions('minutes', NOW) });
+  const approval = { at: NOW, by: '', date: '2026-03-17', meeting: null } as never;
+  const around = { ...open, publications: [{ id: 'v' as never, ...version, approval }] };
+  const session = new Y.Doc();
+  writeRecord(session, withMeta(closed, { kind: 'closed' }));
+  const keep = () => keepApprovedWording(session, around, ids('n', 's', 'l'));
+  const before = await printed(around, readRecord(session));
+  keep();
+  expect(await printed(around, readRecord(session))).toBe(before);
+  appendBlocks(session, PAY, [para('Of four percent')]);
+  keep();
+  const amended = await printed(around, readRecord(session));
+  expect(amended).toMatch(/amended.*Of four percent.*Amendments.*Of four percent/s);
+  expect(amended).not.toMatch(/Roof|It leaks|Other/);
+});
 
 describe('a voter who leaves the room for a closed session', () => {
   const voters = people.map((each) => ({ ...each, kind: 'attendee' as const }));

@@ -1,6 +1,7 @@
 // What a closed session needs from the user, in any view: to let in a chosen person who has joined, or to know of exposed words.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { Candidate } from '../../../session/closed/closed-types.ts';
 import { useSetting } from '../../../session/library/use-setting.ts';
@@ -11,14 +12,20 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Notice } from '../../../ui/notices/notice.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { keepApproved } from './keep-approved.ts';
 import { readerList } from './reader-words.ts';
 
 export function ClosedNotices(): ReactNode {
-  const { id: meeting, closed } = useOpenMeeting();
+  const open = useOpenMeeting();
+  const { id: meeting, closed } = open;
   const [taken] = useSetting(`closed.taken.${meeting}`);
   const readOnly = useReadOnly();
   const { show } = useToasts();
-  const items = [...useClosedItems()].flatMap(([id, each]) => (id === each.item ? each : []));
+  const [all, isAmending] = [useClosedItems(), useStore(open.amending)];
+  useLayoutEffect(() => {
+    if (isAmending) for (const session of [...all.values()].flatMap(ownSessions)) keepApproved(open, session);
+  }, [open, all, isAmending]);
+  const items = [...all].flatMap(([id, each]) => (id === each.item ? each : []));
   const exposed = items.find(({ wasExposed }) => wasExposed);
   const waiting = items.flatMap((each) =>
     ownSessions(each).flatMap(({ id, awaited }) =>

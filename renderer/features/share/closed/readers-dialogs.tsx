@@ -10,6 +10,7 @@ import { ownSessions, useClosedItem } from '../../../session/meeting/closed/use-
 import type { ReadersAsk } from '../../../session/meeting/closed/use-mark-commands.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ConfirmDialog } from '../../../ui/overlays/confirm-dialog.tsx';
+import { keepApproved } from './keep-approved.ts';
 import { ReaderTicks, type Ticks } from './reader-ticks.tsx';
 import { readerList } from './reader-words.ts';
 import { ReadersQuestion } from './readers-question.tsx';
@@ -43,7 +44,8 @@ function ChooseReaders({ item, onClose }: DialogProps): ReactNode {
 }
 
 function ChangeReaders({ item, onClose }: DialogProps): ReactNode {
-  const { closed } = useOpenMeeting();
+  const open = useOpenMeeting();
+  const { closed } = open;
   const current = useClosedItem(item);
   const [session] = ownSessions(current);
   const [before] = useState(() => (session ? [...session.readers, ...session.awaited] : []));
@@ -64,6 +66,8 @@ function ChangeReaders({ item, onClose }: DialogProps): ReactNode {
   const idsOf = (list: readonly Candidate[]): readonly string[] => list.map(({ id }) => id);
   const save = async (): Promise<void> => {
     if (!session) return;
+    // A former reader may bring words that had not arrived.
+    if (added.length > 0) keepApproved(open, session);
     // A removal moves the session to a new room, under a new id.
     if (added.length > 0)
       await orThrow(closed.add(session.id, idsOf(added), current?.isStanding ? 'series' : 'meeting'));
