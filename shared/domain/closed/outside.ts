@@ -20,7 +20,7 @@ export function headcountWithout<M extends VotingMeta>(meta: M, gone: readonly P
   return { ...meta, membersPresent: Math.max(0, meta.membersPresent - count) };
 }
 
-/** As `floorAt`, without those who are `outside` at that moment. */
+/** The voters and the number present at a moment, without the members who are `outside` then. */
 export function floorInside(
   meta: VotingMeta,
   people: readonly Person[],
