@@ -6,7 +6,7 @@ import * as Y from 'yjs';
 import { type Field, isSet, namesWhere } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
 
-export const SCHEMA_VERSION = 6;
+export const SCHEMA_VERSION = 7;
 
 export const ENTITY_ROOTS = [
   'logistics',

@@ -32,6 +32,8 @@ export const UPGRADES: readonly Migration[] = [
   { to: 5 },
   // Seeds have keys of their own. The values of older occurrences are read where they stand.
   { to: 6 },
+  // A meeting has an overview, and its run log a stored plan. An old app would publish without them, and not erase the overview.
+  { to: 7 },
 ];
 
 export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): VersionState {

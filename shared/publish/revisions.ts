@@ -30,7 +30,8 @@ const CHANGES = {
   exactTotal: 8,
 } as const;
 
-export const LATEST_REVISION: number = Math.max(...Object.values(CHANGES));
+/** What this release publishes with. No change has a higher number. */
+export const LATEST_REVISION: number = 9;
 
 /** Versions up to revision 6 have no `revision`, and are told apart by their markers and their format. */
 export function revisionOf({ revision, hasTidyRecord, hasDayEnds, format = 1 }: Frozen): number {

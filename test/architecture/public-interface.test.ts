@@ -122,5 +122,5 @@ test('the example script converts a page to Markdown', () => {
     input: script,
     encoding: 'utf8',
   });
-  expect(output.split('\n', 2)).toEqual(['<!-- quorum.meeting 4 -->', `# ${record.meta.title}`]);
+  expect(output.split('\n', 2)).toEqual(['<!-- quorum.meeting 5 -->', `# ${record.meta.title}`]);
 });

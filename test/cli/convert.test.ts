@@ -81,7 +81,7 @@ describe('convert', () => {
     for (const name of ['a.md', 'a.html', 'a.quorum', 'a.markdown']) {
       expect(runQuorum(['convert', input, out(name)])).toMatchObject({ code: 0, stdout: '' });
     }
-    expect(readFileSync(out('a.md'), 'utf8')).toMatch(/^<!-- quorum\.meeting 4 -->/u);
+    expect(readFileSync(out('a.md'), 'utf8')).toMatch(/^<!-- quorum\.meeting 5 -->/u);
     expect(readFileSync(out('a.html'), 'utf8')).toMatch(/^<!doctype html>[\s\S]*Search index trial/u);
     expect(listed()).toEqual(['a.html', 'a.markdown', 'a.md', 'a.quorum', 'meeting.json']);
   });

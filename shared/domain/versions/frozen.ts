@@ -12,7 +12,7 @@ import { whatIsSaid } from './said.ts';
 import { unpackShortNames } from './short-names.ts';
 
 /** How a stored version is read. One without a number has format 1. */
-export const FROZEN_FORMAT = 5;
+export const FROZEN_FORMAT = 6;
 
 export interface Frozen {
   readonly format?: number;

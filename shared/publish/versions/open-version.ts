@@ -39,7 +39,7 @@ export function openVersion(
 ): Result<OpenVersion, Message> {
   const [frozen, original] = [thaw(publication), validRecord(publication)];
   const format = frozen?.format ?? 1;
-  if (!frozen || !original || ![1, 2, 3, 4, FROZEN_FORMAT].includes(format)) {
+  if (!frozen || !original || ![1, 2, 3, 4, 5, FROZEN_FORMAT].includes(format)) {
     const key = publication.frozen === undefined ? 'publish.notStored' : 'publish.unreadable';
     return fail(message(key, { version: name }));
   }

@@ -40,7 +40,7 @@ describe('readMeetingJson', () => {
     ['other JSON', '{"name": "quorum"}', 'no-meeting'],
     ['a list', '[1, 2]', 'no-meeting'],
     ['no version', '{"format": "quorum.meeting"}', 'damaged'],
-    ['a newer version', '{"format": "quorum.meeting", "version": 7}', 'newer-version'],
+    ['a newer version', '{"format": "quorum.meeting", "version": 8}', 'newer-version'],
     ['a deep nest', `{"format": "quorum.meeting", "version": 1, "meta": ${'['.repeat(100_000)}`, 'damaged'],
   ])('refuses %s with words that say what to do', (_, text, code) => {
     expect(problem(text)).toMatchObject({ code, message: expect.stringMatching(/(?:Open|Update|open) /) });

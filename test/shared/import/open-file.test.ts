@@ -76,7 +76,7 @@ describe('openFile', () => {
     ['an empty page', 'page.html', '<html><body></body></html>', 'no-meeting'],
     ['a page beyond the limit', 'page.md', new Uint8Array(MAX_PAGE_BYTES + 1).fill(97), 'too-large'],
     ['JSON beyond the limit', 'a.json', new Uint8Array(MAX_JSON_BYTES + 1).fill(32), 'too-large'],
-    ['a page of a newer Quorum', 'page.md', '<!-- quorum.meeting 5 -->\n# Review\n', 'newer-version'],
+    ['a page of a newer Quorum', 'page.md', '<!-- quorum.meeting 6 -->\n# Review\n', 'newer-version'],
   ])('refuses %s', (_, name, content, code) => {
     expect(refused(name, content)).toBe(code);
   });

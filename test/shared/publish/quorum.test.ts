@@ -366,7 +366,7 @@ test.each(released)('what 881e2861 published stands: $name', ({ file, markdown, 
   if (!opened.ok) throw new Error(opened.error.key);
   // Only the format's number and a label are today's.
   expect(renderMarkdown(opened.value.record, opened.value.options)).toBe(
-    markdown.replace('quorum.meeting 2', 'quorum.meeting 4').replace('No quorum:', 'Not met,'),
+    markdown.replace('quorum.meeting 2', 'quorum.meeting 5').replace('No quorum:', 'Not met,'),
   );
   for (const record of [opened.value.record, today, fromText('a.md', markdown)])
     expect(said(record).map((words) => words.split(' · ')[0])).toEqual(results);

@@ -38,7 +38,7 @@ describe('renderMarkdown', () => {
   test('writes the whole meeting in its own flavour, first line first', () => {
     const markdown = renderMarkdown(sampleRecord(), options);
     expect(markdown).toMatch(
-      /^<!-- quorum\.meeting 4 -->\n# Platform leads, spring review\n\n\*Draft minutes, 11 March 2026 11:36\*\n/u,
+      /^<!-- quorum\.meeting 5 -->\n# Platform leads, spring review\n\n\*Draft minutes, 11 March 2026 11:36\*\n/u,
     );
     for (const line of [
       '- Time zone: America/Phoenix',

@@ -21,10 +21,10 @@ test.for([
   expect(revisionOf({ record: emptyRecord(), layout: {}, ...markers })).toBe(revision);
 });
 
-test('a new version stores format 5 and the latest revision, and no markers', () => {
+test('a new version stores format 6 and the latest revision, and no markers', () => {
   const version = freezeVersion(emptyRecord(), { by: '', options: defaultPublishOptions('minutes', NOW) });
   const { record: _, layout: __, ...rest } = thaw(version) ?? {};
-  expect(rest).toEqual({ format: 5, revision: LATEST_REVISION });
+  expect(rest).toEqual({ format: 6, revision: LATEST_REVISION });
 });
 
 test.for([

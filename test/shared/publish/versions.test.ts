@@ -216,10 +216,10 @@ describe('a published version', () => {
     const doc = meeting();
     publish(doc);
     const record = readRecord(doc);
-    expect(record.publications.map((each) => thaw(each)?.format)).toEqual([5]);
+    expect(record.publications.map((each) => thaw(each)?.format)).toEqual([6]);
     const publications = record.publications.map((each) => ({
       ...each,
-      frozen: freeze({ record, layout: {}, ...thaw(each), format: 6 }),
+      frozen: freeze({ record, layout: {}, ...thaw(each), format: 7 }),
     }));
     expect(() => exported({ ...record, publications })).toThrow('publish.unreadable');
     expect(stored(throughJson(completeRecord({ ...record, publications })))).toBe(stored({ publications }));

@@ -30,7 +30,7 @@ function reversed(value: unknown): unknown {
 describe('writeMeetingJson', () => {
   test('holds the whole record, exactly', () => {
     const { format, version, ...record }: Parsed = JSON.parse(writeMeetingJson(sampleRecord()));
-    expect([format, version]).toEqual(['quorum.meeting', 6]);
+    expect([format, version]).toEqual(['quorum.meeting', 7]);
     expect(withoutPlanned(record)).toEqual(sampleRecord());
   });
 
