@@ -2,7 +2,7 @@
 // plain view when the text holds what the editor would not keep.
 
 import type { Editor } from '@tiptap/core';
-import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { use, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
@@ -84,7 +84,8 @@ export function LiveEditor(props: TextEditorProps) {
   useShownTickets(editor);
   useVoteNotice(editor);
 
-  useEffect(() => {
+  // Before the browser paints, so that a text that was being read keeps its height.
+  useLayoutEffect(() => {
     if (obstacle !== null || !place.current) return;
     const openDetails = (pos: number, anchor: HTMLElement) => setDetails({ pos, anchor });
     const host = {

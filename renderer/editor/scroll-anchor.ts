@@ -31,6 +31,8 @@ export interface ScrollAnchor {
   settle(): void;
   /** Accepts what has moved: the user did it. */
   look(): void;
+  /** Calls `listener` whenever the user has scrolled, until the result is called. */
+  onScrolled(listener: () => void): () => void;
 }
 
 const anchors = new WeakMap<HTMLElement, ScrollAnchor>();
@@ -44,6 +46,7 @@ export function anchorScroll(element: Element): ScrollAnchor | null {
 
 function createAnchor(scroller: HTMLElement): ScrollAnchor {
   const holders = new Set<Holder>();
+  const listeners = new Set<() => void>();
   let seen: readonly { readonly measure: Measure; readonly top: number | null }[] = [];
   let scrolled = 0;
   /** The fraction of a pixel that the browser has not scrolled. */
@@ -79,6 +82,7 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
       owed = (to - scroller.scrollTop) % 1;
     }
     look();
+    if (Math.abs(byHand) >= 1) for (const listener of listeners) listener();
   };
   const soon = (): void => {
     cancelAnimationFrame(frame);
@@ -104,29 +108,47 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
       if (holders.size === 0) scroller.style.paddingBottom = '';
     };
   };
-  return { scroller, hold, settle, look };
+  const onScrolled = (listener: () => void): (() => void) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+  return { scroller, hold, settle, look, onScrolled };
 }
 
 /** The first lines with words that reach below `edge`. */
 function linesFrom(scroller: HTMLElement, edge: number): Measure[] {
-  const lines = [...scroller.querySelectorAll(LINES)];
+  const section = sectionAt(scroller, edge);
+  const lines = [...(section ?? scroller).querySelectorAll(LINES)];
   const first = bisect(lines, (line) => line.getBoundingClientRect().bottom <= edge);
   const bottom = edge + scroller.clientHeight;
-  return lines
+  const voters = lines
     .slice(first, first + 4 * VOTERS)
     .filter((line) => line.textContent !== '' && line.getBoundingClientRect().top < bottom)
     .slice(0, VOTERS)
-    .map((line) => follow(line));
+    .map((line) => follow(line, section));
+  return voters.length === 0 && section ? [() => (section.isConnected ? topOf(section) : null)] : voters;
 }
 
+/** On a page of many items, only the lines of one decide: the selected one in the upper half of the view, or else the first. */
+function sectionAt(scroller: HTMLElement, edge: number): Element | undefined {
+  const sections = [...scroller.querySelectorAll(':scope > [data-all-notes] > *')];
+  const first = bisect(sections, (section) => section.getBoundingClientRect().bottom <= edge);
+  const middle = bisect(sections, (section) => topOf(section) < edge + scroller.clientHeight / 2);
+  return sections.slice(first, middle).find((each) => each.hasAttribute('data-selected')) ?? sections[first];
+}
+
+const topOf = (element: Element): number => element.getBoundingClientRect().top;
+
 /** A line is known by its words: in its own element, or else in the nearest one of its text. */
-function follow(line: Element): Measure {
+function follow(line: Element, section: Element | undefined): Measure {
   const [words, text] = [line.textContent, line.closest('[data-findable]')];
-  const topOf = (element: Element): number => element.getBoundingClientRect().top;
   const was = topOf(line);
+  const scope = text?.parentElement?.closest('[data-minutes-of]') ?? section;
   return () => {
     if (line.isConnected && line.textContent === words) return topOf(line);
-    const others = text?.isConnected ? [...text.querySelectorAll(line.localName)] : [];
+    // A text that is read gives way to its editor when it comes near.
+    const place = text?.isConnected ? text : text && scope?.isConnected && scope;
+    const others = place ? [...place.querySelectorAll(line.localName)] : [];
     const tops = others.filter(({ textContent }) => textContent === words).map(topOf);
     return tops.sort((a, b) => Math.abs(a - was) - Math.abs(b - was))[0] ?? null;
   };

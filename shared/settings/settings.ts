@@ -91,7 +91,6 @@ const DEVICE = {
   'tasks.reminded': STRINGS,
   'calendar.sent.tasks': listOf(SENT_EVENT),
   'run.counting': or(v.literal('elapsed'), 'remaining'),
-  'run.layout': or(v.literal('all'), 'item'),
   'offline.pdfDeclined': FLAG,
   /** The relay's address at the time of Not now, so that a token that stops working later is asked for again. */
   'server.setupDeclined': TEXT,

@@ -21,7 +21,7 @@ export function useScrollToLine({ item, line, words }: MeetingPlace): void {
     let shown: Element | null = null;
     const look = () => {
       if (shown?.isConnected) return;
-      const texts = document.querySelector('main article');
+      const texts = document.querySelector('main [data-selected]');
       const found =
         line === undefined
           ? texts && findLine(texts, words ?? '')

@@ -32,7 +32,7 @@ import { goBack, selectHit, type Whereabouts } from './where-one-was.ts';
 export interface FindBarProps {
   /** Holds the bar and, marked `data-findable`, the texts. */
   readonly scroller: RefObject<HTMLElement | null>;
-  /** The selected agenda item. In All notes, others are on screen too. */
+  /** The selected agenda item. Others are on screen too. */
   readonly item: string;
   /** How often the words stand in each item of the agenda, in its order. */
   readonly count: (find: Finder) => readonly FoundItem[];

@@ -14,9 +14,9 @@ export interface Line {
   readonly parts: { readonly node: Text; readonly start: number }[];
 }
 
-/** In the order of reading. */
+/** In the order of reading. Items far from the viewport are left out. */
 export function findHits(root: Element, find: Finder): readonly Range[] {
-  return [...root.querySelectorAll('[data-findable]')]
+  return [...root.querySelectorAll('[data-findable]:not([data-distance="far"] *)')]
     .flatMap((text) => linesOf(text))
     .flatMap((line) => {
       return find(line.words).map(({ from, to }) => rangeOf(line, from, to));

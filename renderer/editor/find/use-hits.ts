@@ -5,7 +5,7 @@ import { findHits } from './hits.ts';
 interface Hits {
   /** The hits in the selected item. The array stays the same while only other items change. */
   readonly hits: readonly Range[];
-  /** In All notes, these include the hits in the items around it. */
+  /** These include the hits in the items around it. */
   readonly onScreen: readonly Range[];
 }
 
@@ -33,7 +33,12 @@ export function useHits(root: RefObject<HTMLElement | null>, find: Finder | null
     const changed = new MutationObserver(() => {
       frame ||= requestAnimationFrame(look);
     });
-    changed.observe(text, { subtree: true, childList: true, characterData: true });
+    changed.observe(text, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+      attributeFilter: ['data-distance'],
+    });
     look();
     return () => {
       changed.disconnect();

@@ -79,7 +79,9 @@ function DropInto({ around }: { readonly around: OpenMeeting }): ReactNode {
       if (event.defaultPrevented || isText) return;
       // A dialog may be about a confidential item, whose file must not go to the meeting or to the item behind it.
       const dialog = document.activeElement?.closest('[role$=dialog]');
-      const shown = (dialog ?? document).querySelector(dialog ? '[data-files-of]' : 'article[data-files-of]');
+      const shown = (dialog ?? document).querySelector(
+        dialog ? '[data-files-of]' : '[data-selected][data-files-of]',
+      );
       const goal = dialog && !shown ? null : goalOf(event, data, shown);
       if (!goal) return;
       event.preventDefault();

@@ -2,16 +2,18 @@
 // controls. All of it is derived from the meeting; only which item is looked at belongs to the window (its address).
 
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
-import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
+import type { ItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
 import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.ts';
+import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
 import type { Runners } from '../../../shared/domain/run/runners.ts';
-import { useClosedItems } from '../../session/meeting/closed/use-closed.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { isOver } from '../../session/meeting/run/moment-words.ts';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
@@ -21,27 +23,31 @@ import { useRunners } from '../../session/meeting/run/use-runners.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { createRequiredContext } from '../../stores/required-context.ts';
-import { useRedirect } from '../../ui/use-redirect.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useSkippableLive } from './controls/use-live-skip.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { useTypingFocus } from './controls/use-typing-focus.ts';
-import { useFollowConfidential } from './use-follow-confidential.ts';
-import { useFollowLive } from './use-follow-live.ts';
+import { foldedItems } from './folded-items.ts';
+import { type Following, useFollowing } from './follow/use-following.ts';
+import { NOTES, type Selection, useSelection } from './use-selection.ts';
 import { useShownAnnounced } from './use-shown-announced.ts';
 import { useStartWith } from './use-start-with.ts';
-import { interruptedItem, useVisit } from './visit.ts';
+import { useVisit } from './visit.ts';
 
 export interface Run extends RunFacts {
   /** Open items that come only when somebody picks them. */
   readonly passed: ReadonlySet<ItemId>;
   /** With the slots of confidential rounds. */
   readonly confidential: ReadonlySet<ItemId>;
+  /** The confidential items that neither run nor were opened by this user. */
+  readonly folded: ReadonlySet<ItemId>;
+  /** The title to show, which a folded item does not give away. */
+  readonly titleOf: (item: AgendaItem) => string;
   /** The running item, if it can be skipped for now. */
   readonly skippable: ItemId | null;
   /** What *Back* returns to. */
   readonly previous: RunItem | null;
-  /** The item on screen. */
+  /** The selected item. */
   readonly shown: FoundItem | null;
   /** Set when the item that was asked for is no longer on the agenda: then nothing else is shown in its place. */
   readonly gone: ItemFate | null;
@@ -49,25 +55,26 @@ export interface Run extends RunFacts {
   readonly runners: Runners;
   /** This person runs the meeting and can edit it, so is offered the timer's controls. */
   readonly canControl: boolean;
-  /** The meeting was opened on its notes. */
+  /** The meeting is shown as a record, without the timer. */
   readonly isReading: boolean;
   readonly stopReading: () => void;
   readonly controls: RunControls;
   /** Preparation notes that this person folded or unfolded while the view is open. */
   readonly folds: Map<ItemId, boolean>;
-  readonly show: (item: ItemId) => void;
+  readonly show: Selection['show'];
   /** The dialog that is open over the view. */
   readonly question: RunQuestion | null;
   readonly ask: (question: RunQuestion | null) => void;
 }
 
 export const [RunContext, useRun] = createRequiredContext<Run>('RunContext');
+export const [SelectionContext, useRunSelection] = createRequiredContext<Selection>('SelectionContext');
+export const [FollowingContext, useRunFollowing] = createRequiredContext<Following>('FollowingContext');
 
 export function RunProvider(props: { readonly item: ItemId | undefined; readonly children: ReactNode }) {
-  const { id, doc, sync } = useOpenMeeting();
+  const { sync } = useOpenMeeting();
   const readOnly = useLocked();
   const runners = useRunners();
-  const [, navigate] = useLocation();
   const days = useMeeting((meeting) => meeting.days);
   const events = useMeeting((meeting) => meeting.run);
   const times = useTimeFormat();
@@ -75,54 +82,29 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const [folds] = useState(() => new Map<ItemId, boolean>());
 
   const inOrder = useRunFacts(days, events, times, sync.clock.now);
-  const { state, live, next } = inOrder;
+  const { state, live } = inOrder;
   const ticker = useRunTicker(sync.clock.now, state);
-  const order = useMemo(() => runOrder(days), [days]);
   const passed = useMemo(() => passedOver(days, state), [days, state]);
   const confidential = useMemo(() => confidentialItems(days), [days]);
   const previous = useMemo(() => previousItem(runOrder(live ? [live.day] : []), live, state), [live, state]);
-  const visit = useVisit();
-  const typedIn = useStore(visit.typedIn);
-  const [interrupted, setInterrupted] = useState(() => interruptedItem(visit, state.item));
-  if (interrupted && props.item) setInterrupted(null);
-  useEffect(() => {
-    visit.live = state.item;
-  }, [visit, state.item]);
-  const asked = useMemo(() => findItem(days, props.item ?? interrupted), [days, props.item, interrupted]);
-  // Whoever writes in an item that somebody removes would go on writing in another one.
-  const gone = useMemo(() => {
-    const wanted = props.item ?? state.item;
-    const fate = wanted && !findItem(days, wanted) ? readItemFate(doc, wanted) : null;
-    return fate?.removed ? fate : null;
-  }, [days, props.item, state.item, doc]);
-  const first = findItem(days, state.item)?.item.id ?? next?.item.id ?? order.at(-1)?.item.id ?? null;
-  const top = props.item === NOTES ? order[0] : null;
-  const shownId = gone ? null : ((asked ?? top)?.item.id ?? first);
-  const [isReading, stopReading] = useReading(props.item);
+  const typedIn = useStore(useVisit().typedIn);
+  const selection = useSelection(props.item, inOrder, confidential);
+  const { selected: shownId, gone, show } = selection;
   // Still the same when the address has come to hold it: nothing is rendered again.
   const shown = useMemo(() => findItem(days, shownId), [days, shownId]);
-  const show = useMemo(() => (item: ItemId) => navigate(`/m/${id}/run/${item}`), [id, navigate]);
-  const redirect = useRedirect(`/m/${id}/run`);
-  // The address holds the item: when somebody else moves the clock on, only an idle reader's view follows.
-  useEffect(() => {
-    if (shown && shown.item.id !== props.item) redirect(`/m/${id}/run/${shown.item.id}`);
-  }, [id, shown, props.item, redirect]);
-  const closed = useClosedItems();
-  useFollowLive(state.item, shownId, show, { confidential, closed, written: typedIn });
-  /** An item's level of secrecy: 0 if it is public, 1 if it is confidential, and 2 if it is in a closed session. */
-  const secrecy = (item: ItemId | null): number =>
-    item && closed.has(item) ? 2 : Number(item && confidential.has(item));
-  const mayFollow =
-    !readOnly && shownId !== null && (state.item && closed.get(state.item)?.status) !== 'outsider';
-  // Its key listener has to come before that of `useTypingFocus`.
-  useFollowConfidential(
-    state.item,
-    shownId,
-    mayFollow && secrecy(state.item) > secrecy(shownId) ? state.item : null,
+  const foldedIds = useStable(
+    useMemo(() => foldedItems(days, [state.item, selection.asked]), [days, state.item, selection.asked]),
   );
-  useShownAnnounced(shown?.item, state.item, confidential);
+  const folded = useMemo(() => new Set(foldedIds), [foldedIds]);
+  const titleOf = useCallback(
+    (item: AgendaItem) => (folded.has(item.id) ? t('common.confidentialItem') : shownTitle(item)),
+    [folded],
+  );
   const canControl = !readOnly && runners.includesMe;
-  useTypingFocus(shownId, { canControl, hasEnded: isOver(inOrder) }, show);
+  const [isReading, stopReading] = useReading(props.item, !canControl && isMeetingOver(days, state));
+  const following = useFollowing(state.item, selection, confidential);
+  useShownAnnounced(shownId && folded.has(shownId) ? undefined : shown?.item, state.item, confidential);
+  useTypingFocus(selection, { canControl, hasEnded: isOver(inOrder), folded });
   const facts = useStartWith(inOrder, shownId, typedIn);
   const skippable = useSkippableLive(facts, canControl);
   const controls = useRunControls({ facts, runners, previous, show, ask });
@@ -134,6 +116,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     ...facts,
     passed,
     confidential,
+    folded,
+    titleOf,
     skippable,
     previous,
     shown,
@@ -141,7 +125,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     readOnly,
     runners,
     canControl,
-    isReading,
+    isReading: isReading && state.item === null,
     stopReading,
     controls,
     folds,
@@ -151,20 +135,22 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   });
   return (
     <TickerContext value={ticker}>
-      <RunContext value={run}>{props.children}</RunContext>
+      <RunContext value={run}>
+        <SelectionContext value={selection}>
+          <FollowingContext value={following}>{props.children}</FollowingContext>
+        </SelectionContext>
+      </RunContext>
     </TickerContext>
   );
 }
 
-/** In place of an item's id: the address that a past meeting opens at. */
-const NOTES = 'notes' as ItemId;
-
 /**
- * Whether all notes are shown for this visit, whichever layout the device remembers. It lasts while the address follows the
- * selected item, and ends with the Run tab, whose address names none.
+ * Whether the meeting is shown as a record, without the timer: it was opened at its top, or after its end by somebody who does
+ * not run it. That lasts while the address follows the selected item. For a chair it ends with the Run tab, whose address names none.
  */
-function useReading(item: ItemId | undefined): readonly [boolean, () => void] {
-  const [isReading, setReading] = useState(item === NOTES);
-  if (isReading ? item === undefined : item === NOTES) setReading(!isReading);
-  return [isReading, useCallback(() => setReading(false), [])];
+function useReading(item: ItemId | undefined, isReader: boolean): readonly [boolean, () => void] {
+  const [known, setKnown] = useState({ item, isReading: item === NOTES || isReader });
+  if (known.item !== item)
+    setKnown({ item, isReading: item === NOTES || (item === undefined ? isReader : known.isReading) });
+  return [known.isReading, useCallback(() => setKnown((now) => ({ ...now, isReading: false })), [])];
 }

@@ -1,4 +1,4 @@
-// The Run view: agenda rail, the item with its minutes, clock and people. The clock ticks in the parts that show it; the
+// The Run view: agenda rail, the page with all items and their minutes, clock and people. The clock ticks in the parts that show it; the
 // editor is never rendered by it.
 
 import { useEffect, useEffectEvent, useRef } from 'react';
@@ -51,10 +51,11 @@ export function RunView({ item }: { readonly item?: ItemId }) {
 const LAYOUT = <RunLayout />;
 
 function RunLayout() {
-  const { shown, gone, state, question, ask } = useRun();
+  const { shown, gone, state, question, ask, isReading } = useRun();
   const page = useRef<HTMLElement>(null);
   const columns = useColumns();
   const { closeDrawers, width } = columns;
+  const hasSide = columns.side && !isReading;
   const shownId = shown?.item.id;
   // The agenda drawer would cover the item that was picked in it.
   const onShown = useEffectEvent(() => width === 'small' && closeDrawers());
@@ -75,14 +76,8 @@ function RunLayout() {
     );
   return (
     <RoomProvider columns={columns}>
-      <div
-        className={styles.run}
-        data-run
-        data-width={width}
-        data-rail={columns.rail}
-        data-side={columns.side}
-      >
-        {width !== 'wide' && (
+      <div className={styles.run} data-run data-width={width} data-rail={columns.rail} data-side={hasSide}>
+        {width !== 'wide' && !isReading && (
           <PanelBoundary as="section">
             <HasRailContext value={columns.rail}>
               <RunBar columns={columns} />
@@ -98,14 +93,14 @@ function RunLayout() {
         <main ref={page} className={styles.page} aria-label={t('common.minutes')}>
           {shown && (
             <FindInRun scroller={page} item={shown.item.id}>
-              <MinutesPage found={shown} scroller={page} />
+              <MinutesPage found={shown} scroller={page} columns={columns} />
             </FindInRun>
           )}
           {gone && <h1 className="visually-hidden">{t('common.minutes')}</h1>}
           {gone && <GoneItem key={gone.item} fate={gone} />}
         </main>
-        {width !== 'wide' && <DrawerStop onToggle={() => columns.toggle('side')} />}
-        {columns.side && (
+        {width !== 'wide' && !isReading && <DrawerStop onToggle={() => columns.toggle('side')} />}
+        {hasSide && (
           <PanelBoundary as="aside">
             <HasRailContext value={columns.rail}>
               <ClockColumn withClock={width === 'wide'} />

@@ -23,7 +23,11 @@ export function MotionLine(props: {
   const standing = standingIn(motionsIn(use(ShownText)), motion);
   const facts = factsOfMotion(standing, (line) => lineText(line, shownLanguage()), people);
   return (
-    <div className={cx(styles.line, standing.isDecision ? styles.decision : styles.remark)} dir="auto">
+    <div
+      className={cx(styles.line, standing.isDecision ? styles.decision : styles.remark)}
+      dir="auto"
+      data-id={motion.attrs.id}
+    >
       <Vote size={16} />
       <div>
         {/* Without a block around the words, Orca reads the whole text in their place. */}

@@ -146,7 +146,11 @@ function LabelledLine({ line }: { readonly line: SimpleLine | DecisionNode }) {
   const isDecision = line.type === 'decision';
   const Icon = isSettled(line) ? CircleCheck : LINE_ICONS[kindOf(line)].Icon;
   return (
-    <div className={cx(styles.line, isDecision ? styles.decision : styles.remark)} dir="auto">
+    <div
+      className={cx(styles.line, isDecision ? styles.decision : styles.remark)}
+      dir="auto"
+      data-id={line.attrs.id}
+    >
       <Icon size={isDecision ? 14 : 16} />
       <div>
         <bdi className={styles.kind}>{lineLabel(line, t)}</bdi> {inline(line.content)}
@@ -180,7 +184,13 @@ function ActionLine({
   return (
     // Without a named group, Orca reads the whole text again in place of the date.
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for controls
-    <div role="group" aria-label={t('editor.kind.actionItem')} className={styles.line} dir="auto">
+    <div
+      role="group"
+      aria-label={t('editor.kind.actionItem')}
+      className={styles.line}
+      dir="auto"
+      data-id={id}
+    >
       {status === 'done' ? <CircleCheck /> : <Circle />}
       <div>
         <bdi>

@@ -5,7 +5,18 @@ import { ENGLISH } from '../../../shared/i18n/message.ts';
 import type { FormatId } from '../../../shared/publish/export-formats.ts';
 import { chooseFormat } from './publish.ts';
 
-export const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
+/** The section of Run's page that has the controls and takes typing. */
+export const selectedItem = (page: Page): Locator => page.locator('main [data-selected][data-files-of]');
+
+/** The heading of the selected item, if it has this name. */
+export const selectedTitle = (page: Page, name?: string | RegExp): Locator =>
+  selectedItem(page)
+    .getByRole('heading', { level: 2, ...(name && { name }) })
+    .first();
+
+/** The editor of the selected item's minutes. */
+export const minutesOf = (page: Page): Locator =>
+  page.locator('[data-current-minutes]').getByRole('textbox', { name: /^Minutes/ });
 
 export async function openView(page: Page, name: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();

@@ -43,7 +43,7 @@ test('a library of the first version opens with all that is in it, and keeps ver
   const bytes = startOfMeeting();
   await first.table('meetings').add({ id: MEETING, createdAt: 1, deletedAt: null });
   await first.table('updates').add({ meeting: MEETING, at: 1, bytes, crc: crc32(bytes) });
-  await first.table('settings').add({ key: 'run.layout', value: 'all' });
+  await first.table('settings').add({ key: 'run.counting', value: 'elapsed' });
   first.close();
 
   const library = await openLibrary({ name, ...place, newId, now: testClock().now });
@@ -53,7 +53,7 @@ test('a library of the first version opens with all that is in it, and keeps ver
   const expected = new Y.Doc();
   Y.applyUpdate(expected, bytes);
   expect(readRecord(opened.value.doc)).toEqual(readRecord(expected));
-  expect(await library.settings.get('run.layout')).toBe('all');
+  expect(await library.settings.get('run.counting')).toBe('elapsed');
   (await opened.value.keepVersions('tried out'))?.destroy();
   expect(await library.versions(MEETING)).toHaveLength(2);
   await opened.value.close();

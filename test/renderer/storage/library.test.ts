@@ -568,15 +568,15 @@ describe('settings', () => {
     const { library, place } = await openTestLibrary();
     const { library: other } = await openTestLibrary(place);
     const seen = new Promise<unknown>((resolve) => {
-      const stop = other.settings.watch('run.layout', (value) => {
-        if (value === 'item') return;
+      const stop = other.settings.watch('run.counting', (value) => {
+        if (value === 'remaining') return;
         queueMicrotask(() => stop());
         resolve(value);
       });
     });
-    await library.settings.put('run.layout', 'all');
-    expect(await seen).toEqual('all');
-    expect(await library.settings.get('run.layout')).toEqual('all');
+    await library.settings.put('run.counting', 'elapsed');
+    expect(await seen).toEqual('elapsed');
+    expect(await library.settings.get('run.counting')).toEqual('elapsed');
   });
 });
 

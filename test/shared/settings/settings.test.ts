@@ -32,7 +32,7 @@ const STORED: [SettingKey, unknown, unknown][] = [
   ],
   ['publish.series.Team *', { paper: 'A4', minutes: { dialIn: true } }, null],
   ['fetch-tickets/m', '', null],
-  ['run.layout', 'all', 'item'],
+  ['run.counting', 'elapsed', 'remaining'],
 ];
 
 test.each(STORED)(

@@ -10,7 +10,6 @@ import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { NextToSpeak } from '../people/next-to-speak.tsx';
 import { PeopleHere } from '../people/people-here.tsx';
-import { useRun } from '../run-context.tsx';
 import styles from './clock.module.css';
 import { ClockControls } from './clock-controls.tsx';
 import { ClockFace } from './clock-face.tsx';
@@ -21,14 +20,11 @@ import { Roles } from './roles.tsx';
 
 /** The right column: the clock, how the day is doing, who is expected, what is saved. */
 export function ClockColumn(props: { readonly withClock: boolean }) {
-  const { isReading, state } = useRun();
-  // Whoever reads the notes of a past meeting that was never timed has no use for a clock.
-  const hasFace = props.withClock && !(isReading && state.phase === 'before');
   return (
     <aside aria-label={t('run.sidebar')} className={styles.side} data-clock-region>
       <h2 className="visually-hidden">{t('run.sidebar')}</h2>
       <div className={styles.sideBody}>
-        {hasFace && (
+        {props.withClock && (
           <div className={styles.clock}>
             <ClockFace />
             <TimerButton />

@@ -40,7 +40,7 @@ export function grantCaret(reason: Reason, facts: CaretFacts): Grant {
   if (reason === 'change') return input === 'keyboard' ? 'anybody' : 'note-taker';
   if (facts.isInItem) return 'nobody';
   if (lastFocus === 'text') return 'anybody';
-  // A dialog that led here would return the focus to the old item's minutes, which All notes still shows.
+  // A dialog that led here would return the focus to the old item's minutes, which the page still shows.
   if (isPending || lastFocus === 'closed-overlay') return ifFree;
   return hasTyped !== 'nowhere' && (input === 'mouse' || facts.isBack) && !isNavigating ? ifFree : 'nobody';
 }

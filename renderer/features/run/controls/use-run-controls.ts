@@ -45,6 +45,7 @@ import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
 import { useServices } from '../../../session/services.tsx';
 import { isSecondClick } from '../../../ui/controls/second-click.ts';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
+import type { Selection } from '../use-selection.ts';
 
 export interface RunControls {
   /** Starts `item`, or asks first where that may be a slip; with something live, moves on to it. */
@@ -88,7 +89,7 @@ export function useRunControls(deps: {
   readonly facts: RunFacts;
   readonly runners: Runners;
   readonly previous: RunItem | null;
-  readonly show: (item: ItemId) => void;
+  readonly show: Selection['show'];
   readonly ask: (question: RunQuestion) => void;
 }): RunControls {
   const open = useOpenMeeting();
@@ -193,7 +194,7 @@ export function useRunControls(deps: {
       goToCurrent: () => {
         if (state.item === null) return;
         finishLine(state.item);
-        show(state.item);
+        show(state.item, 'end');
       },
       // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
       answer: (asked, endedAt) =>

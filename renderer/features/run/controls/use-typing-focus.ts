@@ -18,6 +18,7 @@ import { holdTyping, isHoldingTyping, whenComposed } from '../../../ui/hold-typi
 import { focusOrigin, OVERLAY } from '../../../ui/keyboard/focus-origin.ts';
 import { FIELD, FOCUSABLE, isWritingKey, replay } from '../../../ui/keyboard/replay-key.ts';
 import { useMayTakeFocus } from '../../../ui/late-focus.ts';
+import type { Selection } from '../use-selection.ts';
 import { useVisit, type Visit } from '../visit.ts';
 import { type CaretFacts, type Grant, grantCaret, READING_KEYS } from './caret-rules.ts';
 
@@ -28,10 +29,15 @@ const OWN_NOTES = '[data-own-notes] textarea';
 
 type Request = Target & { readonly grant: Grant; endHold?: Dispose };
 
+interface Circumstances {
+  readonly canControl: boolean;
+  readonly hasEnded: boolean;
+  readonly folded: ReadonlySet<ItemId>;
+}
+
 export function useTypingFocus(
-  shown: ItemId | null,
-  { canControl, hasEnded }: { readonly canControl: boolean; readonly hasEnded: boolean },
-  show: (item: ItemId) => void,
+  { selected: shown, show, landingOf }: Selection,
+  { canControl, hasEnded, folded }: Circumstances,
 ): void {
   const [open, { library }] = [useOpenMeeting(), useServices()];
   const visit = useVisit();
@@ -70,7 +76,10 @@ export function useTypingFocus(
       hasEnded,
     });
     if (grant === 'nobody' || (isHolding && isHoldingTyping())) return;
-    if (target.place) flushSync(() => target.item && show(target.item));
+    if (target.place) flushSync(() => target.item && show(target.item, 'end'));
+    // Somebody who types into a folded item opens it.
+    else if (reason === 'writing' && grant === 'anybody' && shown && folded.has(shown))
+      flushSync(() => show(shown));
     const asked = { ...target, grant };
     // React's strict mode mounts a new editor twice, so an item that was opened to write in is entered again.
     const next = reason === 'sent' && !target.item ? asked : pending.current;
@@ -81,7 +90,7 @@ export function useTypingFocus(
   useEffect(() => {
     run.current = { shown, request, retry };
     if (visit.caretIn !== shown) visit.caretIn = null;
-    request(isSent && mayTakeFocus() ? 'sent' : 'shown');
+    if (landingOf(shown) !== 'none') request(isSent && mayTakeFocus() ? 'sent' : 'shown');
     const overlays = new MutationObserver(retry);
     overlays.observe(document.body, { childList: true });
     overlays.observe(document.documentElement, { subtree: true, attributeFilter: ['inert'] });
@@ -90,7 +99,7 @@ export function useTypingFocus(
       retry();
       run.current = null;
     };
-  }, [shown, isSent, visit, mayTakeFocus]);
+  }, [shown, isSent, visit, mayTakeFocus, landingOf]);
 
   /** Asks for the caret. If that takes the focus into a field, stops the event and returns true. */
   const divert = (event: Event, reason: Reason): boolean => {

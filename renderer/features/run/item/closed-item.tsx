@@ -97,7 +97,7 @@ function InClosedItem(props: Parameters<typeof WithItemAccess>[0] & { readonly c
 }
 
 /**
- * Stands in for minutes that this device lacks. In All notes it takes the focus from the previous item's editor, where notes
+ * Stands in for minutes that this device lacks. It takes the focus from the previous item's editor, where notes
  * on the session would be typed for everybody to read.
  */
 function NoWords({ item, isComing }: { readonly item: ItemId; readonly isComing: boolean }): ReactNode {

@@ -12,8 +12,7 @@ import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 
 /** The heading of an item, renamed in place. */
-export function ItemTitle(props: { readonly item: AgendaItem; readonly as?: 'h1' | 'h2' }): ReactNode {
-  const { item, as: Heading = 'h1' } = props;
+export function ItemTitle({ item }: { readonly item: AgendaItem }): ReactNode {
   const { doc } = useOpenMeeting();
   const services = useServices();
   const changeDuration = useChangeDuration();
@@ -22,12 +21,12 @@ export function ItemTitle(props: { readonly item: AgendaItem; readonly as?: 'h1'
   const isFinding = useIsFinding();
   const title = shownTitle(item);
   if (readOnly || isFinding || item.cancelled !== null) {
-    return <Heading data-findable>{item.cancelled === null ? title : <s>{title}</s>}</Heading>;
+    return <h2 data-findable>{item.cancelled === null ? title : <s>{title}</s>}</h2>;
   }
   return (
     <InlineText
       key={item.id}
-      as={Heading}
+      as="h2"
       label={t('run.itemTitle')}
       value={item.title}
       placeholder={shownTitle({ ...item, title: '' })}

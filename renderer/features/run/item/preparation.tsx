@@ -2,6 +2,7 @@
 
 import { ChevronDown, ChevronRight, Pencil } from 'lucide-react';
 import { useId, useState } from 'react';
+import { createPortal } from 'react-dom';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -13,6 +14,7 @@ import { isOpenedTo } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
+import { useWidth } from '../use-columns.ts';
 import styles from './item-page.module.css';
 import { useCaretSource } from './use-caret-source.ts';
 
@@ -20,15 +22,22 @@ export function Preparation(props: {
   readonly item: AgendaItem;
   readonly text: TextEditorProps['text'];
   readonly people: readonly Person[];
-  /** One of many on a page: no landmark, and hidden when empty. */
-  readonly isCompact?: boolean;
+  /** Where the selected item shows its controls. */
+  readonly controls: HTMLElement | null;
 }) {
   const { item, text, people } = props;
   const services = useTextServices(item.id);
-  const { state, readOnly } = useRun();
-  const [writing, setWriting] = useState(() => !readOnly && isOpenedTo('prepare', item.id));
+  const { state, readOnly, shown } = useRun();
+  const isSelected = shown?.item.id === item.id;
+  const isSent = isSelected && !readOnly && isOpenedTo('prepare', item.id);
+  const [writing, setWriting] = useState(isSent);
+  const [wasSent, setSent] = useState(isSent);
+  if (isSent !== wasSent) setSent(isSent);
+  if (isSent ? !wasSent : writing && !isSelected) setWriting(isSent);
   const isAtHand = useAtHand(item.id);
-  const [folded, setFolded] = useFolded(item.id, state.done.has(item.id) && !isAtHand);
+  // In a small window the minutes come first.
+  const isAside = useWidth() === 'small' || state.done.has(item.id);
+  const [folded, setFolded] = useFolded(item.id, isAside && !isAtHand && !isSent);
   const empty = useIsEmpty(text);
   const carets = useCaretSource(item.id, 'prep');
   const id = useId();
@@ -39,30 +48,36 @@ export function Preparation(props: {
   };
 
   if (empty && !writing) {
-    if (readOnly || props.isCompact) return null;
-    return (
-      <div className={styles.noPrep}>
-        <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={write}>
-          {t('run.prep.add')}
-        </Button>
-      </div>
+    if (readOnly || !props.controls) return null;
+    return createPortal(
+      <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={write}>
+        {t('run.prep.add')}
+      </Button>,
+      props.controls,
     );
   }
   return (
     <section
       className={styles.prep}
+      data-preparation
       data-capped={isCapped || undefined}
-      aria-labelledby={props.isCompact ? undefined : id}
+      aria-labelledby={isSelected ? id : undefined}
     >
       <div className={styles.prepHead}>
-        <h2 className={styles.heading} id={id}>
+        <h3 className={styles.heading} id={id}>
           <button type="button" data-folds-text aria-expanded={!folded} onClick={() => setFolded(!folded)}>
             {t('run.prep.title')}
             {folded ? <ChevronRight size={16} aria-hidden /> : <ChevronDown size={16} aria-hidden />}
           </button>
-        </h2>
+        </h3>
         {!folded && !writing && !readOnly && (
-          <IconButton size="sm" label={t('run.prep.edit')} icon={<Pencil size={14} />} onPress={write} />
+          <IconButton
+            size="sm"
+            label={t('run.prep.edit')}
+            icon={<Pencil size={14} />}
+            onPress={write}
+            className={styles.ofSelected}
+          />
         )}
         {writing && !folded && (
           <Button size="sm" variant="quiet" onPress={() => setWriting(false)}>
@@ -90,15 +105,15 @@ export function Preparation(props: {
 }
 
 /**
- * Whether the preparation of an item is folded: once it is over, until this person says otherwise; never while one looks
+ * Whether the preparation of an item is folded: `atFirst`, until this person says otherwise; never while one looks
  * for words.
  */
-function useFolded(item: ItemId, isOver: boolean): readonly [boolean, (folded: boolean) => void] {
+function useFolded(item: ItemId, atFirst: boolean): readonly [boolean, (folded: boolean) => void] {
   const { folds } = useRun();
   const isFinding = useIsFinding();
   const [, render] = useState(0);
   return [
-    !isFinding && (folds.get(item) ?? isOver),
+    !isFinding && (folds.get(item) ?? atFirst),
     (folded) => {
       folds.set(item, folded);
       render((count) => count + 1);
@@ -107,7 +122,7 @@ function useFolded(item: ItemId, isOver: boolean): readonly [boolean, (folded: b
 }
 
 /** Whether the item runs, or ran since it came on screen. Folding its notes at somebody's Next would move a line that is being typed. */
-export function useAtHand(item: ItemId): boolean {
+function useAtHand(item: ItemId): boolean {
   const { state } = useRun();
   const [held, setHeld] = useState<ItemId | null>(null);
   const next = state.item === item || held === item ? item : null;

@@ -22,14 +22,12 @@ export function RoundOffer({ found }: { readonly found: FoundItem }): ReactNode 
   );
   if (!isOffered || readOnly || state.item === item.id) return null;
   return (
-    <li>
-      <Button
-        size="sm"
-        icon={<ListTree size={14} />}
-        onPress={() => navigate(`/m/${id}/plan`, { state: toRound(item.id) })}
-      >
-        {t('plan.slots.fromList')}
-      </Button>
-    </li>
+    <Button
+      size="sm"
+      icon={<ListTree size={14} />}
+      onPress={() => navigate(`/m/${id}/plan`, { state: toRound(item.id) })}
+    >
+      {t('plan.slots.fromList')}
+    </Button>
   );
 }

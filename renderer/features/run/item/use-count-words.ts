@@ -3,6 +3,7 @@ import { reviewNoteText } from '../../../../shared/doc/follow-up/review.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { idsOf } from '../../../../shared/domain/people/aliases.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { Finder } from '../../../editor/find/find-words.ts';
 import { knownLines } from '../../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../../editor/find/use-steps.ts';
@@ -10,6 +11,7 @@ import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { homeOf } from '../../../session/meeting/closed/use-closed.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useReview } from '../../../session/meeting/use-review.ts';
+import { useRun } from '../run-context.tsx';
 
 /**
  * Counts in the titles and texts of all items, and in the review's action items and notes. A text is read once, and again
@@ -20,6 +22,7 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
   const days = useMeeting((meeting) => meeting.days);
   const people = useMeeting((meeting) => meeting.people);
   const review = useReview();
+  const { folded } = useRun();
   const known = useMemo(
     () =>
       knownLines(new Map(people.flatMap((person) => idsOf(person).map((id) => [id, person.name] as const)))),
@@ -40,8 +43,8 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
           ...texts.flatMap((text) => (text ? known.read(text) : [])),
         ];
         const count = lines.reduce((sum, line) => sum + find(line).length, 0);
-        return { id: item.id, title, count };
+        return { id: item.id, title: folded.has(item.id) ? t('common.confidentialItem') : title, count };
       }),
-    [open, days, known, review],
+    [open, days, known, review, folded],
   );
 }

@@ -1,0 +1,53 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
+import { listen } from '../../../stores/listen.ts';
+import { Kbd } from '../../../ui/keyboard/kbd.tsx';
+import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
+import { useRun, useRunFollowing } from '../run-context.tsx';
+import styles from './follow.module.css';
+import { isInNotes } from './use-writing.ts';
+
+/** Tells a writer whom the meeting has left behind, below their line, which item runs and which key goes there. */
+export function WaitingLabel(): ReactNode {
+  const { live, shown } = useRun();
+  const { isWaiting } = useRunFollowing();
+  return isWaiting && live && shown && <Label running={live.item} selected={shown.item.id} />;
+}
+
+function Label(props: { readonly running: AgendaItem; readonly selected: ItemId }): ReactNode {
+  const label = useRef<HTMLParagraphElement>(null);
+  const title = shownTitle(useReadableItem(props.running));
+  useEffect(() => {
+    const [element, sheet] = [label.current, label.current?.parentElement];
+    if (!element || !sheet) return;
+    const place = (): void => {
+      const node = isInNotes() ? getSelection()?.focusNode : null;
+      const line =
+        node && (node instanceof Element ? node : node.parentElement)?.closest('p, h4, h5, h6, pre, div');
+      element.hidden = !line?.closest(`[data-files-of="${CSS.escape(props.selected)}"]`);
+      if (!line) return;
+      const [box, page] = [line.getBoundingClientRect(), sheet.getBoundingClientRect()];
+      element.style.top = `${box.bottom - page.top}px`;
+      element.style.left = `${box.left - page.left}px`;
+      element.style.maxWidth = `${box.width}px`;
+    };
+    const resized = new ResizeObserver(place);
+    resized.observe(sheet);
+    const stop = listen(document, { selectionchange: place, focusin: place, focusout: place });
+    return () => {
+      resized.disconnect();
+      stop();
+    };
+  }, [props.selected]);
+  // Screen readers have heard it from `useShownAnnounced`.
+  return (
+    <p ref={label} className={styles.label} data-waiting-label hidden aria-hidden>
+      <span>{t('run.nowRunning', { title })}</span>
+      <Kbd keys={KEYS.liveItem} inherit />
+    </p>
+  );
+}

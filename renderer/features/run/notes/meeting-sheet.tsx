@@ -1,0 +1,53 @@
+// The whole meeting as one page: its title, then each item as a section.
+
+import { Fragment, type ReactNode, type RefObject, useMemo, useRef } from 'react';
+import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { useStable } from '../../../ui/use-stable.ts';
+import { useFollowScroll } from '../follow/use-follow-scroll.ts';
+import page from '../item/item-page.module.css';
+import { RunContext, useRun } from '../run-context.tsx';
+import styles from './notes.module.css';
+import { NotesSection } from './notes-section.tsx';
+import { useDistances } from './use-distances.ts';
+
+/** `children` lie over the page. */
+export function MeetingSheet(props: {
+  readonly scroller: RefObject<HTMLElement | null>;
+  readonly children: ReactNode;
+}): ReactNode {
+  const run = useRun();
+  const { days, shown, times } = run;
+  const title = useMeeting(({ meta }) => meta.title);
+  const sheet = useRef<HTMLElement>(null);
+  const distances = useDistances(props.scroller);
+  useFollowScroll(sheet);
+  // Selecting an item re-renders only its section and that of the item before.
+  const unselected = useStable({ ...run, shown: null });
+  const lines = useMemo(
+    () =>
+      days.map((day) =>
+        day.blocks.flatMap((block) => agendaLines(block).map((item) => ({ item, block, day }))),
+      ),
+    [days],
+  );
+  return (
+    <article ref={sheet} className={cx(page.sheet, styles.all)} data-all-notes>
+      <h1>{title || t('common.untitledMeeting')}</h1>
+      {days.map((day, index) => (
+        <Fragment key={day.id}>
+          {days.length > 1 && <h2 className={styles.day}>{plannedDay(times, day, days).date('weekday')}</h2>}
+          {lines[index]?.map((found) => (
+            <RunContext key={found.item.id} value={found.item.id === shown?.item.id ? run : unselected}>
+              <NotesSection found={found} distances={distances} />
+            </RunContext>
+          ))}
+        </Fragment>
+      ))}
+      {props.children}
+    </article>
+  );
+}
