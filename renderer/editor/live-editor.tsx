@@ -32,6 +32,7 @@ import { oldNotes, type ReviewNoteEvent } from './nodes/old-notes.ts';
 import { noteExtensions } from './note-extensions.ts';
 import { registerEditor } from './open-minutes.ts';
 import { createPeopleSource } from './people-source.ts';
+import { plainExtensions } from './plain-extensions.ts';
 import { hideClosedLines } from './review/closed-lines.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
@@ -48,7 +49,7 @@ const REASONS: Readonly<Record<Obstacle, MessageKey>> = {
 };
 
 export function LiveEditor(props: TextEditorProps) {
-  const { text, people, label, placeholder, autoFocus, carets = null } = props;
+  const { text, people, label, placeholder, autoFocus, isPlain, carets = null } = props;
   const frame = useRef<HTMLDivElement>(null);
   const mayTakeFocus = useMayTakeFocus();
   const images = useTextImages();
@@ -109,7 +110,7 @@ export function LiveEditor(props: TextEditorProps) {
       element: place.current,
       extensions: isNote
         ? [...noteExtensions(host, leaveNote), TypeAhead]
-        : buildExtensions(host).concat(
+        : (isPlain ? plainExtensions : buildExtensions)(host).concat(
             TypeAhead,
             crossing(findNeighbour),
             oldNotes(text, tellOfNotes),
@@ -139,7 +140,20 @@ export function LiveEditor(props: TextEditorProps) {
       setDetails(null);
       mounted.dispose();
     };
-  }, [text, obstacle, source, label, placeholder, autoFocus, mayTakeFocus, carets, images, followUp, isNote]);
+  }, [
+    text,
+    obstacle,
+    source,
+    label,
+    placeholder,
+    autoFocus,
+    mayTakeFocus,
+    carets,
+    images,
+    followUp,
+    isNote,
+    isPlain,
+  ]);
 
   // A change may take the obstacle away; mounting asks again.
   useEffect(() => {

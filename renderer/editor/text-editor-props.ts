@@ -38,6 +38,8 @@ export interface TextEditorProps {
   readonly toolbar?: boolean | 'slot' | undefined;
   /** The text is a note in a review. Up and Down call `onLeave` at its first and last line. */
   readonly note?: { readonly onLeave: LeaveNote } | undefined;
+  /** The text is the overview, which takes no line kinds and no pictures. */
+  readonly isPlain?: boolean | undefined;
   /** Where Up and Down lead from the text's first and last line. */
   readonly findNeighbour?: FindNeighbour | undefined;
   readonly readOnly?: boolean | undefined;

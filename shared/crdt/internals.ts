@@ -142,6 +142,24 @@ export function everyPart(
   return true;
 }
 
+/** Deletes all that stands in `whole`, at any depth, and that the `earlier` state of its document does not have. */
+export function deleteSince(transaction: Y.Transaction, whole: Y.XmlFragment, earlier: Y.Doc | null): void {
+  const types: Pick<Y.XmlFragment, '_map' | '_start'>[] = [whole];
+  const visit = (item: Y.Item): void => {
+    const { client, clock } = item.id;
+    const known = earlier ? clockOf(earlier, client) : 0;
+    if (item.deleted) return;
+    if (clock >= known) item.delete(transaction);
+    else if (clock + item.length > known)
+      Y.getItemCleanStart(transaction, Y.createID(client, known)).delete(transaction);
+    else if (item.content instanceof Y.ContentType) types.push(item.content.type);
+  };
+  for (const type of types) {
+    for (const entry of [...type._map.values()]) visit(entry);
+    for (let child = type._start; child; child = child.right) visit(child);
+  }
+}
+
 // The entries of a map
 
 /** The write that decides a key. Yjs keeps it after a deletion, and does not record who deleted it. */

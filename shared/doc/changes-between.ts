@@ -7,7 +7,7 @@ import type { MeetingRecord } from '../domain/meeting.ts';
 import { linesWithId } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import type { Wording } from '../text/wording.ts';
-import { entityOf, metaOf, rootOf } from './schema.ts';
+import { entityOf, metaOf, overviewOf, rootOf } from './schema.ts';
 import { fragment } from './texts.ts';
 import type { Writer } from './writers.ts';
 import { attributeClients, type Clocks, clocksOf, fieldClients, lineClients } from './written-since.ts';
@@ -45,7 +45,7 @@ export function changesBetween(
     ...part,
     by: part.changes.length > 0 ? names(partClients(to.doc, part, since)) : [],
     texts: part.texts.map(({ field, place, heading, lines, after }) => {
-      const text = part.id === null ? null : textOf(to.doc, part, field);
+      const text = textOf(to.doc, part, field);
       const written = text && shown !== to.record ? readRichText(text).doc : after;
       const words = text ? lineClients(text, after, since, written) : new Map<object, ReadonlySet<number>>();
       const marks = new Map((text ? linesWithId(text) : []).map((line) => [line.id, line]));
@@ -75,6 +75,7 @@ export function namesOf(clients: Iterable<number>, writers: ReadonlyMap<number, 
 }
 
 function partClients(doc: Y.Doc, { part, id }: PartChanges, since: Clocks): Iterable<number> {
+  if (part === 'overview') return [];
   if (part === 'meta') return fieldClients(metaOf(doc), since);
   // Each press says itself who made it.
   if (part === 'run') return [];
@@ -83,6 +84,7 @@ function partClients(doc: Y.Doc, { part, id }: PartChanges, since: Clocks): Iter
 }
 
 function textOf(doc: Y.Doc, { part, id }: PartChanges, field: string): Y.XmlFragment | null {
+  if (part === 'overview') return overviewOf(doc);
   if (id === null || (part !== 'items' && part !== 'proposals')) return null;
   return fragment(entityOf(doc, part, id)?.get(field));
 }

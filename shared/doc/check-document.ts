@@ -14,6 +14,7 @@ import {
   type EntityRoot,
   isEntityId,
   metaOf,
+  overviewOf,
   rootOf,
   runOf,
   SET_FIELDS,
@@ -27,7 +28,7 @@ import { fieldOf } from './values.ts';
 
 export interface DocProblem {
   readonly kind: 'version' | 'replaced' | 'text' | 'field' | 'too-long' | 'too-many';
-  readonly root: EntityRoot | 'meta' | 'run' | 'writers';
+  readonly root: EntityRoot | 'meta' | 'overview' | 'run' | 'writers';
   /** The entity, where it is about one. */
   readonly id: string | null;
   readonly field: string | null;
@@ -62,6 +63,8 @@ export function checkDocument(doc: Y.Doc): readonly DocProblem[] {
     const kind = valueProblem(field, fieldOf(metaOf(doc), field));
     if (kind) problems.push({ kind, root: 'meta', id: null, field });
   }
+  if (lettersOf(overviewOf(doc)) > MAX_TEXT)
+    problems.push({ kind: 'too-long', root: 'overview', id: null, field: null });
   for (const root of ENTITY_ROOTS) problems.push(...rootProblems(doc, root));
   const floods = { run: runOf(doc).length, writers: writersOf(doc).size } as const;
   for (const root of ['run', 'writers'] as const) {

@@ -5,6 +5,7 @@ import * as Y from 'yjs';
 import { labelDisputes } from '../domain/disputes.ts';
 import type { ItemId } from '../domain/ids.ts';
 import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } from '../domain/meeting.ts';
+import { asOverview } from '../domain/overview.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
 import { closedItems } from './closed/closed-items.ts';
@@ -22,7 +23,16 @@ import { withListedFiles } from './pasted-files.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readMinutes } from './read-minutes.ts';
 import { markRemoved } from './removal.ts';
-import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
+import {
+  type Entity,
+  type EntityRoot,
+  metaOf,
+  overviewOf,
+  rootOf,
+  runOf,
+  SCHEMA_VERSION,
+  SET_FIELDS,
+} from './schema.ts';
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
 import { proposalNotes, writeRichText } from './texts.ts';
 import { withSettledVersions } from './versions/later-changes.ts';
@@ -56,6 +66,7 @@ export function readRecordToMove(doc: Y.Doc, items: readonly ItemId[]): MeetingR
   const record = resolveAliases(
     withLaterNotes(doc, {
       ...meeting,
+      ...asOverview(textOf(overviewOf(doc))),
       days,
       attachments,
       proposals,
@@ -80,6 +91,7 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
     const meta = metaOf(doc);
     for (const [name, value] of Object.entries({ schema: SCHEMA_VERSION, ...record.meta }))
       meta.set(name, value);
+    if (record.overview) writeRichText(overviewOf(doc), record.overview);
     addAll(doc, 'logistics', record.logistics);
     addAll(doc, 'people', record.people);
     writeDays(doc, record);

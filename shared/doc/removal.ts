@@ -106,6 +106,8 @@ export function isMarked(entity: Entity): boolean {
 }
 
 export function isRemoved(entity: Entity): boolean {
+  // A root stands for the meeting itself, whatever a peer has written into it.
+  if (!entity.parent) return false;
   const isCovered = coverOf(entity);
   if (isCovered) return eachPart(entity, isCovered, true);
   return isDropped(entity) && !isOwnValue(entity, REMOVED) && !isEdited(entity);

@@ -3,7 +3,7 @@
 // a good state goes back to what reading shows for it. The broken state is kept by the storage before this runs.
 
 import * as Y from 'yjs';
-import { valuesWithIds, writerOf } from '../crdt/internals.ts';
+import { deleteSince, valuesWithIds, writerOf } from '../crdt/internals.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { lettersOf, MAX_TEXT } from '../text/crdt/size.ts';
 import { checkDocument, type DocProblem, MAX_ENTRIES, META_FIELDS, valueProblem } from './check-document.ts';
@@ -16,6 +16,7 @@ import {
   entityOf,
   isTextField,
   metaOf,
+  overviewOf,
   rootOf,
   runOf,
   SET_FIELDS,
@@ -45,6 +46,7 @@ export function repairDocument(doc: Y.Doc, good: Y.Doc | null): readonly DocProb
 
 function mend(doc: Y.Doc, good: Y.Doc | null, { kind, root, id, field }: DocProblem): void {
   if (kind === 'version') mendVersion(doc, good);
+  else if (root === 'overview') drainOverview(doc, good);
   else if (root === 'run') drainRun(doc, good);
   else if (root === 'writers') drain(writersOf(doc), good && writersOf(good));
   else if (root === 'meta') mendValue(metaOf(doc), good && metaOf(good), field ?? '');
@@ -106,6 +108,12 @@ function restoreText(entity: Entity, source: Entity | null, field: string): void
   entity.set(field, text);
   const from = fragment(source?.get(field));
   if (from && lettersOf(from) <= MAX_TEXT) writeRichText(text, readRichText(from).doc);
+}
+
+/** A root cannot be replaced, so what came since the good state is deleted. Peers who do that at once write nothing twice. */
+function drainOverview(doc: Y.Doc, good: Y.Doc | null): void {
+  const known = good && lettersOf(overviewOf(good)) <= MAX_TEXT ? good : null;
+  doc.transact((transaction) => deleteSince(transaction, overviewOf(doc), known));
 }
 
 /** Takes out what is not in the good state, of the clients with the most of it first, until there is room again. */

@@ -35,6 +35,7 @@ import {
   entityOf,
   metaOf,
   NOTE_FIELD,
+  overviewOf,
   rootOf,
   SET_FIELDS,
   textFieldsOf,
@@ -55,7 +56,7 @@ const PLACE = ['order', 'block', 'parent'];
 /** The file of an entry. One that was only listed may have got it since. */
 const FILE = ['type', 'size', 'sha256'];
 
-/** All of the meeting, or its details and the entities of some `roots`. */
+/** All of the meeting, or its details and the entities of some `roots`. The overview is restored only with all of it. */
 export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots = RESTORED): void {
   const shown = readMeeting(version);
   const there = new Set(itemsOf(shown).map(({ id }): string => id));
@@ -66,6 +67,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
   keepingConfidential(doc, () => {
     restoreValues(metaOf(doc), metaOf(version), META);
     restoreReview(doc, version);
+    if (roots === RESTORED) restoreText(doc, overviewOf(doc), overviewOf(version));
     const texts = roots.flatMap((root) => {
       for (const id of rootOf(doc, root).keys()) {
         const entity = entityOf(version, root, id) ? null : entityOf(doc, root, id);
@@ -172,18 +174,18 @@ function restoreEntity(
   for (const field of SET_FIELDS[root]) writeMembers(entity, field, membersIn(source, field));
   const texts = textFieldsOf(root, entity).flatMap((field) => {
     const [text, then] = [fragment(entity.get(field)), fragment(source.get(field))];
-    if (text && then) {
-      const content = labelEnded(
-        readRichText(then).doc,
-        readRichText(text).doc,
-        readMeta(doc).language ?? 'en',
-      );
-      notingDeletion(text, () => writeRichText(text, content));
-    } else if (text && field.startsWith(NOTE_FIELD)) writeRichText(text, EMPTY_RICH_DOC);
+    if (text && then) restoreText(doc, text, then);
+    else if (text && field.startsWith(NOTE_FIELD)) writeRichText(text, EMPTY_RICH_DOC);
     return text ?? [];
   });
   if (wasRemoved && !isRemoved(source)) clearMark(entity);
   return texts;
+}
+
+function restoreText(doc: Y.Doc, text: Y.XmlFragment, then: Y.XmlFragment): void {
+  if (text.length + then.length === 0) return;
+  const content = labelEnded(readRichText(then).doc, readRichText(text).doc, readMeta(doc).language ?? 'en');
+  notingDeletion(text, () => writeRichText(text, content));
 }
 
 function restoreValues(map: Y.Map<unknown>, source: Y.Map<unknown>, fields: readonly string[]): void {

@@ -81,6 +81,11 @@ export function runOf(doc: Y.Doc): Y.Array<unknown> {
   return doc.getArray('run');
 }
 
+/** The overview is a root, so it exists without being made, and peers who first type in it apart write into the same text. */
+export function overviewOf(doc: Y.Doc): Y.XmlFragment {
+  return doc.getXmlFragment('overview');
+}
+
 /** Who is behind a Yjs client (writers.ts). Not a part of the meeting: a document with writers only is empty. */
 export function writersOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('writers');

@@ -17,6 +17,7 @@ import {
   type EntityRoot,
   entityOf,
   metaOf,
+  overviewOf,
   REMOVED,
   rootOf,
   SET_FIELDS,
@@ -43,6 +44,8 @@ export function seedRecord(doc: Y.Doc, record: MeetingRecord): void {
   if (isNew)
     for (const [name, value] of metaOf(source))
       if (name !== 'schema') updates.push(hashedUpdate([], (to) => metaOf(to).set(name, value)));
+  const { overview } = record;
+  if (isNew && overview) updates.push(hashedUpdate([], (to) => writeRichText(overviewOf(to), overview)));
   for (const { root, id, shell, from } of missing)
     for (const fill of partsOf(root, from))
       updates.push(hashedUpdate([shell], (to) => fill(entityIn(to, root, id))));

@@ -11,6 +11,8 @@ import {
   type Entity,
   type EntityRoot,
   entityOf,
+  metaOf,
+  overviewOf,
   rootOf,
   TEXT_FIELDS,
   textFieldsOf,
@@ -36,15 +38,18 @@ export function writeRichText(text: SharedText, content: RichDoc): void {
 }
 
 export interface EntityText {
-  readonly root: EntityRoot;
+  readonly root: EntityRoot | 'meta';
   readonly id: string;
   readonly entity: Entity;
   readonly text: SharedText;
 }
 
-/** Those of removed entities too. */
+/** The overview's id among the texts. No entity can have it. */
+export const OVERVIEW = '';
+
+/** The texts of all entities, removed ones too, and then the overview. */
 export function allTexts(doc: Y.Doc): EntityText[] {
-  return ENTITY_ROOTS.filter((root) => TEXT_FIELDS[root].length > 0).flatMap((root) =>
+  const texts = ENTITY_ROOTS.filter((root) => TEXT_FIELDS[root].length > 0).flatMap((root) =>
     [...rootOf(doc, root).keys()].flatMap((id) => {
       const entity = entityOf(doc, root, id);
       return (entity ? textFieldsOf(root, entity) : []).flatMap((field) => {
@@ -53,4 +58,5 @@ export function allTexts(doc: Y.Doc): EntityText[] {
       });
     }),
   );
+  return [...texts, { root: 'meta', id: OVERVIEW, entity: metaOf(doc), text: overviewOf(doc) }];
 }

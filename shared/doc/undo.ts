@@ -15,6 +15,7 @@ import {
   largeDeletionsOf,
   metaOf,
   movedLinesOf,
+  overviewOf,
   REMOVED,
   rootOf,
   runOf,
@@ -43,10 +44,11 @@ export function createUndoManager(
         return false;
       }
       const part = entityPart(item, roots);
-      if (!part) return true;
-      const isMark = item.parent === part.entity && item.parentSub === REMOVED;
       // What is left on the stack tells which step is being undone.
       const step = steps[(undo.undoing ? undo.undoStack : undo.redoStack).length];
+      // The overview is part of no entity.
+      if (!part) return !step || undoInsertion(item, step);
+      const isMark = item.parent === part.entity && item.parentSub === REMOVED;
       if (step && Y.isDeleted(step.insertions, part.id)) {
         if (isMark) markTakenBack(part.entity);
         return isMark;
@@ -57,7 +59,7 @@ export function createUndoManager(
       return mayDelete;
     },
   });
-  undo.addToScope(largeDeletionsOf(doc));
+  undo.addToScope([largeDeletionsOf(doc), overviewOf(doc)]);
   const onStart = (transaction: Y.Transaction): void => {
     if (transaction.origin === undo) steps = [...(undo.undoing ? undo.undoStack : undo.redoStack)];
   };

@@ -23,13 +23,14 @@ import {
   type EntityRoot,
   entityOf,
   metaOf,
+  overviewOf,
   REMOVED,
   rootOf,
   textFieldsOf,
   VALUE_FIELDS,
 } from './schema.ts';
 import { STANDING } from './series/untouched.ts';
-import { allTexts, fragment, writeRichText } from './texts.ts';
+import { allTexts, fragment, OVERVIEW, writeRichText } from './texts.ts';
 import { clearTicketCache } from './ticket-cache.ts';
 import { checkVersion } from './upgrade.ts';
 import { deleteCoveredValues, fieldOf, setField } from './values.ts';
@@ -79,6 +80,7 @@ export function withholdDeleted(
 ): boolean {
   const { json, ids, values } = shownBy(doc);
   const isShown = (value: string): boolean => values.has(value);
+  const isPart = parts ? (child: Y.Item): boolean => parts.has(keyOf(child.id)) : undefined;
   const folded = foldName(json);
   if (!keepsDerived && !parts) deleteCoveredValues(metaOf(copy), META_FIELDS);
   const outcomes = copy.transact((transaction) =>
@@ -90,10 +92,8 @@ export function withholdDeleted(
         // A series derives an item's minutes empty.
         .filter((field) => field === 'minutes' || !isKept(field))
         .flatMap((field) => fragment(entity.get(field)) ?? []);
-      if (parts && !parts.has(id)) {
-        const isPart = (child: Y.Item): boolean => parts.has(keyOf(child.id));
+      if (parts && !parts.has(id))
         return texts.map((text) => withholdText(transaction, text, isShown, isPart));
-      }
       const withheld = (isGone || inShownTexts(id) ? texts : []).map((text) =>
         withholdText(transaction, text, isGone ? null : isShown),
       );
@@ -126,7 +126,10 @@ export function withholdDeleted(
       return [...withheld, !(tickets instanceof Y.Map) || [...entriesOf(tickets).keys()].every(isShown)];
     }),
   );
-  return outcomes.every(Boolean);
+  const isOverviewClean =
+    !(parts || inShownTexts(OVERVIEW)) ||
+    copy.transact((transaction) => withholdText(transaction, overviewOf(copy), isShown, isPart));
+  return isOverviewClean && outcomes.every(Boolean);
 }
 
 /** Open conflicts included. */
@@ -136,7 +139,7 @@ export function readsTheSame(copy: Y.Doc, doc: Y.Doc): boolean {
 }
 
 function shownBy(doc: Y.Doc): { json: string; ids: ReadonlySet<unknown>; values: ReadonlySet<unknown> } {
-  const [ids, values] = [new Set<unknown>(), new Set<unknown>()];
+  const [ids, values] = [new Set<unknown>([OVERVIEW]), new Set<unknown>()];
   const json = JSON.stringify(readRecord(doc), (key, value: unknown) => {
     (key === 'id' ? ids : values).add(value);
     return value;

@@ -19,11 +19,18 @@ interface Node {
   readonly content?: readonly Node[];
 }
 
-/** The titles of the items and proposals that have a dispute. */
-export function disputedTitles({ days, proposals, reviewNotes = [] }: MeetingRecord): string[] {
+/** The titles of the items and proposals that have a dispute. A dispute in the overview has the meeting's title. */
+export function disputedTitles({
+  meta,
+  overview,
+  days,
+  proposals,
+  reviewNotes = [],
+}: MeetingRecord): string[] {
   const within = (item: RecordItem): readonly RecordItem[] => [item, ...item.slots.flatMap(within)];
   const items = days.flatMap(({ blocks }) => blocks.flatMap((block) => block.items.flatMap(within)));
   return [
+    ...(overview && hasDispute(overview) ? [meta] : []),
     ...items.filter(
       ({ id, prep, minutes }) =>
         hasDispute(prep) ||
@@ -49,6 +56,7 @@ export function labelDisputes(
   });
   return {
     ...record,
+    ...(record.overview && { overview: text(record.overview) }),
     days: record.days.map((day) => ({
       ...day,
       blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(item) })),

@@ -44,6 +44,8 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
 
 /** A meeting with all its texts. */
 export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, FromSeries, StoredFollowUp {
+  /** The text under the title (overview.ts). Absent while it is empty. */
+  readonly overview?: RichDoc;
   /** Absent until a number has left the app. */
   readonly numbers?: readonly SentNumber[];
   /** It is a published version as it was stored (publish/versions/open-version.ts). No document or file has this. */

@@ -7,6 +7,7 @@ import { type Context, createContext } from './layout/context.ts';
 import { agendaOfDay, minutesOfDay } from './layout/days.ts';
 import { approvalBlock, factsTable, subtitleOf, unlessTitle } from './layout/head.ts';
 import type { Block, Printable } from './layout/model.ts';
+import { overviewBlocks } from './layout/overview.ts';
 import { cancelledTable, registersOf, registerTable } from './layout/registers.ts';
 import { movedSections } from './layout/review.ts';
 import type { PlacedLines } from './layout/rich-text.ts';
@@ -61,6 +62,7 @@ export function layOut(copy: Copy, context: Context = createContext(copy)): Prin
 function bodyOf(context: Context): readonly Block[] {
   const { record, options, leftOut, t } = context;
   const head = [
+    ...overviewBlocks(context),
     ...factsTable(context),
     ...[...standingNotes(context), ...approvedNotes(null, context)].flatMap((note) => paragraph(note)),
     ...paragraph(leftOut.length === 0 ? '' : t('leftOut', leftOut.join(', ')), 'small'),

@@ -8,7 +8,7 @@ import { plainText } from '../domain/registers/registers.ts';
 import { appendItem } from '../text/list-numbers.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
 import { type Translate, translator } from './labels/labels.ts';
-import { hasMinutes, type PublishOptions } from './publish-options.ts';
+import { hasMinutes, isExtract, type PublishOptions } from './publish-options.ts';
 import { withoutAbsenceReasons } from './without-absence-reasons.ts';
 
 export interface Cut {
@@ -44,9 +44,12 @@ export function cutRecord(
     !options.proposals && minutes && record.proposals.length > 0 && t('omitProposals'),
     options.proposals && !options.comments && comments.length > 0 && t('omitComments'),
   ];
+  const { overview = EMPTY_RICH_DOC, ...rest } = record;
+  const lead = isExtract(options.what) ? EMPTY_RICH_DOC : tidy(overview.content);
   return {
     record: {
-      ...record,
+      ...rest,
+      ...(!isEmptyText(lead) && { overview: lead }),
       people: told.people,
       days: days.map((day) => cutDay(day, options)),
       comments: options.proposals && options.comments ? comments : [],

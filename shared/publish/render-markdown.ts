@@ -84,6 +84,7 @@ export function writeMarkdown(copy: Copy): string {
     `<!-- quorum.meeting ${MEETING_MARKDOWN_VERSION} -->\n# ${fieldText(title)}`,
     `*${stampedStatus({ ...context, status: fieldText(copy.status) })}*`,
     renderFacts(context, scene),
+    record.overview ? `## Overview\n\n${renderRichMarkdown(record.overview.content, scene)}` : '',
     renderStanding(context),
     titled('## Ways to join', record.logistics.filter((way) => !isDetail(way)).map(renderWay)),
     titled('## Details', record.logistics.filter(isDetail).map(renderWay)),

@@ -78,6 +78,7 @@ export function recordWithoutQuotes(
   const reviewNotes = record.reviewNotes?.map((note) => ({ ...note, text: cut(note.text) }));
   return {
     ...mapItems(record, (item) => ({ ...item, prep: cut(item.prep), minutes: cut(item.minutes) })),
+    ...(record.overview && { overview: cut(record.overview) }),
     ...(reviewNotes && { reviewNotes }),
   };
 }

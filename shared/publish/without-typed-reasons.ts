@@ -66,7 +66,8 @@ export function withoutTypedReasons(record: MeetingRecord): MeetingRecord {
     prep: cutLists(item.prep, item.title),
     minutes: cutLists(item.minutes, item.title),
   }));
-  const cut = replaceText(hasList ? listed : record, [
+  const overview = record.overview && cutLists(record.overview, '');
+  const cut = replaceText(hasList ? { ...listed, ...(overview && { overview }) } : record, [
     [LABELLED, (list) => namesOnly(list, people)],
     [TOLD, (words) => words.replace(TOLD, (all, told, subject) => (isPerson(subject) ? told : all))],
   ]);

@@ -22,6 +22,7 @@ export function writeMeetingJson(meeting: MeetingRecord): string {
     format: 'quorum.meeting',
     version: MEETING_JSON_VERSION,
     meta: fieldsOf(record.meta, TABLES.meta),
+    overview: record.overview && orderRichDoc(record.overview),
     logistics: record.logistics.map((way) => fieldsOf(way, TABLES.logistics)),
     people: record.people.map((person) => fieldsOf(person, TABLES.people)),
     days: record.days.map((day) => dayFields(day, record.meta.timeZone)),

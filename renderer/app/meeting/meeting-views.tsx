@@ -14,9 +14,11 @@ import { useLocation } from 'wouter';
 import { createStore } from 'zustand/vanilla';
 import { updatesOf } from '../../../shared/doc/schema.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { OverviewText } from '../../features/overview/overview-text.tsx';
 import { type ClosedParts, ClosedPartsContext } from '../../session/meeting/closed/closed-scope.tsx';
 import type { OwnSession } from '../../session/meeting/closed/use-closed.ts';
 import { useIsOnRecord, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { OverviewContext } from '../../session/meeting/overview.tsx';
 import { QuestionsContext } from '../../session/meeting/question-slots.tsx';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
 import type { OpenReview } from '../../session/meeting/use-review.ts';
@@ -65,6 +67,8 @@ const SAME_PEOPLE = lazyCode(
   async () => (await import('../../features/publish/questions/question-list.tsx')).SamePeopleList,
 );
 
+const overview = <OverviewText />;
+
 export interface MeetingViewProps {
   readonly place: MeetingPlace;
   /** A PDF was asked for; Publish makes it. */
@@ -84,7 +88,9 @@ export function MeetingViewOf(props: MeetingViewProps): ReactNode {
   }, [id]);
   return (
     <QuestionsContext value={questions}>
-      <View {...props} />
+      <OverviewContext value={overview}>
+        <View {...props} />
+      </OverviewContext>
     </QuestionsContext>
   );
 }

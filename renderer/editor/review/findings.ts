@@ -195,6 +195,7 @@ function pastedInto(source: SharedText, { chars }: Conflict): string | null {
         .layout()
         .lines.some(({ copies }) => copies?.some(({ overlap }) => overlap.chars === chars)),
   );
+  if (found?.root === 'meta') return t('common.overview');
   return found ? String(fieldOf(found.entity, 'title') || t('common.untitledItem')) : null;
 }
 

@@ -51,7 +51,7 @@ export function changeGroups(parts: readonly AuthoredChanges[]): {
     for (const { kind, before, after, moved } of changes)
       group.entries.push({ kind: moved ? 'moved' : kind, before, after, by, step: count++, state: null });
     for (const { field, heading, lines } of texts) {
-      if (field !== 'minutes') group.entries.push({ kind: 'heading', text: heading });
+      if (field !== 'minutes' && field !== 'overview') group.entries.push({ kind: 'heading', text: heading });
       for (const entry of folded(lines))
         group.entries.push('step' in entry ? { ...entry, step: count++ } : entry);
     }

@@ -17,16 +17,17 @@ import { TextImagesProvider, useTextImages } from '../../ui/text/text-images.tsx
 import styles from './whole-view.module.css';
 
 export function WholeView({ record }: { readonly record: MeetingRecord }) {
-  const { days, meta, proposals, people, attachments } = record;
+  const { days, meta, overview, proposals, people, attachments } = record;
   const times = timeFormat(useServices(), meta.timeZone);
   const all = useTextImages();
   const images = useMemo(() => all.among(attachments), [all, attachments]);
-  if (days.length === 0 && proposals.length === 0)
+  if (days.length === 0 && proposals.length === 0 && !overview)
     return <Empty title={meta.title || t('common.untitledMeeting')} text={t('history.noAgenda')} />;
   return (
     <TextImagesProvider images={images}>
       <article className={styles.page}>
         <h2>{meta.title || t('common.untitledMeeting')}</h2>
+        {overview && <RichTextView doc={overview} people={people} />}
         {days.map((day) => (
           <section key={day.id}>
             <h3>

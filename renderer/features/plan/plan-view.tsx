@@ -10,6 +10,7 @@ import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts'
 import { t } from '../../../shared/i18n/translate.ts';
 import { askedRound } from '../../session/meeting/agenda/to-round.ts';
 import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
+import { Overview } from '../../session/meeting/overview.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { InlineText } from '../../ui/editing/inline-text.tsx';
 import { PanelBoundary } from '../../ui/error-boundaries.tsx';
@@ -74,6 +75,7 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
         <div className={styles.plan} data-side={drawer.isOpen && !isSeries ? 'open' : 'closed'}>
           <main className={styles.main} aria-label={t('common.view.plan')} onFocus={tellRow}>
             <PlanHead onProposals={isSeries ? null : drawer.toggle} isOpen={drawer.isOpen} />
+            <Overview />
             {isTemplate && (
               <p className={styles.quiet}>
                 {isSeries ? t('plan.standing.hint') : t('plan.templateHint', { days: dayIds.length || 1 })}

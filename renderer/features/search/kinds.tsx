@@ -9,6 +9,7 @@ import {
   ListOrdered,
   Paperclip,
   Text,
+  TextAlignStart,
   Users,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -18,6 +19,7 @@ import type { HitKind } from '../../session/library/use-search.ts';
 /** The kinds of what can be found, in the order in which they are offered. */
 export const KINDS: Readonly<Record<HitKind, { readonly name: MessageKey; readonly icon: ReactNode }>> = {
   meeting: { name: 'common.meeting', icon: <Calendar /> },
+  overview: { name: 'common.overview', icon: <TextAlignStart /> },
   item: { name: 'search.kind.item', icon: <ListOrdered /> },
   decision: { name: 'common.decision', icon: <Diamond /> },
   action: { name: 'search.kind.action', icon: <CircleCheck /> },

@@ -18,6 +18,7 @@ const WEIGHT: Readonly<Record<HitKind, number>> = {
   item: 2.2,
   decision: 1.8,
   action: 1.6,
+  overview: 1.4,
   proposal: 1.3,
   file: 1.2,
   minutes: 1,

@@ -1,4 +1,4 @@
-// Replaces words in the titles and texts of all agenda items, as one command.
+// Replaces words in the titles and texts of all agenda items and in the overview, as one command.
 
 import type * as Y from 'yjs';
 import type { ItemId } from '../../domain/ids.ts';
@@ -49,7 +49,9 @@ export function replaceEverywhere(
   });
   const edits = new Map<SharedText | null, readonly LineRange[]>();
   const ids = new Set<string>(items.map(({ id }) => id));
-  for (const { id, text } of allTexts(doc).filter(({ root, id }) => root === 'items' && ids.has(id))) {
+  for (const { id, text } of allTexts(doc).filter(
+    ({ root, id }) => root === 'meta' || (root === 'items' && ids.has(id)),
+  )) {
     const [{ lines, unknown }, strays] = [layoutOf(text), withheldLines(text)];
     const outcomeOf = (line: Line, [at, from, to]: LineRange): keyof Replaced => {
       if (withheld.some((item) => item === id || item === strays.get(at))) return 'withheld';

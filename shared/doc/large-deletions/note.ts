@@ -14,8 +14,8 @@ import { findSecrets } from '../confidential.ts';
 import { isFull } from '../limits.ts';
 import { LOCAL } from '../origins.ts';
 import { readRows } from '../rows.ts';
-import { entityOf, largeDeletionsOf, TEXT_FIELDS } from '../schema.ts';
-import { fragment } from '../texts.ts';
+import { entityOf, largeDeletionsOf, overviewOf, TEXT_FIELDS } from '../schema.ts';
+import { fragment, OVERVIEW } from '../texts.ts';
 import { readWriters } from '../writers.ts';
 import { type DeletionNote, isMuch, lazyLines, linesOfItems, lossOf, readNote } from './read.ts';
 
@@ -68,20 +68,27 @@ export function noteDeletion({ text, first, before }: DeletionStart, isCut = fal
     doc,
     changed.filter((line) => isGone(line, layout)),
   );
-  const [id, field] = [keyOfType(text.parent), keyOfType(text)];
-  if (!(hitsOthers || isMuch(shownLines({ lines: changed }), true)) || !id || !field) return;
+  const place = placeOf(doc, text);
+  if (!(hitsOthers || isMuch(shownLines({ lines: changed }), true)) || !place) return;
   const deletion = { ...PLAIN, ...first, until: nextId(index).clock, ...sideEffects(index, before) };
   const hidden = hiddenLines(index, deletion);
   if (!hitsOthers && !isMuch(hidden, true)) return;
-  const root = entityOf(doc, 'items', id) === text.parent ? 'items' : 'proposals';
   keepIfLost(doc, {
     ...deletion,
-    place: { root, id, field },
+    place,
     isWhole: hidden.join('').length >= shownLines(before).join('').length,
     isCut,
     hitsOthers,
-    wasConfidential: findSecrets(readRows(doc))[root].has(id),
+    wasConfidential: place.root !== 'meta' && findSecrets(readRows(doc))[place.root].has(place.id),
   });
+}
+
+function placeOf(doc: Y.Doc, text: SharedText): DeletionNote['place'] {
+  if (text === overviewOf(doc)) return { root: 'meta', id: OVERVIEW, field: 'overview' };
+  const [id, field] = [keyOfType(text.parent), keyOfType(text)];
+  return id && field
+    ? { root: entityOf(doc, 'items', id) === text.parent ? 'items' : 'proposals', id, field }
+    : null;
 }
 
 /** Runs a command's edit of a text, and leaves a note if it deletes much. */

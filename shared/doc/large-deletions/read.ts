@@ -17,7 +17,7 @@ import {
 import type { Line, SharedText } from '../../text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../text/crdt/read/text-index.ts';
 import { isRemoved } from '../removal.ts';
-import { entityOf, largeDeletionsOf, REMOVED } from '../schema.ts';
+import { entityOf, largeDeletionsOf, overviewOf, REMOVED } from '../schema.ts';
 import { allTexts, fragment, itemText } from '../texts.ts';
 import { fieldOf } from '../values.ts';
 import type { Clocks } from '../written-since.ts';
@@ -37,9 +37,9 @@ const NOTE = v.object({
   client: count,
   clock: count,
   until: count,
-  /** The text that was deleted from; `null` where whole items were. */
+  /** The text that was deleted from, which in `meta` is the overview; `null` where whole items were. */
   place: v.nullable(
-    v.object({ root: v.picklist(['items', 'proposals']), id: v.string(), field: v.string() }),
+    v.object({ root: v.picklist(['items', 'proposals', 'meta']), id: v.string(), field: v.string() }),
   ),
   items: v.array(v.string()),
   isWhole: v.boolean(),
@@ -58,7 +58,7 @@ export interface LargeDeletion {
   readonly id: string;
   /** The Yjs client of the person who deleted (writers.ts). */
   readonly client: number;
-  /** The titles of the items or the proposal concerned. */
+  /** The titles of the items or the proposal concerned. The overview has none. */
   readonly titles: readonly string[];
   readonly lines: number;
   /** The first of the words that are gone. */
@@ -80,7 +80,10 @@ export function readNote(doc: Y.Doc, id: string): DeletionNote | null {
 
 /** `null` also for a text with content from a newer version, which is not edited here. */
 export function textOfNote(doc: Y.Doc, { place }: DeletionNote): SharedText | null {
-  const text = place && fragment(entityOf(doc, place.root, place.id)?.get(place.field));
+  const text =
+    place?.root === 'meta'
+      ? overviewOf(doc)
+      : place && fragment(entityOf(doc, place.root, place.id)?.get(place.field));
   return text && layoutOf(text).unknown.length === 0 ? text : null;
 }
 
@@ -189,8 +192,9 @@ export function readDeletions(
     if (!note || !loss) return [];
     const { lines, missing, isLarge } = loss;
     const { client, isCut, place } = note;
+    const root = place?.root ?? 'items';
     const titles = (place ? [place.id] : removedItems(doc, note))
-      .map((each) => fieldOf(entityOf(doc, place?.root ?? 'items', each), 'title'))
+      .flatMap((each) => (root === 'meta' ? [] : [fieldOf(entityOf(doc, root, each), 'title')]))
       .map((title) => (typeof title === 'string' ? title : ''));
     return { id, client, titles, lines, isCut, isLarge, excerpt: excerptOf(missing) };
   });

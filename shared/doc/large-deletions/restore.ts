@@ -35,9 +35,10 @@ function restoreLines(doc: Y.Doc, note: DeletionNote): void {
   const [{ place, wasConfidential }, text] = [note, textOfNote(doc, note)];
   if (!place || !text) return;
   const secrets = findSecrets(readRows(doc));
-  const isPublic = !secrets[place.root].has(place.id);
+  const isPublic = place.root === 'meta' || !secrets[place.root].has(place.id);
   // The lines may have been deleted so that the rest could be published, or because they belong in a confidential item.
-  if (isPublic && wasConfidential) entityOf(doc, place.root, place.id)?.set('confidential', true);
+  if (isPublic && wasConfidential && place.root !== 'meta')
+    entityOf(doc, place.root, place.id)?.set('confidential', true);
   const secretTexts = allTexts(doc).filter((each) => secrets.items.has(each.id));
   const moved = new Set(secretTexts.flatMap((each) => shownLines(layoutOf(each.text))));
   undelete(

@@ -30,7 +30,8 @@ export interface PartChanges {
     | 'items'
     | 'proposals'
     | Exclude<keyof Meeting, 'attendance' | 'comments' | 'publications' | 'withdrawnVersion'>
-    | 'blocks';
+    | 'blocks'
+    | 'overview';
   /** Of the item or proposal. */
   readonly id: string | null;
   /** The item it is about, or that what changed belongs to. */
@@ -44,9 +45,9 @@ export interface PartChanges {
 }
 
 export interface TextChanges {
-  readonly field: 'prep' | 'minutes' | 'notes' | `note:${string}`;
+  readonly field: 'overview' | 'prep' | 'minutes' | 'notes' | `note:${string}`;
   readonly place: string;
-  /** What it is called within its part; '' for minutes. */
+  /** What it is called within its part; '' for minutes and the overview. */
   readonly heading: string;
   /** All lines of both states; `after` of the text it is in now. */
   readonly lines: readonly LinePair<TextLine>[];
@@ -111,8 +112,15 @@ export function compareParts(
       return text(`note:${id}`, place, t('history.reviewNote'), was, is);
     });
   };
+  const overview = (place: string): PartChanges => {
+    const [from = EMPTY_RICH_DOC, to = EMPTY_RICH_DOC] = [before.overview, after.overview];
+    const texts = text('overview', place, '', from, to);
+    const changes = texts.length === 0 && looksDiffer(from, to) ? [unspecified(t('history.formatting'))] : [];
+    return { part: 'overview', id: null, item: null, place, isIn: 'both', changes, texts };
+  };
   const parts = [
     ...others('meta', t('common.meeting'), cards.metaCards),
+    overview(t('common.overview')),
     ...others('logistics', t('plan.details'), cards.logisticsCards),
     ...others('people', t('common.people'), cards.peopleCards),
     ...others('days', t(names.isOneDay ? 'common.date' : 'history.part.days'), cards.dayCards),

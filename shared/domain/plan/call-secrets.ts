@@ -12,12 +12,13 @@ export type { CallSecrets };
 
 /** The parts of a meeting that may hold an invitation. */
 export type CallSource = Partial<
-  Pick<MeetingRecord, 'logistics' | 'days' | 'proposals' | 'next' | 'review' | 'seriesCalls'>
+  Pick<MeetingRecord, 'logistics' | 'overview' | 'days' | 'proposals' | 'next' | 'review' | 'seriesCalls'>
 >;
 
 const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
 
-export function callSecrets({ logistics = [], days = [], proposals, next, review }: CallSource): CallSecrets {
+export function callSecrets(source: CallSource): CallSecrets {
+  const { logistics = [], overview, days = [], proposals, next, review } = source;
   const details = logistics.map(({ value, details }) => `${value}\n${details}`).join('\n');
   const titles = agendaItems(days)
     .map(({ title }) => title)
@@ -31,7 +32,7 @@ export function callSecrets({ logistics = [], days = [], proposals, next, review
           .map(unwrapLink)
           .filter((link) => isCallWay(label, link)),
       ),
-    lines: invitationLines([details, titles, notes, days, proposals, next]),
+    lines: invitationLines([details, titles, notes, overview, days, proposals, next]),
   };
 }
 

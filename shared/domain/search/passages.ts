@@ -22,6 +22,7 @@ import type { CalendarDate } from '../time.ts';
 import { motionFacts, motionWords } from '../voting/motion-words.ts';
 
 export const PASSAGE_KINDS = [
+  'overview',
   'item',
   'decision',
   'action',
@@ -85,7 +86,7 @@ const BLANK = {
 /** What texts said when they were last asked, with the language and names of that time: most do not change from one time to the next. */
 const wordsIn = new WeakMap<RichDoc, { readonly key: string; readonly words: string }>();
 
-/** In agenda order; then what belongs to no item. Passages that say nothing are left out. */
+/** The overview, the items in agenda order, then what else belongs to no item. Passages that say nothing are left out. */
 export function passagesOf(record: MeetingRecord): readonly Passage[] {
   const names = new Map(record.people.map(({ id, name }) => [id, name]));
   const namesOf = (people: readonly PersonId[]) => people.flatMap((id) => names.get(id) || []);
@@ -190,6 +191,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
     };
   };
   const parts: readonly Part[] = [
+    { kind: 'overview', text: record.overview ? words(record.overview) : '' },
     ...record.days.flatMap(({ blocks }) => blocks.flatMap(({ items }) => items.flatMap(ofItem))),
     ...(record.updates ?? []).flatMap(({ id, field, to, date, by, task }): readonly Part[] =>
       field === 'note'

@@ -65,7 +65,7 @@ export function withSaidOf(meta: MeetingMeta, rest?: MeetingMeta): MeetingMeta {
  * conflict says the same as the label that an import makes of it.
  */
 export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
-  const { meta, logistics, people, days, attendance, reviewNotes } = withoutTaskWork(
+  const { meta, overview, logistics, people, days, attendance, reviewNotes } = withoutTaskWork(
     labelDisputes(record),
     stage,
   );
@@ -76,7 +76,7 @@ export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
     .filter(({ id, kind, apology }) => kind !== 'named' || apology !== null || held.includes(`"${id}"`))
     .map((person) => ({ ...person, email: '', timeZone: null }));
   const review = { notes: reviewNotes ?? [], updates: reviewedValues(record) };
-  const said = { meta: withSaidOf(meta), logistics, named, days, attendance, run, review };
+  const said = { meta: withSaidOf(meta), overview, logistics, named, days, attendance, run, review };
   return withEnglishLabels(
     JSON.stringify(canonical(said, ['id', 'confidential', 'readers'], stage === 'held')),
   );

@@ -16,6 +16,7 @@ import { textOfSpans, words } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
 import { agendaList } from '../layout/days.ts';
 import { joinFacts } from '../layout/head.ts';
+import { overviewLines } from '../layout/overview.ts';
 import type { Copy } from '../redact.ts';
 import { withoutAccess } from '../without-access.ts';
 import type { SentEvent } from './cancellations.ts';
@@ -117,6 +118,9 @@ function eventLines(event: CalendarEvent, context: Context): readonly string[] {
   const isOpenEnded = start !== null && (end ?? 0) > start && isAlike && days.get(last.id)?.plan.end === null;
   const description = words(
     '\n\n',
+    ...(day ? overviewLines(context) : []).map((part) =>
+      part.map(({ kind, spans }) => (kind === 'bullet' ? '- ' : '') + textOfSpans(spans)).join('\n'),
+    ),
     isOpenEnded ? t('openEnd') : '',
     agenda && `${t('agenda')}\n${agenda}`,
     ...(elsewhere ? [] : joinFacts(context)).map(([, value]) => textOfSpans(value)),

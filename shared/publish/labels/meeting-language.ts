@@ -74,9 +74,9 @@ function byStopWords(words: readonly string[], minDistinct: number): Language | 
 export const writtenLanguage = (record: MeetingRecord): string | undefined =>
   dominantLanguage(sampledTexts(record));
 
-function sampledTexts({ meta, days }: MeetingRecord): readonly string[] {
+function sampledTexts({ meta, overview, days }: MeetingRecord): readonly string[] {
   const texts = agendaItems(days)
     .slice(0, SAMPLED_ITEMS)
     .flatMap(({ title, prep, minutes }) => [title, plainText(prep), plainText(minutes)]);
-  return [meta.title, ...texts];
+  return [meta.title, ...(overview ? [plainText(overview)] : []), ...texts];
 }

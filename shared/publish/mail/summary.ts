@@ -7,6 +7,7 @@ import { type Context, createContext } from '../layout/context.ts';
 import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
 import type { Span } from '../layout/model.ts';
+import { overviewLines } from '../layout/overview.ts';
 import { registersOf } from '../layout/registers.ts';
 import { reviewBlocks, unlistedWords } from '../layout/review.ts';
 import type { PlacedLines } from '../layout/rich-text.ts';
@@ -51,10 +52,12 @@ export function summarize(copy: Copy): Summary {
   const lists = listsOf(context).map((list) =>
     list.lines.length > 0 ? list : { ...list, lines: [spans(t('none'))] },
   );
+  const overview = overviewLines(context);
   const lines: readonly BodyLine[] = [
     { kind: 'title', spans: spans(title) },
     ...head.map(textLine),
-    ...(isResultFirst ? [] : details),
+    ...overview.flatMap((part) => [GAP, ...part]),
+    ...(isResultFirst ? [] : [...(overview.length > 0 && details.length > 0 ? [GAP] : []), ...details]),
     ...lists.flatMap((list) => [
       GAP,
       { kind: 'heading', spans: spans(list.title) } as const,

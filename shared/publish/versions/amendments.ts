@@ -11,6 +11,7 @@ import { createContext } from '../layout/context.ts';
 import { minutesOfDay } from '../layout/days.ts';
 import { factsTable, subtitleOf } from '../layout/head.ts';
 import type { Block } from '../layout/model.ts';
+import { overviewBlocks } from '../layout/overview.ts';
 import { approvedNotes } from '../layout/standing.ts';
 import type { PublishOptions } from '../publish-options.ts';
 import { latestPublished } from '../published.ts';
@@ -83,7 +84,7 @@ function amendmentsOf(
     const head = [context.title, subtitleOf(context), ...approvedNotes(null, context)];
     return [
       ...head.map((text) => ({ words: text, id: null, place: '', look: '' })),
-      ...flatten([...factsTable(context), ...days], struckIn(context.language)),
+      ...flatten([...overviewBlocks(context), ...factsTable(context), ...days], struckIn(context.language)),
     ];
   };
   const compare = (shown: PublishOptions) => alignLines(linesOf(before, shown), linesOf(stated, shown));

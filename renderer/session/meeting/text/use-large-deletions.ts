@@ -74,8 +74,9 @@ export function useLargeDeletions(
 }
 
 export function describeDeletion({ by, lines, titles }: NamedDeletion): string {
-  const named = titles.slice(0, MOST_NAMED).map((title) => title || t('common.untitledItem'));
-  const count = titles.length - named.length;
+  const all = titles.length > 0 ? titles : [t('common.overview')];
+  const named = all.slice(0, MOST_NAMED).map((title) => title || t('common.untitledItem'));
+  const count = all.length - named.length;
   return t('history.deletion.notice', {
     name: by?.name || t('history.erasedBySomebody'),
     count: lines,

@@ -19,6 +19,7 @@ import type {
   MeetingRecord,
   NextMeeting,
 } from '../../../domain/meeting.ts';
+import { asOverview } from '../../../domain/overview.ts';
 import { trackerLine } from '../../../domain/tickets/tracker.ts';
 import type { CalendarDate, TimeZone } from '../../../domain/time.ts';
 import { message } from '../../../i18n/message.ts';
@@ -44,7 +45,7 @@ import { readVotingFields } from './meeting-markdown-motion.ts';
 import { readMarkdownPeople } from './meeting-markdown-people.ts';
 import { readMarkdownProposals } from './meeting-markdown-proposals.ts';
 import { hasWrittenReview, isMinutes } from './meeting-markdown-review.ts';
-import { decisionNumber } from './meeting-markdown-text.ts';
+import { decisionNumber, markdownText } from './meeting-markdown-text.ts';
 import { type MarkdownBlock, parseMarkdownTree, unmask } from './meeting-markdown-tree.ts';
 
 /** The first line of such a file; its number is the version of the form. */
@@ -104,6 +105,10 @@ export function readMeetingMarkdown(
       for (const block of section.blocks) lost(block.line, blockText(block));
     }
   }
+  const overview = markdownText(
+    named('Overview').flatMap(({ blocks }) => blocks),
+    context,
+  );
   const proposals = readMarkdownProposals(named('Proposals'), context);
   const attachments = linesIn('Attachments').map((line) => readAttachment(line, context));
   return {
@@ -119,6 +124,7 @@ export function readMeetingMarkdown(
       ...(tracker && { tracker }),
       ...voting,
     },
+    ...asOverview(overview),
     logistics: ['Ways to join', 'Details'].flatMap(linesIn).map((line) => readWay(line, newId)),
     people: people.finish(context.items),
     days,
@@ -132,6 +138,7 @@ export function readMeetingMarkdown(
 /** The first and the last are derived: what was planned comes back with the items. */
 const KNOWN = [
   'Status',
+  'Overview',
   'Ways to join',
   'Details',
   'People',

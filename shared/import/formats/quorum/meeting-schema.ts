@@ -4,8 +4,10 @@
 import * as v from 'valibot';
 import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.ts';
 import { TABLES } from '../../../domain/fields/tables.ts';
+import { asOverview } from '../../../domain/overview.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
 import { MAX_FROZEN } from '../../../domain/versions/frozen.ts';
+import { EMPTY_RICH_DOC } from '../../../text/rich-text.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
 import { date, fieldSchemas, id, ids, instant, MOST_ENTRIES, text, whole } from './field-schemas.ts';
 import { seriesFields } from './series-schema.ts';
@@ -160,6 +162,12 @@ const sent = v.object({ line: lineName, number, at: instant, day: v.nullable(dat
 
 export const meetingSchema = v.object({
   meta,
+  overview: v.exactOptional(
+    v.pipe(
+      richDoc,
+      v.transform((text) => asOverview(text).overview ?? EMPTY_RICH_DOC),
+    ),
+  ),
   logistics: list(joinWay),
   people: list(person),
   days: v.pipe(list(day), v.check(areOnlyOnce, 'duplicate block or item ID')),

@@ -25,8 +25,10 @@ export function findOriginals(
   paste: Paste,
   indexOf: (text: SharedText) => { find(id: string): Strand | null },
 ): Original[] {
-  const content = findItem(doc, paste.text)?.content;
-  const text: unknown = content instanceof Y.ContentType && content.type;
+  const { content, parent } = findItem(doc, paste.text) ?? {};
+  // A text that is a root is named by one of its strands.
+  const text: unknown =
+    parent instanceof Y.XmlFragment ? parent : content instanceof Y.ContentType && content.type;
   if (!(text instanceof Y.XmlFragment)) return [];
   const overlaps = indexOf(text).find(paste.strand)?.overlaps ?? [];
   return overlaps.flatMap((overlap) => (overlap.versions.length > 0 ? { paste, text, overlap } : []));

@@ -73,9 +73,12 @@ function append({ from, to }: { from: CharId[]; to: CharId[] }, id: CharId, copy
 
 /** The character itself, and what it is a copy of in turn. */
 function originsOf(source: SharedText, char: Char): { text: CharId; strand: string; id: CharId }[] {
-  const earlier = (indexOf(source).find(char.strand)?.pastes ?? []).flatMap(({ text, strand, from, to }) => {
+  const own = indexOf(source).find(char.strand);
+  const earlier = (own?.pastes ?? []).flatMap(({ text, strand, from, to }) => {
     const id = idInRanges(from, indexInRanges(to, char));
     return id ? { text, strand, id } : [];
   });
-  return source._item ? [{ text: source._item.id, strand: char.strand, id: char }, ...earlier] : [];
+  // A text that is a root has no id, and is named by that of its strand.
+  const named = source._item ?? own?.child;
+  return named ? [{ text: named.id, strand: char.strand, id: char }, ...earlier] : [];
 }
