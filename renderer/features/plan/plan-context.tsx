@@ -9,12 +9,12 @@ import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import type { Dragged } from '../../session/meeting/agenda/drop-place.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { createRequiredContext } from '../../stores/required-context.ts';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
-import type { Dragged } from './logic/drag-preview.ts';
 
 export interface Plan {
   readonly doc: OpenMeeting['doc'];

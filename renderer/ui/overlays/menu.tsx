@@ -38,6 +38,8 @@ export interface MenuButtonProps {
   readonly size?: ButtonSize | undefined;
   readonly isDisabled?: boolean | undefined;
   readonly className?: string | undefined;
+  /** For a menu that a right-click opens too. */
+  readonly state?: { readonly isOpen: boolean; readonly onOpenChange: (isOpen: boolean) => void };
 }
 
 export function MenuButton(props: MenuButtonProps) {
@@ -45,7 +47,7 @@ export function MenuButton(props: MenuButtonProps) {
   const textual = !icon;
   const variant = props.variant ?? (textual ? 'secondary' : 'quiet');
   return (
-    <MenuTrigger>
+    <MenuTrigger {...props.state}>
       <Button
         {...(!textual && { 'aria-label': label })}
         isDisabled={props.isDisabled ?? false}

@@ -4,9 +4,9 @@ import type { Dispatch, SetStateAction } from 'react';
 import type { Place } from '../../../../shared/doc/commands/item-places.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import type { ItemMoves } from '../../../session/meeting/agenda/use-item-moves.ts';
 import type { UndoStep } from '../../../session/meeting/undo.ts';
 import { createRequiredContext } from '../../../stores/required-context.ts';
-import type { ItemMoves } from './moving/use-item-moves.ts';
 import type { Select } from './use-selection.ts';
 
 export type ItemDialogKind = 'move' | 'shift' | 'cancel' | 'details' | 'list' | 'people';

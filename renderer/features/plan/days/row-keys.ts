@@ -3,16 +3,13 @@
 
 import type { KeyboardEvent, MouseEvent } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { Step } from '../../../session/meeting/agenda/move-target.ts';
+import { STEP_KEYS, type Step } from '../../../session/meeting/agenda/move-target.ts';
 import { shortcutKey } from '../../../ui/keyboard/bind-keys.ts';
 import { IS_MAC } from '../../../ui/keyboard/shortcuts.ts';
 import type { Select } from './use-selection.ts';
 
 const STEPS: Readonly<Record<string, Step>> = {
-  ArrowUp: 'up',
-  ArrowDown: 'down',
-  ArrowLeft: 'out-of-round',
-  ArrowRight: 'into-round',
+  ...STEP_KEYS,
   PageUp: 'day-before',
   PageDown: 'day-after',
 };

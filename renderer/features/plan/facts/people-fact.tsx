@@ -40,11 +40,13 @@ export function PeopleFact(): ReactNode {
   );
 }
 
-/** "Present: Tue 14, Wed 12"; '' while attendance was not taken. */
+/** "Present: 14 on Tue, 12 on Wed"; '' while attendance was not taken. */
 function presentWords(days: readonly SatDay[], calendar: (date: CalendarDate) => DayFormat): string {
   const counts = days.map(({ date, attended }) => {
     const there = [...(attended?.values() ?? [])].filter(({ part }) => part !== 'none').length;
-    return days.length === 1 ? `${there}` : `${calendar(date).bare.date('day')} ${there}`;
+    return days.length === 1
+      ? `${there}`
+      : t('plan.people.presentOn', { count: there, day: calendar(date).bare.date('day') });
   });
   const [first] = days;
   if (!first) return '';

@@ -1,7 +1,7 @@
 // The day as it would be if what is dragged were dropped here.
 
 import type { BlockPlace, Place } from '../../../../shared/doc/commands/item-places.ts';
-import type { ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Proposal } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan, PlannedSlot } from '../../../../shared/domain/plan/plan-times.ts';
 import { presentersOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
@@ -9,11 +9,6 @@ import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
 import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
 import { newItem, withItemsAt, withStarts } from '../../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
-
-/** What is being dragged in this window. The browser hides the data of a drag until its drop; this is known before. */
-export type Dragged =
-  | { readonly kind: 'items'; readonly items: readonly ItemId[] }
-  | { readonly kind: 'proposal'; readonly proposal: ProposalId };
 
 export interface DragPreview {
   /** What is dragged, as `day` has it. */

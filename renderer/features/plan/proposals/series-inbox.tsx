@@ -1,18 +1,13 @@
 import { Plus, X } from 'lucide-react';
 import { type ReactNode, useId, useRef, useState } from 'react';
-import { entityOf } from '../../../../shared/doc/schema.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
-import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import type { InboxTopic } from '../../../../shared/domain/series/inbox.ts';
-import { isPast, type Series } from '../../../../shared/domain/series/series-registers.ts';
+import type { Series } from '../../../../shared/domain/series/series-registers.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
-import { editOpen } from '../../../session/library/edit-stored.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
-import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
-import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { dismissTopic, scheduleTopic } from '../../../session/series/edit-series.ts';
-import { useInbox } from '../../../session/series/use-inbox.ts';
-import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
+import { useOwnSeries, useWaitingTopics } from '../../../session/meeting/agenda/use-waiting-topics.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { dismissTopic } from '../../../session/series/edit-series.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
@@ -29,32 +24,21 @@ const titleOf = ({ title }: InboxTopic): string => title || t('common.untitledIt
 
 /** The topics that wait in the series, for a meeting that is still to come. Nothing while there are none. */
 export function SeriesInbox({ day }: { readonly day: DayId | null }): ReactNode {
-  const { id } = useOpenMeeting();
   const { readOnly } = usePlan();
-  const { seriesId, template } = useMeeting((meeting) => meeting.meta);
-  const series = useSeriesOf(id, seriesId);
-  const document = useEditableDocument(series);
-  return series && document && !readOnly && !template && <Topics series={series} day={day} />;
+  const series = useOwnSeries();
+  return series && !readOnly && <Topics series={series} day={day} />;
 }
 
 function Topics({ series, day }: { readonly series: Series; readonly day: DayId | null }): ReactNode {
-  const { id, doc } = useOpenMeeting();
   const services = useServices();
   const { show } = useToasts();
   const heading = useId();
   const section = useRef<HTMLElement>(null);
   const today = useToday(useMeeting(({ meta }) => meta.timeZone));
   const listed = useListedDays();
-  const inbox = useInbox(series, today, useKeptMeetings()?.all ?? []);
-  // The registers follow the agenda a moment later.
-  const taken = useMeeting(({ days }) =>
-    agendaItems(days).map((item) => entityOf(doc, 'items', item.id)?.get('topic') ?? item.id),
-  );
-  const [adding, setAdding] = useState<readonly string[]>([]);
+  const { topics, add: schedule } = useWaitingTopics(series);
   const [count, setCount] = useState(FEW);
-  const own = series.all.find(({ meeting }) => meeting === id);
-  const topics = inbox.filter((topic) => topic.of !== own && !taken.includes(topic.id));
-  if (topics.length === 0 || (own && isPast(own, today))) return null;
+  if (topics.length === 0) return null;
   const warn = (error: unknown): void => void show({ text: errorText(error), tone: 'warn' });
   const dismiss = (topic: InboxTopic): void => {
     // The button is about to go, and the focus must not go with it.
@@ -65,13 +49,11 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
       warn,
     );
   };
-  const add = (topic: InboxTopic): void => {
-    if (adding.includes(topic.id)) return;
-    setAdding([...adding, topic.id]);
-    void scheduleTopic(services, series.id, topic, id, editOpen(doc), day)
-      .then(() => announce(t('proposals.addedToAgenda', { title: topic.title })), warn)
-      .finally(() => setAdding((ids) => ids.filter((each) => each !== topic.id)));
-  };
+  const add = (topic: InboxTopic): void =>
+    void schedule(topic, day)?.then(
+      () => announce(t('proposals.addedToAgenda', { title: topic.title })),
+      warn,
+    );
   return (
     <section ref={section} aria-labelledby={heading} className={styles.inbox}>
       <h3 id={heading}>{t('series.inbox')}</h3>

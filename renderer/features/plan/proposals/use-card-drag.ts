@@ -3,7 +3,7 @@
 
 import { type DragEvent, useMemo, useState } from 'react';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
-import { dropIndex } from '../drop-index.ts';
+import { dropIndex } from '../../../session/meeting/agenda/drop-place.ts';
 import { usePlan } from '../plan-context.tsx';
 import type { ProposalMoves } from './use-proposal-moves.ts';
 

@@ -1,20 +1,28 @@
-// What can be done with the agenda item that one looks at, apart from writing: at its row in the rail.
+// The menu of an item in Run's agenda. The selected item has a button for it, and a right-click opens it on any item.
 
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { isDayEnd, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
+import type { ItemMoves } from '../../../session/meeting/agenda/use-item-moves.ts';
 import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useItemCommands } from '../item/use-item-commands.ts';
 import { type Run, useRun } from '../run-context.tsx';
 import styles from './rail.module.css';
-import { useAgendaEdits } from './use-agenda-edits.ts';
 
-export function RailMenu({ item, title }: { readonly item: ItemId; readonly title: string }) {
+interface Props {
+  readonly item: ItemId;
+  readonly title: string;
+  readonly moves: ItemMoves;
+  readonly isOpen: boolean;
+  readonly onOpenChange: (isOpen: boolean) => void;
+}
+
+export function RailMenu({ item, title, moves, isOpen, onOpenChange }: Props) {
   const run = useRun();
-  const { state, readOnly, canControl, controls } = run;
-  const { canMove, move } = useAgendaEdits();
+  const { state, days, readOnly, canControl, controls } = run;
   const commands = useItemCommands(item);
   if (readOnly) return null;
   const start = {
@@ -32,14 +40,16 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
       icon={<Ellipsis size={14} />}
       size="sm"
       className={styles.menu}
+      state={{ isOpen, onOpenChange }}
       items={() => [
         ...(canControl && canSkip(run, item) ? [skip] : []),
         ...(canControl && canStart(run, item) ? [start] : []),
         ...(['up', 'down'] as const).map((step) => ({
           id: step,
           label: t(step === 'up' ? 'common.moveUp' : 'common.moveDown'),
-          disabled: !canMove(item, step),
-          onAction: () => move(item, step),
+          shortcut: step === 'up' ? 'Alt Shift Up' : 'Alt Shift Down',
+          disabled: stepTarget(days, [item], step) === null,
+          onAction: () => moves.step([item], step),
         })),
         ...commands.map(({ id, label, run: onAction }) => ({ id, label, onAction })),
       ]}

@@ -2,10 +2,10 @@
 // no line again.
 
 import { Check, Lock, Pin } from 'lucide-react';
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { Link } from 'wouter';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
+import type { AgendaItem, Block, Day } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength, isCrowdedOut } from '../../../../shared/domain/plan/plan-times.ts';
 import { wasAddedDuring } from '../../../../shared/domain/plan/unplanned.ts';
 import { heldTimes } from '../../../../shared/domain/run/held-times.ts';
@@ -15,6 +15,7 @@ import { isDayEnd } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { finishLine } from '../../../editor/open-minutes.ts';
 import { isRoughTime, roughly } from '../../../session/meeting/agenda/day-plan.ts';
+import type { ItemMoves } from '../../../session/meeting/agenda/use-item-moves.ts';
 import { homeOf, useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
@@ -26,18 +27,23 @@ import { useRun } from '../run-context.tsx';
 import styles from './rail.module.css';
 import { type RailLine, railLine } from './rail-line.ts';
 import { RailMenu } from './rail-menu.tsx';
+import type { DropMark } from './use-rail-moves.ts';
 
 export function RailRow(props: {
   readonly item: AgendaItem;
   readonly day: Day;
-  readonly isSlot: boolean;
+  readonly block: Block;
   readonly projected: ProjectedItem | undefined;
+  readonly moves: ItemMoves;
+  readonly mark: DropMark | null;
 }) {
-  const { day, projected } = props;
+  const { day, block, projected, moves, mark } = props;
+  const [isMenuOpen, setMenuOpen] = useState(false);
+  const round = block.items.find(({ slots }) => slots.includes(props.item));
   const item = useReadableItem(props.item);
   const open = useOpenMeeting();
   const { id, meeting } = open;
-  const { days, state, passed, plans, zone, times, shown, confidential } = useRun();
+  const { days, state, passed, plans, zone, times, shown, confidential, readOnly } = useRun();
   const plan = plans.get(day.id);
   const slot = plan?.slots.get(item.id);
   // The rail names the zone once, above its rows.
@@ -66,16 +72,38 @@ export function RailRow(props: {
     isCrowdedOut: plan !== undefined && isCrowdedOut(item.id, day, plan),
   });
   return (
-    <li className={styles.place} data-files-of={item.id}>
+    <li
+      className={styles.place}
+      data-files-of={item.id}
+      data-item={item.id}
+      data-block={block.id}
+      data-round={round?.id}
+      data-slot={round && ''}
+      data-drop={mark?.item === item.id ? mark.edge : undefined}
+      draggable={!readOnly}
+      onContextMenu={(event) => {
+        if (readOnly) return;
+        event.preventDefault();
+        setMenuOpen(true);
+      }}
+    >
       <Row
         {...line}
         id={item.id}
         href={`/m/${id}/run/${item.id}`}
-        isSlot={props.isSlot}
+        isSlot={round !== undefined}
         isConfidential={confidential.has(item.id)}
         isShown={shown?.item.id === item.id}
       />
-      {shown?.item.id === item.id && <RailMenu item={item.id} title={line.title} />}
+      {(isMenuOpen || shown?.item.id === item.id) && (
+        <RailMenu
+          item={item.id}
+          title={line.title}
+          moves={moves}
+          isOpen={isMenuOpen}
+          onOpenChange={setMenuOpen}
+        />
+      )}
     </li>
   );
 }
@@ -93,6 +121,8 @@ const Row = memo(function Row(props: RowProps) {
   return (
     <Link
       href={props.href}
+      draggable={false}
+      data-cell="title"
       onClick={() => finishLine(props.id)}
       className={cx(
         styles.row,

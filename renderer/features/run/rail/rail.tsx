@@ -2,31 +2,38 @@
 // item; it never moves the clock.
 
 import { Check, Undo2 } from 'lucide-react';
-import { memo, type ReactNode, use, useEffect, useState } from 'react';
+import { memo, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
+import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { addEntry } from '../../../session/meeting/agenda/add-entry.ts';
 import { PasteAgendaContext, takeAgenda } from '../../../session/meeting/agenda/copied.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endOfDay } from '../../../session/meeting/run/moment-words.ts';
 import { useProjection } from '../../../session/meeting/run/use-projection.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
-import { useZoneOffer } from '../../../session/meeting/use-time-format.ts';
+import { useTimeFormat, useZoneOffer } from '../../../session/meeting/use-time-format.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { ZoneSwitch } from '../../../ui/controls/zone-switch.tsx';
+import { useFocusOnMove } from '../../../ui/keyboard/use-focus-on-move.ts';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun } from '../run-context.tsx';
 import { TIMES } from '../times/times-view.tsx';
 import { useNames } from '../use-names.ts';
+import { ProposedTopics } from './proposed-topics.tsx';
 import styles from './rail.module.css';
 import { isDayDone, isStillPicked, type PickedDay } from './rail-days.ts';
 import { RailRow } from './rail-row.tsx';
-import { useAgendaEdits } from './use-agenda-edits.ts';
+import { useRailMoves } from './use-rail-moves.ts';
 
 export function Rail() {
   const offer = useZoneOffer();
@@ -73,17 +80,20 @@ function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => voi
 
 function DayLines({ day }: { readonly day: Day }) {
   const names = useNames();
-  const { readOnly } = useRun();
+  const { days, state, zone, readOnly } = useRun();
   const projection = useProjection(useRun(), day);
+  const { moves, mark, handlers } = useRailMoves();
+  const lines = useRef<HTMLDivElement>(null);
+  useFocusOnMove(lines);
   return (
-    <div className={styles.lines}>
+    <div ref={lines} className={styles.lines} {...handlers}>
       {day.blocks.map((block, index) => {
         const moderators = names(block.moderators);
         const title =
           block.title ||
           (day.blocks.length > 1 ? t('plan.block.named', { name: index + 1 }) : t('common.agenda'));
         return (
-          <section key={block.id} aria-label={title}>
+          <section key={block.id} aria-label={title} data-block={block.id}>
             <div className={styles.block}>
               <h2>{title}</h2>
               {moderators && <span title={t('run.moderator')}>{moderators}</span>}
@@ -94,7 +104,9 @@ function DayLines({ day }: { readonly day: Day }) {
                   key={item.id}
                   item={item}
                   day={day}
-                  isSlot={!block.items.includes(item)}
+                  block={block}
+                  moves={moves}
+                  mark={mark}
                   projected={projection.items.get(item.id)}
                 />
               ))}
@@ -103,6 +115,9 @@ function DayLines({ day }: { readonly day: Day }) {
         );
       })}
       {!readOnly && <AddItemField day={day.id} />}
+      {!readOnly && !isMeetingOver(days, state) && !isDayDone(days, day, state, zone) && (
+        <ProposedTopics day={day} />
+      )}
     </div>
   );
 }
@@ -137,14 +152,20 @@ function RailFoot({ day }: { readonly day: Day }) {
 
 /** Memoised: the agenda around it renders again as time passes. */
 const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
-  const { add } = useAgendaEdits();
+  const { doc, meeting, sync } = useOpenMeeting();
+  const { newId, me } = useServices();
+  const times = useTimeFormat();
   const [[text = ''], setLines] = useKeptEntry(day);
   const paste = use(PasteAgendaContext);
   const [problem, setProblem] = useState('');
   const submit = (): void => {
-    const refusal = text.trim() === '' ? null : add(day, text);
-    setProblem(refusal ?? '');
-    if (refusal === null) setLines([]);
+    const added =
+      text.trim() === '' ? null : addEntry(doc, { newId, me, times }, { day, now: sync.clock.now() }, text);
+    if (added?.ok === false) return void setProblem(added.error);
+    if (added?.value)
+      announce(t('run.agenda.added', { title: itemTitle(meeting.getState().days, added.value) ?? '' }));
+    setProblem('');
+    setLines([]);
   };
   return (
     <Form className={styles.add} onSubmit={submit} data-adds-to={day}>

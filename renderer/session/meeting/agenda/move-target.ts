@@ -8,6 +8,14 @@ import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 
 export type Step = 'up' | 'down' | 'into-round' | 'out-of-round' | 'day-before' | 'day-after';
 
+/** What the arrow keys do to an item that they carry. */
+export const STEP_KEYS: Readonly<Record<string, Step>> = {
+  ArrowUp: 'up',
+  ArrowDown: 'down',
+  ArrowLeft: 'out-of-round',
+  ArrowRight: 'into-round',
+};
+
 export function isSamePlace(a: Place, b: Place): boolean {
   return a.index === b.index && listOf(a) === listOf(b);
 }

@@ -9,11 +9,11 @@ import { t } from '../../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
 import { type PlaceChoice, placesIn } from '../../../../session/meeting/agenda/move-target.ts';
 import { newItem } from '../../../../session/meeting/agenda/moved-days.ts';
+import { usualPlace } from '../../../../session/meeting/agenda/usual-place.ts';
 import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
 import { Select } from '../../../../ui/controls/select.tsx';
 import { previewMove } from '../../logic/drag-preview.ts';
-import { usualPlace } from '../../logic/usual-place.ts';
 import { usePlan, usePlanPeople } from '../../plan-context.tsx';
 
 function useDay(id: DayId | null): Day | null {

@@ -6,7 +6,7 @@ import { Check, Pin } from 'lucide-react';
 import { type KeyboardEvent, memo } from 'react';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
-import type { Step } from '../../../../session/meeting/agenda/move-target.ts';
+import { STEP_KEYS } from '../../../../session/meeting/agenda/move-target.ts';
 import { useOpenMeeting } from '../../../../session/meeting/meeting-context.tsx';
 import { cx } from '../../../../ui/cx.ts';
 import { GripDots } from '../../../../ui/display/dots-icons.tsx';
@@ -14,13 +14,6 @@ import { announce } from '../../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../../plan-context.tsx';
 import { type Picked, useDayActs, usePicked } from '../day-acts.tsx';
 import styles from '../day-table.module.css';
-
-const STEPS: Readonly<Record<string, Step>> = {
-  ArrowUp: 'up',
-  ArrowDown: 'down',
-  ArrowLeft: 'out-of-round',
-  ArrowRight: 'into-round',
-};
 
 export const Grip = memo(function Grip(props: {
   readonly item: AgendaItem;
@@ -61,8 +54,8 @@ export const Grip = memo(function Grip(props: {
       if (!here) return;
       pick({ item: item.id, origin: here, start: item.start, step: null });
       announce(t('plan.move.pickedUp', { name, position: moves.describe(item.id) }));
-    } else if (STEPS[key]) {
-      const step = STEPS[key];
+    } else if (STEP_KEYS[key]) {
+      const step = STEP_KEYS[key];
       carry(held, () => moves.step([item.id], step));
     } else if (key === 'Tab') {
       carry(held, () => toNextBlock(event.shiftKey));

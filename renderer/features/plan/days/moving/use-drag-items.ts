@@ -3,21 +3,21 @@
 
 import { type DragEvent, useCallback, useMemo, useState } from 'react';
 import type { Place } from '../../../../../shared/doc/commands/item-places.ts';
-import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
+import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
+import { type Dragged, placeUnder } from '../../../../session/meeting/agenda/drop-place.ts';
 import { firstStart } from '../../../../session/meeting/agenda/first-start.ts';
 import { isSamePlace } from '../../../../session/meeting/agenda/move-target.ts';
+import type { ItemMoves } from '../../../../session/meeting/agenda/use-item-moves.ts';
 import { useListen } from '../../../../stores/listen.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
-import { dropIndex } from '../../drop-index.ts';
-import { type Dragged, type DragPreview, previewMove, previewProposal } from '../../logic/drag-preview.ts';
+import { type DragPreview, previewMove, previewProposal } from '../../logic/drag-preview.ts';
 import { usePlan } from '../../plan-context.tsx';
 import { useSchedule } from '../../use-schedule.ts';
 import type { Select } from '../use-selection.ts';
-import type { ItemMoves } from './use-item-moves.ts';
 
 export function useDragItems(
   day: Day | null,
@@ -83,20 +83,6 @@ export function useDragItems(
     };
   }, [drag, groupOf, moves, read, schedule, stop]);
   return { preview, handlers };
-}
-
-/** The place under the pointer: before or behind the row it is over, by the half it is in. */
-function placeUnder(event: DragEvent<HTMLElement>, dragged: Dragged, days: readonly Day[]): Place | null {
-  if (!(event.target instanceof Element)) return null;
-  const row = event.target.closest<HTMLElement>('[data-block]');
-  const { block, round } = (row?.dataset ?? {}) as { block?: BlockId; round?: ItemId };
-  if (!row || block === undefined) return null;
-  const moving: readonly string[] = dragged.kind === 'items' ? dragged.items : [dragged.proposal];
-  const indexAmong = (selector: string) => dropIndex(event, selector, moving);
-  const isRound = (id: ItemId) => findItem(days, id)?.item.kind === 'round';
-  if (round !== undefined && dragged.kind === 'items' && !dragged.items.some(isRound))
-    return { round, index: indexAmong(`[data-item][data-round="${CSS.escape(round)}"]`) };
-  return { block, index: indexAmong(`[data-item][data-block="${CSS.escape(block)}"]:not([data-slot])`) };
 }
 
 function previewDrop(

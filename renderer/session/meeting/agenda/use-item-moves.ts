@@ -1,22 +1,20 @@
-// Moving items by command, in the words a screen reader needs: by one step, to a chosen place, and picked up by the
-// grip. The focus goes with the item (use-row-focus.ts).
+// Moves items in Plan and in Run, by one step or to a chosen place, and tells a screen reader where they went.
 
 import { useCallback, useMemo } from 'react';
-import type { Place } from '../../../../../shared/doc/commands/item-places.ts';
-import { editItem } from '../../../../../shared/doc/commands/items.ts';
-import { moveItems } from '../../../../../shared/doc/commands/move-items.ts';
-import { LOCAL } from '../../../../../shared/doc/origins.ts';
-import type { ItemId } from '../../../../../shared/domain/ids.ts';
-import type { TimeOfDay } from '../../../../../shared/domain/time.ts';
-import type { MessageKey } from '../../../../../shared/i18n/message.ts';
-import { t } from '../../../../../shared/i18n/translate.ts';
-import { dayPlan, plannedDay } from '../../../../session/meeting/agenda/day-plan.ts';
-import { findPlace, itemsAt, type Step, stepTarget } from '../../../../session/meeting/agenda/move-target.ts';
-import { withMove } from '../../../../session/meeting/agenda/moved-days.ts';
-import { pinsAfterMove } from '../../../../session/meeting/agenda/pins-after-move.ts';
-import { useTimeFormat } from '../../../../session/meeting/use-time-format.ts';
-import { announce } from '../../../../ui/overlays/live-region.tsx';
-import { usePlan } from '../../plan-context.tsx';
+import type { Place } from '../../../../shared/doc/commands/item-places.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
+import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
+import { LOCAL } from '../../../../shared/doc/origins.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../meeting-context.tsx';
+import { useTimeFormat } from '../use-time-format.ts';
+import { dayPlan, plannedDay } from './day-plan.ts';
+import { findPlace, itemsAt, type Step, stepTarget } from './move-target.ts';
+import { withMove } from './moved-days.ts';
+import { pinsAfterMove } from './pins-after-move.ts';
 
 export interface ItemMoves {
   /** Says so and returns false where there is nowhere to go. */
@@ -37,9 +35,17 @@ const EDGE: Readonly<Record<Step, MessageKey>> = {
   'day-after': 'plan.move.noLaterDate',
 };
 
-/** `onDay` is told when items went to another day, so that it can be shown. */
-export function useItemMoves(onDay: (day: number) => void): ItemMoves {
-  const { doc, read } = usePlan();
+interface Options {
+  readonly announce: (words: string) => void;
+  /** Is told when items went to another day, so that it can be shown. */
+  readonly onDay?: (day: number) => void;
+  /** Whether to say an item's start by the agenda. Run shows expected times instead. */
+  readonly saysStart: boolean;
+}
+
+export function useItemMoves({ announce, onDay, saysStart }: Options): ItemMoves {
+  const { doc, meeting } = useOpenMeeting();
+  const read = meeting.getState;
   const times = useTimeFormat();
 
   const describe = useCallback(
@@ -49,7 +55,7 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const day = at && days[at.day];
       if (!day) return '';
       const from = dayPlan(day, meta.timeZone).slots.get(item)?.from ?? null;
-      const starts = plannedDay(times, day).slot(from) || 'none';
+      const starts = (saysStart && plannedDay(times, day).slot(from)) || 'none';
       if (at.round)
         return t('plan.move.slot', {
           position: at.index + 1,
@@ -61,7 +67,7 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const total = day.blocks.reduce((sum, block) => sum + block.items.length, 0);
       return t('plan.move.position', { position: before + at.index + 1, total, time: starts });
     },
-    [read, times],
+    [read, times, saysStart],
   );
 
   const moveTo = useCallback(
@@ -84,11 +90,11 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       if (!day || moved.length === 0) return;
       const where =
         to.day === from.day ? '' : t('plan.move.toDate', { date: plannedDay(times, day).date('weekday') });
-      if (to.day !== from.day) onDay(to.day);
+      if (to.day !== from.day) onDay?.(to.day);
       const count = moved.length > 1 ? t('plan.move.count', { count: moved.length }) : '';
       announce([count, where, describe(first)].filter(Boolean).join(' '));
     },
-    [describe, doc, onDay, read, times],
+    [announce, describe, doc, onDay, read, times],
   );
 
   return useMemo(
@@ -108,6 +114,6 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       },
       describe,
     }),
-    [describe, moveTo, read],
+    [announce, describe, moveTo, read],
   );
 }

@@ -1,8 +1,8 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { useListen } from '../../../stores/listen.ts';
+import { useListen } from '../../stores/listen.ts';
 
 /**
- * Keeps the focus in the row it is in when the row goes to another day, by whomever, and is made anew there. What only
+ * Keeps the focus in the row it is in when the row goes to another day or section, by whomever, and is made anew there. What only
  * changes its place gets the focus back from React.
  */
 export function useFocusOnMove(table: RefObject<HTMLElement | null>): void {

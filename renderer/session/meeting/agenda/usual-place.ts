@@ -1,7 +1,7 @@
 import type { BlockPlace } from '../../../../shared/doc/commands/item-places.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { placesIn } from '../../../session/meeting/agenda/move-target.ts';
+import { placesIn } from './move-target.ts';
 
 /** Where things go when nothing is chosen: the last place of the day before its close; `null` in a day without blocks. */
 export function usualPlace(day: Day, moving: readonly ItemId[]): BlockPlace | null {
