@@ -43,7 +43,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   pause: { from: isReferenceOrNothing },
   resume: { from: isReferenceOrNothing },
   end: { from: isReferenceOrNothing, overruled: isFlag },
-  next: { from: isReference, to: isReference },
+  next: { from: isReference, to: isReference, interrupts: isFlag },
   back: { from: isReference, to: isReference },
   split: { from: isReference, to: isReference, since: isInstant },
   skip: { item: isReference },

@@ -126,6 +126,7 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   event: 1,
   turn: 1,
   afterGap: 1,
+  interrupts: 1,
   reset: 1,
   overruled: 1,
 };

@@ -79,6 +79,7 @@ const EXITS: Readonly<Record<string, Partial<Record<Way, readonly string[]>>>> =
       'features/plan/days/moving/use-drag-items.ts',
       'features/plan/facts/join-panel.tsx',
       'features/plan/proposals/use-card-drag.ts',
+      'features/run/rail/use-rail-moves.ts',
       'session/meeting/use-copy-link.ts',
     ],
     outside: [

@@ -13,7 +13,7 @@ import { sinceStart } from './running-day.ts';
 
 /** An item whose turn is still to come. */
 export interface Turn extends RunItem {
-  /** It was jumped over, and comes when the rest of the day is done: its planned start holds no more. */
+  /** It was jumped over or interrupted, so its planned start holds no more. */
   readonly isLate: boolean;
 }
 
@@ -85,21 +85,24 @@ function lastPlace(order: readonly RunItem[], stays: readonly Stay[]): RunItem |
 
 /**
  * What is still to come on the day of `from`, in the order in which *Next* takes it: all that follows, then what was jumped
- * over, but for breaks, and last its end. A round that is live itself is followed by its first sub-slot.
+ * over, but for breaks, and last its end. A round that is live itself is followed by its first sub-slot. A break that
+ * interrupts an item is followed by that item, and the day goes on from there.
  */
 export function turnsToCome(
   order: readonly RunItem[],
   from: RunItem,
-  run: Pick<RunState, 'item' | 'done' | 'waiting' | 'skipped' | 'stays'>,
+  run: Pick<RunState, 'item' | 'done' | 'waiting' | 'interrupted' | 'skipped' | 'stays'>,
 ): readonly Turn[] {
   const today = order.filter(({ day }) => day.id === from.day.id);
   const index = today.findIndex(({ item }) => item.id === from.item.id);
-  const start = index < 0 ? today.findIndex(({ round }) => round === from.item.id) : index + 1;
+  const after = index < 0 ? today.findIndex(({ round }) => round === from.item.id) : index + 1;
+  const resumed = today.findIndex(({ item }) => item.id === run.interrupted);
+  const start = resumed < 0 ? after : resumed;
   const passed = passedOver([from.day], run);
   const carried = carriedItems([from.day], run);
   const jumped = today.slice(0, start).filter(({ item }) => item.kind !== 'break');
   return [
-    ...today.slice(start).map((each) => ({ ...each, isLate: false })),
+    ...today.slice(start).map((each) => ({ ...each, isLate: each.item.id === run.interrupted })),
     ...jumped.map((each) => ({ ...each, isLate: true })),
   ]
     .filter(({ item }) => (isOpen(run, item.id) || carried.has(item.id)) && !passed.has(item.id))
@@ -129,12 +132,13 @@ export function skippedTurns(
 export function previousItem(
   order: readonly RunItem[],
   live: RunItem | null,
-  { item, done, waiting }: RunState,
+  { item, done, waiting, interrupted }: RunState,
 ): RunItem | null {
   const endOf = (each: RunItem) => done.get(each.item.id)?.end ?? 0;
   return order
     .filter(
-      ({ item: { id }, day }) => day.id === live?.day.id && id !== item && done.has(id) && !waiting.has(id),
+      ({ item: { id }, day }) =>
+        day.id === live?.day.id && id !== item && done.has(id) && (!waiting.has(id) || id === interrupted),
     )
     .reduce<RunItem | null>((last, each) => (last && endOf(last) >= endOf(each) ? last : each), null);
 }

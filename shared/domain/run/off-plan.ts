@@ -55,7 +55,8 @@ export function rehearsedDay(days: readonly Day[], run: RunState, zone: TimeZone
 
 /** A press that ends the live item's turn, or its pause. */
 export type Move =
-  | { readonly type: 'next' | 'back'; readonly to: ItemId }
+  | { readonly type: 'next'; readonly to: ItemId; readonly interrupts?: true }
+  | { readonly type: 'back'; readonly to: ItemId }
   | { readonly type: 'resume' | 'end' };
 
 /** Time on the live item that probably was not spent on it. */

@@ -24,8 +24,11 @@ export type RunEvent = {
   | { readonly type: 'pause' | 'resume'; readonly from?: ItemId | null }
   /** `overruled` is set when a document is read, if the meeting went on regardless (overruled-ends.ts). */
   | { readonly type: 'end'; readonly from?: ItemId | null; readonly overruled?: true }
-  /** `from` is what the presser saw running: two chairs who press at once advance once. */
-  | { readonly type: 'next'; readonly from: ItemId; readonly to: ItemId }
+  /**
+   * `from` is what the presser saw running: two chairs who press at once advance once. `interrupts`: `to` is a break, and `from`
+   * comes next after it.
+   */
+  | { readonly type: 'next'; readonly from: ItemId; readonly to: ItemId; readonly interrupts?: true }
   /** Returns to an item that had time already; the one that is left waits for its turn again. */
   | { readonly type: 'back'; readonly from: ItemId; readonly to: ItemId }
   /** A `next` that was forgotten: the stay of `from` that held the moment `since` belongs to `to` from then on. */

@@ -30,6 +30,7 @@
 // R18 An `end` that is marked as `overruled` changes nothing: somebody who had not seen it went on with the meeting.
 // R19 `skip-to` counts as `next` does, unless it is `overruled` or its item was left since its author saw it begin. The skipped
 //     item gets no stay: its time is the wait before the next one, and counts for the sitting but for no item.
+// R20 The item that a `next` `interrupts` waits for its turn, but only until the break is left.
 
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';
@@ -87,6 +88,8 @@ export interface RunState {
   readonly done: ReadonlyMap<ItemId, ItemRun>;
   /** Items that had time and were left by going back: their turn comes again. */
   readonly waiting: ReadonlySet<ItemId>;
+  /** The item that the live break has interrupted. It is one of those that wait. */
+  readonly interrupted?: ItemId;
   /** Items that were passed over, still open but not what comes next, with the press to undo to bring them back. */
   readonly skipped: ReadonlyMap<ItemId, EventId>;
   /** Minutes added to (or taken from) items. */
@@ -172,6 +175,10 @@ function press(run: Draft, act: Act): void {
       leave(run, act);
       if (act.type === 'back') run.waiting.add(act.from);
       enter(run, act.to, act);
+      if (act.type === 'next' && act.interrupts) {
+        run.interrupted = act.from;
+        run.waiting.add(act.from);
+      }
       return;
     case 'skip-to':
       skipTo(run, act);
@@ -190,6 +197,7 @@ function press(run: Draft, act: Act): void {
       return;
     case 'end':
       leave(run, act);
+      endInterruption(run);
       run.phase = 'ended';
       for (const item of run.extended.keys()) if (!run.done.has(item)) run.extended.delete(item);
       return;
@@ -224,7 +232,14 @@ function sawLive(run: Draft, { from }: { readonly from?: ItemId | null }): boole
   return (from ?? run.item) === run.item;
 }
 
+function endInterruption(run: Draft): void {
+  if (!run.interrupted) return;
+  run.waiting.delete(run.interrupted);
+  delete run.interrupted;
+}
+
 function enter(run: Draft, item: ItemId, { at, id }: Act): void {
+  endInterruption(run);
   run.waiting.delete(item);
   run.skipped.delete(item);
   run.phase = 'running';

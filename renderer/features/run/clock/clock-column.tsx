@@ -23,13 +23,13 @@ export function ClockColumn(props: { readonly withClock: boolean }) {
   return (
     <aside aria-label={t('run.sidebar')} className={styles.side} data-clock-region>
       <h2 className="visually-hidden">{t('run.sidebar')}</h2>
+      {props.withClock && (
+        <div className={styles.clock}>
+          <ClockFace />
+          <TimerButton />
+        </div>
+      )}
       <div className={styles.sideBody}>
-        {props.withClock && (
-          <div className={styles.clock}>
-            <ClockFace />
-            <TimerButton />
-          </div>
-        )}
         <ClockControls isInDrawer={!props.withClock} />
         {props.withClock && <EndedQuestions />}
         <Pace only={props.withClock ? undefined : 'late'} />

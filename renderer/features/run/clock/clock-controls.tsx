@@ -1,13 +1,16 @@
-import { Download, Pause, Play, Send, Square, StepForward } from 'lucide-react';
+import { Coffee, Download, Pause, Play, Send, Square, StepForward } from 'lucide-react';
 import { type ReactNode, use } from 'react';
 import { Link } from 'wouter';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { canBreak } from '../../../session/meeting/run/break-now.ts';
 import { runnerWords } from '../../../session/meeting/run/use-runners.ts';
+import { useTick } from '../../../session/meeting/run/use-tick.ts';
 import button from '../../../ui/controls/button.module.css';
 import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -23,7 +26,7 @@ import { type BackupStep, useBackupStep } from './use-backup-step.ts';
 
 /** The controls: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls({ isInDrawer }: { readonly isInDrawer: boolean }) {
-  const { state, days, limit, next, readOnly, runners, controls } = useRun();
+  const { state, days, live, limit, next, readOnly, runners, controls } = useRun();
   const acts = useRunCommands();
   const title = useNextTitle();
   const backup = useBackupStep();
@@ -86,6 +89,11 @@ export function ClockControls({ isInDrawer }: { readonly isInDrawer: boolean }) 
           }))}
         />
       )}
+      {canBreak({ live }) && (
+        <Button isDisabled={readOnly} icon={<Coffee />} className={styles.whole} onPress={controls.breakNow}>
+          {t('run.breakNow')}
+        </Button>
+      )}
     </div>
   );
 }
@@ -146,6 +154,7 @@ function NextPress(props: { readonly short?: boolean; readonly isSecond?: boolea
   const { id } = useOpenMeeting();
   const title = useNextTitle();
   const leads = runners.includesMe;
+  const today = useTick((now) => wallTime(now, zone).date);
   if (isMeetingOver(days, state)) {
     const look = leads && !props.isSecond && cx(button.primary, !props.short && button.lg);
     return (
@@ -163,12 +172,13 @@ function NextPress(props: { readonly short?: boolean; readonly isSecond?: boolea
       ? ([<StepForward key="next" />, t('run.next')] as const)
       : ([<Square key="end" />, t('run.endShort')] as const);
   const yieldsToResume = props.short && state.phase === 'paused';
+  const isEarly = state.phase === 'ended' && next !== null && !next.day.undated && next.day.date > today;
   const named = next
     ? t(isLive ? 'run.nextNamed' : startsMidway ? 'run.startWith' : 'run.startNamed', { title })
     : t('run.end', { unit: endUnit(days, state, zone) });
   return (
     <Button
-      variant={!leads ? 'quiet' : yieldsToResume || props.isSecond ? 'secondary' : 'primary'}
+      variant={!leads ? 'quiet' : yieldsToResume || isEarly || props.isSecond ? 'secondary' : 'primary'}
       size={props.short || !leads ? 'md' : 'lg'}
       isDisabled={readOnly}
       icon={icon}

@@ -3,8 +3,9 @@
 import { type ReactNode, useMemo } from 'react';
 import { wasAddedDuring } from '../../../../shared/domain/plan/unplanned.ts';
 import { interruptedItem, skippedItems } from '../../../../shared/domain/run/left-for-later.ts';
+import { turnsToCome } from '../../../../shared/domain/run/next-item.ts';
 import { gapBefore } from '../../../../shared/domain/run/off-plan.ts';
-import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
+import { isDayEnd, type RunItem, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { runningDay } from '../../../../shared/domain/run/running-day.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
@@ -53,7 +54,7 @@ function useOffers(): readonly Offer[] {
   return useMemo(() => {
     if (!canControl || state.item === null) return [];
     const meeting = open.meeting.getState();
-    const offer = (key: 'run.resumeNamed' | 'run.takeUp', { item }: RunItem): Offer => ({
+    const offer = (key: 'run.resumeNamed' | 'run.takeUp' | 'run.moveOnTo', { item }: RunItem): Offer => ({
       id: item.id,
       label: t(key, { title: shownTitle(item) }),
       act: () => controls.start(item.id),
@@ -62,6 +63,11 @@ function useOffers(): readonly Offer[] {
       next && gapBefore({ type: 'end' }, meeting, zone, now, editTimes(open.id).read() ?? []);
     const interrupted =
       live && interruptedItem(live, state, wasAddedDuring(live.day, state.stays, meeting)(live.item));
+    // Next returns to the item that the break interrupted, which the chair may be done with.
+    const following =
+      live &&
+      next?.item.id === state.interrupted &&
+      turnsToCome(runOrder([live.day]), live, state).filter((turn) => !isDayEnd(turn))[1];
     const day = next ? undefined : runningDay(days, state, zone);
     const skipped = day
       ? skippedItems(day, state, {
@@ -74,6 +80,7 @@ function useOffers(): readonly Offer[] {
         ? [{ id: 'end', label: t('run.end', { unit: endUnit(days, state, zone) }), act: controls.endDay }]
         : []),
       ...(interrupted ? [offer('run.resumeNamed', interrupted)] : []),
+      ...(following ? [offer('run.moveOnTo', following)] : []),
       ...skipped.map((each) => offer('run.takeUp', each)),
     ].slice(0, MAX_OFFERS);
   }, [open, state, days, zone, live, next, canControl, controls, now]);

@@ -7,6 +7,7 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NEW_ITEM } from '../../../editor/next-item-context.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { canBreak } from '../../../session/meeting/run/break-now.ts';
 import { isOwnEntry, readTimerHistory } from '../../../session/meeting/run/timer-history.ts';
 import { useRunnerValue } from '../../../session/meeting/run/use-runners.ts';
 import type { Services } from '../../../session/services.tsx';
@@ -21,6 +22,8 @@ export function useRunCommands(): readonly ViewCommand[] {
   const { skippable, shown } = useRun();
   // The key skips the item on screen if it can, and else the next one.
   const isKeyForLive = skippable !== null && skippable === shown?.item.id;
+  // An item that has had time cannot be skipped.
+  const toSkip = next && !state.done.has(next.item.id) ? next : null;
   const hasHistory = useRunnerValue(hasOthersSteps);
   const plan = live && plans.get(live.day.id);
   const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
@@ -58,11 +61,11 @@ export function useRunCommands(): readonly ViewCommand[] {
             run: () => controls.skip(skippable),
           }
         : null,
-      next && {
+      toSkip && {
         id: 'run-skip',
-        label: t('run.skipNamed', { title: shownTitle(next.item) }),
+        label: t('run.skipNamed', { title: shownTitle(toSkip.item) }),
         ...(!isKeyForLive && { keys: KEYS.skip }),
-        run: () => controls.skip(next.item.id),
+        run: () => controls.skip(toSkip.item.id),
       },
       newItem,
       hasLength ? { id: 'run-length', label: t('run.duration.open'), run: () => ask('length') } : null,
@@ -85,6 +88,7 @@ export function useRunCommands(): readonly ViewCommand[] {
     hasLength,
     offset,
     next,
+    toSkip,
     previous,
     readOnly,
     canControl,
@@ -101,7 +105,8 @@ function hasOthersSteps(open: OpenMeeting, { me }: Services): boolean {
 
 /** For the palette only: the clock has buttons for these. */
 export function useClockCommands(): readonly ViewCommand[] {
-  const { state, days, zone, next, limit, canControl, controls } = useRun();
+  const { state, days, zone, live, next, limit, canControl, controls } = useRun();
+  const hasBreak = canBreak({ live });
   // Before the last item, `useRunCommands` has it.
   const end = state.item !== null && !next && t('run.end', { unit: endUnit(days, state, zone) });
   const hasLength = limit !== null;
@@ -117,7 +122,8 @@ export function useClockCommands(): readonly ViewCommand[] {
       command('next', controls.next),
       command('pause', controls.pauseOrResume),
       ...(hasLength ? [command('addFive', () => controls.extend(5))] : []),
+      ...(hasBreak ? [{ id: 'run-break', label: t('run.breakNow'), run: controls.breakNow }] : []),
       ...(end ? [{ id: 'run-end', label: end, run: controls.endDay }] : []),
     ];
-  }, [state.phase, hasLength, end, canControl, controls]);
+  }, [state.phase, hasLength, hasBreak, end, canControl, controls]);
 }

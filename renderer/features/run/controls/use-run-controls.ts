@@ -30,6 +30,7 @@ import { isLocked } from '../../../session/library/lock.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { prepareBreak } from '../../../session/meeting/run/break-now.ts';
 import { takeUp } from '../../../session/meeting/run/change-day.ts';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
 import {
@@ -57,6 +58,7 @@ export interface RunControls {
   readonly back: () => void;
   /** Passes over an item that had no time or is live without minutes, or brings back one that was passed over. */
   readonly skip: (item: ItemId) => void;
+  readonly breakNow: () => void;
   readonly pauseOrResume: () => void;
   /** More minutes for the live item, or with a negative number less. */
   readonly extend: (minutes: number) => void;
@@ -215,6 +217,13 @@ export function useRunControls(deps: {
         if (justMoved()) return;
         if (next) start(next.item.id);
         else endDay();
+      },
+      breakNow: () => {
+        if (blocked() || justMoved()) return;
+        const before = undo.last();
+        const wanted = prepareBreak(doc, services.newId, facts, sync.clock.now());
+        // A break that was added for this goes with the same Undo.
+        if (wanted) undo.goOn(undo.last() === before ? null : undo.last(), () => move(wanted));
       },
       pauseOrResume: () => {
         if (blocked()) return;

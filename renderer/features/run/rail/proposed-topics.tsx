@@ -77,9 +77,9 @@ function WithSeries(props: {
 function TopicList({ topics }: { readonly topics: readonly Topic[] }): ReactNode {
   if (topics.length === 0) return null;
   return (
-    <section aria-label={t('run.proposed.title')}>
+    <section aria-label={t('common.proposals')}>
       <div className={styles.block}>
-        <h2>{t('run.proposed.title')}</h2>
+        <h2>{t('common.proposals')}</h2>
       </div>
       <ul>
         {topics.map((topic) => (
@@ -93,7 +93,7 @@ function TopicList({ topics }: { readonly topics: readonly Topic[] }): ReactNode
 function TopicRow({ topic }: { readonly topic: Topic }): ReactNode {
   const [isUnfolded, setUnfolded] = useState(false);
   const isFolded = topic.isConfidential && !isUnfolded;
-  const title = isFolded ? t('run.proposed.confidential') : topic.title || t('common.untitledProposal');
+  const title = isFolded ? t('run.confidentialProposal') : topic.title || t('common.untitledProposal');
   const estimate = parseEstimate(topic.estimate);
   const facts = [!isFolded && topic.askedBy, estimate && formatEstimate(estimate)]
     .filter(Boolean)

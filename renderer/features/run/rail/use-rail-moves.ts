@@ -95,6 +95,6 @@ function dropMark(days: readonly Day[], dragged: ItemId, place: Place): DropMark
   const others = itemsAt(days, place).filter((id) => id !== dragged);
   const below = others[place.index];
   if (below) return { item: below, edge: 'before' };
-  const last = findItem(days, others.at(-1))?.item;
+  const last = findItem(days, others.at(-1) ?? null)?.item;
   return last ? { item: (last.slots.at(-1) ?? last).id, edge: 'after' } : null;
 }

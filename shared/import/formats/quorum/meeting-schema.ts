@@ -111,7 +111,8 @@ const runEvent = v.variant('type', [
     from: v.optional(v.nullable(id)),
     overruled: v.optional(v.literal(true)),
   }),
-  v.object({ ...press, type: v.picklist(['next', 'back']), from: id, to: id }),
+  v.object({ ...press, type: v.literal('next'), from: id, to: id, interrupts: v.optional(v.literal(true)) }),
+  v.object({ ...press, type: v.literal('back'), from: id, to: id }),
   v.object({ ...press, type: v.literal('skip'), item: id }),
   v.object({
     ...press,
