@@ -69,6 +69,20 @@ test('Break now is one step to undo, and Next returns to the interrupted item', 
   await button(/^Next: Roof/).waitFor();
 });
 
+test('a confidential item is untitled until it is opened, and again once it is left', async () => {
+  await row('Roof').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Mark this item as confidential' }).click();
+  await button(/^Next: Confidential item/).waitFor();
+  await button('More controls').click();
+  await page.getByRole('menuitem', { name: 'Skip Confidential item' }).waitFor();
+  await page.keyboard.press('Escape');
+  expect(await page.locator('[data-run]').innerHTML()).not.toContain('Roof');
+  await row('Confidential item').click();
+  await row('Roof').waitFor();
+  await row('News').click();
+  await row('Confidential item').waitFor();
+});
+
 test('the timer stays in sight below a long list of attendees', async () => {
   await button('Take attendance').click();
   const list = page.getByRole('region', { name: 'Attendance' });

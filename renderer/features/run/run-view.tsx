@@ -34,7 +34,7 @@ import { ReplanDialog } from './replan/replan-dialog.tsx';
 import { type Run, RunProvider, useRun } from './run-context.tsx';
 import styles from './run-view.module.css';
 import { TIMES, TimesView } from './times/times-view.tsx';
-import { HasRailContext, useColumns } from './use-columns.ts';
+import { useColumns } from './use-columns.ts';
 
 // The first item shows its texts at once: their code comes beside this view's, not after it.
 preloadEditor();
@@ -79,9 +79,7 @@ function RunLayout() {
       <div className={styles.run} data-run data-width={width} data-rail={columns.rail} data-side={hasSide}>
         {width !== 'wide' && !isReading && (
           <PanelBoundary as="section">
-            <HasRailContext value={columns.rail}>
-              <RunBar columns={columns} />
-            </HasRailContext>
+            <RunBar columns={columns} />
           </PanelBoundary>
         )}
         {width === 'small' && <DrawerStop onToggle={() => columns.toggle('rail')} />}
@@ -102,9 +100,7 @@ function RunLayout() {
         {width !== 'wide' && !isReading && <DrawerStop onToggle={() => columns.toggle('side')} />}
         {hasSide && (
           <PanelBoundary as="aside">
-            <HasRailContext value={columns.rail}>
-              <ClockColumn withClock={width === 'wide'} />
-            </HasRailContext>
+            <ClockColumn withClock={width === 'wide'} />
           </PanelBoundary>
         )}
         <OverlayBoundary resetKey={question} onClose={() => ask(null)}>

@@ -1,7 +1,7 @@
 // Which columns are shown. Wide enough, both stand beside the minutes; narrower, they are drawers over them, closed at
 // first. The keys that hide a column work in both.
 
-import { createContext, useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { isInUse } from '../../ui/window-size.ts';
 
 export type Width = 'wide' | 'narrow' | 'small';
@@ -13,9 +13,6 @@ export interface Columns {
   readonly toggle: (column: 'rail' | 'side') => void;
   readonly closeDrawers: () => void;
 }
-
-/** Whether the agenda is on screen. */
-export const HasRailContext = createContext(false);
 
 /** 1000 and 799 px in the styles. */
 const NARROW = '(max-width: 62.5em)';

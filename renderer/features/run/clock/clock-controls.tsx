@@ -1,10 +1,9 @@
 import { Coffee, Download, Pause, Play, Send, Square, StepForward } from 'lucide-react';
-import { type ReactNode, use } from 'react';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -19,7 +18,6 @@ import { Kbd } from '../../../ui/keyboard/kbd.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useRunCommands } from '../controls/use-run-commands.ts';
 import { useRun } from '../run-context.tsx';
-import { HasRailContext } from '../use-columns.ts';
 import styles from './clock.module.css';
 import { Offers } from './offers.tsx';
 import { type BackupStep, useBackupStep } from './use-backup-step.ts';
@@ -98,12 +96,10 @@ export function ClockControls({ isInDrawer }: { readonly isInDrawer: boolean }) 
   );
 }
 
-/** A closed item is named only while the agenda names it too, so that hiding the agenda is enough to share the screen. */
 function useNextTitle(): string {
-  const stored = useRun().next?.item;
-  const readable = useReadableItem(stored);
-  const item = use(HasRailContext) ? readable : stored;
-  return item ? shownTitle(item) : '';
+  const { next, titleOf } = useRun();
+  const item = useReadableItem(next?.item);
+  return item ? titleOf(item) : '';
 }
 
 /** An attendee sees who runs the meeting, and can take over. Before the start, starting it is the way to do so. */

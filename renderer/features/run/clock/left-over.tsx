@@ -3,7 +3,6 @@
 import { type ReactNode, useState } from 'react';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { leftOver } from '../../../../shared/domain/run/left-over.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { requestCaret } from '../../../editor/open-minutes.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
@@ -31,7 +30,7 @@ export function LeftOver(props: Props): ReactNode {
 }
 
 function Offer({ asNotice }: Props): ReactNode {
-  const { state, days, zone, times } = useRun();
+  const { state, days, zone, times, titleOf } = useRun();
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useUndoToast(open.undo);
@@ -40,7 +39,7 @@ function Offer({ asNotice }: Props): ReactNode {
   const find = (): ReturnType<typeof leftOver> =>
     leftOver(days, state, zone, today, ({ id }) => hasMinutes(open.doc, id));
   const left = find();
-  const words = left && t('run.leftOver.text', { titles: formatList(left.items.map(shownTitle)) });
+  const words = left && t('run.leftOver.text', { titles: formatList(left.items.map(titleOf)) });
   const date = left ? plannedDay(times, left.to).date('short') : '';
   useAnnouncement(words && t('run.spokenOffer', { text: words, action: t('run.leftOver.move', { date }) }));
   if (!left || (asNotice && isDismissed)) return null;

@@ -8,7 +8,6 @@ import { gapBefore } from '../../../../shared/domain/run/off-plan.ts';
 import { isDayEnd, type RunItem, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { endUnit } from '../../../../shared/domain/run/run-unit.ts';
 import { runningDay } from '../../../../shared/domain/run/running-day.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { hasMinutes } from '../../../session/meeting/run/has-minutes.ts';
@@ -48,7 +47,7 @@ export function Offers(props: { readonly className: string | undefined }): React
 }
 
 function useOffers(): readonly Offer[] {
-  const { state, days, zone, live, next, canControl, controls } = useRun();
+  const { state, days, zone, live, next, canControl, controls, titleOf } = useRun();
   const open = useOpenMeeting();
   const now = useProjectionTime();
   return useMemo(() => {
@@ -56,7 +55,7 @@ function useOffers(): readonly Offer[] {
     const meeting = open.meeting.getState();
     const offer = (key: 'run.resumeNamed' | 'run.takeUp' | 'run.moveOnTo', { item }: RunItem): Offer => ({
       id: item.id,
-      label: t(key, { title: shownTitle(item) }),
+      label: t(key, { title: titleOf(item) }),
       act: () => controls.start(item.id),
     });
     const isLeftRunning =
@@ -83,5 +82,5 @@ function useOffers(): readonly Offer[] {
       ...(following ? [offer('run.moveOnTo', following)] : []),
       ...skipped.map((each) => offer('run.takeUp', each)),
     ].slice(0, MAX_OFFERS);
-  }, [open, state, days, zone, live, next, canControl, controls, now]);
+  }, [open, state, days, zone, live, next, canControl, controls, titleOf, now]);
 }

@@ -3,7 +3,6 @@
 import { ListTree, LocateFixed, PanelRight, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { isOver } from '../../../session/meeting/run/moment-words.ts';
@@ -21,16 +20,15 @@ import styles from './run-bar.module.css';
 
 export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
   const run = useRun();
-  const { state, days, live, next, shown } = run;
+  const { state, days, live, next, shown, titleOf } = run;
   const leads = run.runners.includesMe;
   const isElsewhere = !columns.rail && live !== null && live.item.id !== shown?.item.id;
   const timed = isOver(run) ? shown : state.item === null ? next : findItem(days, state.item);
   // The title says where typing goes. The timer's item is named below it if it is another.
   const named = shown ?? timed;
   const readable = useReadableItem(named?.item);
-  const title = readable ? shownTitle(readable) : null;
-  const timing =
-    timed && timed.item.id !== named?.item.id && t('run.timing', { title: shownTitle(timed.item) });
+  const title = readable ? titleOf(readable) : null;
+  const timing = timed && timed.item.id !== named?.item.id && t('run.timing', { title: titleOf(timed.item) });
   const isPaused = state.phase === 'paused';
   return (
     <section aria-label={t('run.clock')} className={styles.bar} data-clock-region>

@@ -23,7 +23,7 @@ import { MomentForm } from '../times/moment-form.tsx';
 import form from './length-dialog.module.css';
 
 export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
-  const { state, days, zone, times, runners, controls } = useRun();
+  const { state, days, zone, times, runners, controls, titleOf } = useRun();
   const { now } = useSync().clock;
   const { meeting } = useOpenMeeting();
   const found = findItem(days, item);
@@ -46,12 +46,12 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
   return (
     <Dialog title={title} role="alertdialog" onClose={onClose} size="sm" action={{ label, onPress: start }}>
       <div className={form.form}>
-        {reopens && <p>{t('run.reopen.text', { title: shownTitle(found.item) })}</p>}
+        {reopens && <p>{t('run.reopen.text', { title: titleOf(found.item) })}</p>}
         {!runners.includesMe && <p>{t('run.attendeeStart.text')}</p>}
         {isOther && (
           <p>
             {t(keepsDate ? 'run.otherDate.kept' : 'run.otherDate.text', {
-              title: shownTitle(found.item),
+              title: titleOf(found.item),
               date: day,
               today: times.date(now(), 'weekday'),
             })}

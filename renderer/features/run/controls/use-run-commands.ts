@@ -3,7 +3,6 @@
 import { useMemo } from 'react';
 import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
 import { endUnit, runUnit } from '../../../../shared/domain/run/run-unit.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NEW_ITEM } from '../../../editor/next-item-context.ts';
 import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
@@ -19,7 +18,7 @@ import { TIMES } from '../times/times-view.tsx';
 export function useRunCommands(): readonly ViewCommand[] {
   const { state, days, plans, zone, live, limit, next, previous, readOnly, canControl, controls, ask, show } =
     useRun();
-  const { skippable, shown } = useRun();
+  const { skippable, shown, titleOf } = useRun();
   // The key skips the item on screen if it can, and else the next one.
   const isKeyForLive = skippable !== null && skippable === shown?.item.id;
   // An item that has had time cannot be skipped.
@@ -49,21 +48,21 @@ export function useRunCommands(): readonly ViewCommand[] {
     return [
       previous && {
         id: 'run-back',
-        label: t('run.backTo', { title: shownTitle(previous.item) }),
+        label: t('run.backTo', { title: titleOf(previous.item) }),
         keys: 'Ctrl Shift ↵',
         run: controls.back,
       },
       live && skippable
         ? {
             id: 'run-skip-live',
-            label: t('run.skipRunning', { title: shownTitle(live.item) }),
+            label: t('run.skipRunning', { title: titleOf(live.item) }),
             ...(isKeyForLive && { keys: KEYS.skip }),
             run: () => controls.skip(skippable),
           }
         : null,
       toSkip && {
         id: 'run-skip',
-        label: t('run.skipNamed', { title: shownTitle(toSkip.item) }),
+        label: t('run.skipNamed', { title: titleOf(toSkip.item) }),
         ...(!isKeyForLive && { keys: KEYS.skip }),
         run: () => controls.skip(toSkip.item.id),
       },
@@ -96,6 +95,7 @@ export function useRunCommands(): readonly ViewCommand[] {
     controls,
     ask,
     show,
+    titleOf,
   ]);
 }
 

@@ -6,6 +6,7 @@ import { useMemo } from 'react';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { DayId, EventId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
+import { confidentialItems } from '../../../../shared/domain/plan/confidential.ts';
 import { pressesToReset } from '../../../../shared/domain/run/corrections.ts';
 import { sittingsByDay } from '../../../../shared/domain/run/held-times.ts';
 import {
@@ -115,6 +116,9 @@ export function useRunControls(deps: {
     };
     const justMoved = () => isSecondClick() || hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
+    /** A skipped item does not run, so it is folded while its toast is on screen. */
+    const skippedTitle = (item: ItemId): string =>
+      confidentialItems(days).has(item) ? t('common.confidentialItem') : titleOf(item);
 
     /** Undoing it, also by key, leads back to what was live. */
     const tellMove = (text: string, options = ANNOUNCED) => {
@@ -186,7 +190,7 @@ export function useRunControls(deps: {
       }
       finishBefore(shown);
       requestCaret('change');
-      tellMove(t('run.toast.skipped', { title: titleOf(item) }), { isSilent: false });
+      tellMove(t('run.toast.skipped', { title: skippedTitle(item) }), { isSilent: false });
       show(shown);
     };
     const endDay = () => move({ type: 'end' });
@@ -240,7 +244,9 @@ export function useRunControls(deps: {
         const skipped = state.skipped.get(item);
         append(skipped === undefined ? { type: 'skip', item } : { type: 'undo', event: skipped });
         tell(
-          t(skipped === undefined ? 'run.toast.skipped' : 'run.toast.unskipped', { title: titleOf(item) }),
+          t(skipped === undefined ? 'run.toast.skipped' : 'run.toast.unskipped', {
+            title: skippedTitle(item),
+          }),
         );
       },
       extend: (minutes) => {

@@ -12,13 +12,13 @@ import { useConnected } from './use-connected.ts';
 
 /** Presenters and guests of the next item, and what Quorum told those of them who have it open. */
 export function NextToSpeak() {
-  const { live, next, times } = useRun();
+  const { live, next, folded, times } = useRun();
   const people = usePeople();
   const connected = useConnected();
   const told = useStore(callsOf(useOpenMeeting()), ({ calls }) =>
     next ? calls.get(next.item.id) : undefined,
   );
-  if (!live || !next) return null;
+  if (!live || !next || folded.has(next.item.id)) return null;
   const { item } = next;
   const speakers = speakersOf(item, people);
   if (speakers.length === 0) return null;

@@ -1,8 +1,11 @@
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
-import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { useRun } from '../run-context.tsx';
 
 export function useTitles(): (item: ItemId) => string | null {
-  const days = useMeeting((meeting) => meeting.days);
-  return (item) => itemTitle(days, item);
+  const { days, titleOf } = useRun();
+  return (id) => {
+    const item = findItem(days, id)?.item;
+    return item ? titleOf(item) : null;
+  };
 }

@@ -31,7 +31,7 @@ export function RailMenu({ item, title, moves, isOpen, onOpenChange }: Props) {
   };
   const skip = {
     label: state.skipped.has(item) ? t('run.agenda.unskip') : t('run.agenda.skip'),
-    shortcut: KEYS.skip,
+    shortcut: item === run.shown?.item.id ? KEYS.skip : undefined,
     onAction: () => controls.skip(item),
   };
   return (

@@ -40,10 +40,15 @@ export function RailRow(props: {
   const { day, block, projected, moves, mark } = props;
   const [isMenuOpen, setMenuOpen] = useState(false);
   const round = block.items.find(({ slots }) => slots.includes(props.item));
-  const item = useReadableItem(props.item);
+  const readable = useReadableItem(props.item);
   const open = useOpenMeeting();
   const { id, meeting } = open;
-  const { days, state, passed, plans, zone, times, shown, confidential, readOnly } = useRun();
+  const { days, state, passed, plans, zone, times, shown, confidential, folded, titleOf, readOnly, show } =
+    useRun();
+  // The reason for a cancellation may say as much as the title.
+  const item = folded.has(readable.id)
+    ? { ...readable, title: titleOf(readable), cancelled: readable.cancelled && '' }
+    : readable;
   const plan = plans.get(day.id);
   const slot = plan?.slots.get(item.id);
   // The rail names the zone once, above its rows.
@@ -93,6 +98,7 @@ export function RailRow(props: {
         href={`/m/${id}/run/${item.id}`}
         isSlot={round !== undefined}
         isConfidential={confidential.has(item.id)}
+        show={show}
         isShown={shown?.item.id === item.id}
       />
       {(isMenuOpen || shown?.item.id === item.id) && (
@@ -114,6 +120,7 @@ interface RowProps extends RailLine {
   readonly isSlot: boolean;
   readonly isConfidential: boolean;
   readonly isShown: boolean;
+  readonly show: (item: ItemId) => void;
 }
 
 const Row = memo(function Row(props: RowProps) {
@@ -123,7 +130,12 @@ const Row = memo(function Row(props: RowProps) {
       href={props.href}
       draggable={false}
       data-cell="title"
-      onClick={() => finishLine(props.id)}
+      onClick={(event) => {
+        event.preventDefault();
+        finishLine(props.id);
+        // Unlike the address, this scrolls to an item that is selected already.
+        props.show(props.id);
+      }}
       className={cx(
         styles.row,
         styles[state],

@@ -6,6 +6,7 @@ import { memo, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
+import { isClosedSession } from '../../../../shared/domain/plan/confidential.ts';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -80,7 +81,7 @@ function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => voi
 
 function DayLines({ day }: { readonly day: Day }) {
   const names = useNames();
-  const { days, state, zone, readOnly } = useRun();
+  const { days, state, zone, folded, readOnly } = useRun();
   const projection = useProjection(useRun(), day);
   const { moves, mark, handlers } = useRailMoves();
   const lines = useRef<HTMLDivElement>(null);
@@ -88,9 +89,12 @@ function DayLines({ day }: { readonly day: Day }) {
   return (
     <div ref={lines} className={styles.lines} {...handlers}>
       {day.blocks.map((block, index) => {
-        const moderators = names(block.moderators);
+        const isFolded =
+          isClosedSession(block) &&
+          agendaLines(block).every(({ id, kind }) => folded.has(id) || kind === 'break' || kind === 'close');
+        const moderators = !isFolded && names(block.moderators);
         const title =
-          block.title ||
+          (!isFolded && block.title) ||
           (day.blocks.length > 1 ? t('plan.block.named', { name: index + 1 }) : t('common.agenda'));
         return (
           <section key={block.id} aria-label={title} data-block={block.id}>

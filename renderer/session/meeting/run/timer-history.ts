@@ -4,9 +4,12 @@ import { useCallback } from 'react';
 import { readItemFate } from '../../../../shared/doc/item-fate.ts';
 import { readRunSteps, readTakeOvers, undoTakeOver } from '../../../../shared/doc/runners.ts';
 import { pressWords } from '../../../../shared/domain/compare/run-cards.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findPerson } from '../../../../shared/domain/people/aliases.ts';
 import type { User } from '../../../../shared/domain/people/known-people.ts';
+import { confidentialItems } from '../../../../shared/domain/plan/confidential.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { RunStep } from '../../../../shared/domain/run/run-steps.ts';
 import { isReset, isStepOf, standingSteps } from '../../../../shared/domain/run/run-steps.ts';
 import type { TakeOver } from '../../../../shared/domain/run/runners.ts';
@@ -52,13 +55,18 @@ export function entryWords({ doc, meeting }: OpenMeeting, entry: TimerEntry): st
   }
   const name = entry.by || t('common.somebody');
   if (!press) return t('run.history.entry', { name, event: t('history.timer.undoneOther') });
+  // People share their screens, so a confidential item is named only while it runs.
+  const isSecret = (id: ItemId): boolean => confidentialItems(days).has(id) && id !== deriveRun(run).item;
   const event =
     press.type === 'undo' && press.reset
       ? t('run.toast.reset')
       : pressWords(press, run, {
           t,
           isOneDay: days.length <= 1,
-          item: (id) => shownTitle((id && readItemFate(doc, id)) ?? { title: '', kind: 'topic' }),
+          item: (id) =>
+            id && isSecret(id)
+              ? t('common.confidentialItem')
+              : shownTitle((id && readItemFate(doc, id)) ?? { title: '', kind: 'topic' }),
           person: (id) => findPerson(people, id)?.name ?? t('common.somebody'),
         });
   return t('run.history.entry', {
