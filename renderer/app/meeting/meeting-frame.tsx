@@ -86,7 +86,6 @@ export interface MeetingFrameProps extends MeetingViewProps {
   readonly acts: LibraryActs;
   readonly preferences: PreferencesStore;
   readonly beside: BesideMeeting;
-  readonly onSavePdf: () => void;
 }
 
 export function MeetingFrame(props: MeetingFrameProps) {

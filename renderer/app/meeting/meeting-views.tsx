@@ -20,6 +20,7 @@ import type { OwnSession } from '../../session/meeting/closed/use-closed.ts';
 import { useIsOnRecord, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { OverviewContext } from '../../session/meeting/overview.tsx';
 import { QuestionsContext } from '../../session/meeting/question-slots.tsx';
+import { ResultsContext } from '../../session/meeting/results-slot.ts';
 import { ReviewContext } from '../../session/meeting/review-slot.tsx';
 import type { OpenReview } from '../../session/meeting/use-review.ts';
 import { whenIdle } from '../../session/when-idle.ts';
@@ -33,6 +34,7 @@ import {
   lineHref,
   type MeetingPlace,
   meetingPath,
+  openingPath,
   REPORT,
 } from '../routes/paths.ts';
 import { CLOSED_MINUTES, EarlierTasks, Readers, SessionScope } from './closed-sessions.tsx';
@@ -68,17 +70,32 @@ const SAME_PEOPLE = lazyCode(
 );
 
 const overview = <OverviewText />;
+const RESULTS = lazyCode(
+  async () => (await import('../../features/publish/results/meeting-results.tsx')).MeetingResults,
+);
 
 export interface MeetingViewProps {
   readonly place: MeetingPlace;
   /** A PDF was asked for; Publish makes it. */
   readonly pdfWished: boolean;
   readonly onPdfAnswered: () => void;
+  readonly onSavePdf: () => void;
 }
 
 /** The view that the address names. */
 export function MeetingViewOf(props: MeetingViewProps): ReactNode {
   const { id } = props.place;
+  const { onSavePdf } = props;
+  const results = useMemo(
+    () => (
+      <LazyView
+        code={RESULTS}
+        props={{ lineHref, topPath: openingPath(id, 'notes'), onSavePdf }}
+        waiting={null}
+      />
+    ),
+    [id, onSavePdf],
+  );
   const questions = useMemo(() => {
     const itemPath = (item: ItemId): string => `#${meetingPath(id, 'run', item)}`;
     return {
@@ -89,7 +106,9 @@ export function MeetingViewOf(props: MeetingViewProps): ReactNode {
   return (
     <QuestionsContext value={questions}>
       <OverviewContext value={overview}>
-        <View {...props} />
+        <ResultsContext value={results}>
+          <View {...props} />
+        </ResultsContext>
       </OverviewContext>
     </QuestionsContext>
   );

@@ -47,7 +47,9 @@ export function useScrollToLine({ item, line, words }: MeetingPlace): void {
     };
     const unfolding = setTimeout(() => {
       if (!shown)
-        document.querySelector<HTMLElement>('main [data-folds-text][aria-expanded="false"]')?.click();
+        document
+          .querySelector<HTMLElement>('main [data-selected] [data-folds-text][aria-expanded="false"]')
+          ?.click();
     }, UNFOLD);
     const ending = setTimeout(settle, PATIENCE);
     for (const event of OTHER_PLANS) addEventListener(event, settle, true);

@@ -2,9 +2,8 @@
 // version, which is asked for once: everybody who has the meeting sees it.
 
 import { useState } from 'react';
-import type { TimeFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { thaw } from '../../../shared/domain/versions/frozen.ts';
 import { hasOtherApprovals } from '../../../shared/domain/versions/said.ts';
@@ -22,6 +21,7 @@ import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { ApprovalState } from './approval/approval-state.tsx';
+import { byline } from './byline.ts';
 import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
@@ -84,14 +84,6 @@ export function MinutesState(props: {
       {asks && <PublishDialog {...props} version={next} onClose={() => setAsks(false)} />}
     </Strip>
   );
-}
-
-function byline({ at, by }: Publication, times: TimeFormat): string {
-  return t(by ? 'publish.publishedBy' : 'publish.publishedOn', {
-    name: by,
-    date: times.bare.date(at, 'long'),
-    time: times.time(at),
-  });
 }
 
 function toneOf(published: Published | null): 'neutral' | 'ok' | 'warn' {

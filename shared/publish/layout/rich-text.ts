@@ -19,6 +19,8 @@ export interface PlacedLine extends Line {
   readonly anchor: string;
   readonly rowAnchor: string;
   readonly item: ItemReference | null;
+  /** The line's id and item, if it stands in this meeting's texts. */
+  readonly source?: { readonly id: string; readonly item: RecordItem['id'] };
   /** It is an action item of an earlier meeting. */
   readonly isReviewed?: true;
 }
@@ -60,7 +62,10 @@ export function createTextLayout(
     const { number, slug, style, lead, content, details, register } = described;
     const [anchor, rowAnchor] = [`${slug}-${number.slice(1)}`, `${slug}-row-${number.slice(1)}`];
     const isFirst = item !== null && !lines.has(number);
-    if (isFirst) lines.set(number, { ...described, anchor, rowAnchor, item: placeOf(item, anchor, context) });
+    if (isFirst) {
+      const source = { id: node.attrs.id, item: item.id };
+      lines.set(number, { ...described, anchor, rowAnchor, source, item: placeOf(item, anchor, context) });
+    }
     const isListed =
       isFirst && register !== null && context.options.summary && context.options.what === 'minutes';
     const label = { ...bold(item ? number : ''), ...(isListed && { webTo: rowAnchor }) };

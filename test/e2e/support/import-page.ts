@@ -32,9 +32,9 @@ export async function importPage(page: Page, file: string, steps: ImportSteps = 
   await showPlan(page);
 }
 
-/** Imported minutes open on their notes, whose address then names the first item. */
+/** Imported minutes open on their notes. */
 export async function showPlan(page: Page): Promise<void> {
-  await page.waitForURL(/#\/m\/[^/]+\/(?:plan|run\/(?!notes$)[\w-]+)$/);
+  await page.waitForURL(/#\/m\/[^/]+\/(?:plan|run\/notes)$/);
   await page.evaluate(() => location.replace(location.hash.replace(/\/run\/.*/, '/plan')));
   await page.getByRole('main', { name: 'Plan' }).waitFor();
   await page.getByRole('heading', { level: 1 }).waitFor();

@@ -1,11 +1,16 @@
-// The whole meeting as one page: its title, then each item as a section.
+// The whole meeting as one page: its title, its results once it has ended, then each item as a section.
 
-import { Fragment, type ReactNode, type RefObject, useMemo, useRef } from 'react';
+import { Timer } from 'lucide-react';
+import { Fragment, type ReactNode, type RefObject, use, useMemo, useRef } from 'react';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
+import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { ResultsContext } from '../../../session/meeting/results-slot.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
+import { PanelBoundary } from '../../../ui/error-boundaries.tsx';
 import { useStable } from '../../../ui/use-stable.ts';
 import { useFollowScroll } from '../follow/use-follow-scroll.ts';
 import page from '../item/item-page.module.css';
@@ -22,6 +27,7 @@ export function MeetingSheet(props: {
   const run = useRun();
   const { days, shown, times } = run;
   const title = useMeeting(({ meta }) => meta.title);
+  const results = use(ResultsContext);
   const sheet = useRef<HTMLElement>(null);
   const distances = useDistances(props.scroller);
   useFollowScroll(sheet);
@@ -36,7 +42,15 @@ export function MeetingSheet(props: {
   );
   return (
     <article ref={sheet} className={cx(page.sheet, styles.all)} data-all-notes>
-      <h1>{title || t('common.untitledMeeting')}</h1>
+      <div className={styles.title}>
+        <h1>{title || t('common.untitledMeeting')}</h1>
+        {run.isReading && !run.readOnly && (
+          <Button variant="quiet" size="sm" icon={<Timer size={14} />} onPress={run.stopReading}>
+            {t('run.showTimer')}
+          </Button>
+        )}
+      </div>
+      {(run.isReading || isMeetingOver(days, run.state)) && <PanelBoundary>{results}</PanelBoundary>}
       {days.map((day, index) => (
         <Fragment key={day.id}>
           {days.length > 1 && <h2 className={styles.day}>{plannedDay(times, day, days).date('weekday')}</h2>}
