@@ -18,7 +18,7 @@ export function FollowButton(): ReactNode {
   return (
     <div className={styles.dock}>
       <Button variant="primary" icon={<LocateFixed size={16} />} className={styles.button} onPress={follow}>
-        {t('run.goToCurrent')}
+        {t('run.follow')}
       </Button>
     </div>
   );

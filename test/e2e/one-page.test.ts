@@ -1,0 +1,153 @@
+// Run as one page, with a chair, a note-taker at half width and a reader who touches nothing. The tests follow one another.
+
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { editItem } from '../../shared/doc/commands/items.ts';
+import { itemText, writeRichText } from '../../shared/doc/texts.ts';
+import { buildBigMeeting } from '../bench/big-meeting.ts';
+import { putMeeting } from '../bench/put-meeting.ts';
+import { present } from '../shared/doc/peers.ts';
+import { fromOutline } from '../shared/text/outline.ts';
+import { type App, startApp } from './support/app.ts';
+import { inviteLink, minutesOf, selectedItem, selectedTitle } from './support/meeting.ts';
+import { button, go, join } from './support/team.ts';
+
+const MEETING = 'one-page'.padEnd(23, '-');
+let apps: App[] = [];
+let chair: Page;
+let writer: Page;
+let reader: Page;
+let link = '';
+
+const main = (page: Page): Locator => page.getByRole('main');
+const section = (page: Page, index: number): Locator => main(page).locator('[data-distance]').nth(index);
+const inAgenda = (page: Page, name: string): Locator =>
+  page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: new RegExp(`${name}\\b`) });
+const topOf = async (part: Locator): Promise<number> => (await part.boundingBox())?.y ?? Number.NaN;
+const isInView = (part: Locator): Promise<boolean> =>
+  part.evaluate((element) => {
+    const [box, view] = [element, element.closest('main')].map((each) => each?.getBoundingClientRect());
+    return !!box && !!view && box.top >= view.top && box.bottom <= view.bottom;
+  });
+const follow = (page: Page): Locator => main(page).getByRole('button', { name: 'Follow the meeting' });
+
+beforeAll(async () => {
+  const { snapshot, items } = buildBigMeeting(9, 0);
+  const doc = new Y.Doc();
+  Y.applyUpdateV2(doc, snapshot);
+  const lines = (item: number) =>
+    Array.from({ length: 60 }, (_, i) => `${i % 5 ? '- ' : ''}Point ${item}.${i}: nobody asks twice where a box has gone.`);
+  for (const item of [4, 5, 6]) writeRichText(present(itemText(doc, present(items[item]), 'minutes')), fromOutline(lines(item)));
+  editItem(doc, present(items[2]), { title: 'Salaries', confidential: true });
+  writeRichText(present(itemText(doc, present(items[2]), 'prep')), fromOutline(['Ana asks for more.']));
+  const first = await startApp();
+  const served = { url: first.url, close: async () => {} };
+  apps = [await startApp({ served, viewport: { width: 700, height: 800 } }), await startApp({ served }), first];
+  for (const app of apps) await app.context.clock.install({ time: '2026-03-10T09:00:00Z' });
+  chair = await first.open();
+  await chair.locator('main h1').waitFor();
+  await putMeeting(chair, MEETING, Y.encodeStateAsUpdateV2(doc));
+  await go(chair, `#/m/${MEETING}/run`);
+  link = new URL(await inviteLink(chair, 1)).hash;
+  [writer, reader] = [await present(apps[0]).open(link), await present(apps[1]).open(link)];
+  await Promise.all([join(writer, 'Wanda'), join(reader, 'Ruth')]);
+  await button(chair, 'Start: Item 1').click();
+  await Promise.all([writer, reader].map((page) => page.locator('[data-running][data-selected]').waitFor()));
+});
+afterAll(async () => {
+  for (const app of apps) await app.close();
+});
+
+test('a confidential item is folded and untitled until its reader opens it, and again once they leave it', async () => {
+  const words = () => chair.locator('[data-run]').innerText();
+  await section(chair, 2).getByRole('heading', { name: 'Confidential item' }).waitFor();
+  expect(await words()).not.toMatch(/Salaries|Ana asks/);
+  await chair.screenshot({ path: '/tmp/shots/1.png' });
+  await section(chair, 2).getByRole('button', { name: 'Open' }).click();
+  await main(chair).getByText('Ana asks for more.').waitFor();
+  await follow(chair).click();
+  await selectedTitle(chair, 'Item 1').waitFor();
+  expect(await words()).not.toMatch(/Salaries|Ana asks/);
+});
+
+test('a distant item shows its text without an editor, at the height that it has with one', async () => {
+  const distant = section(chair, 6);
+  await distant.getByText('Point 6.59').waitFor({ state: 'attached' });
+  expect(await distant.getByRole('textbox').count()).toBe(0);
+  const before = await distant.boundingBox();
+  await inAgenda(chair, 'Item 7').click();
+  await distant.getByRole('textbox').waitFor();
+  expect((await distant.boundingBox())?.height).toBeCloseTo(present(before).height, 0);
+});
+
+test('a click in the agenda lands on the heading, also of the last item', async () => {
+  const tops: number[] = [];
+  for (const name of ['Item 9', 'Item 5', 'Item 8']) {
+    await inAgenda(chair, name).click();
+    await selectedTitle(chair, name).waitFor();
+    await minutesOf(chair).waitFor();
+    tops.push(await topOf(selectedTitle(chair)));
+  }
+  expect(Math.max(...tops) - Math.min(...tops)).toBeLessThan(2);
+  expect(present(tops[0]) - (await topOf(main(chair)))).toBeLessThan(100);
+});
+
+test('a reader stays at the end of what is written, and nothing moves for somebody who reads further down', async () => {
+  const before = await topOf(selectedTitle(chair));
+  await minutesOf(writer).click();
+  await writer.keyboard.type(`${'Noted.\n'.repeat(32)}d: Buy boxes\nLast.`);
+  const last = (page: Page) => main(page).getByText('Last.');
+  await Promise.all([last(reader).waitFor(), last(chair).waitFor({ state: 'attached' })]);
+  await expect.poll(() => isInView(last(reader))).toBe(true);
+  await expect.poll(() => topOf(selectedTitle(chair))).toBeCloseTo(before, 0);
+  expect(await follow(reader).count()).toBe(0);
+  await reader.screenshot({ path: '/tmp/shots/2.png' });
+});
+
+test('a reader who scrolls away stays there until they press the button', async () => {
+  await main(reader).hover();
+  await reader.mouse.wheel(0, 2_000);
+  await follow(reader).waitFor();
+  await writer.keyboard.type('\nLater.');
+  const later = main(reader).getByText('Later.');
+  await later.waitFor({ state: 'attached' });
+  expect(await isInView(later)).toBe(false);
+  await reader.screenshot({ path: '/tmp/shots/3.png' });
+  await follow(reader).click();
+  await expect.poll(() => isInView(later)).toBe(true);
+});
+
+test('a writer finishes their sentence after Next, is told where the meeting is, and follows once they rest', async () => {
+  await writer.keyboard.type('\nThe boxes are');
+  await button(chair, 'Next: Item 2').click();
+  await selectedTitle(reader, 'Item 2').waitFor();
+  await writer.locator('[data-waiting-label]', { hasText: 'Now: Item 2' }).waitFor();
+  await writer.screenshot({ path: '/tmp/shots/4.png' });
+  await writer.clock.fastForward(25_000);
+  await writer.keyboard.type(' blue.\n');
+  await selectedTitle(writer, 'Item 2').waitFor();
+  await minutesOf(writer).and(writer.locator(':focus')).waitFor();
+  await writer.keyboard.type('a: Order tape\n');
+  await selectedItem(reader).getByText('Order tape').waitFor();
+  await section(reader, 0).getByText('The boxes are blue.').waitFor();
+  await writer.screenshot({ path: '/tmp/shots/5.png' });
+});
+
+test('an ended meeting opens on its results without the timer, and a decision leads to its line', async () => {
+  await button(chair, 'More controls').click();
+  await chair.getByRole('menuitem', { name: 'End meeting' }).click();
+  await reader.locator('[data-results]').getByText('Order tape').waitFor({ state: 'attached' });
+  await chair.screenshot({ path: '/tmp/shots/6.png' });
+  await reader.goto('about:blank');
+  await reader.setViewportSize({ width: 390, height: 700 });
+  await reader.goto(present(apps[1]).url + link);
+  const decision = reader.locator('[data-results]').getByRole('link', { name: 'D1 Buy boxes' });
+  await decision.waitFor();
+  expect(await isInView(decision)).toBe(true);
+  expect(await reader.locator('[data-clock-region]').count()).toBe(0);
+  await main(reader).getByText('No version is published.').waitFor();
+  await reader.screenshot({ path: '/tmp/shots/7.png' });
+  await decision.click();
+  await expect.poll(() => isInView(section(reader, 0).getByText('Buy boxes'))).toBe(true);
+});
