@@ -37,13 +37,21 @@ beforeAll(async () => {
   const doc = new Y.Doc();
   Y.applyUpdateV2(doc, snapshot);
   const lines = (item: number) =>
-    Array.from({ length: 60 }, (_, i) => `${i % 5 ? '- ' : ''}Point ${item}.${i}: nobody asks twice where a box has gone.`);
-  for (const item of [4, 5, 6]) writeRichText(present(itemText(doc, present(items[item]), 'minutes')), fromOutline(lines(item)));
+    Array.from(
+      { length: 60 },
+      (_, i) => `${i % 5 ? '- ' : ''}Point ${item}.${i}: nobody asks twice where a box has gone.`,
+    );
+  for (const item of [4, 5, 6])
+    writeRichText(present(itemText(doc, present(items[item]), 'minutes')), fromOutline(lines(item)));
   editItem(doc, present(items[2]), { title: 'Salaries', confidential: true });
   writeRichText(present(itemText(doc, present(items[2]), 'prep')), fromOutline(['Ana asks for more.']));
   const first = await startApp();
   const served = { url: first.url, close: async () => {} };
-  apps = [await startApp({ served, viewport: { width: 700, height: 800 } }), await startApp({ served }), first];
+  apps = [
+    await startApp({ served, viewport: { width: 700, height: 800 } }),
+    await startApp({ served }),
+    first,
+  ];
   for (const app of apps) await app.context.clock.install({ time: '2026-03-10T09:00:00Z' });
   chair = await first.open();
   await chair.locator('main h1').waitFor();
@@ -52,7 +60,7 @@ beforeAll(async () => {
   link = new URL(await inviteLink(chair, 1)).hash;
   [writer, reader] = [await present(apps[0]).open(link), await present(apps[1]).open(link)];
   await Promise.all([join(writer, 'Wanda'), join(reader, 'Ruth')]);
-  await button(chair, 'Start: Item 1').click();
+  await button(chair, /^Start: Item 1/).click();
   await Promise.all([writer, reader].map((page) => page.locator('[data-running][data-selected]').waitFor()));
 });
 afterAll(async () => {
@@ -120,7 +128,7 @@ test('a reader who scrolls away stays there until they press the button', async 
 
 test('a writer finishes their sentence after Next, is told where the meeting is, and follows once they rest', async () => {
   await writer.keyboard.type('\nThe boxes are');
-  await button(chair, 'Next: Item 2').click();
+  await button(chair, /^Next: Item 2/).click();
   await selectedTitle(reader, 'Item 2').waitFor();
   await writer.locator('[data-waiting-label]', { hasText: 'Now: Item 2' }).waitFor();
   await writer.screenshot({ path: '/tmp/shots/4.png' });

@@ -48,8 +48,10 @@ export function useHits(root: RefObject<HTMLElement | null>, find: Finder | null
   return found;
 }
 
-const sectionOf = ({ startContainer }: Range): string | undefined =>
-  startContainer.parentElement?.closest<HTMLElement>('[data-all-notes] > *')?.dataset.filesOf;
+function sectionOf({ startContainer }: Range): string | undefined {
+  const data = startContainer.parentElement?.closest<HTMLElement>('[data-all-notes] > *')?.dataset;
+  return data?.filesOf ?? data?.foundIn;
+}
 
 const isSame = (a: Range, b: Range | undefined): boolean =>
   a.startContainer === b?.startContainer && a.startOffset === b.startOffset && `${a}` === `${b}`;

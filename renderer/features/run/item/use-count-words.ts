@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { reviewNoteText } from '../../../../shared/doc/follow-up/review.ts';
+import { overviewOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { idsOf } from '../../../../shared/domain/people/aliases.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -14,7 +15,7 @@ import { useReview } from '../../../session/meeting/use-review.ts';
 import { useRun } from '../run-context.tsx';
 
 /**
- * Counts in the titles and texts of all items, and in the review's action items and notes. A text is read once, and again
+ * Counts in the titles and texts of all items, the overview, and in the review's action items and notes. A text is read once, and again
  * after it has changed: while one types the words to look for, nothing is read.
  */
 export function useCountWords(): (find: Finder) => readonly FoundItem[] {
@@ -31,12 +32,13 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
   useEffect(() => known.forget, [known]);
   return useCallback(
     (find) =>
-      agendaItems(days).map((item) => {
+      agendaItems(days).map((item, index) => {
         const { doc, meeting } = homeOf(open, item.id) ?? open;
         const title = itemTitle(meeting.getState().days, item.id) ?? '';
         const tasks = review?.own.reviewItem === item.id ? review.tasks : [];
         const notes = tasks.map(({ id }) => reviewNoteText(doc, item.id, id));
         const texts = [itemText(doc, item.id, 'prep'), itemText(doc, item.id, 'minutes'), ...notes];
+        if (index === 0) texts.push(overviewOf(open.doc));
         const lines = [
           title,
           ...tasks.map(({ text }) => text),

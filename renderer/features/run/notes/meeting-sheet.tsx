@@ -1,4 +1,4 @@
-// The whole meeting as one page: its title, its results once it has ended, then each item as a section.
+// The whole meeting as one page: its title and overview, its results once it has ended, then each item as a section.
 
 import { Timer } from 'lucide-react';
 import { Fragment, type ReactNode, type RefObject, use, useMemo, useRef } from 'react';
@@ -7,6 +7,7 @@ import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { plannedDay } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { Overview } from '../../../session/meeting/overview.tsx';
 import { ResultsContext } from '../../../session/meeting/results-slot.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -49,6 +50,10 @@ export function MeetingSheet(props: {
             {t('run.showTimer')}
           </Button>
         )}
+      </div>
+      {/* Find counts the overview's words with the first item. */}
+      <div data-found-in={lines.flat()[0]?.item.id}>
+        <Overview />
       </div>
       {(run.isReading || isMeetingOver(days, run.state)) && <PanelBoundary>{results}</PanelBoundary>}
       {days.map((day, index) => (

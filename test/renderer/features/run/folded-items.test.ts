@@ -3,7 +3,11 @@ import { foldedItems } from '../../../../renderer/features/run/folded-items.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 
-const item = (id: string, confidential: boolean, slots: readonly object[] = []) => ({ id, confidential, slots });
+const item = (id: string, confidential: boolean, slots: readonly object[] = []) => ({
+  id,
+  confidential,
+  slots,
+});
 const items = [
   item('news', false),
   item('pay', true),

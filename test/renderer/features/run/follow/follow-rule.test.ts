@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { type FollowFacts, followStep, nextPlace } from '../../../../../renderer/features/run/follow/follow-rule.ts';
+import {
+  type FollowFacts,
+  followStep,
+  nextPlace,
+} from '../../../../../renderer/features/run/follow/follow-rule.ts';
 
 const READER: FollowFacts = {
   place: 'behind',
@@ -14,23 +18,63 @@ const READER: FollowFacts = {
 test.each<[string, Partial<FollowFacts>, string]>([
   ['a reader goes along with Next', {}, 'go'],
   ['a reader of the running item keeps up with its end', { place: 'running' }, 'read-on'],
-  ['a reader who scrolled away in the running item stays there', { place: 'running', isScrolledAway: true }, 'stay'],
-  ['a reader who scrolled away is not scrolled by Next, but would type in the new item', { isScrolledAway: true }, 'select'],
+  [
+    'a reader who scrolled away in the running item stays there',
+    { place: 'running', isScrolledAway: true },
+    'stay',
+  ],
+  [
+    'a reader who scrolled away is not scrolled by Next, but would type in the new item',
+    { isScrolledAway: true },
+    'select',
+  ],
   ['a reader with a selection or an open menu is not moved yet', { isBusy: true }, 'wait'],
-  ['a reader with a selection in the running item is not scrolled', { place: 'running', isBusy: true }, 'stay'],
+  [
+    'a reader with a selection in the running item is not scrolled',
+    { place: 'running', isBusy: true },
+    'stay',
+  ],
   ['a writer who has just pressed Enter stays', { line: 'empty', pause: 2_999 }, 'wait'],
   ['a writer follows after three seconds on an empty line', { line: 'empty', pause: 3_000 }, 'go'],
   ['a writer who listens after a sentence stays', { line: 'finished', pause: 19_999 }, 'wait'],
   ['a writer follows twenty seconds after a finished sentence', { line: 'finished', pause: 20_000 }, 'go'],
-  ['a writer in the middle of a sentence stays for any time', { line: 'unfinished', pause: 3_600_000 }, 'wait'],
-  ['a writer in the running item is not scrolled by a colleague', { place: 'running', line: 'finished', pause: 500 }, 'stay'],
-  ['a writer who rests in the running item reads on', { place: 'running', line: 'empty', pause: 3_000 }, 'read-on'],
+  [
+    'a writer in the middle of a sentence stays for any time',
+    { line: 'unfinished', pause: 3_600_000 },
+    'wait',
+  ],
+  [
+    'a writer in the running item is not scrolled by a colleague',
+    { place: 'running', line: 'finished', pause: 500 },
+    'stay',
+  ],
+  [
+    'a writer who rests in the running item reads on',
+    { place: 'running', line: 'empty', pause: 3_000 },
+    'read-on',
+  ],
   ['a writer who chose another item stays, also at rest', { place: 'chosen', line: 'empty' }, 'stay'],
   ['somebody who chose another item stays after the next Next too', { place: 'chosen-earlier' }, 'stay'],
-  ['a writer’s next line goes into the confidential item without a pause', { line: 'empty', pause: 0, mustCarry: true }, 'carry'],
-  ['an item that was chosen before a confidential one began gets no next line', { place: 'chosen-earlier', mustCarry: true }, 'carry'],
-  ['a public item that is chosen while a confidential one runs keeps its writer', { place: 'chosen', mustCarry: true }, 'stay'],
-  ['a writer of confidential minutes is never taken into public ones', { line: 'empty', mightDisclose: true }, 'wait'],
+  [
+    'a writer’s next line goes into the confidential item without a pause',
+    { line: 'empty', pause: 0, mustCarry: true },
+    'carry',
+  ],
+  [
+    'an item that was chosen before a confidential one began gets no next line',
+    { place: 'chosen-earlier', mustCarry: true },
+    'carry',
+  ],
+  [
+    'a public item that is chosen while a confidential one runs keeps its writer',
+    { place: 'chosen', mustCarry: true },
+    'stay',
+  ],
+  [
+    'a writer of confidential minutes is never taken into public ones',
+    { line: 'empty', mightDisclose: true },
+    'wait',
+  ],
 ])('%s', (_, facts, step) => {
   expect(followStep({ ...READER, ...facts })).toBe(step);
 });
