@@ -68,7 +68,7 @@ afterAll(async () => {
 });
 
 test('a confidential item is folded and untitled until its reader opens it, and again once they leave it', async () => {
-  const words = () => chair.locator('[data-run]').innerText();
+  const words = () => chair.locator('[data-run]').textContent();
   await section(chair, 2).getByRole('heading', { name: 'Confidential item' }).waitFor();
   expect(await words()).not.toMatch(/Salaries|Ana asks/);
   await chair.screenshot({ path: '/tmp/shots/1.png' });
