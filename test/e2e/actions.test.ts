@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 let app: App;
@@ -106,7 +107,7 @@ test('a decision says which earlier one it replaces', async () => {
 
 test('questions and parked topics are listed until they are settled', async () => {
   await page.keyboard.press(shortcut('run'));
-  await page.getByRole('textbox', { name: /^Minutes/ }).click();
+  await minutesOf(page).click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.press('Enter');
   await page.keyboard.type('q: Who tells Lyon?');

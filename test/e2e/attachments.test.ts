@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
-import { exportAs } from './support/meeting.ts';
+import { exportAs, minutesOf } from './support/meeting.ts';
 import { choose, chooseFormat } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -123,7 +123,7 @@ test('files are attached to an item, shown, renamed, removed and brought back, a
 test('an image pasted into the minutes is a file of the item, in print, and in the Quorum file that others open', async () => {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('link', { name: 'Run', exact: true }).click();
-  const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+  const minutes = minutesOf(page);
   await minutes.click();
   await page.keyboard.type('The whiteboard:');
   await minutes.evaluate(
@@ -177,7 +177,7 @@ test('an image pasted into the minutes is a file of the item, in print, and in t
 
 test('pasted HTML brings its embedded picture, and a linked one is named', async () => {
   await page.getByRole('link', { name: 'Run', exact: true }).click();
-  const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+  const minutes = minutesOf(page);
   await minutes.getByText('The whiteboard:').click();
   await page.keyboard.press('End');
   const bytes = await readFile(join(PICTURES, 'votes.png'), 'base64');

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
-import { exportAs, minutesOf, openView } from './support/meeting.ts';
+import { exportAs, minutesOf, openView, selectedItem, selectedTitle } from './support/meeting.ts';
 import { pdfText, showOptions } from './support/publish.ts';
 import { button } from './support/team.ts';
 
@@ -25,12 +25,11 @@ test('who was in the room, from the roll to the published page', async () => {
       await attendance.getByText(/^Enter (marks|records) /).waitFor();
       await press('Enter');
     };
-    const present = (words: string) =>
-      page.getByRole('article').getByRole('button', { name: words }).waitFor();
+    const present = (words: string) => selectedItem(page).getByRole('button', { name: words }).waitFor();
 
     await page.getByRole('button', { name: /sample meeting/ }).click();
     await view('Run');
-    await page.getByRole('textbox', { name: /^Minutes/ }).click();
+    await minutesOf(page).click();
     await press('ControlOrMeta+Enter');
     await page.clock.runFor(3 * 60_000);
 
@@ -64,7 +63,7 @@ test('who was in the room, from the roll to the published page', async () => {
     await page.getByRole('listbox').waitFor({ state: 'detached' });
 
     await press('ControlOrMeta+Enter');
-    await page.getByRole('heading', { level: 1, name: 'News from the branches' }).waitFor();
+    await selectedTitle(page, 'News from the branches').waitFor();
     await present('17 present');
     await press('ControlOrMeta+Shift+D');
     await page.keyboard.type('Nothing is moved this year');

@@ -115,7 +115,7 @@ test('a paste goes into the chosen item, and Plan leads back there', async () =>
   await expectLines(rob, 'Dues', ['Pasted here']);
 });
 
-test('a composition after Go to current item is in a new line from its start', async () => {
+test('a composition after the key for the current item is in a new line from its start', async () => {
   await rob.keyboard.press(shortcut('liveItem'));
   const input = await rob.context().newCDPSession(rob);
   await input.send('Input.imeSetComposition', { text: 'やね', selectionStart: 2, selectionEnd: 2 });
@@ -124,8 +124,7 @@ test('a composition after Go to current item is in a new line from its start', a
   await expectLines(mia, 'Roof', ['Tiles are loose', 'Gutters too', '屋根']);
 });
 
-test('the first Next in All notes takes the words along', async () => {
-  await rob.getByRole('radio', { name: 'All notes' }).click();
+test('Next takes the words along', async () => {
   await rob.keyboard.type('!');
   await next();
   await rob.keyboard.type('Dues rise');

@@ -6,7 +6,16 @@ import { toggleOffline } from './support/apart.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
-import { appendToMinutes, exportAs, inviteLink, minutesOf, openView, saveExport } from './support/meeting.ts';
+import {
+  appendToMinutes,
+  exportAs,
+  inviteLink,
+  minutesOf,
+  openView,
+  saveExport,
+  selectedItem,
+  selectedTitle,
+} from './support/meeting.ts';
 import { pdfText } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 import { button, go, join } from './support/team.ts';
@@ -33,7 +42,7 @@ afterAll(async () => {
   for (const app of apps) await app.close();
 });
 
-const heading = (page: Page, name: string): Locator => page.getByRole('heading', { level: 1, name });
+const heading = (page: Page, name: string): Locator => selectedTitle(page, name);
 const question = (): Locator => chair.getByRole('alertdialog');
 const tick = (name: string): Locator => question().getByRole('checkbox', { name });
 const row = (page: Page, item: string): Locator =>
@@ -126,7 +135,7 @@ test('closing an item takes three presses, ticks the members, names the guest, a
   await appendToMinutes(mara, '\n');
   const closing = answer('Make it a closed session');
   const typed: string[] = [];
-  const isInSession = mara.getByRole('article').filter({ has: minutesOf(mara), hasText: 'goes only to' });
+  const isInSession = selectedItem(mara).filter({ has: minutesOf(mara), hasText: 'goes only to' });
   while ((await isInSession.count()) === 0) {
     const sign = String.fromCodePoint(0x100 + typed.length);
     typed.push(sign);
@@ -157,8 +166,7 @@ test('after Next the note-taker types on in the closed item, and the guest gets 
   await chair.keyboard.type('Quince asks for more.\na: @Mara tell Rowan\n');
   await expectMinutes(mara, /Quince asks for more\..*tell Rowan/);
   await heading(guest, 'Closed session').waitFor();
-  await guest
-    .getByRole('article')
+  await selectedItem(guest)
     .getByText(/^started /i)
     .waitFor();
   await guest.keyboard.type('Walnut');

@@ -108,7 +108,6 @@ test('in long minutes a comment stands beside its words, or in a sheet below the
   expect(await page.getByRole('article', { name: /^Comment by/ }).count()).toBeLessThan(8);
   expect((await highlighted(page)).length).toBeLessThan(8);
 
-  await page.getByRole('radiogroup').getByText('All notes').click();
   await focused(minutes);
   await centre(2);
   // The item above gets its minutes once it is near the view, which moves the line until the next frame.

@@ -45,7 +45,6 @@ beforeAll(async () => {
   }
   mia = await second.open(new URL(await inviteLink(chair, 2)).hash);
   await join(mia, 'Mia');
-  await chair.getByRole('radio', { name: 'All notes' }).click();
   await minutes(mia, 'Discussion').waitFor();
 });
 afterAll(async () => {

@@ -3,11 +3,12 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
+import { minutesOf } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
 
-const minutes = () => page.getByRole('textbox', { name: /^Minutes/ }).first();
+const minutes = () => minutesOf(page);
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const press = async (...keys: readonly string[]) => {
   for (const key of keys) await page.keyboard.press(key);

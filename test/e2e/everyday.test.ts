@@ -51,7 +51,6 @@ test('items are added, renamed and reordered in Run', async () => {
 });
 
 test('all notes are edited on one page, and Next takes the caret along', async () => {
-  await page.getByRole('radio', { name: 'All notes' }).click();
   await minutes('Budget').click();
   await page.keyboard.type('on track');
   await button(/^Next: Interns/).click();
@@ -65,7 +64,7 @@ test('all notes are edited on one page, and Next takes the caret along', async (
 
 test('typing goes on when the remembered layout arrives, here from another window', async () => {
   const other = await app.open(new URL(page.url()).hash);
-  await other.getByRole('radio', { name: 'All notes', checked: true }).waitFor();
+  await other.locator('[data-results]').waitFor();
   // On a busy machine a key comes before the next frame does.
   const frames = await page.evaluateHandle(() => requestAnimationFrame);
   await page.evaluate(() => void Object.assign(window, { requestAnimationFrame: () => 1 }));

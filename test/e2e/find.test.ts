@@ -7,6 +7,7 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
@@ -22,7 +23,7 @@ afterAll(async () => {
   await app.close();
 });
 
-const minutes = () => page.getByRole('textbox', { name: /^Minutes/ });
+const minutes = () => minutesOf(page);
 const bar = () => page.getByRole('search');
 const count = () => bar().getByRole('status').textContent();
 const press = async (...keys: readonly string[]) => {
@@ -85,7 +86,6 @@ test('in All notes, Find stays on the page, and one count runs through the whole
   await page.getByRole('button', { name: /^Start now/ }).click();
   await minutes().and(page.locator(':focus')).waitFor();
   await page.getByLabel('New agenda item').pressSequentially('Dues\nRoof\nGate\n');
-  await page.getByRole('radio', { name: 'All notes' }).click();
   const long = 'x\n'.repeat(40);
   for (const [title, text] of [
     ['Gate', `${long}yak 5`],

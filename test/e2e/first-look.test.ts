@@ -59,7 +59,7 @@ test('the first sample has a small Plan, and a review whose notes are no larger 
   expect(await sizeOf('Two prices are in')).toBe(size);
 });
 
-test('All notes shows Attach files only for the item that is in use, by pointer, keyboard or touch', async () => {
+test('Run shows Attach files only for the item that is in use, by pointer, keyboard or touch', async () => {
   await page.goto(`${app.url}#/`);
   await page
     .getByRole('region', { name: 'Past' })

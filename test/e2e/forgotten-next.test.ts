@@ -5,7 +5,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { toggleOffline } from './support/apart.ts';
 import { startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
-import { inviteLink, leaveOpen, minutesOf, openView } from './support/meeting.ts';
+import {
+  inviteLink,
+  leaveOpen,
+  minutesOf,
+  openView,
+  selectedItem,
+  selectedTitle,
+} from './support/meeting.ts';
 import { button, join } from './support/team.ts';
 
 const TITLE = 'Next item starts here';
@@ -25,7 +32,7 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   const page = await app.open();
   const dialog = page.getByRole('dialog', { name: TITLE });
   const time = dialog.getByRole('textbox', { name: 'Started at' });
-  const shows = (name: RegExp) => page.getByRole('heading', { level: 1, name }).waitFor();
+  const shows = (name: RegExp) => selectedTitle(page, name).waitFor();
   await page.getByRole('button', { name: /sample meeting/ }).click();
   await openView(page, 'Run');
   await minutesOf(page).click();
@@ -46,14 +53,14 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   await time.fill('9:05');
   await page.keyboard.press('Enter');
   await shows(/News from the branches/);
-  await page.getByRole('article').getByText('Started 09:05').waitFor();
+  await selectedItem(page).getByText('Started 09:05').waitFor();
   await minutesOf(page).and(page.locator(':focus')).waitFor();
   expect(await minutesOf(page).textContent()).toMatch(/^North has a new roof.*Keep the van/s);
 
   await page.keyboard.press('ControlOrMeta+Z');
   await shows(/Welcome/);
   await expect.poll(() => minutesOf(page).textContent()).toMatch(/greetedNorth has.*Keep the van/s);
-  expect(await page.getByRole('article').textContent()).not.toContain('ended');
+  expect(await selectedItem(page).textContent()).not.toContain('ended');
 
   await runCommand(page, 'Mark this item as confidential');
   await minutesOf(page).getByText('Keep the van').click();
@@ -76,7 +83,7 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
     .click();
   await button(page, 'Resume this item').click();
   await expect
-    .poll(() => page.getByRole('article').textContent())
+    .poll(() => selectedItem(page).textContent())
     .toMatch(/Started 09:0\d, ended 09:0\d · Started 09:[12]\d/);
   await runCommand(page, 'Planned vs. actual');
   const row = page.getByRole('row', { name: /not started/ }).first();
@@ -106,7 +113,7 @@ async function moveLastLine(host: Page): Promise<void> {
   await minutesOf(host).getByText('North has').click();
   await runCommand(host, TITLE);
   await button(host, 'Move lines').click();
-  await host.getByRole('heading', { level: 1, name: /^News/ }).waitFor();
+  await selectedTitle(host, /^News/).waitFor();
 }
 
 test('a colleague’s caret follows its line into the new item', async () => {
@@ -119,7 +126,7 @@ test('a colleague’s caret follows its line into the new item', async () => {
   await guest.keyboard.type(' for');
   await minutesOf(host).getByText('roof for').waitFor();
   await moveLastLine(host);
-  await guest.getByRole('heading', { level: 1, name: /^News/ }).waitFor();
+  await selectedTitle(guest, /^News/).waitFor();
   await guest.keyboard.type(' 900 euros.');
   await expect
     .poll(() => minutesOf(host).textContent())
@@ -177,7 +184,7 @@ test('an attendee moves only the lines, and the host stays on the live item', as
 test('an attendee is asked before unmarking an item or unticking somebody, and both can be taken back', async () => {
   const { host, guest } = await startTogether();
   const question = guest.getByRole('alertdialog');
-  const mark = guest.getByRole('article').getByText('Confidential', { exact: true });
+  const mark = selectedItem(guest).getByText('Confidential', { exact: true });
   await runCommand(host, 'Mark this item as confidential');
   await leaveOpen(host);
   await mark.waitFor();

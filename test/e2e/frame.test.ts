@@ -10,6 +10,7 @@ import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { showPlan } from './support/import-page.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
@@ -242,10 +243,7 @@ test('the focus goes on with the work when what had it is gone', async () => {
   await page.keyboard.press(shortcut('plan'));
   await page.getByRole('button', { name: /^Options for Tuesday/ }).press('Enter');
   await page.getByRole('menuitem', { name: 'Start day 1' }).press('Enter');
-  await page
-    .getByRole('textbox', { name: /^Minutes of/ })
-    .and(focused)
-    .waitFor();
+  await minutesOf(page).and(focused).waitFor();
 });
 
 describe.each(['light', 'dark'] as const)('in the %s theme', (theme) => {

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
+import { minutesOf } from './support/meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 const SAVED = 'Saved on this device';
@@ -22,7 +23,7 @@ test('a full disk is said aloud, and what was typed meanwhile is saved when ther
   const page = await app.open();
   await importPage(page, PAGE);
   await page.goto(page.url().replace(/plan$/, 'run'));
-  const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+  const minutes = minutesOf(page);
   await minutes.click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('Before. ');

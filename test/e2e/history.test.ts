@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 let app: App;
@@ -22,7 +23,7 @@ afterEach(async () => {
 
 const versions = () => page.getByRole('listbox', { name: 'Versions' }).getByRole('option');
 const version = () => page.getByRole('main', { name: 'Version' });
-const minutes = () => page.getByRole('textbox', { name: /^Minutes/ });
+const minutes = () => minutesOf(page);
 const view = (name: string) =>
   page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
 

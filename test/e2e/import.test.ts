@@ -51,7 +51,7 @@ test('asks about an ambiguous date, and before a second import, and opens on the
     await page.getByRole('option', { name: 'Month first' }).click();
     await page.getByRole('heading', { name: /Mar.* 2021/ }).waitFor();
     await button(confirm).click();
-    await page.getByRole('radio', { name: 'All notes', checked: true }).waitFor();
+    await page.locator('[data-results]').waitFor();
     await page.getByText('Two are free.').waitFor();
   }
   await page.getByRole('region', { name: 'Attendees' }).getByText('Ann Lee').waitFor();

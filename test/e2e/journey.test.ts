@@ -53,7 +53,7 @@ describe.each(pages)('a meeting from $name', ({ file }) => {
     // It was planned for days that are over.
     await page.getByRole('button', { name: 'Start today' }).click();
     await page.getByRole('button', { name: /^Next/ }).waitFor();
-    const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+    const minutes = minutesOf(page);
     await minutes.click();
     await page.keyboard.press('ControlOrMeta+End');
     await page.keyboard.press('Enter');
@@ -64,7 +64,7 @@ describe.each(pages)('a meeting from $name', ({ file }) => {
     await app.close();
     app = await startApp({ served, profile });
     page = await app.open(address.slice(address.indexOf('#')));
-    const again = page.getByRole('textbox', { name: /^Minutes/ });
+    const again = minutesOf(page);
     await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
     await expect.poll(() => page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
 

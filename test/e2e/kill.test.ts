@@ -73,7 +73,7 @@ const SAVED = 'Saved on this device';
 const WORDS_FOLLOW = 400;
 
 function minutesOf(page: Page): Locator {
-  return page.getByRole('textbox', { name: /^Minutes/ });
+  return page.locator('[data-current-minutes]').getByRole('textbox', { name: /^Minutes/ });
 }
 
 async function expectText(page: Page, text: string): Promise<void> {

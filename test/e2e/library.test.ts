@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
-import { openDetails } from './support/meeting.ts';
+import { minutesOf, openDetails } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
@@ -97,7 +97,7 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await page.getByRole('link', { name: 'Summer days' }).click();
   const inAgenda = page.getByRole('link', { name: 'Run', exact: true });
   await inAgenda.click();
-  const minutes = page.getByRole('textbox', { name: /^Minutes of / });
+  const minutes = minutesOf(page);
   await minutes.click();
   await page.keyboard.type('a: Order the lunch\nt: The new house');
   await page.getByRole('link', { name: 'Plan', exact: true }).click();
@@ -212,11 +212,7 @@ test('the series page keeps topics and dates, and tasks outlive their meeting', 
   const inbox = page.getByRole('region', { name: 'Topic inbox' });
   await page.getByRole('link', { name: 'Summer days' }).first().click();
   await page.getByRole('link', { name: 'Run', exact: true }).click();
-  await page
-    .getByRole('textbox', { name: /^Minutes of / })
-    .locator('p')
-    .last()
-    .click();
+  await minutesOf(page).locator('p').last().click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('\n\na: Book the boat');
   await button('Meeting options').click();

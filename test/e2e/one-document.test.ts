@@ -15,7 +15,6 @@ beforeAll(async () => {
   await button(page, /^Start now/).click();
   await caretIn('Discussion');
   await page.getByLabel('New agenda item').pressSequentially('Dues\n');
-  await page.getByRole('radio', { name: 'All notes' }).click();
   await page.setViewportSize({ width: 700, height: 800 });
 });
 afterAll(() => app?.close());

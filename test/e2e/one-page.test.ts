@@ -71,7 +71,6 @@ test('a confidential item is folded and untitled until its reader opens it, and 
   const words = () => chair.locator('[data-run]').textContent();
   await section(chair, 2).getByRole('heading', { name: 'Confidential item' }).waitFor();
   expect(await words()).not.toMatch(/Salaries|Ana asks/);
-  await chair.screenshot({ path: '/tmp/shots/1.png' });
   await section(chair, 2).getByRole('button', { name: 'Open' }).click();
   await main(chair).getByText('Ana asks for more.').waitFor();
   await follow(chair).click();
@@ -97,7 +96,7 @@ test('a click in the agenda lands on the heading, also of the last item', async 
     await minutesOf(chair).waitFor();
     tops.push(await topOf(selectedTitle(chair)));
   }
-  expect(Math.max(...tops) - Math.min(...tops)).toBeLessThan(2);
+  expect(tops.map(Math.round)).toEqual(tops.map(() => Math.round(present(tops[0]))));
   expect(present(tops[0]) - (await topOf(main(chair)))).toBeLessThan(100);
 });
 
@@ -110,7 +109,6 @@ test('a reader stays at the end of what is written, and nothing moves for somebo
   await expect.poll(() => isInView(last(reader))).toBe(true);
   await expect.poll(() => topOf(selectedTitle(chair))).toBeCloseTo(before, 0);
   expect(await follow(reader).count()).toBe(0);
-  await reader.screenshot({ path: '/tmp/shots/2.png' });
 });
 
 test('a reader who scrolls away stays there until they press the button', async () => {
@@ -121,7 +119,6 @@ test('a reader who scrolls away stays there until they press the button', async 
   const later = main(reader).getByText('Later.');
   await later.waitFor({ state: 'attached' });
   expect(await isInView(later)).toBe(false);
-  await reader.screenshot({ path: '/tmp/shots/3.png' });
   await follow(reader).click();
   await expect.poll(() => isInView(later)).toBe(true);
 });
@@ -131,7 +128,6 @@ test('a writer finishes their sentence after Next, is told where the meeting is,
   await button(chair, /^Next: Item 2/).click();
   await selectedTitle(reader, 'Item 2').waitFor();
   await writer.locator('[data-waiting-label]', { hasText: 'Now: Item 2' }).waitFor();
-  await writer.screenshot({ path: '/tmp/shots/4.png' });
   await writer.clock.fastForward(25_000);
   await writer.keyboard.type(' blue.\n');
   await selectedTitle(writer, 'Item 2').waitFor();
@@ -139,14 +135,12 @@ test('a writer finishes their sentence after Next, is told where the meeting is,
   await writer.keyboard.type('a: Order tape\n');
   await selectedItem(reader).getByText('Order tape').waitFor();
   await section(reader, 0).getByText('The boxes are blue.').waitFor();
-  await writer.screenshot({ path: '/tmp/shots/5.png' });
 });
 
 test('an ended meeting opens on its results without the timer, and a decision leads to its line', async () => {
   await button(chair, 'More controls').click();
   await chair.getByRole('menuitem', { name: 'End meeting' }).click();
   await reader.locator('[data-results]').getByText('Order tape').waitFor({ state: 'attached' });
-  await chair.screenshot({ path: '/tmp/shots/6.png' });
   await reader.goto('about:blank');
   await reader.setViewportSize({ width: 390, height: 700 });
   await reader.goto(present(apps[1]).url + link);
@@ -155,7 +149,6 @@ test('an ended meeting opens on its results without the timer, and a decision le
   expect(await isInView(decision)).toBe(true);
   expect(await reader.locator('[data-clock-region]').count()).toBe(0);
   await main(reader).getByText('No version is published.').waitFor();
-  await reader.screenshot({ path: '/tmp/shots/7.png' });
   await decision.click();
   await expect.poll(() => isInView(section(reader, 0).getByText('Buy boxes'))).toBe(true);
 });

@@ -107,7 +107,6 @@ test('an item that a break cut short can be resumed beside Next', async () => {
 test('a reader who scrolled up in All notes stays, and follows again from the running item', async () => {
   await choose('Roof', 'Skip for now');
   await view(phone, 'run');
-  await phone.getByText('All notes', { exact: true }).click();
   await phone.getByText('That is all.').waitFor();
   const page = phone.getByRole('main');
   await page.evaluate((main) => main.scrollTo(0, 0));

@@ -128,7 +128,7 @@ test('a past meeting opens on its notes, is renamed in the top bar, and has its 
   const id = /\/m\/[^/]+/.exec(page.url())?.[0];
   await page.getByRole('link', { name: 'Home' }).click();
   await page.locator(`a[href*="${id}/"]`).first().click();
-  await page.getByRole('radio', { name: 'All notes', checked: true }).waitFor();
+  await page.locator('[data-results]').waitFor();
   const rename = async (text: string, key: string): Promise<void> => {
     await page
       .getByRole('banner')
@@ -143,7 +143,6 @@ test('a past meeting opens on its notes, is renamed in the top bar, and has its 
   await rename('Wrong', 'Escape');
   await page.getByRole('heading', { level: 1, name: 'Leads', exact: true }).waitFor();
 
-  await page.getByRole('radio', { name: 'One item' }).click();
   await page.getByRole('radio', { name: /^Thu/ }).click();
   await page.getByRole('link', { name: /Plans for the next quarter/ }).click();
   await page.getByRole('button', { name: 'Turn this list into a round' }).click();

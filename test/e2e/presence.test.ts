@@ -7,6 +7,7 @@ import type { Other } from '../renderer/features/run/page/other-people.ts';
 import { runAxe } from './support/axe.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf, selectedTitle } from './support/meeting.ts';
 
 let bundled: BundledPage;
 let context: BrowserContext;
@@ -50,8 +51,8 @@ const LEILA: Other = { user: 'u3', name: 'Leila Sato', item: 'archive' };
 const BEN: Other = { user: 'u4', name: 'Ben Osei', item: 'search', liveness: 'doubtful', seen: 8 };
 
 const put = (...others: readonly Other[]) => page.evaluate((list) => window.others.set(list), others);
-const minutes = () => page.getByRole('textbox', { name: /^Minutes of/ });
-const title = (name: string) => page.getByRole('heading', { level: 1, name });
+const minutes = () => minutesOf(page);
+const title = (name: string) => selectedTitle(page, name);
 const list = (name: string) => page.getByRole('region', { name, exact: true });
 const hasFocus = () => minutes().evaluate((element) => element === document.activeElement);
 

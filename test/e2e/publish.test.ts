@@ -4,7 +4,7 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
-import { exportAs } from './support/meeting.ts';
+import { exportAs, minutesOf } from './support/meeting.ts';
 import { pdfText, previewOf } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -32,7 +32,7 @@ const called = (words: string) => copy().getByText(words).first().waitFor();
 
 async function write(words: string): Promise<void> {
   await view('Run');
-  const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+  const minutes = minutesOf(page);
   await minutes.click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type(words);

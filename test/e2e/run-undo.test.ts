@@ -1,6 +1,7 @@
 // Ctrl Z in a running meeting takes back what was done last, also from within the minutes.
 import { expect, test } from 'vitest';
 import { startApp } from './support/app.ts';
+import { selectedTitle } from './support/meeting.ts';
 
 test('who moves on and takes it back by key is where they were, and loses no words', async () => {
   const app = await startApp({ timezoneId: 'America/Phoenix' });
@@ -9,7 +10,7 @@ test('who moves on and takes it back by key is where they were, and loses no wor
     await app.context.clock.install({ time: '2026-03-10T16:00:00Z' });
     const page = await app.open();
     const press = (keys: string) => page.keyboard.press(keys);
-    const item = (name: RegExp) => page.getByRole('heading', { level: 1, name }).waitFor();
+    const item = (name: RegExp) => selectedTitle(page, name).waitFor();
     const message = page.getByRole('region', { name: 'Messages' }).getByText(/^Moved on to /);
     const writing = (name: RegExp) =>
       page.getByRole('textbox', { name }).and(page.locator(':focus')).waitFor();
@@ -31,7 +32,7 @@ test('who moves on and takes it back by key is where they were, and loses no wor
     await press('ControlOrMeta+Shift+z');
     await writing(/^Minutes of (?!Welcome)/);
     await press('ControlOrMeta+z');
-    await page.getByRole('button', { name: 'Go to current item' }).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Follow the meeting' }).waitFor({ state: 'detached' });
     await writing(/^Minutes of Welcome/);
     await page.getByText('Hello all').waitFor();
     await press('ControlOrMeta+z');

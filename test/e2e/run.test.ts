@@ -6,6 +6,7 @@ import { REDUCED_MOTION, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf, selectedItem, selectedTitle } from './support/meeting.ts';
 
 /** 11:29:24 in Phoenix; the item that is live began at 11:04 and has 30 minutes. */
 const MIDDLE = '2026-03-11T18:29:24Z';
@@ -52,10 +53,10 @@ async function open({ query = '', now = MIDDLE, width = 1440, height = 900, dark
   await minutes().waitFor();
 }
 
-const minutes = () => page.getByRole('textbox', { name: /^Minutes of/ });
+const minutes = () => minutesOf(page);
 const timer = () => page.getByRole('timer');
 const numerals = () => timer().textContent();
-const heading = () => page.getByRole('heading', { level: 1 }).textContent();
+const heading = () => selectedTitle(page).textContent();
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 /** What those hear who do not see the page. */
 const said = (words: RegExp) => page.locator('[data-live-announcer]').getByText(words).waitFor();
@@ -171,7 +172,7 @@ describe('moving on', () => {
       .waitFor();
     await expect.poll(heading).toBe('Recovery rehearsals');
     await button('Undo').click();
-    await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
+    await selectedTitle(page, 'Search index trial').waitFor();
     await expect.poll(() => minutes().textContent()).toBe(text);
     await seconds(1);
     await expect.poll(numerals).toMatch(/^4:/);
@@ -187,7 +188,7 @@ describe('moving on', () => {
     await page.keyboard.press(shortcut('itemBelow'));
     await writing.waitFor();
     await page.keyboard.press(shortcut('liveItem'));
-    await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
+    await selectedTitle(page, 'Search index trial').waitFor();
     await button(/^Next:/).click();
     await page
       .locator('[data-toasts]')
@@ -322,7 +323,7 @@ describe('moving on', () => {
 
   test('marks the item as confidential in its menu, and takes that back', async () => {
     await open();
-    const mark = page.getByRole('article').getByText('Confidential', { exact: true });
+    const mark = selectedItem(page).getByText('Confidential', { exact: true });
     await button(/^Options for Search index trial/).click();
     await page.getByRole('menuitem', { name: 'Mark this item as confidential' }).click();
     await mark.waitFor();
@@ -538,12 +539,12 @@ describe('looking at another item', () => {
     await page.getByRole('link', { name: /Summer hours/ }).click();
     await expect.poll(heading).toBe('Summer hours');
     expect((await log()).at(-1)).toBe('next');
-    await button('Go to current item').click();
-    await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
+    await button('Follow the meeting').click();
+    await selectedTitle(page, 'Search index trial').waitFor();
     await page.keyboard.press(shortcut('itemBelow'));
-    await page.getByRole('heading', { level: 1, name: 'Recovery rehearsals' }).waitFor();
+    await selectedTitle(page, 'Recovery rehearsals').waitFor();
     await page.keyboard.press(shortcut('liveItem'));
-    await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
+    await selectedTitle(page, 'Search index trial').waitFor();
   });
 
   test('keeps what was written there', async () => {
@@ -688,10 +689,10 @@ describe('in the app', () => {
     await button(/^Start: Welcome/).click();
     await button('Start today').click();
     await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link').nth(1).click();
-    await page.getByRole('heading', { level: 1, name: /^Welcome/ }).waitFor({ state: 'detached' });
+    await selectedTitle(page, /^Welcome/).waitFor({ state: 'detached' });
     await more('Clear the day’s times');
     await button(/^Start: Welcome/).waitFor();
-    await page.getByRole('heading', { level: 1, name: /^Welcome/ }).waitFor();
+    await selectedTitle(page, /^Welcome/).waitFor();
     await button('Undo').click();
     await page.clock.fastForward('02:00');
     await more('End day');

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { toggleOffline } from './support/apart.ts';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
-import { inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { inviteLink, minutesOf, openView, selectedTitle } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 import { button, join } from './support/team.ts';
 
@@ -28,7 +28,7 @@ afterAll(async () => {
 });
 
 const messages = (page: Page): Locator => page.getByRole('region', { name: 'Messages' });
-const welcome = (page: Page): Locator => page.getByRole('heading', { level: 1, name: /^Welcome/ });
+const welcome = (page: Page): Locator => selectedTitle(page, /^Welcome/);
 const pass = (ms: number): Promise<unknown> =>
   Promise.all([host, guest].map((page) => page.clock.runFor(ms)));
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
-import { appendToMinutes } from './support/meeting.ts';
+import { appendToMinutes, minutesOf } from './support/meeting.ts';
 import { startNow } from './support/offline.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -41,7 +41,7 @@ test('a slip of the pen leads to the line, marked in its text, and Back to what 
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  const line = page.getByRole('textbox', { name: /^Minutes/ }).getByText('nobody checked');
+  const line = minutesOf(page).getByText('nobody checked');
   await line.waitFor();
   await page.waitForFunction(() =>
     document.getAnimations().some(({ effect }) => {

@@ -12,6 +12,7 @@ import { type App, REDUCED_MOTION, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
+import { minutesOf } from './support/meeting.ts';
 import { withoutOwnRelay } from './support/offline.ts';
 
 /** Half an hour into the live item of the page's meeting. */
@@ -282,7 +283,7 @@ describe('with simulated peers', () => {
       await openMeeting({ query: '?shared', width: 1440 });
       await live();
       await button(/^3 online/).click();
-      const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+      const minutes = minutesOf(page);
       await minutes.click({ position: { x: 60, y: 12 } });
       await page.keyboard.type('Written beside the panel. ');
       await minutes.getByText(/Written beside the panel\./).waitFor();

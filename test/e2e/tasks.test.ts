@@ -15,10 +15,7 @@ beforeAll(async () => {
   await app.context.clock.install({ time: '2026-10-20T10:00+02:00' });
   page = await app.open();
   await button(/^Start now/).click();
-  await page
-    .getByRole('textbox', { name: /^Minutes/ })
-    .and(page.locator(':focus'))
-    .waitFor();
+  await minutesOf(page).and(page.locator(':focus')).waitFor();
   await page.keyboard.type('a: @sam fix the chart by Friday\nTODO: renew the lease\n');
   await page.clock.fastForward('10:00');
   await button(/^End meeting/).click();
@@ -68,7 +65,6 @@ test('the review takes ticks and live notes, and a rewording corrects the minute
   await region('Messages').getByText('Done: renew the lease').hover();
   expect(await axeViolations(page)).toEqual([]);
   await undo('Done: renew the lease');
-  await page.getByRole('radio', { name: 'All notes' }).click();
   await expect.poll(() => tick('renew the lease').isChecked()).toBe(false);
   await button('Action item: fix the chart').click();
   await page.getByRole('textbox', { name: 'Action item', exact: true }).fill('fix the sales chart');
@@ -209,7 +205,6 @@ test('Next shows a long review from its start, to the note taker too', async () 
     .click();
   await openView(page, 'Run');
   await page.setViewportSize({ width: 1280, height: 600 });
-  await page.getByRole('radio', { name: 'One item' }).click();
   // The review is to follow an item whose minutes are long.
   await button('Options for Review of action items').click();
   await page.getByRole('menuitem', { name: 'Move down' }).click();

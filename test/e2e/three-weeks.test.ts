@@ -187,12 +187,11 @@ test('week 2, with the host away and the clocks changed: the right Sam is remind
   await sam.keyboard.type('Chart is live');
   await moveOn(namesake, /^Next: Discussion/);
   await moveOn(namesake, /^Next: Budget/);
-  await button(sam, 'Go to current item').waitFor();
+  await button(sam, 'Follow the meeting').waitFor();
   await sam.keyboard.type(' now');
-  await button(sam, 'Go to current item').click();
+  await button(sam, 'Follow the meeting').click();
   await minutes(sam, 'Budget').waitFor();
   await moveOn(namesake, /^End meeting/);
-  await namesake.getByRole('radio', { name: 'All notes' }).click();
   await minutes(namesake, REVIEW).getByText('Chart is live now').waitFor();
   await region(namesake, 'Open action items')
     .getByRole('checkbox', { name: 'Done: fix the chart', checked: true })

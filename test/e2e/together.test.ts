@@ -9,6 +9,7 @@ import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { disableFeatures } from '../../build/scripts/tools.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
+import { minutesOf } from './support/meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 /** Between browsers of one computer, which has no other network here. */
@@ -26,7 +27,6 @@ afterEach(async () => {
   await served.close();
 });
 
-const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
 const chip = (page: Page, words: RegExp): Locator => page.getByRole('button', { name: words });
 const peopleOf = (page: Page): Locator => page.getByRole('complementary').getByText('Ines Maur');
 

@@ -1,10 +1,11 @@
 // One meeting in two windows of one computer: what is written in either is in both, and on the disk.
 import { join } from 'node:path';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
+import { minutesOf } from './support/meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 
@@ -16,8 +17,6 @@ beforeEach(async () => {
 afterEach(async () => {
   await app.close();
 });
-
-const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
 
 async function write(page: Page, words: string): Promise<void> {
   await minutesOf(page).click();

@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
+import { selectedTitle } from './support/meeting.ts';
 import { showAllFormats } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -54,7 +55,7 @@ test('in forced colours a switch that is on is filled, and the chosen item of th
   const item = (name: RegExp) => page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name });
   const outline = (part: Locator) => part.evaluate((element) => getComputedStyle(element).outlineStyle);
   await item(/News from the branches/).click();
-  await page.getByRole('heading', { level: 1, name: 'News from the branches' }).waitFor();
+  await selectedTitle(page, 'News from the branches').waitFor();
   expect(await outline(item(/News from the branches/))).not.toBe('none');
   await expect.poll(() => outline(item(/Should we end late fees/))).toBe('none');
 

@@ -9,7 +9,7 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { popplerTool } from '../../build/scripts/tools.ts';
 import { type LaunchedApp, launchApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { answerSaveDialog } from '../doubles/shell-answers.ts';
-import { openView } from '../e2e/support/meeting.ts';
+import { minutesOf, openView } from '../e2e/support/meeting.ts';
 
 const RENDERER = join(ROOT, 'dist', 'renderer');
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'headings-only.md');
@@ -68,7 +68,7 @@ describe.skipIf(!BUILT)('the real page in the shell', () => {
   test('takes back by the menu what it takes back by keys, in a text and in the meeting', async () => {
     const page = await app.page();
     await choose('run');
-    const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+    const minutes = minutesOf(page);
     await minutes.click();
     await page.keyboard.type('Zebra');
     await minutes.getByText('Zebra').waitFor();

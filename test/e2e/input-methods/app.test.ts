@@ -77,6 +77,5 @@ test('an unconfirmed word survives Next and a closing tab', async () => {
   await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })]);
   await other.reload();
   await openView(other, 'Run');
-  await other.getByRole('radio', { name: 'All notes' }).click();
   await expect.poll(() => other.getByRole('main').textContent()).toMatch(/にほ.*ほん/);
 });

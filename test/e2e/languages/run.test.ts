@@ -181,7 +181,6 @@ test('a small meeting, left running overnight', async () => {
   await control('run.times.title');
   await check('small-times-empty', 'run.times.empty');
   await click('link', 'run.times.back');
-  await click('radio', 'run.layout.all');
   await page.getByRole('link', { name: own('Hiring') }).click();
   await press('run.optionsFor', { name: own('Hiring') });
   await checkOverlay('small-all-notes');

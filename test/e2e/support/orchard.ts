@@ -1,7 +1,7 @@
 // What the first meeting of test/fixtures/released-881e2861 shows.
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { openView } from './meeting.ts';
+import { openView, selectedTitle } from './meeting.ts';
 import { approvalStrip } from './versions.ts';
 
 const LINES = [
@@ -16,7 +16,7 @@ const CELLS = ['Variety', 'Trees', 'Kilos', 'Boskoop', '12', '480', 'Topaz', '7'
 export async function openMinutes(page: Page, name: string): Promise<Locator> {
   await openView(page, 'Run');
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name }).click();
-  await page.getByRole('heading', { name, level: 1 }).waitFor();
+  await selectedTitle(page, name).waitFor();
   return page.getByRole('region', { name: 'Minutes', exact: true });
 }
 

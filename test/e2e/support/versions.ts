@@ -18,7 +18,8 @@ export async function pickVersion(page: Page, name: string): Promise<void> {
 }
 
 /** In Run, under the item "Approve the minutes". */
-export const minutesToApprove = (page: Page): Locator => page.getByRole('region', { name: /^Minutes of / });
+export const minutesToApprove = (page: Page): Locator =>
+  page.getByRole('region', { name: /^Minutes of / }).and(page.locator('[aria-labelledby]'));
 
 /** Above approved minutes. */
 export const approvalStrip = (page: Page): Locator => page.getByRole('region', { name: 'Approval' });

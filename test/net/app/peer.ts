@@ -6,6 +6,7 @@ import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { type BlockedTransport, blockTransport } from '../../e2e/support/block-transport.ts';
 import { importPage } from '../../e2e/support/import-page.ts';
+import { minutesOf } from '../../e2e/support/meeting.ts';
 import type { Computer } from '../lab/lab.ts';
 import { installInPage } from './in-page.ts';
 import { HANG_MS, until } from './until.ts';
@@ -102,7 +103,7 @@ export async function openPeer({
     return entered;
   }
 
-  const minutes = () => page.getByRole('textbox', { name: /^Minutes/ });
+  const minutes = () => minutesOf(page);
   const chip = () => page.locator('[data-connection-chip]');
   async function inConnection<T>(act: (panel: Locator) => Promise<T>): Promise<T> {
     await chip().click();

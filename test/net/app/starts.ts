@@ -1,4 +1,6 @@
 // Simultaneous starts: everybody leaves the meeting for Home and opens it again in the same millisecond, then writes.
+
+import { minutesOf } from '../../e2e/support/meeting.ts';
 import { untilAllHave, untilEqual } from './equal.ts';
 import type { Peer } from './peer.ts';
 import { HANG_MS, until } from './until.ts';
@@ -35,7 +37,7 @@ async function goHome(page: Peer['page']): Promise<void> {
   await page.evaluate(() => {
     location.hash = '#/';
   });
-  await page.getByRole('textbox', { name: /^Minutes/ }).waitFor({ state: 'detached' });
+  await minutesOf(page).waitFor({ state: 'detached' });
 }
 
 async function openAt(peer: Peer, item: string, start: number): Promise<void> {

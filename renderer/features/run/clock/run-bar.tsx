@@ -1,6 +1,6 @@
 // The item, the timer and Next in one bar, for windows too narrow for the right column.
 
-import { ListTree, LocateFixed, PanelRight, Pause, Play } from 'lucide-react';
+import { ListTree, PanelRight, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -20,16 +20,14 @@ import styles from './run-bar.module.css';
 
 export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
   const run = useRun();
-  const { state, days, live, next, shown, titleOf } = run;
+  const { state, days, next, shown, titleOf } = run;
   const leads = run.runners.includesMe;
-  const isElsewhere = !columns.rail && live !== null && live.item.id !== shown?.item.id;
   const timed = isOver(run) ? shown : state.item === null ? next : findItem(days, state.item);
   // The title says where typing goes. The timer's item is named below it if it is another.
   const named = shown ?? timed;
   const readable = useReadableItem(named?.item);
   const title = readable ? titleOf(readable) : null;
   const timing = timed && timed.item.id !== named?.item.id && t('run.timing', { title: titleOf(timed.item) });
-  const isPaused = state.phase === 'paused';
   return (
     <section aria-label={t('run.clock')} className={styles.bar} data-clock-region>
       {columns.width === 'small' && (
@@ -57,8 +55,7 @@ export function RunBar({ columns }: { readonly columns: Columns }): ReactNode {
           <Pace only="late" brief />
         </ClockLine>
       </div>
-      {isElsewhere && <CatchUp isMain={!leads} />}
-      {leads && state.item !== null && (!isElsewhere || isPaused) && <TimeControls />}
+      {leads && state.item !== null && <TimeControls />}
       <Offers className={styles.offers} />
       {leads && <MainPress short />}
       <IconButton
@@ -102,24 +99,5 @@ function TimeControls(): ReactNode {
         </Button>
       )}
     </>
-  );
-}
-
-/** For an attendee it takes the place of Next. */
-function CatchUp({ isMain }: { readonly isMain: boolean }): ReactNode {
-  const go = useRun().controls.goToCurrent;
-  const label = t('run.goToCurrent');
-  return isMain ? (
-    <Button variant="primary" aria-label={label} onPress={go}>
-      {t('run.goToCurrentShort')}
-    </Button>
-  ) : (
-    <IconButton
-      variant="secondary"
-      label={label}
-      shortcut={KEYS.liveItem}
-      icon={<LocateFixed size={16} />}
-      onPress={go}
-    />
   );
 }

@@ -60,3 +60,20 @@ export function nextPlace<Item>(place: Place, before: Position<Item>, now: Posit
   if (now.running === before.running) return place;
   return place === 'running' || place === 'behind' ? 'behind' : 'chosen-earlier';
 }
+
+export interface Secrets<Item> {
+  readonly confidential: ReadonlySet<Item>;
+  /** For each closed item or slot, the item that its session belongs to. */
+  readonly closed: ReadonlyMap<Item, { readonly item: Item }>;
+}
+
+/** Whether the readers of `to` are fewer than those of `from`, may include others, or are the same. */
+export function compareReaders<Item>(
+  from: Item,
+  to: Item,
+  { confidential, closed }: Secrets<Item>,
+): 'fewer' | 'others' | 'same' {
+  const secrecy = (item: Item): number => (closed.has(item) ? 2 : Number(confidential.has(item)));
+  if (secrecy(to) > secrecy(from)) return 'fewer';
+  return secrecy(to) < secrecy(from) || closed.get(from)?.item !== closed.get(to)?.item ? 'others' : 'same';
+}

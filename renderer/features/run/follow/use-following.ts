@@ -12,7 +12,7 @@ import { useStable } from '../../../ui/use-stable.ts';
 import { READING_KEYS } from '../controls/caret-rules.ts';
 import type { Selection } from '../use-selection.ts';
 import { useVisit } from '../visit.ts';
-import { type FollowStep, followStep, nextPlace, type Place } from './follow-rule.ts';
+import { compareReaders, type FollowStep, followStep, nextPlace, type Place } from './follow-rule.ts';
 import { isInNotes, useWriting } from './use-writing.ts';
 
 /** Milliseconds between looks at a writer who may have come to rest. */
@@ -41,21 +41,18 @@ export function useFollowing(
   const [waitsIn, setWaitsIn] = useState<ItemId | null>(null);
   const writing = useWriting(selected, () => setScrolledAway(false));
 
-  /** 0 for a public item, 1 for a confidential one, and 2 for one in a closed session. */
-  const secrecy = (item: ItemId): number => (closed.has(item) ? 2 : Number(confidential.has(item)));
-  const widensReaders = (from: ItemId, to: ItemId): boolean =>
-    closed.has(from) ? closed.get(from)?.item !== closed.get(to)?.item : secrecy(from) > secrecy(to);
   /** `isLineOver` is asked only on the way into a confidential item. */
   const stepOf = (isLineOver: () => boolean): FollowStep => {
     if (running === null || selected === null) return 'stay';
     const canWrite = !readOnly && closed.get(running)?.status !== 'outsider';
     const hasWritten = writing.hasTyped() || visit.typedIn.getState().has(selected);
+    const readers = compareReaders(selected, running, { confidential, closed });
     return followStep({
       ...writing.read(),
       place,
       isScrolledAway,
-      mustCarry: canWrite && secrecy(running) > secrecy(selected) && isLineOver(),
-      mightDisclose: hasWritten && widensReaders(selected, running),
+      mustCarry: canWrite && readers === 'fewer' && isLineOver(),
+      mightDisclose: hasWritten && readers === 'others',
     });
   };
   const carry = (): void => {

@@ -1,7 +1,7 @@
 // The agenda at the left: what is done, what is live, what is to come and when. To click is to look at an
 // item; it never moves the clock.
 
-import { Check, Undo2 } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { memo, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
@@ -20,7 +20,6 @@ import { useProjection } from '../../../session/meeting/run/use-projection.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { useTimeFormat, useZoneOffer } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/controls/button.tsx';
 import { Form } from '../../../ui/controls/form.tsx';
 import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
@@ -129,16 +128,10 @@ function DayLines({ day }: { readonly day: Day }) {
 function RailFoot({ day }: { readonly day: Day }) {
   const open = useOpenMeeting();
   const run = useRun();
-  const { live, shown, controls, state } = run;
+  const { state } = run;
   const ends = endOfDay(run, day, useProjection(run, day).end);
-  const isAway = live !== null && state.item !== null && shown?.item.id !== state.item;
   return (
     <div className={styles.foot}>
-      {isAway && (
-        <Button size="sm" icon={<Undo2 size={14} />} onPress={controls.goToCurrent}>
-          {t('run.goToCurrent')}
-        </Button>
-      )}
       {state.done.size > 0 && (
         <Link href={`/m/${open.id}/run/${TIMES}`} className={styles.times}>
           {t('run.times.title')}

@@ -22,5 +22,5 @@ test.each([
   ['a slot unfolds its confidential round', ['ana'], 'pay legal'],
   ['a public round does not unfold its confidential slot', ['teams'], 'pay staff ana bo legal'],
 ])('%s', (_, open, folded) => {
-  expect(foldedItems(days, open as readonly ItemId[]).join(' ')).toBe(folded);
+  expect(foldedItems(days, open as readonly (ItemId | null)[]).join(' ')).toBe(folded);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import {
+  compareReaders,
   type FollowFacts,
   followStep,
   nextPlace,
@@ -95,4 +96,21 @@ test.each([
   ['what was chosen before Start holds nobody back', 'chosen', '-C', 'AC', 'behind'],
 ] as const)('%s', (_, place, before, now, expected) => {
   expect(nextPlace(place, at(before), at(now))).toBe(expected);
+});
+
+test.each([
+  ['closed', 'public', 'others'],
+  ['closed', 'marked', 'others'],
+  ['closed', 'closed too', 'others'],
+  ['marked', 'public', 'others'],
+  ['closed', 'its slot', 'same'],
+  ['marked', 'marked too', 'same'],
+  ['public', 'public too', 'same'],
+  ['public', 'marked', 'fewer'],
+  ['marked', 'closed', 'fewer'],
+])('going from a "%s" item to a "%s" one, the readers are: %s', (from, to, readers) => {
+  const sessions = { closed: 'closed', 'its slot': 'closed', 'closed too': 'closed too' };
+  const closed = new Map(Object.entries(sessions).map(([id, item]) => [id, { item }]));
+  const confidential = new Set(['marked', 'marked too', ...closed.keys()]);
+  expect(compareReaders(from, to, { confidential, closed })).toBe(readers);
 });
