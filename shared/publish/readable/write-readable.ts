@@ -7,6 +7,8 @@ import { cells, descendants, joined, paragraph } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
 import { unlessTitle } from '../layout/head.ts';
 import type { Block } from '../layout/model.ts';
+import { overviewBlocks } from '../layout/overview.ts';
+import { linkBlocks } from '../layout/tickets.ts';
 import { meetingDates, meetingTimes } from '../layout/times.ts';
 import { nameTarget } from '../markdown/markdown-text.ts';
 import type { Copy } from '../redact.ts';
@@ -37,7 +39,9 @@ export function readableBlocks(
 ): readonly Block[] {
   // The summary would repeat every decision and action item, and nobody can sign a wiki page.
   const context = createContext({ ...copy, options: { ...copy.options, summary: false, approval: false } });
-  const { blocks } = layOut(copy, { ...context, today: BEFORE_ALL_DATES, sourceOf });
+  // The overview goes into the head, so that it does not part the date from the other facts.
+  const { overview: _, ...record } = context.record;
+  const { blocks } = layOut(copy, { ...context, record, today: BEFORE_ALL_DATES, sourceOf });
   const body = blocks.slice(1).filter((block) => block.type !== 'paragraph' || block.style !== 'subtitle');
   return [
     ...blocks.slice(0, 1),
@@ -56,8 +60,12 @@ function headOf(context: Context): readonly Block[] {
     [t('time'), meetingTimes(context)],
   ];
   const rows = facts.filter(([, value]) => value).map((fact) => ({ cells: cells(...fact) }));
+  const overview = linkBlocks(overviewBlocks(context), context.tracker);
   return [
     ...paragraph(joined(' · ', [statusOf(context), series, theme])),
+    ...overview,
+    // Without it, a list at the overview's end would run on into the list of facts.
+    ...(overview.length > 0 ? [{ type: 'rule' } as const] : []),
     { type: 'table', style: 'facts', header: false, widths: [], rows },
   ];
 }
