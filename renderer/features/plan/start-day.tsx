@@ -1,4 +1,5 @@
 // "Start day 1": offered in the day's menu, and as the primary button of the bar from one hour before the first item.
+// While the meeting runs, that button leads to the running item.
 
 import { Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -77,7 +78,7 @@ function firstPress(
   return { item: id, label: t(isOther ? 'plan.start.today' : 'plan.start.asPlanned', values) };
 }
 
-/** In the top bar while a day is about to begin or should have begun. */
+/** In the top bar while a day is about to begin, should have begun, or runs. */
 export function StartDayButton() {
   const { ownZone } = usePlan();
   const at = useMinute();
@@ -85,7 +86,20 @@ export function StartDayButton() {
     const state = deriveRun(run);
     return days.find((day) => isDueToStart(day, state, meta.timeZone ?? ownZone, at))?.id ?? null;
   });
-  return due && <DueButton day={due} />;
+  const running = useMeeting(({ run }) => deriveRun(run).item);
+  return running ? <RunningButton item={running} /> : due && <DueButton day={due} />;
+}
+
+function RunningButton({ item }: { readonly item: ItemId }) {
+  const { itemPath } = usePlan();
+  const [, navigate] = useLocation();
+  return (
+    <InBar>
+      <Button variant="primary" icon={<Play />} onPress={() => navigate(itemPath(item))}>
+        {t('plan.start.running')}
+      </Button>
+    </InBar>
+  );
 }
 
 function DueButton({ day }: { readonly day: DayId }) {

@@ -25,9 +25,9 @@ import { usePrinted } from '../../stores/printing.ts';
 import { Chip } from '../../ui/display/chip.tsx';
 import { CurrentStates, RichTextView } from '../../ui/text/rich-text-view.tsx';
 import { TicketText } from '../../ui/text/tickets.tsx';
+import { useInView } from '../../ui/use-in-view.ts';
 import styles from './series.module.css';
 import { useSeriesPage } from './series-context.ts';
-import { useInView } from './use-in-view.ts';
 
 /** The record as of `updatedAt`, or why it could not be read. */
 type Read = { readonly updatedAt: number; readonly content: Notes | string };

@@ -7,10 +7,10 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Select } from '../../ui/controls/select.tsx';
 import { cx } from '../../ui/cx.ts';
 import { CurrentStates } from '../../ui/text/rich-text-view.tsx';
+import { useInView } from '../../ui/use-in-view.ts';
 import { MeetingNotes } from './meeting-notes.tsx';
 import { Section } from './section.tsx';
 import styles from './series.module.css';
-import { useInView } from './use-in-view.ts';
 
 const AT_ONCE = 10;
 

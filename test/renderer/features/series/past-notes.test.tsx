@@ -15,7 +15,7 @@ import { present } from '../../../shared/doc/peers.ts';
 import { action } from '../../../shared/publish/sample-record.ts';
 import { date, startDesk, weekly } from '../../session/series/desk.ts';
 
-vi.mock('../../../../renderer/features/series/use-in-view.ts', () => ({ useInView: () => [true, () => {}] }));
+vi.mock('../../../../renderer/ui/use-in-view.ts', () => ({ useInView: () => [true, () => {}] }));
 
 test('past notes show an action item that was ticked after its meeting as done', async () => {
   const today = date('2026-11-03');

@@ -38,6 +38,7 @@ import styles from '../day-table.module.css';
 import { Grip } from '../moving/grip.tsx';
 import { InItemHome } from './in-item-home.tsx';
 import { ItemMenu } from './item-menu.tsx';
+import { PreparationRow } from './preparation-row.tsx';
 import { PresentersCell } from './presenters-cell.tsx';
 import { TimeCell } from './time-cell.tsx';
 import { UsualTime } from './usual-time.tsx';
@@ -71,7 +72,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const other = otherZone(props.format);
   const isCut = item.cancelled !== null;
   const name = item.title || (item.kind === 'topic' ? t('common.untitledItem') : t(KIND_NAMES[item.kind]));
-  return (
+  const row = (
     <tr
       data-item={item.id}
       data-files-of={item.id}
@@ -145,6 +146,20 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         <ItemMenu item={props.item} name={name} isSlot={isSlot} together={Math.max(1, together)} />
       </td>
     </tr>
+  );
+  return (
+    <>
+      {row}
+      {!isCut && (
+        <PreparationRow
+          item={item.id}
+          name={name}
+          isConfidential={item.confidential}
+          block={props.block}
+          round={round}
+        />
+      )}
+    </>
   );
 });
 
