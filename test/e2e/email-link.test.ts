@@ -46,6 +46,9 @@ test('the emails of a series lead a member to what he owes, and tell a stranger 
 
   await skipTo('2026-10-29T10:00+01:00', [apps.ana.context, apps.ben.context]);
   ana = await apps.ana.open(hash);
+  await ana.waitForURL(/\/run\/notes$/);
+  await openView(ana, 'Plan');
+  await ana.locator('a[href^="#/series/"]').first().click();
   await button(ana, /^Overdue.*book the hall/).click();
   await button(ana, 'Next meeting, Tue 3 Nov').waitFor();
   await ana.keyboard.press('Escape');

@@ -11,22 +11,19 @@ import { nextVersion } from '../../../shared/domain/versions/versions.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, type Published } from '../../../shared/publish/published.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
-import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
-import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { ApprovalState } from './approval/approval-state.tsx';
 import { byline } from './byline.ts';
-import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
-import { storeVersion, withLogoFile } from './store-version.ts';
 import { SyncWarning } from './sync-warning.tsx';
+import { isUnpublished, usePublish } from './use-publish.ts';
 import { WithdrawVersion } from './withdraw-version.tsx';
 
 export function MinutesState(props: {
@@ -74,7 +71,7 @@ export function MinutesState(props: {
           <div className={styles.hint}>{t('publish.draftHint')}</div>
         </>
       )}
-      {!readOnly && (!isStored || published?.isAmended) && (
+      {!readOnly && isUnpublished(published) && (
         <Button size="sm" onPress={() => setAsks(true)}>
           {t('publish.publishVersion', { version: next })}
         </Button>
@@ -100,17 +97,9 @@ function PublishDialog(props: {
   readonly onClose: () => void;
 }) {
   const { record, version, onClose } = props;
-  const { id, doc } = useOpenMeeting();
-  const services = useServices();
   const { busy, problem, submit } = useSubmit();
-  const { show } = useToasts();
-  const handOut = useHandOut();
-  const publish = async (): Promise<void> => {
-    const options = await withLogoFile(services, id, props.options);
-    storeVersion(doc, services, handOut(props.series), options);
-    show({ text: t('publish.published', { version }), tone: 'ok', subject: 'meeting' });
-    onClose();
-  };
+  const store = usePublish(props.series, props.options);
+  const publish = (): Promise<void> => store().then(() => onClose());
   return (
     <Dialog
       title={t('publish.confirm.title', { version })}

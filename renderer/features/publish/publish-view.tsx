@@ -156,6 +156,7 @@ function Publish(
   }, [versions, working, outgoing, format, discloses]);
   const { options, problem } = shown;
   const sent = sending === 'minutes' ? minutes : pdf;
+  const versionOptions = working.pdfOptions.what === 'minutes' ? working.pdfOptions : working.minutesOptions;
   const printed = pdf.problem ? { ...working.pdfOptions, discloses } : pdf.options;
 
   const changes =
@@ -226,7 +227,7 @@ function Publish(
           )}
           {hasMinutes(pdf.options.what) && (
             <MinutesState
-              options={working.pdfOptions.what === 'minutes' ? working.pdfOptions : working.minutesOptions}
+              options={versionOptions}
               record={record}
               series={series}
               changesHref={props.changesHref}
@@ -247,6 +248,7 @@ function Publish(
           <SendDialog
             outgoing={sent.outgoing}
             options={sent.options}
+            versionOptions={sending === 'minutes' ? working.minutesOptions : versionOptions}
             itemPath={props.itemPath}
             onClose={(madeCopy) => {
               setSending(null);

@@ -11,6 +11,7 @@ import { stillUnreachable, withAddresses } from '../../../shared/publish/mail/ad
 import { fitsMailto, MAX_SUBJECT } from '../../../shared/publish/mail/draft.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { mailtoLink, recipientsOf, unreachableOf } from '../../../shared/publish/mail/write-mail.ts';
+import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { copyRichText, copyText } from '../../platform/copy-text.ts';
 import type { Host } from '../../platform/host.ts';
@@ -31,6 +32,7 @@ import { changedOptions } from './changed-options.ts';
 import { CopyWarnings } from './copy-warnings.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import type { CopyOptions, Outgoing } from './outgoing.ts';
+import { usePublishFirst } from './publish-first.tsx';
 import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
 import { useMailEdits } from './use-mail-edits.ts';
@@ -40,6 +42,8 @@ import { useSave } from './use-save.ts';
 export function SendDialog(props: {
   readonly outgoing: Outgoing;
   readonly options: CopyOptions;
+  /** The options that a version keeps, if one is published from here. */
+  readonly versionOptions: PublishOptions;
   readonly itemPath: (item: ItemId) => string;
   /** `madeCopy`: something was copied, saved or handed to the mail app. */
   readonly onClose: (madeCopy: boolean) => void;
@@ -55,7 +59,7 @@ export function SendDialog(props: {
   );
   const [{ id }, sharingOf] = [useOpenMeeting(), useSharingStates()];
   // A closed session has no page of its own to lead to.
-  const mailLink = options.partOf ? undefined : linkBack(id, series, sharingOf, ownPage());
+  const mailLink = options.partOf ? undefined : linkBack(id, series, sharingOf, ownPage(), 'meeting');
   const usual = useMemo(() => redact(record, { ...options, mailLink }), [record, options, mailLink]);
   const [edits, setEdits] = useMailEdits(record, usual);
   const original = useMemo(() => summarize(usual), [usual]);
@@ -92,8 +96,7 @@ export function SendDialog(props: {
   };
   const openMailApp = (): void => {
     const { href, isShortened } = mailtoLink(copy);
-    if (invalid.length > 0) toField.current?.focus();
-    else if (!fitsMailto(href)) setStatus('publish.send.tooMany');
+    if (!fitsMailto(href)) setStatus('publish.send.tooMany');
     else {
       fixNumbers(outgoing.numbered);
       host.openExternal(href);
@@ -101,13 +104,31 @@ export function SendDialog(props: {
     }
   };
   const makeDraft = async (open?: Host['openMail']): Promise<void> => {
-    if (invalid.length > 0) toField.current?.focus();
-    else if (await saving.save('eml', copy.options, open))
+    if (await saving.save('eml', copy.options, open))
       done(open ? 'publish.send.draftOpened' : 'publish.send.draftSaved');
   };
   const savePdf = async (): Promise<void> => {
     if (await saving.save('pdf', options)) done('publish.send.pdfSaved');
   };
+  const ways = {
+    saveDraft: () => makeDraft(),
+    openDraft: () => makeDraft(host.openMail),
+    withoutPdf: openMailApp,
+    copy: copyFormatted,
+    copyMarkdown: () => copyText(summarize(copy).markdown).then(report),
+    pdf: savePdf,
+  };
+  // Publishing can change the summary that was edited, too.
+  const { offer, send } = usePublishFirst(
+    outgoing,
+    options,
+    props.versionOptions,
+    (way: keyof typeof ways) => {
+      if (way === 'pdf' || !isOutdated) void ways[way]();
+    },
+  );
+  const mail = (way: 'saveDraft' | 'openDraft' | 'withoutPdf'): void =>
+    invalid.length > 0 ? toField.current?.focus() : send(way);
   const toHint = (): string | undefined => {
     if (unreachable.length === 0) return keepRecipients ? t('publish.send.toKept') : undefined;
     if (recipientsOf(usual).length === 0) return t('publish.send.noAddresses');
@@ -135,22 +156,19 @@ export function SendDialog(props: {
             isDisabled={isOutdated}
             items={[
               ...(host.openMail
-                ? [{ label: t('publish.send.saveDraft'), onAction: () => void makeDraft() }]
+                ? [{ label: t('publish.send.saveDraft'), onAction: () => mail('saveDraft') }]
                 : []),
-              { label: t('publish.send.withoutPdf'), onAction: openMailApp },
-              { label: t('publish.send.copy'), onAction: copyFormatted },
-              {
-                label: t('publish.send.copyMarkdown'),
-                onAction: () => void copyText(summarize(copy).markdown).then(report),
-              },
+              { label: t('publish.send.withoutPdf'), onAction: () => mail('withoutPdf') },
+              { label: t('publish.send.copy'), onAction: () => send('copy') },
+              { label: t('publish.send.copyMarkdown'), onAction: () => send('copyMarkdown') },
             ]}
           />
-          <Button onPress={() => void savePdf()}>{t('publish.save.pdf')}</Button>
+          <Button onPress={() => send('pdf')}>{t('publish.save.pdf')}</Button>
           <Button
             variant="primary"
             autoFocus={recipients !== ''}
             isDisabled={isOutdated}
-            onPress={() => void makeDraft(host.openMail)}
+            onPress={() => mail('openDraft')}
           >
             {t(host.openMail ? 'publish.send.openDraft' : 'publish.send.saveDraft')}
           </Button>
@@ -160,6 +178,7 @@ export function SendDialog(props: {
       <div className={styles.meaning}>
         <CopyWarnings outgoing={outgoing} format="pdf" options={options} />
         {!options.version && <QuestionList record={record} scope={options} itemPath={props.itemPath} />}
+        {offer}
         <TextField
           label={t('publish.send.to')}
           inputRef={toField}
