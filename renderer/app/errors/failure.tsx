@@ -11,6 +11,8 @@ export function Failure(props: {
   readonly detail?: string | undefined;
   readonly onRetry?: (() => void) | undefined;
   readonly actions?: ReactNode;
+  /** Another way on, below the buttons. */
+  readonly hint?: ReactNode;
   /** Leaves for Home; without it the way home is an ordinary link. */
   readonly hideHome?: boolean | undefined;
 }) {
@@ -37,6 +39,7 @@ export function Failure(props: {
             </Button>
           )}
         </div>
+        {props.hint && <p className={styles.text}>{props.hint}</p>}
         {detail && (
           <details className={styles.details}>
             <summary>{t('app.failure.details')}</summary>

@@ -48,7 +48,7 @@ import { useConfidentialNotice } from '../notices/use-confidential-notice.ts';
 import { useErasureNotice } from '../notices/use-erasure-notice.ts';
 import { useUnknownItemNotice } from '../notices/use-unknown-item-notice.ts';
 import { Busy } from '../routes/busy.tsx';
-import { dayPath, HOME, type MeetingPlace, meetingPath, openingPath } from '../routes/paths.ts';
+import { dayPath, HOME, type MeetingPlace, meetingPath } from '../routes/paths.ts';
 import { usePageTitle } from '../routes/use-page-title.ts';
 import { viewOfDay } from '../routes/view-of-day.ts';
 import { useArrival } from './arrival.ts';
@@ -62,6 +62,7 @@ import { preloadView, VIEWS } from './meeting-code.ts';
 import { MeetingPrint } from './meeting-print.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { TopBar } from './top-bar.tsx';
+import { useEntry } from './use-entry.ts';
 import { useOpening } from './use-opening.ts';
 import { usePublishAhead } from './use-publish-ahead.ts';
 import { useScrollToLine } from './use-scroll-to-line.ts';
@@ -130,25 +131,16 @@ function ToMeetingAround({ id }: { readonly id: MeetingId }): null {
 /** A meeting that was joined has nothing to show until the first copy has come; then it opens where its day asks for. */
 function Entrance(props: MeetingFrameProps) {
   const { ofDay = false } = props.place;
-  const { id, meeting, sync } = useOpenMeeting();
+  const { id, sync } = useOpenMeeting();
   const { now, ownZone } = useServices();
-  const redirect = useRedirect(`/m/${id}`);
   const lacksSeries = useArrival(dayPath(id))?.phase === 'downloading';
   // A newcomer would start to write in last week's minutes, or see a coming meeting just before the series page replaces it.
   const isHeldBack = useMeeting(
     (open) => lacksSeries && (isPast({ now, ownZone }, open) || viewOfDay(open, now(), ownZone) === 'plan'),
   );
   const isWaiting = useAccess().kind === 'waiting' || isHeldBack;
-  const [hasWaited, setHasWaited] = useState(isWaiting);
-  // Before anything is painted: the view that the address had would only be made to be thrown away (100 ms at 40 items).
-  useLayoutEffect(() => {
-    if (isWaiting) setHasWaited(true);
-    else if (hasWaited || ofDay) {
-      setHasWaited(false);
-      redirect(openingPath(id, viewOfDay(meeting.getState(), now(), ownZone)));
-    }
-  }, [isWaiting, hasWaited, ofDay, id, meeting, now, ownZone, redirect]);
-  if (!isWaiting && !hasWaited) {
+  const isEntering = useEntry(props.place, isWaiting);
+  if (!isEntering) {
     return ofDay ? null : (
       <FollowProvider>
         <EarlierTalkProvider>

@@ -2,6 +2,7 @@
 
 import type { CommentLine } from '../../../shared/domain/comments/notifications.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { OpeningView } from '../../../shared/domain/run/opening-view.ts';
 
 export const MEETING_VIEWS = ['plan', 'run', 'actions', 'publish'] as const;
 /** The four that the top bar has, and what lies over them. */
@@ -64,12 +65,18 @@ export function dayPath(id: MeetingId): string {
   return `/m/${id}`;
 }
 
+/** The address of a place that a link names by hashes, which are resolved once the meeting is open. `null` if it is no place. */
+export function linkedPath(id: MeetingId, place: string): string | null {
+  const path = `/m/${id}/link/${place}`;
+  return LINKED_PATH.test(path) ? path : null;
+}
+
+/** Pages of Run, whose names stand in place of an item's id. */
+export const RUN_PAGES: readonly string[] = ['times', 'notes'];
+
 export function meetingPath(id: MeetingId, view: MeetingView, item?: ItemId): string {
   return item ? `/m/${id}/${view}/${item}` : `/m/${id}/${view}`;
 }
-
-/** Where a meeting opens. `notes` is Run with all notes on one page. */
-export type OpeningView = 'plan' | 'run' | 'notes';
 
 export function openingPath(id: MeetingId, view: OpeningView): string {
   return view === 'notes' ? `/m/${id}/run/notes` : meetingPath(id, view);
@@ -108,8 +115,10 @@ export function wordsPath(id: MeetingId, item: ItemId, line: string): string {
 export interface MeetingPlace {
   readonly id: MeetingId;
   readonly view: MeetingView;
-  /** The address names no view. */
+  /** Where the address leads is known only once the meeting is open. */
   readonly ofDay?: true;
+  /** Of a copied link: the hashes of an item in `view`, and of a line in it. */
+  readonly hashes?: readonly string[];
   readonly item: ItemId | null;
   /** Words of a line in the item's texts. */
   readonly words?: string;
@@ -122,9 +131,15 @@ export interface MeetingPlace {
 const LONGEST_WORDS = 160;
 const MEETING_PATH =
   /^\/m\/([A-Za-z0-9_-]{1,64})(?:\/(plan|run|actions|publish|history)(?:\/([A-Za-z0-9_-]{1,64})(?:\/at\/(.+)|\/([A-Za-z0-9_-]{1,128}))?)?)?$/;
+const LINKED_PATH = /^\/m\/([\w-]{1,64})\/link\/(plan|run|actions|publish|history)((?:\/[0-9a-f]{16}){0,2})$/;
 
 /** The meeting an address names, `null` for all other places. */
 export function readMeetingPath(path: string): MeetingPlace | null {
+  const [, linked, linkedView, hashes = ''] = LINKED_PATH.exec(path) ?? [];
+  if (linked) {
+    const place = { id: linked as MeetingId, view: linkedView as MeetingView, item: null };
+    return { ...place, ofDay: true, hashes: hashes.split('/').slice(1) };
+  }
   const [, id, view, item, words, line] =
     MEETING_PATH.exec(path.replace(/\/publish\?send=1$/, '/publish/send')) ?? [];
   if (!id) return null;

@@ -2,6 +2,7 @@
 // what a line of it looks like.
 
 import { compareNames } from '../../../shared/domain/calendar/region.ts';
+import { type OpeningView, openingView } from '../../../shared/domain/run/opening-view.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 
@@ -60,10 +61,13 @@ function byStart(a: MeetingSummary, b: MeetingSummary): number {
   return dates || (a.startMinutes ?? 0) - (b.startMinutes ?? 0) || a.title.localeCompare(b.title);
 }
 
-/** The view a meeting opens in: Plan before it, Run on its days, its notes after the last one. */
-export function viewForDay(meeting: MeetingSummary, today: CalendarDate): 'plan' | 'run' | 'notes' {
+/** The view a meeting opens in: Plan before it, Run on its days, its record once it has ended. */
+export function viewForDay(meeting: MeetingSummary, today: CalendarDate): OpeningView {
   if (isTemplate(meeting)) return 'plan';
-  if (meeting.live) return 'run';
-  if (meeting.firstDay === null || today < meeting.firstDay) return 'plan';
-  return isPast(meeting, today) ? 'notes' : 'run';
+  const { firstDay, lastDay, live, isOver, nextDay, minutes } = meeting;
+  const isPublished = minutes !== 'none' && minutes !== 'draft';
+  return openingView(
+    { firstDay, lastDay, isOver, isPublished, isLive: live !== null, isBetweenDays: nextDay !== undefined },
+    today,
+  );
 }

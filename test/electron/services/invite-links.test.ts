@@ -26,3 +26,7 @@ test('a server link takes a relay to Settings, and nothing else', () => {
   for (const odd of ['https://a.example/', 'wss://a.example@b.example/signal'])
     expect(readServerCode(codeOf(odd))).toBeNull();
 });
+
+test('a copied link opens its place in the app', () => {
+  expect(inviteRoute(['--flag', 'quorum://open/0123456789abcdef/plan/'])).toBe('/open/0123456789abcdef/plan');
+});

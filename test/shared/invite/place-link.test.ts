@@ -5,6 +5,8 @@ test.each([
   ['http://127.0.0.1:4717/#/m/abc/run/item/line', '/m/abc/run/item/line'],
   [' app://quorum/index.html#/m/abc/timer\n', '/m/abc/timer'],
   ['https://meet.example.org/q/#/series/Board%20A', '/series/Board%20A'],
+  ['quorum://open/0123456789abcdef/run/0123456789abcdef', '/open/0123456789abcdef/run/0123456789abcdef'],
+  ['quorum://open/0123456789abcdef/../../settings', null],
   ['https://meet.example.org/#/join/v2.abc', null],
   ['https://meet.example.org/#/settings', null],
   ['https://meet.example.org/#/m/abc?token=x', null],

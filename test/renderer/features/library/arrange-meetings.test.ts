@@ -82,8 +82,9 @@ describe('a meeting opens in', () => {
     expect(viewForDay(on('a', null), today)).toBe('plan');
   });
 
-  test('Run on its days, its notes after the last one', () => {
+  test('Run on its days, its notes after the last one or once they are published', () => {
     expect(viewForDay(on('a', '2026-03-11'), today)).toBe('run');
     expect(viewForDay(on('a', '2026-03-10'), today)).toBe('notes');
+    expect(viewForDay(on('a', '2026-03-11', { minutes: 'published' }), today)).toBe('notes');
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { linkBack } from '../../../../renderer/session/access/link-back.ts';
+import { copiedLink, linkBack } from '../../../../renderer/session/access/link-back.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
@@ -59,3 +59,33 @@ test('a link finds the document that it was made for, and shows no part of its i
     }),
     { seed: 1, numRuns: 30 },
   ));
+
+test('the link under the minutes opens their meeting, also for a member of the series', () => {
+  const link = linkBack(MEETING, series, () => ({ room: room(SERVER) }), null, 'meeting');
+  expect(opened(link, SERIES, MEETING)).toBe(MEETING);
+  expect(opened(link, SERIES)).toBe(SERIES);
+});
+
+test.each([
+  ['on a server, in the desktop app', room(SERVER), null, 'https://meet.example.org/q/#/open/', 'browser'],
+  [
+    'on a server, in a local browser',
+    room(SERVER),
+    'http://127.0.0.1/',
+    'https://meet.example.org/q/#/open/',
+    'browser',
+  ],
+  ['on a server without pages', room('wss://relay.example.org/ws'), null, 'quorum://open/', 'desktop'],
+  [
+    'on this computer only',
+    room('ws://127.0.0.1/signal'),
+    'http://127.0.0.1/',
+    'http://127.0.0.1/#/open/',
+    'device',
+  ],
+  ['nowhere, in the desktop app', null, null, 'quorum://open/', 'device'],
+])('Copy link says where its link opens for a meeting that is shared %s', (_, shared, here, start, reach) => {
+  const copied = copiedLink([MEETING, SERIES], `/m/${MEETING}/plan`, shared, { own: null, here });
+  expect(copied).toEqual({ link: expect.stringContaining(start), reach });
+  expect(opened(copied.link, SERIES, MEETING)).toBe(MEETING);
+});
