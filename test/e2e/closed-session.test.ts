@@ -91,7 +91,7 @@ test('who may read a confidential item is asked on sharing, and a chosen person 
   await question().getByText(`Who can read “${BOOKS}”?`).waitFor();
   expect(await chair.getByRole('textbox', { name: 'Invite link' }).count()).toBe(0);
   await answer('Make it a closed session');
-  await chair.getByRole('textbox', { name: 'Invite link' }).waitFor();
+  await chair.getByText('can read everything except closed sessions').waitFor();
   await chair.keyboard.press('Escape');
   link = new URL(await inviteLink(chair)).hash;
   await openView(chair, 'Run');
@@ -99,7 +99,6 @@ test('who may read a confidential item is asked on sharing, and a chosen person 
 
   mara = await (apps[1] as App).open(link);
   await join(mara, 'Mara Okafor');
-  await button(mara, 'Confirm').click();
   await row(mara, 'Closed session').waitFor();
   await chair.getByText('Mara Okafor has joined, and was selected').waitFor();
   await button(chair, 'Give access').click();

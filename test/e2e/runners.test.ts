@@ -41,13 +41,14 @@ async function undoMessage(text: string): Promise<void> {
   await messages(host).filter({ hasText: text }).getByRole('button', { name: 'Undo' }).click();
 }
 
-test('an attendee’s early start asks first, and the host can undo it', async () => {
+test('an attendee’s early start asks first, and the host sees who runs the meeting without a message', async () => {
   await openView(guest, 'Plan');
   await button(guest, 'Start day 1').click();
   await guest.getByRole('alertdialog', { name: 'Start the meeting for everyone?' }).waitFor();
   await button(guest, 'Start meeting').click();
   await host.getByText(/^Run by Zeno/).waitFor();
-  await undoMessage('Zeno: Started Welcome');
+  expect(await messages(host).getByText('Zeno: Started').count()).toBe(0);
+  await messages(guest).getByRole('button', { name: 'Undo' }).click();
   await button(guest, /^Start: Welcome/).waitFor();
 });
 

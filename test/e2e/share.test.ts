@@ -90,7 +90,7 @@ describe('with simulated peers', () => {
       await button('Copy link').click();
       await button('Copied').waitFor();
       expect(await clipboard()).toBe(written);
-      await page.getByText('Anyone with the link can read everything except closed sessions').waitFor();
+      await page.getByText('Anyone with the link can read everything, and may').waitFor();
       // Loopback: nobody else gets there, so no camera is asked to, and the dialog says so.
       await page.getByText('This link only works on this device').waitFor();
       expect(await page.getByText('QR code').count()).toBe(0);

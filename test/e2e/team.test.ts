@@ -140,7 +140,6 @@ describe('a distributed team', () => {
     await button(ana, 'Share').click();
     const cy = await openAs('Cy', await linkFor(ana, /^Can view/, 'Copy guest link'));
     await join(cy, 'Cy');
-    await cy.getByText('You can view this meeting.').waitFor();
     await go(cy, item);
     await cy.getByText('Typed live.').waitFor();
     expect(await cy.locator('[contenteditable="true"]').count()).toBe(0);

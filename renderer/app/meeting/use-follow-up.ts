@@ -4,11 +4,13 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { mapPublic, publicCount } from '../../../shared/publish/gate/public.ts';
 import type { PreferencesStore } from '../../features/settings/preferences.ts';
 import { showNotice } from '../../platform/system-notice.ts';
+import { isOnlyReading } from '../../session/meeting/people/only-reading.ts';
 import { keepListed } from '../../session/series/keep-listed.ts';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { REPORT } from '../routes/paths.ts';
+import { useCurrentMeeting } from './current-meeting.tsx';
 
 /** Milliseconds. Settings stores the name with each letter. */
 const NAME_DEBOUNCE = 1_000;
@@ -26,7 +28,10 @@ export function useFollowUp(preferences: PreferencesStore, isJoining: boolean, i
       name: 'quorum:due',
       route: REPORT,
     }));
-    toasts.show({ text: `${notice.title}. ${notice.text}`, subject: 'due-tasks' });
+    const open = useCurrentMeeting.getState();
+    // Home lists them too.
+    if (!open || !isOnlyReading(open, current))
+      toasts.show({ text: `${notice.title}. ${notice.text}`, subject: 'due-tasks' });
     if (preferences.getState().notices) showNotice(notice);
   });
   useEffect(() => {

@@ -10,11 +10,14 @@ import { SyncStrips } from '../../features/share/merges/sync-strips.tsx';
 import { useCalendarStatus } from '../../session/desktop/use-calendar.ts';
 import { useBroughtBack } from '../../session/library/use-brought-back.ts';
 import { isApproved, useMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useIsOnlyReading } from '../../session/meeting/people/only-reading.ts';
+import { useServices } from '../../session/services.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { Notice, NoticeArea } from '../../ui/notices/notice.tsx';
 import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
-import { historyPath, type MeetingPlace } from '../routes/paths.ts';
+import { historyPath, type MeetingPlace, RUN_PAGES } from '../routes/paths.ts';
+import { viewOfDay } from '../routes/view-of-day.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
 import { HostingNotice } from './hosting-notice.tsx';
 import { KeepTabNotice } from './keep-tab-notice.tsx';
@@ -40,21 +43,30 @@ export function MeetingNotices(props: {
   const approved = useMeeting(isApproved);
   const calendar = useCalendarStatus();
   const broughtBack = useBroughtBack();
+  const { now, ownZone } = useServices();
+  const isOver = useMeeting((meeting) => viewOfDay(meeting, now(), ownZone) === 'notes');
+  const isReading = useIsOnlyReading();
   // Minutes are also taken without the timer, so Run counts as a meeting until they are approved.
   const floats = place.view === 'run' && (isLive || !approved);
   return (
     <>
       <NoticeArea placement={floats ? 'floating' : isLive ? 'bottom' : 'top'} />
-      <StateNotices onShowHistory={() => go(historyPath(place.id))} onRestore={props.onRestore} />
-      <MovedOnStrip shown={place.view === 'run' ? place.item : null} />
+      <StateNotices
+        isOver={isOver}
+        onShowHistory={() => go(historyPath(place.id))}
+        onRestore={props.onRestore}
+      />
+      <MovedOnStrip
+        shown={place.view === 'run' && !RUN_PAGES.includes(place.item ?? '') ? place.item : null}
+      />
       <SyncStrips
+        isOnlyReading={isReading}
         onShowMerge={(id) => beside.show({ kind: 'merge', id })}
         onShowConnection={() => beside.show({ kind: 'connection' })}
       />
       {approved && ['plan', 'run', 'history'].includes(place.view) && (
         <LazyView code={APPROVED} props={{}} waiting={null} />
       )}
-      {place.view !== 'history' && <DeletionNotice />}
       <HostingNotice />
       {!isSecureContext && <KeepTabNotice onSavePdf={place.view === 'publish' ? null : props.onSavePdf} />}
       {broughtBack && (
@@ -63,12 +75,18 @@ export function MeetingNotices(props: {
         </Notice>
       )}
       <LostFilesNotice />
-      <WhoAreYou />
-      <RoundNotices />
+      <WhoAreYou isHidden={isOver && isReading} />
       <SeriesNotices />
       <OtherMeetingNotice />
-      {calendar && <LazyView code={EVENT} props={{ status: calendar }} waiting={null} />}
-      <PdfOffer />
+      {/* These last until somebody acts, so a reader gets them with their first edit. */}
+      {!isReading && (
+        <>
+          {place.view !== 'history' && <DeletionNotice />}
+          <RoundNotices />
+          {calendar && <LazyView code={EVENT} props={{ status: calendar }} waiting={null} />}
+          <PdfOffer />
+        </>
+      )}
     </>
   );
 }

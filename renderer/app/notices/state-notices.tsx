@@ -23,6 +23,8 @@ import { ExportCopy, SaveFailureStrip } from '../saving/save-failure.tsx';
 const strong = (text: ReactNode): ReactNode => <strong>{text}</strong>;
 
 export function StateNotices(props: {
+  /** The meeting has ended, and is read as a record. */
+  readonly isOver: boolean;
   readonly onShowHistory: () => void;
   readonly onRestore: (title: string) => void;
 }): ReactNode {
@@ -40,6 +42,13 @@ export function StateNotices(props: {
   const { drop } = useToasts();
   // An undo that is offered after the meeting was left would reach nothing.
   useEffect(() => () => drop('meeting'), [drop]);
+  // Nobody expects to write in a record. Somebody who has lost the right to, or some words, is still told.
+  const isAsExpected =
+    props.isOver &&
+    access.kind === 'read-only' &&
+    access.reason === 'view-only' &&
+    !isDemoted &&
+    !hasUnsendable;
   const close = (): void => setRepaired(false);
   const showHistory = (): void => {
     close();
@@ -61,7 +70,7 @@ export function StateNotices(props: {
           )}
         </Notice>
       )}
-      {access.kind === 'read-only' && access.reason !== 'spoilt' && (
+      {access.kind === 'read-only' && access.reason !== 'spoilt' && !isAsExpected && (
         <Notice kind="read-only">
           <Strip
             tone={access.reason === 'view-only' ? 'neutral' : 'warn'}

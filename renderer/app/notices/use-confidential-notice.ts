@@ -5,11 +5,13 @@ import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { watchDisclosures } from '../../session/meeting/agenda/disclosure.ts';
 import { useLocked, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { isOnlyReading } from '../../session/meeting/people/only-reading.ts';
+import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /** Says when the open meeting has taken confidential marks from its series, and when a colleague removes one. */
 export function useConfidentialNotice(): void {
-  const open = useOpenMeeting();
+  const [open, services] = [useOpenMeeting(), useServices()];
   const { marked } = open;
   const isLocked = useLocked();
   const { count } = useStore(marked);
@@ -22,6 +24,7 @@ export function useConfidentialNotice(): void {
   useEffect(() => {
     const subjects = new Set<string>();
     const stop = watchDisclosures(open, (item) => {
+      if (isOnlyReading(open, services)) return;
       const subject = `disclosed-${item.id}`;
       subjects.add(subject);
       show({
@@ -35,5 +38,5 @@ export function useConfidentialNotice(): void {
       stop();
       for (const subject of subjects) drop(subject);
     };
-  }, [open, isLocked, show, drop]);
+  }, [open, services, isLocked, show, drop]);
 }

@@ -20,12 +20,13 @@ import styles from './who-are-you.module.css';
 /** No id has a colon. */
 const NOT_LISTED = ':none';
 
-/** With `isInline` it stands where it is rendered, and not among a meeting's notices. */
-export function WhoAreYou({ isInline = false }: { readonly isInline?: boolean }): ReactNode {
+/** With `isInline` it stands where it is rendered, and not among a meeting's notices. While hidden, it still lists the user. */
+export function WhoAreYou(props: { readonly isInline?: boolean; readonly isHidden?: boolean }): ReactNode {
+  const { isInline = false, isHidden } = props;
   const [services, open] = [useServices(), useOpenMeeting()];
   const [question, setQuestion] = useState<Question | null>(null);
   useEffect(() => followPeople(services, open, setQuestion), [services, open]);
-  return question && <Choice question={question} isInline={isInline} />;
+  return question && !isHidden && <Choice question={question} isInline={isInline} />;
 }
 
 function Choice({

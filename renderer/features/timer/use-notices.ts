@@ -20,6 +20,7 @@ import { setUnthrottledTimer } from '../../platform/unthrottled-timer.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { ownSessions } from '../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { isOnlyReading } from '../../session/meeting/people/only-reading.ts';
 import { callSpeakers, callsOf, startsToCome, untilNextCall } from '../../session/meeting/run/calls.ts';
 import { watchPhases } from '../../session/meeting/run/watch-phases.ts';
 import { useServices } from '../../session/services.tsx';
@@ -38,7 +39,8 @@ const SHORTEST_WAIT = 500;
 
 export function useNotices(wishes: NoticeWishes): void {
   const open = useOpenMeeting();
-  const { me, ownZone, zoneChoice } = useServices();
+  const services = useServices();
+  const { me, ownZone, zoneChoice } = services;
   const toasts = useToasts();
   const latest = useRef(wishes);
   latest.current = wishes;
@@ -104,14 +106,14 @@ export function useNotices(wishes: NoticeWishes): void {
       const { phase, startedAt } = deriveRun(open.meeting.getState().run);
       const wasRunning =
         phase === 'running' && open.sync.clock.now() - (startedAt ?? 0) >= (count - 1) * MINUTE;
-      if (wasRunning)
+      if (wasRunning && !isOnlyReading(open, services))
         toasts.show({
           text: t('timer.jumped', { duration: formatDuration(minutes(count)) }),
           subject: 'jump',
         });
     }, LOOK_EVERY);
     return () => clearInterval(timer);
-  }, [open, toasts]);
+  }, [open, services, toasts]);
 }
 
 /** Notices come only while a day runs, and a series marks items late only before that. */

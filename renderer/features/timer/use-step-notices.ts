@@ -1,4 +1,4 @@
-// Tells everybody of a take-over, and tells whoever runs the meeting what others do to the timer, with a way to undo it.
+// Tells whoever has worked the timer what others do to it, with a way to undo that.
 
 import { useEffect } from 'react';
 import { readRunSteps, readTakeOvers, takeOversOf } from '../../../shared/doc/runners.ts';
@@ -9,19 +9,18 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import {
   entryKey,
   entryWords,
-  isOwnEntry,
   readTimerHistory,
   useTakeBack,
 } from '../../session/meeting/run/timer-history.ts';
 import { readRunners, watchRunners } from '../../session/meeting/run/use-runners.ts';
 import { useServices } from '../../session/services.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
+import { stepNotice } from './step-notice.ts';
 
 /** What is older arrives with a first copy or after a time offline, and is news only if it changes a known run. */
 const RECENT = 2 * MINUTE;
-/** The presses whose effect screen readers hear from `announceRun`. */
-const ANNOUNCED: readonly string[] = ['start', 'next', 'back', 'pause', 'resume', 'end'];
 
 export function useStepNotices(): void {
   const open = useOpenMeeting();
@@ -55,13 +54,11 @@ export function useStepNotices(): void {
           open.sync.clock.now() - entry.at < RECENT || (known.size > 0 && (!isStep || hasEffect(log, entry)));
         // An earlier step's Undo must not be mistaken for that of this one.
         if (isStep && isNews) drop('timer-step');
-        if (!isNews || isOwnEntry(entry, services.me) || (isStep && !runs)) continue;
-        show({
-          text: entryWords(open, entry),
-          subject: isStep ? 'timer-step' : 'take-over',
-          isSilent: isStep && entry.presses.every(({ type }) => ANNOUNCED.includes(type)),
-          undo: runs ? () => takeBack(entry) : undefined,
-        });
+        if (!isNews) continue;
+        const { isShown, isSpoken } = stepNotice(entry, last.entries, services.me, runs);
+        const [text, subject] = [entryWords(open, entry), isStep ? 'timer-step' : 'take-over'];
+        if (isShown) show({ text, subject, isSilent: !isSpoken, undo: () => takeBack(entry) });
+        else if (isSpoken) announce(text);
       }
     });
     return () => {

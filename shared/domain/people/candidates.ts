@@ -118,8 +118,8 @@ export function claimOf({ user, name }: User, chosen: Candidate | null, before: 
 }
 
 /**
- * Until a newcomer answers, they are the one unclaimed person of their name, or else a new one. A host wrote the list, and may
- * have claimed their entry under another user id, before a restore.
+ * Until a newcomer answers, they are the one unclaimed person of their name, or else a new one. They are not asked if nobody else
+ * has that name. A host wrote the list, and may have claimed their entry under another user id, before a restore.
  */
 export function firstClaim(who: User, candidates: readonly Candidate[], isGuest: boolean): Claim {
   const namesakes = candidates.filter(({ match }) => match === 'exact');
@@ -127,6 +127,6 @@ export function firstClaim(who: User, candidates: readonly Candidate[], isGuest:
   const [exact, second] = isGuest || free.length > 0 ? free : namesakes;
   const chosen = exact && !second ? exact : null;
   const claim = claimOf(who, chosen, null);
-  if (!isGuest && chosen) return claim;
+  if (chosen && (!isGuest || namesakes.length === 1)) return claim;
   return { ...claim, answer: isGuest && toChooseFrom(candidates).length > 0 ? 'due' : 'needless' };
 }

@@ -261,3 +261,12 @@ test('D141 D144: whatever three people claim, rename and merge while apart, all 
     { numRuns: 25 },
   );
 });
+
+test('a newcomer who typed the name of exactly one listed person is not asked, unless somebody has claimed it', () => {
+  const { doc } = scene();
+  const [listed] = ['Sam Lee', 'Dana', 'Dana'].map((name) => addPerson(doc, newId, { name }));
+  const dana = { user: 'user-dana', name: 'Dana' };
+  for (const who of [LEE, OTHER_LEE, dana]) join(doc, who);
+  expect(claimed(doc, LEE)?.person).toBe(listed);
+  expect([LEE, OTHER_LEE, dana].map((who) => asked(doc, who) !== null)).toEqual([false, true, true]);
+});

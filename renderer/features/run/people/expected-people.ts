@@ -2,6 +2,8 @@
 
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../../shared/domain/people/aliases.ts';
+import type { Claims } from '../../../../shared/domain/people/claim.ts';
 import { foldName } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 
@@ -42,6 +44,22 @@ export function byIds(ids: readonly PersonId[], people: readonly Person[]): read
 export function partOf(name: string, expected: readonly Expected[]): string {
   const key = foldName(name);
   return expected.find(({ person }) => foldName(person.name) === key)?.part ?? '';
+}
+
+/** The people who have joined, and none of whose users is among the `members` any more. */
+export function formerMembers(
+  people: readonly Person[],
+  claims: Claims,
+  members: readonly string[],
+): readonly Person[] {
+  const personOf = (user: string): Person | readonly [] => {
+    const claim = claims[user];
+    return (claim && findPerson(people, claim.person)) ?? [];
+  };
+  const remaining = members.flatMap(personOf);
+  return Object.keys(claims)
+    .flatMap(personOf)
+    .filter((person) => !remaining.includes(person));
 }
 
 /** Those who are expected and are not among the `names` of people who are here. */

@@ -8,6 +8,8 @@ import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import { speakersOf } from './expected-people.ts';
 import { PersonLine } from './person-line.tsx';
+import { useRoom } from './room-context.tsx';
+import { isHere, presencesIn } from './sitting.ts';
 import { useConnected } from './use-connected.ts';
 
 /** Presenters and guests of the next item, and what Quorum told those of them who have it open. */
@@ -15,6 +17,7 @@ export function NextToSpeak() {
   const { live, next, folded, times } = useRun();
   const people = usePeople();
   const connected = useConnected();
+  const { attendance, sitting } = useRoom();
   const told = useStore(callsOf(useOpenMeeting()), ({ calls }) =>
     next ? calls.get(next.item.id) : undefined,
   );
@@ -25,7 +28,8 @@ export function NextToSpeak() {
   const noteOf = ({ id, kind }: Person): string => {
     const part = kind === 'guest' ? t('people.role.guest') : item.title;
     if (!told) return part;
-    if (!connected.people.has(id)) return t('people.notJoined');
+    if (!connected.people.has(id))
+      return isHere(presencesIn(attendance, id, sitting), sitting) ? part : t('people.notJoined');
     return t('people.notified', { delayed: told.isPutOff, time: times.time(told.start) });
   };
   return (

@@ -21,6 +21,7 @@ import { QuorumStatus } from './quorum-status.tsx';
 import { useRoom } from './room-context.tsx';
 import { presencesIn } from './sitting.ts';
 import { TakeAttendance } from './take-attendance.tsx';
+import { useRemoved } from './use-removed.ts';
 
 export function PeopleHere(): ReactNode {
   return (
@@ -41,6 +42,7 @@ function People() {
   const { doc } = useOpenMeeting();
   const at = live ?? shown;
   const expected = useMemo(() => (at ? expectedFor(at.item, at.block.moderators, people) : []), [at, people]);
+  const removed = useRemoved(people);
   const places = useLastPlaces();
   const isUnrecorded = useIsUnrecorded();
   if (taking) return <TakeAttendance key={`${taking.state} ${taking.to}`} sitting={taking} />;
@@ -51,7 +53,10 @@ function People() {
   const isPast = isUnrecorded && listed.length === 0;
   const names = listed.map((person) => listedName(doc, people, person));
   // Who is in a room with others is here as well, though not in a list of the others.
-  const missing = notHere(expected, names.length > 0 ? [...names, listedName(doc, people, me)] : []);
+  const missing = notHere(
+    expected.filter(({ person }) => !removed.includes(person)),
+    names.length > 0 ? [...names, listedName(doc, people, me)] : [],
+  );
   const isTaken = people.some(({ id }) => presencesIn(attendance, id, sitting).length > 0);
   return (
     <>

@@ -9,6 +9,7 @@ import { copyText } from '../../../platform/copy-text.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from '../../../platform/invite-address.ts';
 import { useLan } from '../../../session/access/use-lan.ts';
 import { useRelayTokens } from '../../../session/access/use-relay-tokens.ts';
+import { useClosedItems } from '../../../session/meeting/closed/use-closed.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import { useReview } from '../../../session/meeting/use-review.ts';
 import type { LinkChoice, Room } from '../../../session/sync-types.ts';
@@ -43,6 +44,7 @@ export function InvitePart(props: {
   const { room, own, series } = props;
   const sync = useSync();
   const hosted = useLan().state;
+  const hasClosed = useClosedItems().size > 0;
   const { withCurrent } = useRelayTokens();
   const { role, scope, choose } = props.choice;
   const isInSeries = series.scopes.includes('series');
@@ -179,7 +181,7 @@ export function InvitePart(props: {
       </div>
       <LinkWarning relays={room.invite.relays} />
       <p className={styles.wayText}>
-        {t('share.link.confidential')}{' '}
+        {t(hasClosed ? 'share.link.confidential' : 'share.link.readsAll')}{' '}
         {roleOf(room.invite) === 'edit' && (
           <button type="button" className={styles.inlineLink} onClick={props.onErase}>
             {t('app.menu.erase')}

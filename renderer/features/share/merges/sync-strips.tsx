@@ -14,12 +14,13 @@ import styles from './sync-strips.module.css';
 import { useSyncStrip } from './use-sync-strip.ts';
 
 export interface SyncStripsProps {
+  readonly isOnlyReading?: boolean;
   readonly onShowMerge: (id: string) => void;
   readonly onShowConnection: () => void;
 }
 
 export function SyncStrips(props: SyncStripsProps) {
-  const { strip, hold, close } = useSyncStrip();
+  const { strip, hold, close } = useSyncStrip(props.isOnlyReading === true);
   if (!strip) return null;
   return (
     <Notice kind="sync">

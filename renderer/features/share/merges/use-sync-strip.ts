@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { needsCheck } from '../../../../shared/doc/edited-apart.ts';
 import { itemsOf } from '../../../../shared/doc/locate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -17,6 +17,11 @@ const ORDER: readonly SyncStrip['kind'][] = ['offline', 'merged', 'dropped', 've
 const hasLoss = (strip: SyncStrip): boolean =>
   strip.kind === 'merged' && Boolean(strip.merge.replaced?.length);
 
+/** The chip shows a reader whether they are connected, and merged changes simply appear in the text. */
+function concernsReader(strip: SyncStrip): boolean {
+  return hasLoss(strip) || (strip.kind === 'version' && strip.version === 'newer');
+}
+
 export interface ShownStrip {
   readonly strip: SyncStrip | null;
   /** The time stands still while the strip is hovered or has the focus. */
@@ -25,15 +30,17 @@ export interface ShownStrip {
 }
 
 /** The strip that is due, by what happens to the room while it is on screen. */
-export function useSyncStrip(): ShownStrip {
+export function useSyncStrip(isOnlyReading: boolean): ShownStrip {
   const { sync, doc, meeting } = useOpenMeeting();
   const [due, setDue] = useState<readonly { readonly strip: SyncStrip; readonly left: number }[]>([]);
   const held = useRef(false);
+  const isWanted = useEffectEvent((strip: SyncStrip) => !isOnlyReading || concernsReader(strip));
 
   useEffect(() => {
     const end = (kind: SyncStrip['kind']) =>
       setDue((list) => list.filter(({ strip }) => strip.kind !== kind));
     const begin = (strip: SyncStrip) => {
+      if (!isWanted(strip)) return;
       setDue((list) =>
         [
           ...list.filter((other) => other.strip.kind !== strip.kind || hasLoss(other.strip)),

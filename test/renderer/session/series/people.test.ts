@@ -52,7 +52,8 @@ test('three people who join apart attend that meeting, and only the listed one i
   expect(questions.map((each) => [each?.candidates.length, each?.likely?.name])).toEqual([
     [1, undefined],
     [1, undefined],
-    [1, 'Marco'],
+    // Marco typed his listed name, and is not asked.
+    [undefined, undefined],
   ]);
   for (const guest of guests) await send(guest, dana);
   for (const id of [FIRST, second, third]) {

@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { expectedFor, notHere, partOf } from '../../../../../renderer/features/run/people/expected-people.ts';
+import {
+  expectedFor,
+  formerMembers,
+  notHere,
+  partOf,
+} from '../../../../../renderer/features/run/people/expected-people.ts';
 import type { PersonId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../../shared/domain/people/blank-person.ts';
+import type { Claims } from '../../../../../shared/domain/people/claim.ts';
 
 const person = (name: string, over: Partial<Person> = {}): Person => ({
   id: name as PersonId,
@@ -32,4 +38,10 @@ describe('who is expected for an item', () => {
     expect(partOf('Somebody Else', expected)).toBe('');
     expect(names(notHere(expected, ['RÜYA AYDIN', 'ben osei']))).toEqual(['Mara Okafor']);
   });
+});
+
+test('a person has lost access once none of their devices is a member, unlike one who never joined', () => {
+  const [ben, mara] = [{ person: 'Ben Osei' }, { person: 'Mara Okafor' }];
+  const claims = { ben, laptop: mara, phone: mara } as unknown as Claims;
+  expect(formerMembers(people, claims, ['phone']).map(({ name }) => name)).toEqual(['Ben Osei']);
 });

@@ -17,12 +17,13 @@ import type { MeetingId } from '../../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../../shared/domain/time.ts';
 import { fakeSync } from '../page/fake-sync.ts';
 
-function Probe({ seen }: { readonly seen: ShownStrip[] }): null {
-  seen.push(useSyncStrip());
+function Probe({ seen, isReader }: { readonly seen: ShownStrip[]; readonly isReader: boolean }): null {
+  seen.push(useSyncStrip(isReader));
   return null;
 }
 
-test('the notice of a value that lost in background sync is shown on opening, and outlasts the next merge', () => {
+/** Opens a meeting in which a value of this user lost in background sync. */
+function openMeeting(isReader: boolean) {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
   const [doc, at] = [new Y.Doc(), 0 as Instant];
   const sync = fakeSync('m' as MeetingId, () => at);
@@ -41,12 +42,32 @@ test('the notice of a value that lost in background sync is shown on opening, an
   act(() =>
     root.render(
       <MeetingProvider open={open}>
-        <Probe seen={seen} />
+        <Probe {...{ seen, isReader }} />
       </MeetingProvider>,
     ),
   );
+  return { seen, merge, sync };
+}
+
+test('the notice of a value that lost in background sync is shown on opening, and outlasts the next merge', () => {
+  const { seen, merge } = openMeeting(false);
   act(() => merge('next'));
   expect(seen.at(-1)?.strip).toMatchObject({ merge: { id: 'lost' } });
   act(() => seen.at(-1)?.close());
   expect(seen.at(-1)?.strip).toMatchObject({ merge: { id: 'next' } });
+});
+
+test.each([
+  ['a writer', false, ['offline', 'merged']],
+  ['a reader', true, []],
+])('whether %s is told of a dropped connection and of the merge after it', async (_, isReader, told) => {
+  const { seen, merge, sync } = openMeeting(isReader);
+  expect(seen.at(-1)?.strip).toMatchObject({ merge: { id: 'lost' } });
+  await act(() => sync.share(['wss://relay.example.org/signal']));
+  act(() => seen.at(-1)?.close());
+  seen.length = 0;
+  act(() => sync.status.setState({ state: 'offline' }));
+  act(() => sync.status.setState({ state: 'live' }));
+  act(() => merge('next'));
+  expect([...new Set(seen.flatMap(({ strip }) => strip?.kind ?? []))]).toEqual(told);
 });
