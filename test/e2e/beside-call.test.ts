@@ -100,30 +100,33 @@ test('a notice makes way for the caret', async () => {
   await expect.poll(async () => (await edges(notices(host))).bottom).toBeLessThan(NARROW.height / 2);
 });
 
-test.each([360, 1440])('at %i px, notices take turns and the line being typed stays', async (width) => {
-  await guest.setViewportSize({ ...NARROW, width });
-  const question = guest.getByRole('button', { name: 'Confirm' });
-  await question.waitFor();
-  await minutesOf(guest).click({ position: { x: 5, y: 5 } });
-  await guest.keyboard.type('Typing');
-  const before = await caretTop(guest);
-  expect(before).toBeGreaterThan(0);
+test.each([360, 1440])(
+  'at %i px, a colleague’s Next brings no second notice, and the line being typed stays',
+  async (width) => {
+    await guest.setViewportSize({ ...NARROW, width });
+    const question = guest.getByRole('button', { name: 'Confirm' });
+    await question.waitFor();
+    await minutesOf(guest).click({ position: { x: 5, y: 5 } });
+    await guest.keyboard.type('Typing');
+    const before = await caretTop(guest);
+    expect(before).toBeGreaterThan(0);
 
-  await button(host, /^Next: /).click();
-  await notices(guest).getByRole('button', { name: 'Follow' }).waitFor();
-  expect(await notices(guest).count()).toBe(1);
-  expect(await caretTop(guest)).toBe(before);
-  if (width === 360) {
-    const current = await barOf(host).locator('[title]').first().textContent();
-    expect(current).not.toContain('Welcome');
-    await barOf(guest).getByText(`Timer: ${current}`).waitFor();
-    expect(await barOf(guest).locator('[title]').first().textContent()).toBe('Welcome and code of conduct');
-  }
+    await button(host, /^Next: /).click();
+    await guest.locator('[data-waiting-label]').waitFor();
+    expect(await notices(guest).count()).toBe(1);
+    expect(await caretTop(guest)).toBe(before);
+    if (width === 360) {
+      const current = await barOf(host).locator('[title]').first().textContent();
+      expect(current).not.toContain('Welcome');
+      await barOf(guest).getByText(`Timer: ${current}`).waitFor();
+      expect(await barOf(guest).locator('[title]').first().textContent()).toBe('Welcome and code of conduct');
+    }
 
-  await button(host, 'Undo').last().click();
-  await question.waitFor();
-  expect(await caretTop(guest)).toBe(before);
-});
+    await button(host, 'Undo').last().click();
+    await guest.locator('[data-waiting-label]').waitFor({ state: 'detached' });
+    expect(await caretTop(guest)).toBe(before);
+  },
+);
 
 test('the sidebar closes on Escape and on typing, wherever the focus is', async () => {
   const sidebar = host.getByRole('complementary');

@@ -96,7 +96,7 @@ test('the Decision button converts the sentence, and Next reads the last line', 
 });
 
 test('after Follow and a click below the text, the first word begins a line below the colleague’s', async () => {
-  await button(mia, 'Follow').click();
+  await button(mia, 'Follow the meeting').click();
   await expectLines(mia, 'Roof', ['Tiles are loose']);
   const { x = 0, y = 0, height = 0 } = (await minutes(mia, 'Roof').boundingBox()) ?? {};
   await mia.mouse.click(x + 200, y + height - 4);

@@ -112,7 +112,7 @@ test('a reader who scrolled up in All notes stays, and follows again from the ru
   await page.evaluate((main) => main.scrollTo(0, 0));
   await pass(12);
   await button(chair, 'Next: Dues').click();
-  await phone.getByRole('status').getByRole('button', { name: 'Follow' }).waitFor();
+  await button(phone, 'Follow the meeting').waitFor();
   expect(await page.evaluate((main) => main.scrollTop)).toBe(0);
   await page.getByRole('heading', { name: 'Dues' }).evaluate((heading) => heading.scrollIntoView());
   await pass(1);

@@ -198,21 +198,21 @@ describe('somebody else moves the clock on', () => {
     const place = () => minutes().getByText('A full trial').boundingBox();
     const before = await place();
     await page.evaluate(() => window.others.next('Rüya Aydın', 'search', 'rehearsals'));
-    await page.getByText('Rüya moved on to Recovery rehearsals').waitFor();
+    await page.getByText('Now: Recovery rehearsals').waitFor();
     await expect.poll(async () => (await place())?.y).toBe(before?.y);
     await expect.poll(() => title('Search index trial').count()).toBe(1);
     await expect.poll(hasFocus).toBe(true);
     await put({ user: 'u2', name: 'Rüya Aydın', item: 'rehearsals' });
-    await page.getByRole('status').getByRole('button', { name: 'Follow' }).click();
+    await page.getByRole('button', { name: 'Follow the meeting' }).click();
     await title('Recovery rehearsals').waitFor();
-    await page.getByText('Rüya moved on to Recovery rehearsals').waitFor({ state: 'detached' });
+    await page.getByText('Now: Recovery rehearsals').waitFor({ state: 'detached' });
   });
 
   test('one’s own press offers nothing', async () => {
     await page.getByRole('button', { name: /^Next:/ }).click();
     await title('Recovery rehearsals').waitFor();
     await page.waitForTimeout(600);
-    expect(await page.getByRole('button', { name: 'Follow', exact: true }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Follow the meeting' }).count()).toBe(0);
   });
 });
 
@@ -273,7 +273,7 @@ test.each(['light', 'dark'] as const)('axe finds nothing with people everywhere:
   });
   await minutes().pressSequentially('x');
   await page.evaluate(() => window.others.next('Tomo Kimura', 'search', 'rehearsals'));
-  await page.getByText('Tomo moved on to Recovery rehearsals').waitFor();
+  await page.getByText('Now: Recovery rehearsals').waitFor();
   const found = await runAxe(page);
   expect(found).toEqual([]);
 });

@@ -60,7 +60,7 @@ afterAll(async () => {
 test('whoever has written a review note types into the next item without a click', async () => {
   await ann.clock.runFor(2_000);
   await button(ann, /^Next/).click();
-  await button(ben, 'Follow').click();
+  await button(ben, 'Follow the meeting').click();
   await ben.getByRole('textbox', { name: 'Minutes of Discussion' }).waitFor();
   await ben.keyboard.type('Tiles are loose');
   await expect

@@ -90,11 +90,10 @@ test('a writer who pauses in mid-sentence stays in the item, and undoes the move
   await host.keyboard.type('We agreed that');
   await pass(21_000);
   await button(guest, 'Move on to this item').click();
-  const notice = host.getByRole('status').filter({ hasText: 'Zeno moved on to' });
-  await notice.waitFor();
+  await host.locator('[data-waiting-label]').waitFor();
   await host.keyboard.type(' it stays.');
   await minutesOf(host).getByText('We agreed that it stays.').waitFor();
-  await notice.getByRole('button', { name: 'Undo' }).click();
+  await undoMessage('Zeno: ');
   await welcome(guest).waitFor();
 });
 

@@ -5,7 +5,6 @@ import { useLocation } from 'wouter';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { WhoAreYou } from '../../features/join/who-are-you.tsx';
 import { RecoveredStrip } from '../../features/library/recovered-strip.tsx';
-import { MovedOnStrip } from '../../features/presence/moved-on.tsx';
 import { SyncStrips } from '../../features/share/merges/sync-strips.tsx';
 import { useCalendarStatus } from '../../session/desktop/use-calendar.ts';
 import { useBroughtBack } from '../../session/library/use-brought-back.ts';
@@ -16,7 +15,7 @@ import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { Notice, NoticeArea } from '../../ui/notices/notice.tsx';
 import type { BesideMeeting } from '../meeting/beside.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
-import { historyPath, type MeetingPlace, RUN_PAGES } from '../routes/paths.ts';
+import { historyPath, type MeetingPlace } from '../routes/paths.ts';
 import { viewOfDay } from '../routes/view-of-day.ts';
 import { DeletionNotice } from './deletion-notice.tsx';
 import { HostingNotice } from './hosting-notice.tsx';
@@ -55,9 +54,6 @@ export function MeetingNotices(props: {
         isOver={isOver}
         onShowHistory={() => go(historyPath(place.id))}
         onRestore={props.onRestore}
-      />
-      <MovedOnStrip
-        shown={place.view === 'run' && !RUN_PAGES.includes(place.item ?? '') ? place.item : null}
       />
       <SyncStrips
         isOnlyReading={isReading}

@@ -8,7 +8,6 @@ import type { PublishOptions } from '../../../shared/publish/publish-options.ts'
 import { latestPublished } from '../../../shared/publish/published.ts';
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
-import { Strip } from '../../ui/display/strip.tsx';
 import { useSubmit } from '../../ui/use-submit.ts';
 import type { CopyOptions, Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
@@ -52,12 +51,12 @@ export function usePublishFirst<Way>(
       else sendNow(way);
     },
     offer: isOffered && (
-      <Strip boxed tone={problem ? 'warn' : 'neutral'} className={styles.state}>
+      <div>
         <Checkbox label={t('publish.send.publish', { version })} checked={isTicked} onChange={setTicked} />
-        <div className={styles.hint} role="status">
-          {problem || t(isTicked ? 'publish.send.asVersion' : 'publish.send.asDraft', { version })}
+        <div className={styles.hint} aria-live="polite">
+          {problem || (isTicked && t('publish.send.asVersion', { version }))}
         </div>
-      </Strip>
+      </div>
     ),
   };
 }

@@ -13,7 +13,7 @@ const URGENT = [
   'hosting',
 ] as const;
 /** These leave after a few seconds, so they would be missed behind one that waits for an answer. */
-const PASSING = ['moved-on', 'sync'] as const;
+const PASSING = ['sync'] as const;
 
 /** Most urgent first. */
 export const NOTICE_ORDER = [

@@ -5,8 +5,8 @@ import { ENGLISH } from '../../../shared/i18n/message.ts';
 const { format } = withIsolation(ENGLISH);
 
 test('only right-to-left values are isolated', () => {
-  expect(format('share.presence.startedBy', { name: 'דנה', title: 'Roof' })).toBe(
-    '\u2068דנה\u2069 started Roof',
+  expect(format('run.history.entry', { name: 'דנה', event: 'Started Roof' })).toBe(
+    '\u2068דנה\u2069: Started Roof',
   );
 });
 

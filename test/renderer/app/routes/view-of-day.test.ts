@@ -12,7 +12,7 @@ const meeting = (
 ) =>
   ({
     days: dates.map((date) => day(date, date, [item(date)])),
-    meta: { timeZone: ZONE },
+    meta: { timeZone: ZONE, createdAt: 0 },
     run,
     publications,
   }) as unknown as Meeting;

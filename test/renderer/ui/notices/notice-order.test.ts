@@ -15,7 +15,6 @@ test('during a meeting, a failure to save hides every other notice, whichever ca
 test.each<[NoticeKind, NoticeKind]>([
   ['damaged', 'split'],
   ['read-only', 'sync'],
-  ['moved-on', 'sync'],
   ['sync', 'who-are-you'],
   ['approved', 'who-are-you'],
   ['who-are-you', 'twin-slots'],
@@ -49,7 +48,6 @@ test.each<[NoticeKind[], NoticeKind[] | null, Turn]>([
   [['off-plan'], [], 'toast'],
   [['off-plan', 'sync'], ['off-plan'], 'notice'],
   [['sync'], ['sync'], 'toast'],
-  [['sync', 'moved-on'], ['sync'], 'notice'],
   [['sync', 'save-failed'], ['save-failed'], 'both'],
 ])('with %j, of which %j came before the toast, the turn goes to: %s', (pending, beforeToast, turn) => {
   expect(whoseTurn(pending, beforeToast)).toBe(turn);

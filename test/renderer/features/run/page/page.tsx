@@ -10,7 +10,6 @@ import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import appStyles from '../../../../../renderer/app/app.module.css';
 import { FollowProvider } from '../../../../../renderer/features/presence/follow-provider.tsx';
-import { MovedOnStrip } from '../../../../../renderer/features/presence/moved-on.tsx';
 import { PeopleBar } from '../../../../../renderer/features/presence/people-bar.tsx';
 import { RunView } from '../../../../../renderer/features/run/run-view.tsx';
 import { useRunAnnouncements } from '../../../../../renderer/features/timer/use-run-announcements.ts';
@@ -87,7 +86,6 @@ function Page() {
         <PeopleBar />
       </header>
       <NoticeArea placement="floating" />
-      <MovedOnStrip shown={item ? (item as ItemId) : null} />
       <div className={appStyles.view}>
         <RunView {...(item && { item: item as ItemId })} />
       </div>
