@@ -58,9 +58,9 @@ export function MinutesPage(props: {
       <NextItemContext value={setSplitAt}>
         <MeetingSheet scroller={props.scroller}>
           <WaitingLabel />
-          <FollowButton />
         </MeetingSheet>
       </NextItemContext>
+      <FollowButton />
       {splitAt && (
         <LazyDialog
           code={SPLIT_DIALOG}
