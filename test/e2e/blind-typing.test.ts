@@ -70,7 +70,7 @@ test('a sentence goes on after Plan, attendance and Tab', async () => {
   await rob.keyboard.type(' rules');
   await rob.keyboard.press('Tab');
   await rob.keyboard.type(' overlapp');
-  await button(rob, /^Details/).click();
+  await button(rob, /^Agenda/).click();
   await rob.keyboard.press('Backspace');
   await expectLines(rob, 'Discussion', ['Hello', 'Alex: the rules overlap']);
 });
@@ -107,7 +107,7 @@ test('after Follow and a click below the text, the first word begins a line belo
 test('a paste goes into the chosen item, and Plan leads back there', async () => {
   await rob.evaluate(() => navigator.clipboard.writeText('Pasted'));
   await choose(rob, 'Dues');
-  await button(rob, /^Details/).click();
+  await button(rob, /^People and pace/).click();
   await rob.keyboard.press('ControlOrMeta+v');
   await openView(rob, 'Plan');
   await openView(rob, 'Run');

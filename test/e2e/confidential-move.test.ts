@@ -13,10 +13,10 @@ let mia: Page;
 const row = (page: Page, item: string) =>
   page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: item });
 const minutes = (page: Page, item: string) => page.getByRole('textbox', { name: `Minutes of ${item}` });
-const expectLines = (item: string, lines: string[]) =>
+const expectLines = (item: string, lines: string[], reader = chair) =>
   expect
     .poll(() =>
-      minutes(chair, item).evaluate(({ editor }: TiptapEditorHTMLElement) =>
+      minutes(reader, item).evaluate(({ editor }: TiptapEditorHTMLElement) =>
         editor?.state.doc.children.map((line) => line.textContent).filter(Boolean),
       ),
     )
@@ -24,7 +24,7 @@ const expectLines = (item: string, lines: string[]) =>
 
 async function moveOn(item: string): Promise<void> {
   await chair.clock.fastForward(2_000);
-  await button(chair, new RegExp(`^Next: ${item}`)).click();
+  await button(chair, /^Next: /).click();
   await row(mia, item).getByText('current item').waitFor();
 }
 
@@ -43,6 +43,7 @@ beforeAll(async () => {
     await button(chair, `Options for ${item}`).click();
     await chair.getByRole('menuitem', { name: 'Mark this item as confidential' }).click();
   }
+  await row(chair, 'Discussion').click();
   mia = await second.open(new URL(await inviteLink(chair, 2)).hash);
   await join(mia, 'Mia');
   await minutes(mia, 'Discussion').waitFor();
@@ -62,7 +63,8 @@ test('a note-taker finishes her line under the public item, and her next one is 
 test('her late confidential lines stay confidential when the chair returns to a public item', async () => {
   await moveOn('Dues');
   await mia.keyboard.type(' for more\nHe gets it');
-  await expectLines('Salary', ['Ravi asks for more', 'He gets it']);
+  // The item is folded again for the chair, who has left it.
+  await expectLines('Salary', ['Ravi asks for more', 'He gets it'], mia);
 });
 
 test('lines that she pastes after the move are confidential', async () => {
