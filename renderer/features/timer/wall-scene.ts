@@ -87,7 +87,7 @@ function nextWord({ next, projection, times }: WallFacts, clock: Clock): string 
   if (clock.phase === 'over') return t('timer.waiting', { title });
   const item = projection?.items.get(next.item.id);
   if (!item || !hasPlannedLength(next.day)) return t('timer.next', { title });
-  return t('timer.nextAt', { exact: item.kept, time: times.time(item.start.likely), title });
+  return t('timer.nextAt', { exact: item.kept, time: times.time(item.start.at), title });
 }
 
 /** Nothing is live: it counts down to the next start, or says when that is. */

@@ -12,7 +12,11 @@ import type { RunState, TakenOut } from './run-state.ts';
 type Run = Pick<RunState, 'takenOut' | 'shifts' | 'stays'>;
 
 export function announcedPlan(day: Day, run: Run, zone: TimeZone | null): DayPlan {
-  const plan = planDay(takenOutOf(day, run).reduce(withPlaceOf, day), zone);
+  return shifted(planDay(takenOutOf(day, run).reduce(withPlaceOf, day), zone), day, run, zone);
+}
+
+/** The plan as Move agenda to now has shifted it for the timer. */
+export function shifted(plan: DayPlan, day: Day, run: Run, zone: TimeZone | null): DayPlan {
   const by = shiftOf(day, run);
   if (!by) return plan;
   const { shown } = dayClock(day.date, zone);

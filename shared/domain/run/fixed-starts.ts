@@ -5,9 +5,9 @@
 import { momentOf } from '../calendar/day-clock.ts';
 import type { Day } from '../meeting.ts';
 import { findItem } from '../plan/find-item.ts';
-import { type DayPlan, itemEstimate } from '../plan/plan-times.ts';
+import { type DayPlan, itemEstimate, planDay } from '../plan/plan-times.ts';
 import { type Duration, type Instant, minutes, type TimeZone } from '../time.ts';
-import { announcedPlan } from './announced-plan.ts';
+import { shifted } from './announced-plan.ts';
 import { heldOn } from './held-times.ts';
 import { skippedTurns, type Turn, turnsToCome } from './next-item.ts';
 import { isDayEnd, placeOf, type RunItem, runOrder } from './run-order.ts';
@@ -28,20 +28,16 @@ export interface TurnsAhead {
 }
 
 /** What is still to come after `live`, if that gets `more` minutes. Skipped items are expected last. */
-export function turnsAhead(
-  live: RunItem,
-  plan: DayPlan,
-  run: RunState,
-  zone: TimeZone,
-  more = 0,
-): TurnsAhead {
+export function turnsAhead(live: RunItem, run: RunState, zone: TimeZone, more = 0): TurnsAhead {
   const date = heldOn(live.day, run, zone);
+  // The timer keeps to the pinned starts of the present agenda, whatever was planned.
+  const plan = shifted(planDay(live.day, zone), live.day, run, zone);
   const order = runOrder([live.day]);
   const toCome = [...turnsToCome(order, live, run), ...skippedTurns(order, run)];
   const turns = toCome
     .sort((a, b) => Number(isDayEnd(a)) - Number(isDayEnd(b)))
     .map((turn): FixedTurn => {
-      const from = fixedFrom(turn, plan);
+      const from = fixedFrom(turn.round === live.item.id ? { ...turn, round: null } : turn, plan);
       const announced = from === null ? null : momentOf(date, from, zone);
       return { ...turn, announced, pin: announced };
     });
@@ -58,7 +54,7 @@ export function turnsAhead(
   return { turns, breakEnd: isEarly ? ((momentOf(date, to, zone) + added) as Instant) : null };
 }
 
-/** The first slot of a round has the round's fixed start. */
+/** The first slot of a round has the round's fixed start, unless the round has begun without it. */
 function fixedFrom({ item, round, block, isLate }: Turn, { slots }: DayPlan): number | null {
   const own = slots.get(item.id);
   const first = block.items.find(({ id }) => id === round)?.slots.find(({ cancelled }) => cancelled === null);
@@ -66,15 +62,9 @@ function fixedFrom({ item, round, block, isLate }: Turn, { slots }: DayPlan): nu
   return slot?.pinned && !isLate ? slot.from : null;
 }
 
-/** The live item in the day that is running, with that day's plan. `null` also if it was cancelled or removed. */
-export function liveInPlan(
-  days: readonly Day[],
-  run: RunState,
-  zone: TimeZone,
-): { readonly live: RunItem; readonly plan: DayPlan } | null {
-  const live = placeOf(runOrder(daysAsRun(days, run, zone)), run.item);
-  const day = days.find(({ id }) => id === live?.day.id);
-  return live && day ? { live, plan: announcedPlan(day, run, zone) } : null;
+/** The live item in the day that is running. `null` also if it was cancelled or removed. */
+export function liveItem(days: readonly Day[], run: RunState, zone: TimeZone): RunItem | null {
+  return placeOf(runOrder(daysAsRun(days, run, zone)), run.item);
 }
 
 const SECOND = 1000;
@@ -82,8 +72,8 @@ const SECOND = 1000;
 /** The length that the live item's timer counts down from, without the minutes that were added on the way. */
 export function liveLength(days: readonly Day[], run: RunState, zone: TimeZone): Duration | null {
   const item = findItem(days, run.item)?.item;
-  const found = item?.kind === 'break' ? liveInPlan(days, run, zone) : null;
-  const end = found && turnsAhead(found.live, found.plan, { ...run, extended: new Map() }, zone).breakEnd;
+  const live = item?.kind === 'break' ? liveItem(days, run, zone) : null;
+  const end = live && turnsAhead(live, { ...run, extended: new Map() }, zone).breakEnd;
   if (!item || !end || run.startedAt === null) return (item && itemEstimate(item)?.low) ?? null;
   const length = end - run.startedAt - run.pausedFor + (run.done.get(item.id)?.spent ?? 0);
   return (Math.max(1, Math.ceil(length / SECOND)) * SECOND) as Duration;

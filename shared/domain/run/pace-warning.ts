@@ -30,8 +30,8 @@ const OFF_PLAN = 30;
 const NEAR = 15 * MINUTE;
 
 export function paceWarning(
-  running: Omit<RunningDay, 'pace'>,
-  { behind, dayOver, items }: DayProjection,
+  running: RunningDay,
+  { behind, intended, dayOver, items }: DayProjection,
 ): PaceWarning | null {
   const { day, plan, run, now } = running;
   if (!hasPlannedLength(day) || dayOver === null) return null;
@@ -40,12 +40,12 @@ export function paceWarning(
 
   const tolerance = toleranceOf(plan);
   const [missed = null] = [...items].flatMap(([item, { pin, kept, short, start }]): FixedStart[] =>
-    pin !== null && (kept ? short * MINUTE : start.likely - pin) >= tolerance
+    pin !== null && (kept ? short * MINUTE : start.at - pin) >= tolerance
       ? [{ item, at: pin, isPast: !kept }]
       : [],
   );
-  // A delay that free time absorbs costs nothing.
-  if (behind !== null && behind >= tolerance && (missed || dayOver >= tolerance))
+  // Time that was added on purpose asks for nothing, and a delay that free time absorbs costs nothing.
+  if (behind !== null && behind - intended >= tolerance && (missed || dayOver >= tolerance))
     return { kind: 'late', behind, missed };
   return missed && missed.at - now <= NEAR ? { kind: 'late', behind: null, missed } : null;
 }
@@ -57,16 +57,16 @@ function toleranceOf({ from, to }: DayPlan): number {
 
 /** The expected and the planned end of a day that is heading past its plan; `null` for any other day. */
 export function lateEnd(
-  { day, plan, run, zone }: Omit<RunningDay, 'pace' | 'now'>,
+  { day, plan, run, zone }: Omit<RunningDay, 'now'>,
   { end }: DayProjection,
 ): { readonly expected: Instant; readonly planned: Instant } | null {
   if (!end || plan.to === null) return null;
   const planned = momentOf(heldOn(day, run, zone), plan.to, zone);
-  return end.likely - planned >= toleranceOf(plan) ? { expected: end.likely, planned } : null;
+  return end.at - planned >= toleranceOf(plan) ? { expected: end.at, planned } : null;
 }
 
 /** Minutes by which a day that kept its times could still be moved; `null` for any other day. */
-export function keptOffset(running: Omit<RunningDay, 'pace' | 'now'>): number | null {
+export function keptOffset(running: Omit<RunningDay, 'now'>): number | null {
   const minutes = shiftOf(running.day, running.run) === 0 ? startOffset(running) : 0;
   return Math.abs(minutes) >= OFF_PLAN ? minutes : null;
 }
@@ -75,7 +75,7 @@ export function keptOffset(running: Omit<RunningDay, 'pace' | 'now'>): number | 
  * Minutes from the planned to the real start of the item that the sitting began with. A day that began on time with a later item,
  * as when its first was skipped, is not early.
  */
-function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'pace' | 'now'>): number {
+function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'now'>): number {
   const [first] = latestSitting(day, run)?.stays ?? [];
   const from = (first && plan.slots.get(first.item)?.from) ?? null;
   if (!first || from === null) return 0;

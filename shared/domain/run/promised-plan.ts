@@ -1,7 +1,6 @@
 // The plan that the clock measures against. As in the minutes, items that were added once the day had begun have no time in
 // it, so they count as overrun.
 
-import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { type DayPlan, hasPlannedLength } from '../plan/plan-times.ts';
@@ -11,11 +10,6 @@ import { announcedPlan } from './announced-plan.ts';
 import { ownStays } from './carried-over.ts';
 import type { RunEvent } from './run-event.ts';
 import type { RunState } from './run-state.ts';
-
-export interface PromisedPlan extends DayPlan {
-  /** For each added item, the minute of the plan at which it was put in. Its slot is the one that Plan shows. */
-  readonly added?: ReadonlyMap<ItemId, number | null>;
-}
 
 /** Whether the day's start is only the time at which Start now was pressed. */
 export function isStartedNow(day: Day): boolean {
@@ -50,23 +44,11 @@ export function promisedDay(day: Day, run: RunState, events: readonly RunEvent[]
   return hasPlannedLength(promised) ? promised : day;
 }
 
-export function promisedPlan(
-  day: Day,
-  run: RunState,
-  events: readonly RunEvent[],
-  zone: TimeZone,
-): PromisedPlan {
-  const whole = announcedPlan(day, run, zone);
+export function promisedPlan(day: Day, run: RunState, events: readonly RunEvent[], zone: TimeZone): DayPlan {
   const promised = promisedDay(day, run, events, zone);
-  if (promised === day) return whole;
   const plan = announcedPlan(promised, run, zone);
-  const planned = new Set(agendaItems([promised]));
-  const [slots, added] = [new Map(plan.slots), new Map<ItemId, number | null>()];
-  for (const item of agendaItems([day])) {
-    const slot = whole.slots.get(item.id);
-    if (!slot || planned.has(item) || item.slots.some((each) => planned.has(each))) continue;
-    added.set(item.id, plan.slots.get(item.id)?.to ?? null);
-    slots.set(item.id, slot);
-  }
-  return { ...plan, slots, added };
+  if (promised === day) return plan;
+  const isAdded = wasAddedDuring(day, run.stays, { meta: { timeZone: zone }, run: events });
+  const added = new Set(agendaItems([day]).flatMap((item) => (isAdded(item) ? item.id : [])));
+  return { ...plan, slots: new Map([...plan.slots].filter(([id]) => !added.has(id))) };
 }

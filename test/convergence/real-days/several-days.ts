@@ -24,13 +24,14 @@ import type { ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { freePlace } from '../../../shared/domain/plan/free-time.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
-import { liveInPlan, liveLength } from '../../../shared/domain/run/fixed-starts.ts';
+import { liveItem, liveLength } from '../../../shared/domain/run/fixed-starts.ts';
 import { leftOver } from '../../../shared/domain/run/left-over.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';
 import { paceWarning } from '../../../shared/domain/run/pace-warning.ts';
 import { projectDay } from '../../../shared/domain/run/project-day.ts';
+import { promisedPlan } from '../../../shared/domain/run/promised-plan.ts';
 import { clockAt } from '../../../shared/domain/run/run-clock.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
@@ -50,7 +51,6 @@ const MIDNIGHTS = [
 ] as const;
 const WEEKDAYS = ['Tue', 'Wed', 'Thu'];
 const NINE = 9 * 60;
-const AS_PLANNED = { low: 1, likely: 1, high: 1 };
 
 export function playDays(seed: number, story: string[]) {
   const random = mulberry(seed);
@@ -233,14 +233,17 @@ export function playDays(seed: number, story: string[]) {
       const { remaining } = clockAt(run, liveLength(meeting.days, run, zone), line.kind, now());
       expect(minutesOf(now() + present(remaining)), 'the end on the timer').toBe(end);
 
-      const {
-        live: { day },
-        plan,
-      } = present(liveInPlan(meeting.days, run, zone));
+      const { day } = present(liveItem(meeting.days, run, zone));
+      const plan = promisedPlan(
+        present(meeting.days.find(({ id }) => id === day.id)),
+        run,
+        meeting.run,
+        zone,
+      );
       expect(day.id, 'the running day').toBe(today.id);
-      const projection = projectDay(day, plan, run, zone, now(), AS_PLANNED);
+      const projection = projectDay(day, plan, run, zone, now());
       const next = present(ahead()[0]);
-      const shown = minutesOf(present(projection.items.get(next.id)).start.likely);
+      const shown = minutesOf(present(projection.items.get(next.id)).start.at);
       if (line.kind === 'break' || next.pin === null || next.pin <= minute())
         expect(shown, 'the next start on the agenda').toBe(Math.max(end, minute()));
       else expect(shown, 'a fixed start on the agenda').toBe(next.pin);

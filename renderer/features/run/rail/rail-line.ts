@@ -1,6 +1,5 @@
 // What one line of the agenda rail says, as plain text. Pure.
 
-import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { DayFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
@@ -8,10 +7,9 @@ import { itemEstimate, type PlannedSlot } from '../../../../shared/domain/plan/p
 import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../../shared/domain/run/run-length.ts';
 import { isOpen, type RunState } from '../../../../shared/domain/run/run-state.ts';
-import { type Instant, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
+import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { expectedAt } from '../../../session/meeting/run/pace-words.ts';
 
 export interface RailLine {
   readonly state: 'done' | 'live' | 'todo' | 'skipped' | 'cancelled';
@@ -36,7 +34,6 @@ interface RailFacts {
   readonly state: RunState;
   /** Items that come only when somebody picks them. */
   readonly passed: ReadonlySet<ItemId>;
-  readonly zone: TimeZone;
   readonly projected: ProjectedItem | undefined;
   /** By the plan, its turn would come only after a pinned start that follows it. */
   readonly isCrowdedOut?: boolean;
@@ -49,10 +46,10 @@ interface RailFacts {
 }
 
 export function railLine(facts: RailFacts): RailLine {
-  const { item, format, slot, state, passed, projected } = facts;
+  const { item, format, state, passed, projected } = facts;
   const plain = {
     isBreak: item.kind === 'break',
-    isPinned: item.kind === 'break' && slot?.pinned === true,
+    isPinned: item.kind === 'break' && item.start !== null,
     title: shownTitle(item),
     time: '',
     isRough: false,
@@ -81,12 +78,9 @@ export function railLine(facts: RailFacts): RailLine {
   return { ...plain, state: 'todo', time, isRough, note };
 }
 
-function timeToCome({ item, format, isTimed, slot, zone, projected }: RailFacts): string {
+function timeToCome({ item, format, isTimed, slot, projected }: RailFacts): string {
   const { from = null, pinned = false } = slot ?? {};
-  if (projected && isTimed) {
-    const planned = from === null ? null : momentOf(format.meetingDate, from, zone);
-    return format.time(projected.kept ? projected.start.likely : expectedAt(projected.start, planned));
-  }
+  if (projected && isTimed) return format.time(projected.start.at);
   // A round is run slot by slot, and they have the times.
   const isKnown = item.slots.length === 0 && (pinned || isTimed);
   return isKnown ? format.slot(from) : '';
@@ -96,7 +90,7 @@ function timeToCome({ item, format, isTimed, slot, zone, projected }: RailFacts)
 function lengthWord(item: AgendaItem, state: RunState): string {
   const estimate = itemEstimate(item);
   if (!estimate) return '';
-  if (state.extended.get(item.id)) return String(Math.round(lengthInRun(item, state).low / MINUTE));
+  if (state.extended.get(item.id)) return String(Math.round(lengthInRun(item, state) / MINUTE));
   const [low, high] = [Math.round(estimate.low / MINUTE), Math.round(estimate.high / MINUTE)];
   if (/\+\s*$|or more/i.test(item.duration)) return `${low}+`;
   if (low !== high) return `${low}–${high}`;

@@ -64,7 +64,6 @@ export function RailRow(props: {
     slot,
     state,
     passed,
-    zone,
     projected,
     endedAt,
     wasDiscussed:

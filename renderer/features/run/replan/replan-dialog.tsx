@@ -1,12 +1,11 @@
 // Late, in the middle of a day: what the live item gets, what the others give, and every start that changes by it. Nothing
 // is written before Apply, and one undo takes all of it back.
 
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { cancelItem } from '../../../../shared/doc/commands/items.ts';
 import { postponeItem, returnToProposals } from '../../../../shared/doc/commands/postpone.ts';
 import { replanDay } from '../../../../shared/domain/run/replan.ts';
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
-import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -36,11 +35,8 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
   const [more, setMore] = useState<(typeof MORE)[number]>('0');
   const plan = plans.get(live.day.id);
   const extend = Number(more);
-  const usual = useMemo(() => usualPace(run.days, state), [run.days, state]);
   const replan = (shorten: boolean, without: Leaving['item'] = null) =>
-    plan
-      ? replanDay({ day: live.day, plan, run: state, zone, now, pace: usual }, { extend, shorten, without })
-      : null;
+    plan ? replanDay({ day: live.day, plan, run: state, zone, now }, { extend, shorten, without }) : null;
   // Once, at the opening: nobody's choice changes under their hands as the minutes pass.
   const [remedy, setRemedy] = useState<Remedy>(() => (replan(true)?.inTime ? 'shorten' : 'nothing'));
 

@@ -4,10 +4,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
-import { liveInPlan } from '../../../../shared/domain/run/fixed-starts.ts';
+import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { liveItem } from '../../../../shared/domain/run/fixed-starts.ts';
 import { projectDay } from '../../../../shared/domain/run/project-day.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
-import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
 import type { OpenMeeting } from '../open-meeting.ts';
 
@@ -45,19 +45,19 @@ export function untilNextCall(starts: ReadonlyMap<ItemId, Instant>, now: Instant
   );
 }
 
-/** When the items to come of the running day are likely to start; none while no day runs. Next never goes to a skipped one. */
+/** When the items to come of the running day are expected to start; none while no day runs. Next never goes to a skipped one. */
 export function startsToCome(
   { days, run }: Pick<Meeting, 'days' | 'run'>,
   zone: TimeZone,
   now: Instant,
 ): ReadonlyMap<ItemId, Instant> {
   const state = deriveRun(run);
-  const found = liveInPlan(days, state, zone);
-  if (!found) return new Map();
-  const { items } = projectDay(found.live.day, found.plan, state, zone, now, usualPace(days, state));
+  const live = liveItem(days, state, zone);
+  if (!live) return new Map();
+  const { items } = projectDay(live.day, planDay(live.day, zone), state, zone, now);
   return new Map(
     [...items].flatMap(([id, { start, reached, isOpenEnded }]) =>
-      reached && !isOpenEnded && !state.skipped.has(id) ? [[id, start.low] as const] : [],
+      reached && !isOpenEnded && !state.skipped.has(id) ? [[id, start.at] as const] : [],
     ),
   );
 }

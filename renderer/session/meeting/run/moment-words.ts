@@ -4,7 +4,7 @@ import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
-import { heldOn, heldTimes, sittingDate } from '../../../../shared/domain/run/held-times.ts';
+import { heldOn, heldTimes, minuteOf, sittingDate } from '../../../../shared/domain/run/held-times.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { isOnTime } from '../../../../shared/domain/run/on-time.ts';
 import { lateEnd } from '../../../../shared/domain/run/pace-warning.ts';
@@ -16,7 +16,6 @@ import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { statedPlan, withoutAddedItems } from '../../../../shared/publish/stated-plan.ts';
 import { isRoughTime, plannedDay } from '../agenda/day-plan.ts';
-import { expectedAt } from './pace-words.ts';
 import { runDay } from './run-day.ts';
 import type { RunFacts } from './use-run-facts.ts';
 
@@ -76,9 +75,9 @@ export function endOfDay(
   const date = heldOn(day, state, zone);
   const to = plans.get(day.id)?.to ?? null;
   const planned = to === null ? null : momentOf(date, to, zone);
-  const at = expected ? expectedAt(expected, planned) : planned;
+  const at = expected?.at ?? planned;
   if (at === null) return null;
-  const isExact = at === planned && !(expected ? expected.isRough : isRoughTime(day));
+  const isExact = minuteOf(at) === planned && !(expected ? expected.isRough : isRoughTime(day));
   return { verb: isExact ? t('timer.ends') : t('timer.endsAbout'), time: runDay(facts, day).time(at) };
 }
 

@@ -2,14 +2,8 @@
 
 import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
 import { isOnTime } from '../../../../shared/domain/run/on-time.ts';
-import type { Expected } from '../../../../shared/domain/run/project-day.ts';
-import { type Duration, type Instant, MINUTE } from '../../../../shared/domain/time.ts';
+import { type Duration, MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-
-/** The one time that is shown of what is to come: the planned one while that holds, else the likeliest. */
-export function expectedAt({ likely }: Expected, planned: Instant | null): Instant {
-  return planned !== null && isOnTime(likely - planned) ? planned : likely;
-}
 
 export interface PaceWord {
   readonly text: string;

@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { type DayProjection, NO_PROJECTION, projectDay } from '../../../../shared/domain/run/project-day.ts';
-import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { RunFacts } from './use-run-facts.ts';
 import { useTick } from './use-tick.ts';
@@ -16,15 +15,13 @@ export function useProjectionTime(): Instant {
 
 /** Where a day is heading; empty for a day on which nothing is live. */
 export function useProjection(
-  { state, days, live, plans, zone }: Pick<RunFacts, 'state' | 'days' | 'live' | 'plans' | 'zone'>,
+  { state, live, plans, zone }: Pick<RunFacts, 'state' | 'live' | 'plans' | 'zone'>,
   day: Day,
 ): DayProjection {
   const at = useProjectionTime();
   const plan = plans.get(day.id);
-  const pace = useMemo(() => usualPace(days, state), [days, state]);
   return useMemo(
-    () =>
-      live?.day.id === day.id && plan ? projectDay(live.day, plan, state, zone, at, pace) : NO_PROJECTION,
-    [day.id, live, plan, state, zone, at, pace],
+    () => (live?.day.id === day.id && plan ? projectDay(live.day, plan, state, zone, at) : NO_PROJECTION),
+    [day.id, live, plan, state, zone, at],
   );
 }

@@ -5,9 +5,10 @@ import { useMemo } from 'react';
 import type { TimeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
+import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { liveLength } from '../../../../shared/domain/run/fixed-starts.ts';
 import { nextItem } from '../../../../shared/domain/run/next-item.ts';
-import { type PromisedPlan, promisedPlan } from '../../../../shared/domain/run/promised-plan.ts';
+import { promisedPlan } from '../../../../shared/domain/run/promised-plan.ts';
 import { placeOf, type RunItem, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
 import { daysAsRun } from '../../../../shared/domain/run/running-day.ts';
@@ -17,7 +18,7 @@ export interface RunFacts {
   readonly state: RunState;
   readonly days: Meeting['days'];
   /** Each day's plan as it was announced, before re-planning and added items changed it. */
-  readonly plans: ReadonlyMap<string, PromisedPlan>;
+  readonly plans: ReadonlyMap<string, DayPlan>;
   /** In the day that is running, whichever it was planned for. `null` also when it was cancelled or removed. */
   readonly live: RunItem | null;
   /** What the live item's timer counts down from, without added minutes; `null` if it has no time limit. */

@@ -11,7 +11,6 @@ import { clockAt } from '../../../../shared/domain/run/run-clock.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
-import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { A, B, next, plain, start } from '../../../shared/domain/presses.ts';
 import { day, item } from '../plan/builders.ts';
@@ -61,8 +60,7 @@ function scene(
       times: timeFormat({ ownZone, zoneChoice: 'own' }, PHOENIX),
       meeting: 'Spring review',
       names: (ids) => ids.join(', '),
-      projection:
-        live && projectDay(live.day, planDay(live.day, PHOENIX), state, PHOENIX, now, usualPace(days, state)),
+      projection: live && projectDay(live.day, planDay(live.day, PHOENIX), state, PHOENIX, now),
     },
     { ...clockAt(state, planned, shown?.kind ?? 'topic', now), paused },
     now,

@@ -13,7 +13,6 @@ import { day, item } from '../../../renderer/features/plan/builders.ts';
 import { A, next, plain, replan, start, undo } from '../presses.ts';
 
 const ZONE = 'UTC' as TimeZone;
-const PACE = { low: 1, likely: 1, high: 1 };
 const ten = Date.UTC(2026, 2, 10, 10);
 const at = (min: number) => (ten + min * 60_000) as Instant;
 const ids = (...names: readonly string[]) => names as readonly ItemId[];
@@ -33,7 +32,7 @@ function without(...gone: readonly ItemId[]) {
     const subject = day('d', left);
     const plan = announcedPlan(subject, run, ZONE);
     const wish = { extend: 0, shorten: false, without: id };
-    const made = replanDay({ day: subject, plan, run, zone: ZONE, now: at(20), pace: PACE }, wish);
+    const made = replanDay({ day: subject, plan, run, zone: ZONE, now: at(20) }, wish);
     presses.push(replan(`r${i}`, at(20 + i), run.lastReplan, ...(made?.changes ?? [])));
     left = left.filter((each) => each.id !== id);
   }
@@ -55,8 +54,8 @@ test('what is taken out of a running day leaves the others and the end where the
 test('a late day from which an item is taken out ends early, not later', () => {
   const { day: subject, presses } = without(...ids('c'));
   const run = deriveRun(presses);
-  const shown = projectDay(subject, announcedPlan(subject, run, ZONE), run, ZONE, at(25), PACE);
-  expect(shown).toMatchObject({ behind: minutes(8), dayOver: -minutes(47) });
+  const shown = projectDay(subject, announcedPlan(subject, run, ZONE), run, ZONE, at(25));
+  expect(shown).toMatchObject({ behind: -minutes(47), dayOver: -minutes(47) });
 });
 
 test('an item that was dropped stays in the agenda, cancelled, and counts with its time', () => {

@@ -3,7 +3,8 @@ import { instantOf, wallTime } from '../../../../shared/domain/calendar/zones.ts
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { formatClock, parseClock } from '../../../../shared/domain/plan/plan-times.ts';
-import { liveInPlan, liveLength } from '../../../../shared/domain/run/fixed-starts.ts';
+import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
+import { liveItem, liveLength } from '../../../../shared/domain/run/fixed-starts.ts';
 import { nextItem } from '../../../../shared/domain/run/next-item.ts';
 import { paceWarning } from '../../../../shared/domain/run/pace-warning.ts';
 import { projectDay } from '../../../../shared/domain/run/project-day.ts';
@@ -18,7 +19,6 @@ import { present } from '../../doc/peers.ts';
 import { A, B, C, extend, next, plain, skip, start } from '../presses.ts';
 
 const zone = 'America/Phoenix' as TimeZone;
-const pace = { low: 1, likely: 1, high: 1 };
 const at = (clock: string) => instantOf(day('d').date, present(parseClock(clock)), zone);
 const clockOf = (moment: number) => formatClock(wallTime(moment as Instant, zone).minutes);
 
@@ -30,13 +30,14 @@ const BEGUN = start('1', at('09:00'), A);
 
 function look(items: readonly AgendaItem[], clock: string, ...presses: readonly RunEvent[]) {
   const [days, run, now] = [[day('d', items)], deriveRun([BEGUN, ...presses]), at(clock)];
-  const { live, plan } = present(liveInPlan(days, run, zone));
-  const running = { day: live.day, plan, run, zone, now, pace };
-  const projection = projectDay(live.day, plan, run, zone, now, pace);
+  const live = present(liveItem(days, run, zone));
+  const plan = announcedPlan(live.day, run, zone);
+  const running = { day: live.day, plan, run, zone, now };
+  const projection = projectDay(live.day, plan, run, zone, now);
   const { remaining } = clockAt(run, liveLength(days, run, zone), live.item.kind, now);
   return {
     timer: clockOf(now + present(remaining)),
-    agenda: clockOf(present([...projection.items.values()][0]).start.likely),
+    agenda: clockOf(present([...projection.items.values()][0]).start.at),
     warning: paceWarning(running, projection),
     running,
   };

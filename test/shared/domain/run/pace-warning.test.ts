@@ -25,7 +25,7 @@ const begun = (clock: string) => start('1', at(clock), A);
 function look(today: Day, now: Instant, ...presses: readonly RunEvent[]) {
   const run = deriveRun(presses);
   const plan = announcedPlan(today, run, ZONE);
-  const projection = projectDay(today, plan, run, ZONE, now, { low: 0.9, likely: 1, high: 1.1 });
+  const projection = projectDay(today, plan, run, ZONE, now);
   return { plan, projection, warning: paceWarning({ day: today, plan, run, zone: ZONE, now }, projection) };
 }
 const warning = (today: Day, now: string, ...presses: readonly RunEvent[]) =>

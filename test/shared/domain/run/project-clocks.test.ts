@@ -13,7 +13,6 @@ import { type Instant, MINUTE, type TimeOfDay } from '../../../../shared/domain/
 import { day, item } from '../../../renderer/features/plan/builders.ts';
 import { anyMeetingDate, anyMeetingZone } from '../clock-changes.ts';
 
-const EXACT = { low: 1, likely: 1, high: 1 };
 const anyStart = fc.nat(1439) as fc.Arbitrary<number> as fc.Arbitrary<TimeOfDay>;
 const anyLengths = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 2, maxLength: 8 });
 const live = (at: Instant) =>
@@ -30,15 +29,14 @@ test('a day that keeps to its plan is neither ahead nor behind, and all starts a
       const plan = planDay(subject, zone);
       const planned = (id: ItemId) => momentOf(date, plan.slots.get(id)?.from ?? Number.NaN, zone);
       const began = planned('0' as ItemId);
-      const { items: ahead, behind, dayOver } = projectDay(subject, plan, live(began), zone, began, EXACT);
-      for (const [id, { start: at }] of ahead)
-        expect(at).toEqual({ low: planned(id), likely: planned(id), high: planned(id) });
+      const { items: ahead, behind, dayOver } = projectDay(subject, plan, live(began), zone, began);
+      for (const [id, { start: at }] of ahead) expect(at).toEqual({ at: planned(id) });
       expect([ahead.size, behind, dayOver]).toEqual([lengths.length - 1, 0, 0]);
     }),
   );
 });
 
-test('whenever a day began and whatever is pinned: kept starts hold, and nothing is over before it began', () => {
+test('whenever a day began and whatever is pinned: kept starts hold, and no other start is before the one above it', () => {
   const anyItem = fc.record({
     duration: fc.constantFrom('', '15', '30+', '45-60', '1 hour?'),
     start: fc.option(anyStart),
@@ -57,20 +55,13 @@ test('whenever a day began and whatever is pinned: kept starts hold, and nothing
         const plan = planDay(subject, zone);
         const began = momentOf(date, (plan.from ?? 540) + minutes, zone);
         const now = (began + elapsed * MINUTE) as Instant;
-        const { items: ahead } = projectDay(subject, plan, live(began), zone, now, {
-          low: 0.9,
-          likely: 1,
-          high: 1.1,
-        });
+        const { items: ahead } = projectDay(subject, plan, live(began), zone, now);
         let before = now as number;
-        for (const [id, { start, end, kept, short }] of ahead) {
-          expect(start.low).toBeLessThanOrEqual(start.high);
-          expect(end.low).toBeGreaterThanOrEqual(start.low);
-          expect(end.high).toBeGreaterThanOrEqual(start.high);
+        for (const [id, { start, kept, short }] of ahead) {
           expect(short).toBeGreaterThanOrEqual(0);
-          if (kept) expect(start.low).toBe(momentOf(date, plan.slots.get(id)?.from ?? Number.NaN, zone));
-          else expect(start.low).toBeGreaterThanOrEqual(before);
-          before = start.low;
+          if (kept) expect(start.at).toBe(momentOf(date, plan.slots.get(id)?.from ?? Number.NaN, zone));
+          else expect(start.at).toBeGreaterThanOrEqual(before);
+          before = start.at;
         }
       },
     ),

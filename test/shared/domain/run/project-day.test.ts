@@ -9,18 +9,11 @@ import { projectDay } from '../../../../shared/domain/run/project-day.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
-import {
-  type CalendarDate,
-  type Instant,
-  MINUTE,
-  minutes,
-  type TimeZone,
-} from '../../../../shared/domain/time.ts';
+import { type CalendarDate, type Instant, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import { A, B, back, C, extend, next, pressed, skip, start } from '../presses.ts';
 
 const DATE = '2026-03-11' as CalendarDate;
 const ZONE = 'America/Phoenix' as TimeZone;
-const PACE = { low: 0.9, likely: 1, high: 1.1 };
 const at = (text: string) => instantOf(DATE, parseClock(text) ?? Number.NaN, ZONE);
 const clock = (instant: Instant) => {
   const { minutes: m } = wallTime(instant, ZONE);
@@ -52,11 +45,8 @@ function started(id: string, when: string) {
   return deriveRun([{ id: 'e' as EventId, at: at(when), by: '', type: 'start', item: id as ItemId }]);
 }
 function project(subject: Day, live: string, since: string, now: string) {
-  const shown = projectDay(subject, planDay(subject, ZONE), started(live, since), ZONE, at(now), PACE);
-  const starts = [...shown.items].map(([id, { start }]) => {
-    const [low, high] = [clock(start.low), clock(start.high)];
-    return `${id} ${low === high ? low : `${low}-${high}`}`;
-  });
+  const shown = projectDay(subject, planDay(subject, ZONE), started(live, since), ZONE, at(now));
+  const starts = [...shown.items].map(([id, { start }]) => `${id} ${clock(start.at)}`);
   return { ...shown, starts };
 }
 
@@ -65,8 +55,26 @@ const three = day(item('a', '30', { start: '11:00' }), item('b', '30'), item('c'
 describe('the projected schedule of a day', () => {
   test('an item that began late ends late, and so does all that follows', () => {
     const { starts, behind } = project(three, 'a', '11:04', '11:10');
-    expect(starts).toEqual(['b 11:34', 'c 12:01-12:07']);
+    expect(starts).toEqual(['b 11:34', 'c 12:04']);
     expect(behind).toBe(minutes(4));
+  });
+
+  test('two quick items do not shorten the items that follow', () => {
+    const lengths = [item('b', '10'), item('c', '10'), item('d', '60'), item('e', '90')];
+    const subject = day(item('a', '10', { start: '15:00' }), ...lengths);
+    const presses = [start('1', at('15:00'), A), next('2', at('15:08'), A, B), next('3', at('15:17'), B, C)];
+    const shown = projectDay(subject, planDay(subject, ZONE), deriveRun(presses), ZONE, at('15:20'));
+    expect([...shown.items.values()].map(({ start }) => clock(start.at))).toEqual(['15:27', '16:27']);
+    expect([shown.end?.at, shown.behind]).toEqual([at('17:57'), -minutes(3)]);
+  });
+
+  test('a round takes its own duration if its slots have none', () => {
+    const round = item('r', '30', { kind: 'round', slots: [item('x', ''), item('y', '')] });
+    const subject = day(item('a', '30', { start: '11:00' }), round, item('b', '30'));
+    expect(project(subject, 'a', '11:00', '11:10')).toMatchObject({
+      starts: ['x 11:30', 'y 11:30', 'b 12:00'],
+      behind: 0,
+    });
   });
 
   test('an item that overruns delays the next one minute by minute', () => {
@@ -76,12 +84,12 @@ describe('the projected schedule of a day', () => {
 
   test('an item that starts early puts the day ahead of schedule', () => {
     const run = deriveRun([start('1', at('11:00'), A), next('2', at('11:20'), A, B)]);
-    expect(projectDay(three, planDay(three, ZONE), run, ZONE, at('11:25'), PACE).behind).toBe(-minutes(10));
+    expect(projectDay(three, planDay(three, ZONE), run, ZONE, at('11:25')).behind).toBe(-minutes(10));
   });
 
-  test('an estimate that is a range gives a range', () => {
+  test('an estimate that is a range counts with its low end, as in Plan', () => {
     const range = day(item('a', '30-60', { start: '11:00' }), item('b', '30'));
-    expect(project(range, 'a', '11:00', '11:10').starts).toEqual(['b 11:30-12:00']);
+    expect(project(range, 'a', '11:00', '11:10').starts).toEqual(['b 11:30']);
   });
 
   test('a pinned start is kept and absorbs what is late before it', () => {
@@ -102,9 +110,8 @@ describe('the projected schedule of a day', () => {
       item('b', '30'),
       item('break', '15', { kind: 'break', start: '12:00' }),
     );
-    const { notReached, items } = project(pinned, 'a', '11:00', '12:00');
+    const { items } = project(pinned, 'a', '11:00', '12:00');
     expect(items.get('b' as ItemId)?.reached).toBe(false);
-    expect(notReached).toBe(1);
   });
 
   test('a pinned start that has passed is not kept, and is overdue', () => {
@@ -152,19 +159,19 @@ describe('the projected schedule of a day', () => {
       back('3', at('11:40'), 'b' as ItemId, 'a' as ItemId),
       extend('4', at('11:40'), 'a' as ItemId, 10),
     ];
-    const shown = (run: RunState) => projectDay(three, planDay(three, ZONE), run, ZONE, at('11:40'), PACE);
+    const shown = (run: RunState) => projectDay(three, planDay(three, ZONE), run, ZONE, at('11:40'));
     const again = shown(deriveRun(presses));
     expect(again.behind).toBe(minutes(10));
-    expect(clock(again.items.get('c' as ItemId)?.start.low ?? at('00:00'))).toBe('12:07');
+    expect(clock(again.items.get('c' as ItemId)?.start.at ?? at('00:00'))).toBe('12:10');
   });
 
   test('a skipped item is expected after the others, so skipping it wins no time', () => {
     const shown = (...presses: readonly RunEvent[]) =>
-      projectDay(three, planDay(three, ZONE), deriveRun(presses), ZONE, at('11:10'), PACE);
+      projectDay(three, planDay(three, ZONE), deriveRun(presses), ZONE, at('11:10'));
     const begun = start('1', at('11:00'), A);
     const ahead = shown(begun, skip('2', at('11:05'), B));
     expect([...ahead.items.keys()]).toEqual([C, B]);
-    expect(ahead.end?.likely).toBe(shown(begun).end?.likely);
+    expect(ahead.end?.at).toBe(shown(begun).end?.at);
     const waited = shown(
       begun,
       pressed('2', at('11:05'), { type: 'skip-to', from: A, to: B, turn: begun.id }),
@@ -176,18 +183,9 @@ describe('the projected schedule of a day', () => {
   test('what was jumped over comes after the rest of the day, and is neither won nor lost', () => {
     const jump = [start('1', at('11:00'), A), next('2', at('11:30'), A, C)];
     const shown = (when: string, ...presses: readonly RunEvent[]) =>
-      projectDay(three, planDay(three, ZONE), deriveRun([...jump, ...presses]), ZONE, at(when), PACE);
+      projectDay(three, planDay(three, ZONE), deriveRun([...jump, ...presses]), ZONE, at(when));
     const ahead = shown('11:40');
-    expect(
-      [...ahead.items].map(
-        ([
-          id,
-          {
-            start: { low },
-          },
-        ]) => `${id} ${clock(low)}`,
-      ),
-    ).toEqual(['b 12:00']);
+    expect([...ahead.items].map(([id, { start }]) => `${id} ${clock(start.at)}`)).toEqual(['b 12:00']);
     expect(ahead).toMatchObject({ behind: 0, dayOver: 0 });
     expect(shown('12:10', next('3', at('12:00'), C, B))).toMatchObject({ behind: 0, dayOver: 0 });
   });
@@ -202,9 +200,9 @@ describe('the projected schedule of a day', () => {
     const guest = item('b', '30', { start: '12:00' });
     const subject = day(item('a', '30', { start: '11:00' }), guest, item('c', '60'));
     const run = deriveRun([start('1', at('11:00'), A), next('2', at('11:30'), A, C)]);
-    const shown = projectDay(subject, planDay(subject, ZONE), run, ZONE, at('11:40'), PACE);
+    const shown = projectDay(subject, planDay(subject, ZONE), run, ZONE, at('11:40'));
     expect(shown.stop).toBeNull();
-    expect(clock(shown.items.get(B)?.start.low ?? at('00:00'))).toBe('12:30');
+    expect(clock(shown.items.get(B)?.start.at ?? at('00:00'))).toBe('12:30');
   });
 
   test('a live round that gets its first sub-slots stays live, and they follow', () => {
@@ -214,7 +212,7 @@ describe('the projected schedule of a day', () => {
       slots: [item('x', '10'), item('y', '10')],
     });
     const { starts, behind } = project(day(round, item('b', '30')), 'a', '11:00', '11:05');
-    expect(starts).toEqual(['x 11:10', 'y 11:19-11:21', 'b 11:28-11:32']);
+    expect(starts).toEqual(['x 11:10', 'y 11:20', 'b 11:30']);
     expect(behind).toBe(0);
   });
 
@@ -223,8 +221,8 @@ describe('the projected schedule of a day', () => {
   });
 
   test('nothing is projected while nothing of the day runs', () => {
-    const idle = projectDay(three, planDay(three, ZONE), deriveRun([]), ZONE, at('10:00'), PACE);
-    expect(idle).toMatchObject({ items: new Map(), behind: null, end: null, notReached: 0 });
+    const idle = projectDay(three, planDay(three, ZONE), deriveRun([]), ZONE, at('10:00'));
+    expect(idle).toMatchObject({ items: new Map(), behind: null, end: null });
   });
 
   test('a day held on another date than planned is compared by its times', () => {
@@ -244,9 +242,8 @@ describe('the projected schedule of a day', () => {
       next('2', at('11:30'), A, B),
       next('3', at('12:00'), B, C),
     ]);
-    const { end } = projectDay(three, planDay(three, ZONE), run, ZONE, at('12:10'), PACE);
-    expect(end && [clock(end.low), clock(end.high)]).toEqual(['12:30', '12:30']);
-    expect(end && end.high - end.low).toBeLessThan(2 * MINUTE);
+    const { end } = projectDay(three, planDay(three, ZONE), run, ZONE, at('12:10'));
+    expect(end && clock(end.at)).toBe('12:30');
   });
 });
 

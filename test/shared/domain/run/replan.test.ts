@@ -11,14 +11,13 @@ import { day, item } from '../../../renderer/features/plan/builders.ts';
 import { replan, start } from '../presses.ts';
 
 const ZONE = 'America/Phoenix' as TimeZone;
-const EXACT = { low: 1, likely: 1, high: 1 };
 const NOTHING: Wish = { extend: 0, shorten: false, without: null };
 
 function running(items: readonly AgendaItem[], since: string, now: string): RunningDay {
   const subject = day('d', items);
   const at = (clock: string) => instantOf(subject.date, parseClock(clock) ?? Number.NaN, ZONE);
   const run = deriveRun([start('s', at(since), items[0]?.id ?? ('' as ItemId))]);
-  return { day: subject, plan: planDay(subject, ZONE), run, zone: ZONE, now: at(now), pace: EXACT };
+  return { day: subject, plan: planDay(subject, ZONE), run, zone: ZONE, now: at(now) };
 }
 const timesOf = (plan: Replan | null) =>
   plan?.items.map(({ item: { id }, start: from, minutes }) => {
@@ -81,12 +80,6 @@ describe('re-planning the rest of a day', () => {
     expect(timesOf(plan)?.slice(0, 2)).toEqual(['c 11:50 60', 'break 13:00 30']);
     expect(plan?.short).toBe(0);
     expect(plan?.changes).toEqual([{ item: 'b', minutes: -30, after: 'a' }]);
-  });
-
-  test('goes by the pace of the meeting, as the agenda beside it does', () => {
-    const slow = { ...late, pace: { low: 1, likely: 1.2, high: 1.4 } };
-    expect(timesOf(replanDay(slow, NOTHING))?.slice(0, 2)).toEqual(['b 11:50 30', 'c 12:26 60']);
-    expect(replanDay(slow, { ...NOTHING, shorten: true })?.short).toBe(0);
   });
 
   test('says what is not reached before the break', () => {

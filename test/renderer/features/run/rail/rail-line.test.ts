@@ -6,7 +6,6 @@ import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { hasPlannedLength, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import { projectDay } from '../../../../../shared/domain/run/project-day.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
-import { usualPace } from '../../../../../shared/domain/run/usual-pace.ts';
 import type { Instant, TimeZone } from '../../../../../shared/domain/time.ts';
 import { present } from '../../../../shared/doc/peers.ts';
 import { start } from '../../../../shared/domain/presses.ts';
@@ -19,7 +18,7 @@ const at = (minutes: number) => Date.UTC(2026, 2, 10, 10, minutes, 5) as Instant
 function rows(items: readonly AgendaItem[], since: number, now: number): readonly string[] {
   const today = day('d', items);
   const [state, plan] = [deriveRun([start('1', at(since), present(items[0]).id)]), planDay(today, zone)];
-  const projection = projectDay(today, plan, state, zone, at(now), usualPace([today], state));
+  const projection = projectDay(today, plan, state, zone, at(now));
   return items.map((each) => {
     const { time, note, isRough } = railLine({
       ...{
@@ -27,7 +26,6 @@ function rows(items: readonly AgendaItem[], since: number, now: number): readonl
         format: plannedDay(timeFormat({ ownZone: zone, zoneChoice: 'own' }, zone), today),
         isTimed: hasPlannedLength(today),
         state,
-        zone,
         passed: new Set(),
       },
       ...{ slot: plan.slots.get(each.id), projected: projection.items.get(each.id) },

@@ -32,7 +32,6 @@ describe('who is told of a new plan', () => {
     run,
     zone: ZONE,
     now: at('11:45'),
-    pace: { low: 1, likely: 1, high: 1 },
   };
   const people = [
     person('Wanda'),

@@ -55,14 +55,14 @@ test('a start that has passed is not announced, but said to have been due', () =
 
 describe('the end of a day', () => {
   const end = (presses: readonly RunEvent[], expected: string | null) => {
-    const likely = expected === null ? null : at(expected);
-    return endOfDay(facts(presses, TODAY), TODAY, likely && { low: likely, likely, high: likely });
+    return endOfDay(facts(presses, TODAY), TODAY, expected === null ? null : { at: at(expected) });
   };
 
   test('is the planned one until the day is heading for another', () => {
     expect(end([], null)).toEqual({ verb: 'Ends', time: '11:45' });
     const running = ENDED.slice(0, 1);
-    expect(end(running, '11:46')).toEqual({ verb: 'Ends', time: '11:45' });
+    expect(end(running, '11:45')).toEqual({ verb: 'Ends', time: '11:45' });
+    expect(end(running, '11:46')).toEqual({ verb: 'Ends about', time: '11:46' });
     expect(end(running, '11:52')).toEqual({ verb: 'Ends about', time: '11:52' });
   });
 
@@ -79,9 +79,8 @@ describe('the end of a day', () => {
     expect(endWith('review')).toEqual({ verb: 'Ends', time: '11:45' });
   });
 
-  test('is one time, the likeliest', () => {
-    const likely = (at('11:52') + 40_000) as Instant;
-    const expected = { low: at('11:40'), likely, high: at('12:10') };
+  test('drops its seconds', () => {
+    const expected = { at: (at('11:52') + 40_000) as Instant };
     expect(endOfDay(facts(ENDED.slice(0, 1), TODAY), TODAY, expected)?.time).toBe('11:52');
   });
 

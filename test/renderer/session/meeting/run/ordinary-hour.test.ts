@@ -59,7 +59,7 @@ function chair() {
     pace: () => {
       const [run, now] = [ana.run(), ana.clock.now()];
       const running = { day: day(), plan: promisedPlan(day(), run, meeting().run, UTC), run, zone: UTC, now };
-      const projection = projectDay(running.day, running.plan, run, UTC, now, { low: 1, likely: 1, high: 1 });
+      const projection = projectDay(running.day, running.plan, run, UTC, now);
       const late = lateEnd(running, projection);
       return {
         ends: late && [late.expected, late.planned].map((time) => (time - minute(0)) / MINUTE),
