@@ -1,8 +1,10 @@
 // Reads the log of presses. An entry that is none of today's events (a newer kind, a broken one) is passed over and
 // stays in the log; an event that got in twice counts once.
 
+import * as v from 'valibot';
 import type * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
+import { type StoredPlan, storedPlanSchema } from '../domain/plan/plan-schema.ts';
 import {
   type Activity,
   markOfflineEnds,
@@ -37,13 +39,30 @@ const MOST_CHANGES = 1_000;
 const areChanges: Check = (value) =>
   Array.isArray(value) && value.length <= MOST_CHANGES && value.every(isChange);
 
+const PLAN = storedPlanSchema(v.pipe(v.string(), v.check(isEntityId)));
+// The log is read at every press, and its entries never change.
+const plans = new WeakMap<object, StoredPlan | undefined>();
+
+function readPlan(value: unknown): StoredPlan | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if (!plans.has(value)) {
+    const checked = v.safeParse(PLAN, value, { abortEarly: true });
+    plans.set(value, checked.success ? checked.output : undefined);
+  }
+  return plans.get(value);
+}
+
+const isPlan: Check = (value) => value !== undefined;
+/** A press counts even if its plan is broken and has been left out. */
+const isPlanOrNothing: Check = () => true;
+
 const BASE: Readonly<Record<string, Check>> = { id: isReference, at: isInstant, by: isText };
 const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>> } = {
-  start: { item: isReference },
+  start: { item: isReference, plan: isPlanOrNothing },
   pause: { from: isReferenceOrNothing },
   resume: { from: isReferenceOrNothing },
   end: { from: isReferenceOrNothing, overruled: isFlag },
-  next: { from: isReference, to: isReference, interrupts: isFlag },
+  next: { from: isReference, to: isReference, interrupts: isFlag, plan: isPlanOrNothing },
   back: { from: isReference, to: isReference },
   split: { from: isReference, to: isReference, since: isInstant },
   skip: { item: isReference },
@@ -51,6 +70,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   extend: { item: isReference, minutes: isMinutes },
   replan: { after: isReferenceOrNull, changes: areChanges },
   shift: { day: isReference, minutes: isMinutes },
+  plan: { plan: isPlan },
   'hand-over': { role: isRole, person: isReference },
   backdate: { event: isReference, to: isInstant },
   undo: { event: isReference, reset: isFlag },
@@ -88,7 +108,7 @@ function readActivities(doc: Y.Doc): readonly Activity[] {
 
 function readEvent(entry: unknown): RunEvent | null {
   if (typeof entry !== 'object' || entry === null) return null;
-  const event = entry as Readonly<Record<string, unknown>>;
+  const event: Readonly<Record<string, unknown>> = { ...entry, plan: readPlan(Object(entry).plan) };
   if (typeof event.type !== 'string' || !Object.hasOwn(KINDS, event.type)) return null;
   const checks = Object.entries({ ...BASE, ...KINDS[event.type as RunEvent['type']] });
   if (!checks.every(([field, check]) => check(event[field]))) return null;

@@ -3,11 +3,22 @@
 import { meets, readAttendance } from '../domain/attendance/attendance.ts';
 import { type Around, attendanceInside, headcountWithout, type Outside } from '../domain/closed/outside.ts';
 import type { AttendanceId, EventId, ItemId, PersonId } from '../domain/ids.ts';
-import type { AttendanceSpan, Meeting, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
+import type {
+  AgendaItem,
+  AttendanceSpan,
+  Meeting,
+  MeetingRecord,
+  Person,
+  RecordItem,
+} from '../domain/meeting.ts';
 import { findPerson } from '../domain/people/aliases.ts';
 import { agendaItems, findItem } from '../domain/plan/find-item.ts';
+import type { StoredPlan } from '../domain/plan/plan-schema.ts';
 import { planDay } from '../domain/plan/plan-times.ts';
+import { withoutAddedItems, withPlannedTimes } from '../domain/plan/stated-plan.ts';
+import { storedDay, storePlan } from '../domain/plan/stored-plan.ts';
 import { itemNumbers } from '../domain/registers/registers.ts';
+import { countingPlan } from '../domain/run/counting-plan.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
 import { type Instant, timeOfDay } from '../domain/time.ts';
@@ -32,10 +43,15 @@ export function closedMinutes(
 ): MeetingRecord {
   const around = findItem(open.days, agendaItems(closed.days)[0]?.id ?? null);
   if (!around) return closed;
-  const { slots } = planDay(around.day, open.meta.timeZone);
+  const zone = open.meta.timeZone;
+  const stored = countingPlan(around.day, deriveRun(open.run), zone);
+  const asPlanned = stored && storedDay(stored, around.day, zone);
+  const planned = asPlanned && withPlannedTimes(around.day, asPlanned, zone);
+  const { slots } = planDay(around.day, zone);
   const timed = (item: RecordItem): RecordItem => {
-    const { duration, cancelled } = findItem(open.days, item.id)?.item ?? item;
-    const start = slots.get(item.id)?.start ?? null;
+    const there = findItem(planned ? [planned] : open.days, item.id)?.item ?? item;
+    const { duration, cancelled } = there;
+    const start = planned ? there.start : (slots.get(item.id)?.start ?? null);
     return {
       ...item,
       duration,
@@ -65,6 +81,15 @@ export function closedMinutes(
   );
   const named = [...known.values()].filter(({ id }) => !isListed(id));
   const { seriesId: _, occurrence: __, repeat: ___, ...meta } = open.meta;
+  const days = closed.days.map((day) => ({
+    ...day,
+    id: around.day.id,
+    date: around.day.date,
+    ...(around.day.undated && { undated: true as const }),
+    blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(timed) })),
+  }));
+  const isAdded = ({ id }: AgendaItem): boolean => !asPlanned || !findItem([asPlanned], id);
+  const plan = stored && days[0] ? storePlan(withoutAddedItems(days[0], isAdded), zone) : null;
   return withAmended(open, {
     ...closed,
     meta: {
@@ -78,14 +103,8 @@ export function closedMinutes(
     },
     people: [...listed, ...named.map((person) => ({ ...person, kind: 'named' as const }))],
     attendance: attendance.filter(({ person }) => isListed(person)),
-    run: runOf(agendaItems(closed.days), open.run),
-    days: closed.days.map((day) => ({
-      ...day,
-      id: around.day.id,
-      date: around.day.date,
-      ...(around.day.undated && { undated: true }),
-      blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(timed) })),
-    })),
+    run: runOf(agendaItems(closed.days), open.run, plan),
+    days,
   });
 }
 
@@ -127,14 +146,18 @@ function attendanceAt(
 }
 
 /** A run in which only `items` were held, so that the minutes begin, end and count attendance with them. */
-function runOf(items: readonly RecordItem[], events: readonly RunEvent[]): readonly RunEvent[] {
+function runOf(
+  items: readonly RecordItem[],
+  events: readonly RunEvent[],
+  plan: StoredPlan | null,
+): readonly RunEvent[] {
   const stays = deriveRun(events).stays.filter(({ item }) => items.some(({ id }) => id === item));
   const presses = stays.flatMap(({ item, start, end }, index) => {
     const [before, after] = [stays[index - 1], stays[index + 1]];
     return [
       before?.end === start
         ? ({ type: 'next', from: before.item, to: item, at: start } as const)
-        : ({ type: 'start', item, at: start } as const),
+        : ({ type: 'start', item, at: start, ...(plan && !before && { plan }) } as const),
       ...(end === null || after?.start === end ? [] : [{ type: 'end', from: item, at: end } as const]),
     ];
   });

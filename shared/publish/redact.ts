@@ -11,9 +11,11 @@ import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { withOwnMarks } from '../domain/plan/confidential.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
+import { statedPlan } from '../domain/plan/stated-plan.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
+import { dayAsPlanned } from '../domain/run/promised-plan.ts';
 import { type Act, timeline } from '../domain/run/run-log.ts';
 import { deriveRun, deriveRunWithPausedSkips, type RunState } from '../domain/run/run-state.ts';
 import type { Schedule } from '../domain/series/from-series.ts';
@@ -33,7 +35,6 @@ import { redactSeries } from './redact-series.ts';
 import { LATEST_REVISION, predates } from './revisions.ts';
 import { listsWhoCame } from './roll-call.ts';
 import { statedDays } from './stated-days.ts';
-import { statedPlan, withoutAddedItems, withoutStartNow } from './stated-plan.ts';
 import { withoutAccess } from './without-access.ts';
 import { withoutBlankLines } from './without-blank-lines.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
@@ -142,11 +143,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const run = derive(hasMinutes(options.what) ? meeting.run : []);
   const plan: typeof statedPlan = predates('statedFacts', meeting.asVersion)
     ? planDay
-    : (day, zone) =>
-        statedPlan(
-          hasMinutes(options.what) ? withoutAddedItems(withoutStartNow(day, meeting), run, meeting) : day,
-          zone,
-        );
+    : (day, zone) => statedPlan(hasMinutes(options.what) ? dayAsPlanned(day, run, meeting, zone) : day, zone);
   const open = options.confidential ? whole : withoutConfidential(whole, plan);
   // A proposal or a guest outlasts the day of the item that made it confidential.
   const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);

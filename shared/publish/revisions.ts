@@ -28,6 +28,8 @@ const CHANGES = {
   invited: 8,
   /** The total in the table of times is the time that was spent, not the sum of rows that were each rounded alone. */
   exactTotal: 8,
+  /** In the table of times, an item that had less than a minute took "under 1". */
+  underOne: 9,
 } as const;
 
 /** What this release publishes with. No change has a higher number. */

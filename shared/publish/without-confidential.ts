@@ -15,9 +15,9 @@ import {
 } from '../domain/plan/confidential.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
+import { statedPlan } from '../domain/plan/stated-plan.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
 import { DAY_MINUTES, type TimeOfDay } from '../domain/time.ts';
-import { statedPlan } from './stated-plan.ts';
 
 /**
  * A marked file or person is kept only where the public part shows them. Returns the same record where nothing is

@@ -8,16 +8,20 @@ import { withCurrentValues } from '../domain/follow-up/current-values.ts';
 import type { ItemId } from '../domain/ids.ts';
 import type { Comment, Day, MeetingRecord, Publication, RecordItem, SentNumber } from '../domain/meeting.ts';
 import { formatClock, type PlannedSlot } from '../domain/plan/plan-times.ts';
+import { statedPlan } from '../domain/plan/stated-plan.ts';
+import { storedDay } from '../domain/plan/stored-plan.ts';
 import { motionsIn } from '../domain/registers/registers.ts';
+import { countingPlan } from '../domain/run/counting-plan.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
+import { deriveRun, type RunState } from '../domain/run/run-state.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { DecisionNode, RichDoc } from '../text/rich-text.ts';
 import { orderRichDoc } from './order-rich-doc.ts';
 import { type FieldOrder, ordered } from './ordered-fields.ts';
-import { statedPlan } from './stated-plan.ts';
 
 export function writeMeetingJson(meeting: MeetingRecord): string {
   const record = withCurrentValues(meeting);
+  const run = deriveRun(record.run);
   const file = {
     format: 'quorum.meeting',
     version: MEETING_JSON_VERSION,
@@ -25,7 +29,7 @@ export function writeMeetingJson(meeting: MeetingRecord): string {
     overview: record.overview && orderRichDoc(record.overview),
     logistics: record.logistics.map((way) => fieldsOf(way, TABLES.logistics)),
     people: record.people.map((person) => fieldsOf(person, TABLES.people)),
-    days: record.days.map((day) => dayFields(day, record.meta.timeZone)),
+    days: record.days.map((day) => dayFields(day, run, record.meta.timeZone)),
     proposals: record.proposals.map((proposal) => ({
       ...fieldsOf(proposal, TABLES.proposals),
       notes: orderRichDoc(proposal.notes),
@@ -53,8 +57,9 @@ export function writeMeetingJson(meeting: MeetingRecord): string {
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
-function dayFields(day: Day<RecordItem>, zone: TimeZone | null): object {
-  const { slots } = statedPlan(day, zone, true);
+function dayFields(day: Day<RecordItem>, run: RunState, zone: TimeZone | null): object {
+  const stored = countingPlan(day, run, zone);
+  const { slots } = statedPlan(stored ? storedDay(stored, day, zone) : day, zone, true);
   return {
     ...fieldsOf(day, TABLES.days),
     blocks: day.blocks.map((block) => ({
@@ -129,6 +134,7 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   interrupts: 1,
   reset: 1,
   overruled: 1,
+  plan: 1,
 };
 const NUMBER: FieldOrder<SentNumber> = { line: 1, number: 1, at: 1, day: 1 };
 const PUBLICATION: FieldOrder<Publication> = {

@@ -48,6 +48,8 @@ export function pressWords(
       return t('history.timer.replan', { count: event.changes.length });
     case 'shift':
       return t('history.timer.shift', { count: event.minutes });
+    case 'plan':
+      return t('history.timer.plan');
     case 'hand-over':
       return t('history.timer.handOver', { name: names.person(event.person), role: event.role });
     case 'extend':

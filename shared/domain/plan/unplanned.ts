@@ -41,6 +41,13 @@ export function carriedNow(run: readonly RunEvent[]): Pick<AgendaItem, 'addedAft
   return end ? { addedAfter: end.at } : {};
 }
 
+/** Whether the day's start is only the time at which Start now was pressed. */
+export function isStartedNow(day: Day): boolean {
+  return (
+    day.unplannedStart !== undefined && agendaItems([day]).some(({ start }) => start === day.unplannedStart)
+  );
+}
+
 /** Tests whether an item's fixed start is only the time at which the timer was started. */
 export function hasUnplannedStart({ unplannedStart }: Day, { meta, run }: Held): ItemTest {
   if (unplannedStart !== undefined) return ({ start }) => start === unplannedStart;
@@ -61,12 +68,18 @@ export function wasAddedDuring(day: Day, stays: readonly Stay[], { meta, run }: 
   // A reopened export may lack the timer's log.
   const unlogged = run.length === 0 ? instantOf(day.date, 0, meta.timeZone ?? ('UTC' as TimeZone)) : Infinity;
   const begun = first ? pressedAt(first, run) : unlogged;
-  const ends = run.flatMap(({ type, at }) => (type === 'end' ? at : []));
+  const isLeftOver = wasLeftOver(run);
   // In older data, an added item has the minute of its creation in its id.
-  return ({ id, addedAfter }) =>
-    addedAfter === undefined
-      ? timeOfId(id) > ((first?.wait ?? first)?.start ?? unlogged) - MINUTE
-      : addedAfter >= begun || ends.includes(addedAfter);
+  return (item) =>
+    item.addedAfter === undefined
+      ? timeOfId(item.id) > ((first?.wait ?? first)?.start ?? unlogged) - MINUTE
+      : item.addedAfter >= begun || isLeftOver(item);
+}
+
+/** Tests whether an earlier day handed an item on at its end. */
+export function wasLeftOver(run: readonly RunEvent[]): ItemTest {
+  const ends = run.flatMap(({ type, at }) => (type === 'end' ? at : []));
+  return ({ addedAfter }) => addedAfter !== undefined && ends.includes(addedAfter);
 }
 
 /** Unlike a stay's start, the time of its press is not changed by a correction. */

@@ -1,4 +1,4 @@
-// The plan that a running day is measured against: what was announced, moved as a whole where the chair chose so. What was
+// The present agenda as the timer reads it where no stored plan applies: moved as a whole where the chair chose so. What was
 // taken out of the day on the way keeps its time in it, where it stood; else a day would seem to end the later, the more is
 // taken out.
 

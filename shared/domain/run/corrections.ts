@@ -96,7 +96,7 @@ export function typedMoment(
   return isTwice && Math.abs(second - at) < Math.abs(first - at) ? second : first;
 }
 
-/** The presses that a reset clears: those of the day that was timed last. Who chairs and takes notes stays. */
+/** The presses that a reset clears: those of the day that was timed last. The roles and other days' plans stay. */
 export function pressesToReset({ days, run: events }: Timed, zone: TimeZone): readonly EventId[] {
   const run = deriveRun(events);
   const sittings = sittingsByDay(days, run, zone);
@@ -105,6 +105,7 @@ export function pressesToReset({ days, run: events }: Timed, zone: TimeZone): re
   const boundary = acts.findIndex(({ id }) => id === kept?.endedBy);
   const since = acts
     .slice(acts[boundary]?.type === 'end' ? boundary + 1 : Math.max(0, boundary))
+    .filter((act) => act.type !== 'plan' || act.plan.day === sittings.at(-1)?.day.id)
     .filter((act) => act.type !== 'split' || act.since >= (kept?.end ?? 0));
   const ids = new Set(since.map(({ id }) => id));
   return since

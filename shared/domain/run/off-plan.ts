@@ -8,10 +8,10 @@ import type { Day, Meeting } from '../meeting.ts';
 import { findItem } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
-import { announcedPlan } from './announced-plan.ts';
 import { liveLength } from './fixed-starts.ts';
 import { heldOn, latestSitting, sittingDate, sittingsByDay } from './held-times.ts';
 import { isMeetingOver } from './meeting-over.ts';
+import { promisedPlan } from './promised-plan.ts';
 import { standingActs } from './run-log.ts';
 import { deriveRun, type RunState } from './run-state.ts';
 import { daysAsRun } from './running-day.ts';
@@ -93,7 +93,7 @@ export function gapBefore(
   const length = Math.max(0, (liveLength(days, run, zone) ?? 0) + added);
   const itemEnd = since + run.pausedFor + length;
   const day = days.find(({ id }) => id === found?.day.id);
-  const { from = null, to = null } = day && move.type === 'end' ? announcedPlan(day, run, zone) : {};
+  const { from = null, to = null } = day && move.type === 'end' ? promisedPlan(day, run, events, zone) : {};
   const plannedEnd = found && to !== null ? momentOf(heldOn(found.day, run, zone), to, zone) : 0;
   // An evening's agenda that is held in the morning does not last until the evening.
   const latestEnd = since + minutes((to ?? 0) - (from ?? 0));
@@ -101,7 +101,9 @@ export function gapBefore(
   // Whoever ends the day may have gone through its other items without a press.
   const due = Math.max(itemEnd, dayEnd);
   const isPlanned = length > 0 || due > itemEnd;
-  const presses = standingActs(events).flatMap(({ type, at }) => (type === 'backdate' ? [] : at));
+  const presses = standingActs(events).flatMap(({ type, at }) =>
+    type === 'backdate' || type === 'plan' ? [] : at,
+  );
   const expected = isPlanned ? due : itemEnd + USUAL_LENGTH;
   let lastSign: number = since;
   for (const sign of [...presses, ...edits].sort((a, b) => a - b)) {

@@ -1,4 +1,5 @@
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
+import type { StoredPlan } from '../plan/plan-schema.ts';
 import type { Instant } from '../time.ts';
 
 /** Who steers the meeting and who writes; both are handed over while it runs. */
@@ -18,8 +19,8 @@ export type RunEvent = {
   readonly at: Instant;
   /** Name of who pressed, as known at that moment. */
   readonly by: string;
-} & (
-  | { readonly type: 'start'; readonly item: ItemId }
+} /** The `start` or `next` that first times a day has its `plan` (counting-plan.ts). */ & (
+  | { readonly type: 'start'; readonly item: ItemId; readonly plan?: StoredPlan }
   /** `from` is what the presser saw live, as in `next`; the oldest stored presses lack it. */
   | { readonly type: 'pause' | 'resume'; readonly from?: ItemId | null }
   /** `overruled` is set when a document is read, if the meeting went on regardless (overruled-ends.ts). */
@@ -28,7 +29,13 @@ export type RunEvent = {
    * `from` is what the presser saw running: two chairs who press at once advance once. `interrupts`: `to` is a break, and `from`
    * comes next after it.
    */
-  | { readonly type: 'next'; readonly from: ItemId; readonly to: ItemId; readonly interrupts?: true }
+  | {
+      readonly type: 'next';
+      readonly from: ItemId;
+      readonly to: ItemId;
+      readonly interrupts?: true;
+      readonly plan?: StoredPlan;
+    }
   /** Returns to an item that had time already; the one that is left waits for its turn again. */
   | { readonly type: 'back'; readonly from: ItemId; readonly to: ItemId }
   /** A `next` that was forgotten: the stay of `from` that held the moment `since` belongs to `to` from then on. */
@@ -54,6 +61,8 @@ export type RunEvent = {
   | { readonly type: 'replan'; readonly after: EventId | null; readonly changes: readonly LengthChange[] }
   /** The day is run `minutes` later than planned, fixed starts included; 0 keeps the planned times. */
   | { readonly type: 'shift'; readonly day: DayId; readonly minutes: number }
+  /** Replaces the plan of a day that was started with a wrong one. */
+  | { readonly type: 'plan'; readonly plan: StoredPlan }
   | { readonly type: 'hand-over'; readonly role: RunRole; readonly person: PersonId }
   /** Press `event`, which began or ended a turn, was made at the wrong time: it counts from `to`. */
   | { readonly type: 'backdate'; readonly event: EventId; readonly to: Instant }

@@ -7,8 +7,11 @@ import type { AgendaItem, Block, Day } from '../meeting.ts';
 import { parseEstimate } from '../plan/estimate.ts';
 import { agendaItems, titleOf } from '../plan/find-item.ts';
 import { hasPlannedLength, itemEstimate } from '../plan/plan-times.ts';
+import { statedPlan, withPlannedTimes } from '../plan/stated-plan.ts';
+import { storedDay } from '../plan/stored-plan.ts';
 import { type CalendarDate, type Duration, type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
 import { announcedPlan, shiftOf, takenOutOf } from './announced-plan.ts';
+import { countingPlan } from './counting-plan.ts';
 import { type HeldTimes, heldTimes } from './held-times.ts';
 import { isOpen, type RunState, type Stay } from './run-state.ts';
 
@@ -31,6 +34,8 @@ export interface ReportLine {
   readonly isLive: boolean;
   /** `null` while it has had no time, or only the stay that goes on. */
   readonly spent: Duration | null;
+  /** It had less than a minute, which `spent` rounds to 0 or 1. */
+  readonly isBrief: boolean;
   /** `null` while it may still take its time. */
   readonly over: Duration | null;
 }
@@ -45,6 +50,7 @@ export interface ReportSum extends Totals {
 }
 
 export interface ReportDay {
+  /** Its items have their planned starts and durations. */
   readonly day: Day;
   /** The date it was held on. */
   readonly date: CalendarDate;
@@ -81,10 +87,15 @@ export function reportRun(
       .filter(({ item }) => (dayOf.get(item) ?? day) !== day);
   const away = new Set([...heldByDay.keys()].flatMap(awayOn).map(({ begunBy }) => begunBy));
   const atHome = run.stays.filter(({ begunBy }) => !away.has(begunBy));
-  return days.map((day) => {
+  return days.map((present) => {
+    const stored = countingPlan(present, run, zone);
+    const asPlanned = stored && storedDay(stored, present, zone);
+    const day = asPlanned ? withPlannedTimes(present, asPlanned, zone) : present;
     const held = heldByDay.get(day.id) ?? null;
     const date = held?.date ?? day.date;
-    const plan = announcedPlan(day, { ...run, shifts: new Map() }, zone);
+    const plan = asPlanned
+      ? statedPlan(asPlanned, zone)
+      : announcedPlan(day, { ...run, shifts: new Map() }, zone);
     const moved = minutes(shiftOf(day, run) ?? 0);
     const at = (elapsed: number | null | undefined) =>
       elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
@@ -103,6 +114,7 @@ export function reportRun(
         const spent = had.spent === null ? null : (counts ? round : wholeMinutes)(had.spent);
         return {
           ...{ item: item.id, title: titleOf(item), planned, ...had, spent },
+          isBrief: had.spent !== null && had.spent < MINUTE,
           plannedStart: at(plan.slots.get(item.id)?.from),
           over: counts ? (((spent ?? 0) - (planned ?? 0)) as Duration) : null,
         };
@@ -110,23 +122,45 @@ export function reportRun(
       return { block, lines, ...sum(lines.filter(({ over }) => over !== null)) };
     });
     const items = sum(blocks);
-    const gone = minutes(takenOutOf(day, run).reduce((total, each) => total - each.minutes, 0));
+    const { postponed, deleted } = asPlanned
+      ? timeOfAbsent(asPlanned, blocks, run, (id) => (dayOf.get(id) ?? day.id) !== day.id)
+      : { postponed: minutes(takenOutOf(day, run).reduce((all, each) => all - each.minutes, 0)), deleted: 0 };
     // With what was no item's time, all of it together is as long as the day was to be, and was.
-    const window = minutes((plan.to ?? 0) - (plan.from ?? 0));
-    const free = isOver ? Math.max(0, window - items.planned - gone) : 0;
+    const window = plan.from === null || plan.to === null ? 0 : minutes(plan.to - plan.from);
+    const free = isOver ? Math.max(0, window - items.planned - postponed - deleted) : 0;
     const others = [
-      sumOf('postponed', gone, 0),
-      sumOf('removed', 0, removed),
+      sumOf('postponed', postponed, 0),
+      sumOf('removed', deleted, removed),
       sumOf('otherDays', 0, elsewhere),
       sumOf('unused', free, paused),
     ].filter(({ planned, spent }) => planned > 0 || spent > 0);
-    const plannedEnd = hasPlannedLength(day) ? at(plan.to) : null;
+    const plannedEnd = hasPlannedLength(asPlanned ?? day) ? at(plan.to) : null;
     return {
       ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd, moved },
       sums: [...others, { kind: isOver ? 'total' : 'soFar', ...sum([items, ...others]) }],
       late: end === null || plannedEnd === null ? null : ((end - plannedEnd - moved) as Duration),
     };
   });
+}
+
+/** The planned time that no line of the report has, because its items have left the day. */
+function timeOfAbsent(
+  asPlanned: Day,
+  blocks: readonly ReportBlock[],
+  run: RunState,
+  isElsewhere: (item: ItemId) => boolean,
+): { readonly postponed: number; readonly deleted: number } {
+  const lines = blocks.flatMap((block) => block.lines);
+  const planned = asPlanned.blocks.flatMap(({ items }) => items);
+  const lengthOf = (items: readonly AgendaItem[]): number =>
+    items.reduce((all, item) => all + (itemEstimate(item)?.low ?? 0), 0);
+  const listed = lines.reduce((all, line) => all + (line.planned ?? 0), 0);
+  const absent = Math.max(0, lengthOf(plannedAsOne(planned, run)) - listed);
+  const wasPostponed = ({ id }: AgendaItem): boolean =>
+    !lines.some(({ item }) => item === id) &&
+    (isElsewhere(id) || run.takenOut.some(({ item }) => item === id));
+  const postponed = Math.min(absent, lengthOf(planned.filter(wasPostponed)));
+  return { postponed, deleted: absent - postponed };
 }
 
 /**

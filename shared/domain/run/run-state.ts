@@ -31,8 +31,10 @@
 // R19 `skip-to` counts as `next` does, unless it is `overruled` or its item was left since its author saw it begin. The skipped
 //     item gets no stay: its time is the wait before the next one, and counts for the sitting but for no item.
 // R20 The item that a `next` `interrupts` waits for its turn, but only until the break is left.
+// R21 A plan counts only with the `start` or `next` that holds it. A `plan` event counts once anything has been timed.
 
 import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
+import type { StoredPlan } from '../plan/plan-schema.ts';
 import type { Duration, Instant } from '../time.ts';
 import type { LengthChange, RunEvent } from './run-event.ts';
 import { type Act, storedTimeline, timeline } from './run-log.ts';
@@ -69,6 +71,16 @@ export interface Stay {
 /** An item that left its day by re-planning. */
 export type TakenOut = Required<LengthChange>;
 
+/** A plan in the log. counting-plan.ts tells which of a day's plans counts. */
+export interface LoggedPlan {
+  readonly plan: StoredPlan;
+  readonly at: Instant;
+  /** How many stays were over by then. */
+  readonly staysBefore: number;
+  /** Somebody stored it on purpose, not by starting a day. */
+  readonly isChosen: boolean;
+}
+
 export interface RunState {
   readonly phase: 'before' | 'running' | 'paused' | 'ended';
   /** The live item. */
@@ -96,6 +108,7 @@ export interface RunState {
   readonly extended: ReadonlyMap<ItemId, number>;
   readonly takenOut: readonly TakenOut[];
   readonly shifts: ReadonlyMap<DayId, { readonly minutes: number; readonly at: Instant }>;
+  readonly plans: readonly LoggedPlan[];
   readonly chair: PersonId | null;
   readonly noteTaker: PersonId | null;
   /** What a new `replan` says in `after`. */
@@ -147,6 +160,7 @@ function replay(acts: readonly Act[]): RunState {
     extended: new Map(),
     takenOut: [],
     shifts: new Map(),
+    plans: [],
     chair: null,
     noteTaker: null,
     lastReplan: null,
@@ -168,12 +182,14 @@ function press(run: Draft, act: Act): void {
   const { phase } = run;
   switch (act.type) {
     case 'start':
+      notePlan(run, act);
       enter(run, act.item, act);
       return;
     case 'next':
     case 'back':
       leave(run, act);
       if (act.type === 'back') run.waiting.add(act.from);
+      else notePlan(run, act);
       enter(run, act.to, act);
       if (act.type === 'next' && act.interrupts) {
         run.interrupted = act.from;
@@ -219,6 +235,9 @@ function press(run: Draft, act: Act): void {
     case 'shift':
       run.shifts = new Map(run.shifts).set(act.day, { minutes: act.minutes, at: act.at });
       return;
+    case 'plan':
+      if (phase !== 'before') notePlan(run, act);
+      return;
     case 'hand-over':
       run[act.role === 'chair' ? 'chair' : 'noteTaker'] = act.person;
       return;
@@ -226,6 +245,11 @@ function press(run: Draft, act: Act): void {
     case 'backdate':
     // Its press has come at the right time already (run-log.ts).
   }
+}
+
+function notePlan(run: Draft, { type, at, plan }: Act & { readonly plan?: StoredPlan }): void {
+  if (plan)
+    run.plans = [...run.plans, { plan, at, staysBefore: run.stays.length, isChosen: type === 'plan' }];
 }
 
 function sawLive(run: Draft, { from }: { readonly from?: ItemId | null }): boolean {

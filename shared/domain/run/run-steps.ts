@@ -100,11 +100,12 @@ export function reversalOf(
   const isRestart = isReset(step) && orphan.type === 'start' && orphan.id === startEvent;
   if (from !== to && !isRestart) {
     if (from === null || stay?.endedBy !== orphan.id || stay.end === null) return null;
+    const plan = orphan.type === 'next' && orphan.plan && { plan: orphan.plan };
     // An end must follow the undo of the one that it replaces, or that undo would take it along (R6).
     const turn: RunEvent =
       to === null
         ? { ...stamp(Math.max(time, orphan.at + AT_ONCE) + 1), type: 'end', from }
-        : { ...stamp(orphan.at + 1), type: orphan.type === 'back' ? 'back' : 'next', from, to };
+        : { ...stamp(orphan.at + 1), type: orphan.type === 'back' ? 'back' : 'next', from, to, ...plan };
     presses.push(turn, {
       ...stamp(Math.max(time, turn.at) + 1),
       type: 'backdate',

@@ -3,9 +3,9 @@
 import { publicNotes } from '../../domain/follow-up/old-notes.ts';
 import type { CallSource } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, isClosedSession } from '../../domain/plan/confidential.ts';
+import { statedPlan } from '../../domain/plan/stated-plan.ts';
 import type { ActionLine, MeetingRegister } from '../../domain/registers/register-lines.ts';
 import type { ReportDay, ReportLine } from '../../domain/run/run-report.ts';
-import { statedPlan } from '../stated-plan.ts';
 import { codeRemover, withoutCodes } from '../without-access.ts';
 import { withoutInvites } from '../without-invites.ts';
 import { asPublic, type Public } from './public.ts';

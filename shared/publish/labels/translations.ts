@@ -277,6 +277,7 @@ export const TRANSLATIONS = {
   actualMin: ['Actual min', 'Ist (Min.)', 'Réel (min)', 'Real (min)'],
   over: ['Over', 'Differenz', 'Écart', 'Diferencia'],
   notRun: ['not run', 'entfallen', 'non tenu', 'no tratado'],
+  underOne: ['under 1', 'unter 1', 'moins de 1', 'menos de 1'],
   notOver: ['not over', 'läuft', 'en cours', 'en curso'],
   otherTime: ['Pauses and other time', 'Pausen und Sonstiges', 'Pauses et autres', 'Pausas y otros'],
   total: ['Total', 'Gesamt', 'Total', 'Total'],

@@ -7,11 +7,11 @@ import type { Day, NextMeeting, RecordProposal } from '../../domain/meeting.ts';
 import { agendaItems, findItem } from '../../domain/plan/find-item.ts';
 import { hasPlannedLength } from '../../domain/plan/plan-times.ts';
 import { standsFor } from '../../domain/plan/proposal-lineage.ts';
+import { hasLength, withPlannedLengths } from '../../domain/plan/stated-plan.ts';
 import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
 import { reportedSittings } from '../../domain/run/sittings.ts';
 import type { Duration } from '../../domain/time.ts';
 import { predates } from '../revisions.ts';
-import { hasLength, withPlannedLengths } from '../stated-plan.ts';
 import {
   bold,
   type Column,
@@ -202,12 +202,14 @@ export function timesTable(context: Context): readonly Block[] {
       ...blocks
         .flatMap(({ lines }) => lines)
         .filter(({ item, start }) => start !== null || !isAdded(item, day))
-        .map(({ item, start, planned, spent, over }) => ({
+        .map(({ item, start, planned, spent, isBrief, over }) => ({
           cells: cells(
             clockIn(day, start, context),
             joined(' ', [itemLink(item, context), titles.get(item) ?? '']),
             minutes(planned),
-            minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
+            isBrief && !predates('underOne', context)
+              ? t('underOne')
+              : minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
             delta(planned === null && !isOld ? null : over),
           ),
         })),

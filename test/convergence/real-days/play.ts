@@ -21,12 +21,12 @@ import {
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { statedPlan } from '../../../shared/domain/plan/stated-plan.ts';
 import { pressesToReset, turnsOf, typedMoment } from '../../../shared/domain/run/corrections.ts';
 import { gapBefore, type Move } from '../../../shared/domain/run/off-plan.ts';
-import { promisedPlan } from '../../../shared/domain/run/promised-plan.ts';
+import { dayAsPlanned, promisedPlan } from '../../../shared/domain/run/promised-plan.ts';
 import { deriveRun, elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
-import { statedPlan, withoutAddedItems } from '../../../shared/publish/stated-plan.ts';
 import { setOffline } from '../../../shared/text/crdt/write/context.ts';
 import { mulberry } from '../../renderer/session/meeting/room/clock-room.ts';
 import { date, newId, present } from '../../shared/doc/peers.ts';
@@ -355,7 +355,7 @@ export function play(seed: number, story: string[], hasAccidents = false) {
       const [day, run] = [present(record.days[today]), deriveRun(record.run)];
       return [
         promisedPlan(day, run, record.run, zone).to,
-        statedPlan(withoutAddedItems(day, run, record), zone).to,
+        statedPlan(dayAsPlanned(day, run, record, zone), zone).to,
       ];
     };
     const [before, total] = [plannedEnds(), 11 + Math.floor(wish() * 15)];

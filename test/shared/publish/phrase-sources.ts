@@ -35,7 +35,9 @@ export const SOURCES = {
   arrivalOrDeparture: list('offAndOn partly from until only not'),
   headcountSwitch: list('inRoom without others'),
   startTime: list('planned'),
-  timer: list('closed closed12 times started plannedMin actualMin over notRun notOver otherTime total'),
+  timer: list(
+    'closed closed12 times started plannedMin actualMin over notRun notOver underOne otherTime total',
+  ),
   timerEndedBeforeItem: list('notReached'),
   skip: list('notDiscussed'),
   itemKind: list('break close'),

@@ -58,6 +58,7 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
       words &&
       t('run.spokenOffer', { text: words, action: t('run.pace.move') }),
   );
+  const meta = useMeeting((meeting) => meeting.meta);
   const events = useMeeting((meeting) => meeting.run);
   if (props.only && props.only !== (warning?.kind ?? 'late')) return null;
 
@@ -85,7 +86,7 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
       </section>
     );
   }
-  const ends = lateEndWords(run, events, projection);
+  const ends = lateEndWords(run, { meta, run: events }, projection);
   if (!warning && !ends) return null;
   const behind =
     warning && warning.behind !== null && t('run.pace.behind', { duration: minutesWord(warning.behind) });

@@ -19,7 +19,6 @@ import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import form from '../controls/length-dialog.module.css';
 import { MomentForm } from './moment-form.tsx';
-import styles from './times-view.module.css';
 
 export function CorrectTimes(props: {
   readonly day: Day;
@@ -36,7 +35,6 @@ export function CorrectTimes(props: {
       <Button
         size="sm"
         aria-label={t('run.correct.forDate', { date: format.date('short') })}
-        className={styles.correct}
         onPress={() => setOpen(true)}
       >
         {t('run.correct.open')}

@@ -37,6 +37,7 @@ import { Empty } from '../../../ui/display/empty.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { CorrectTimes } from './correct-times.tsx';
+import { ReplacePlan } from './replace-plan.tsx';
 import { reportedDay, timesRows, timesWord } from './times-rows.ts';
 import styles from './times-view.module.css';
 
@@ -77,7 +78,12 @@ export function TimesView() {
         {shown.map((day) => (
           <Fragment key={day.day.id}>
             <DayTimes report={day} times={times} printed={printed} />
-            {shown === report && <CorrectTimes day={day.day} format={reportedDay(times, day)} zone={zone} />}
+            {shown === report && (
+              <div className={styles.actions}>
+                <CorrectTimes day={day.day} format={reportedDay(times, day)} zone={zone} />
+                <ReplacePlan day={day.day.id} format={reportedDay(times, day)} zone={zone} />
+              </div>
+            )}
           </Fragment>
         ))}
       </div>
@@ -194,13 +200,14 @@ function Line(props: {
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
   const isOver = over !== null && over > 0;
   const found = findItem([day], line.item);
+  const actual = line.isBrief ? t('run.times.underOne') : spent !== null && minutesOf(spent);
   const untimed = found && isDayEnd(found) ? '' : t('run.times.notStarted');
   return (
     <tr className={cx(spent === null && styles.open)}>
       <td>{start !== null && format.time(start)}</td>
       <th scope="row">{itemTitle([day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
-      <td>{isLive ? t('run.times.running') : spent === null ? untimed : minutesOf(spent)}</td>
+      <td>{isLive ? t('run.times.running') : spent === null ? untimed : actual}</td>
       <td className={cx(over !== null && (isOver ? styles.over : styles.ok))}>
         {over !== null && deltaWord(over)}
       </td>

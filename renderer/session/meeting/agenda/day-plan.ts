@@ -2,9 +2,9 @@ import type { DayFormat, TimeFormat } from '../../../../shared/domain/calendar/t
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { type DayPlan, planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { statedPlan } from '../../../../shared/domain/plan/stated-plan.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { statedPlan } from '../../../../shared/publish/stated-plan.ts';
 
 const plans = new WeakMap<Day, Map<TimeZone | null, DayPlan>>();
 

@@ -13,7 +13,7 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import { isOwnEdit } from '../../library/rooms/unsent.ts';
 
 /** Corrections of the log can be made from anywhere, at any time. */
-const CORRECTIONS: readonly RunEvent['type'][] = ['undo', 'backdate', 'split', 'shift', 'hand-over'];
+const CORRECTIONS: readonly RunEvent['type'][] = ['undo', 'backdate', 'split', 'shift', 'plan', 'hand-over'];
 
 export interface Noting {
   readonly doc: Y.Doc;

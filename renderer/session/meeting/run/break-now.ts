@@ -29,7 +29,7 @@ export function prepareBreak(doc: Y.Doc, newId: NewId, facts: Facts, now: Instan
   if (!live || !day || !canBreak(facts)) return null;
   // A break stands after the whole round, whose other slots must still come first.
   const isInRound = live.round !== null && live.round === next?.round;
-  const interrupts = isInRound || limit === null || restOfLive(live.item, state, now).low >= MINUTE;
+  const interrupts = isInRound || limit === null || restOfLive(live.item, state, now) >= MINUTE;
   if (!interrupts && next?.item.kind === 'break') return { type: 'next', to: next.item.id };
 
   const last = state.stays.map(({ item }) => lineOf([day], item)?.line).findLast(Boolean);

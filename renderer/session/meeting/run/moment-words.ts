@@ -2,19 +2,18 @@
 
 import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
-import type { Day } from '../../../../shared/domain/meeting.ts';
+import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
+import { statedPlan } from '../../../../shared/domain/plan/stated-plan.ts';
 import { heldOn, heldTimes, minuteOf, sittingDate } from '../../../../shared/domain/run/held-times.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { isOnTime } from '../../../../shared/domain/run/on-time.ts';
 import { lateEnd } from '../../../../shared/domain/run/pace-warning.ts';
 import type { DayProjection, Expected } from '../../../../shared/domain/run/project-day.ts';
-import { isStartedNow } from '../../../../shared/domain/run/promised-plan.ts';
+import { dayAsPlanned } from '../../../../shared/domain/run/promised-plan.ts';
 import type { Clock } from '../../../../shared/domain/run/run-clock.ts';
-import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { statedPlan, withoutAddedItems } from '../../../../shared/publish/stated-plan.ts';
 import { isRoughTime, plannedDay } from '../agenda/day-plan.ts';
 import { runDay } from './run-day.ts';
 import type { RunFacts } from './use-run-facts.ts';
@@ -84,16 +83,16 @@ export function endOfDay(
 /** "Ends 11:15, planned 11:00". `null` while the end holds, and where the minutes would state no planned end. */
 export function lateEndWords(
   facts: RunFacts,
-  events: readonly RunEvent[],
+  meeting: Pick<Meeting, 'meta' | 'run'>,
   projection: DayProjection,
 ): string | null {
   const { days, live, plans, state, zone } = facts;
   const day = days.find(({ id }) => id === live?.day.id);
   const plan = day && plans.get(day.id);
   const late = live && plan && lateEnd({ day: live.day, plan, run: state, zone }, projection);
-  if (!day || !late || isStartedNow(day)) return null;
-  const planned = withoutAddedItems(day, state, { meta: { timeZone: zone }, run: events });
-  if (statedPlan(planned, zone).to === null) return null;
+  if (!day || !late) return null;
+  const planned = dayAsPlanned(day, state, meeting, zone);
+  if (!hasPlannedLength(planned) || statedPlan(planned, zone).to === null) return null;
   const format = runDay(facts, day);
   return t('run.pace.ends', { time: format.bare.time(late.expected), planned: format.time(late.planned) });
 }

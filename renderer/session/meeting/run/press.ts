@@ -9,10 +9,12 @@ import { readRun } from '../../../../shared/doc/read-run.ts';
 import { runOf } from '../../../../shared/doc/schema.ts';
 import { readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import { stretchTo } from '../../../../shared/domain/attendance/attendance-ticks.ts';
+import { computerZone } from '../../../../shared/domain/calendar/zones.ts';
 import type { EventId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { Correctable } from '../../../../shared/domain/run/corrections.ts';
+import { planAtStart } from '../../../../shared/domain/run/counting-plan.ts';
 import { itemAfterSkip } from '../../../../shared/domain/run/next-item.ts';
 import type { Move } from '../../../../shared/domain/run/off-plan.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
@@ -53,7 +55,7 @@ export function hasJustMoved({ startedAt }: Pick<RunState, 'startedAt'>, now: In
 
 /** Puts a press of this person into the log, in the room's time and after every press that is known here. */
 export function appendPress(open: Pressed, services: Presser, press: Press): EventId {
-  const event = stamp(open, services, press);
+  const event = withPlan(open.doc, stamp(open, services, press));
   appendRunEvent(open.doc, event, services.me.user);
   return event.id;
 }
@@ -171,6 +173,15 @@ function undosOf(
   const targets = log.filter(({ id }) => presses.includes(id));
   const at = Math.max(pressTime(log, sync.clock.now()), ...targets.map((target) => target.at + 1)) as Instant;
   return presses.map((event) => ({ type: 'undo', event, ...mark, id: newId() as EventId, at, by: me.name }));
+}
+
+/** The press that first times a day stores its plan. */
+function withPlan(doc: Y.Doc, event: RunEvent): RunEvent {
+  if (event.type !== 'start' && event.type !== 'next') return event;
+  const meeting = readMeeting(doc);
+  const item = event.type === 'start' ? event.item : event.to;
+  const plan = planAtStart(meeting, item, event.at, meeting.meta.timeZone ?? computerZone());
+  return plan ? { ...event, plan } : event;
 }
 
 function stamp({ doc, sync }: Pressed, { newId, me }: Presser, press: Press): RunEvent {

@@ -17,7 +17,7 @@ import type { Duration, Instant, TimeZone } from '../../../../shared/domain/time
 export interface RunFacts {
   readonly state: RunState;
   readonly days: Meeting['days'];
-  /** Each day's plan as it was announced, before re-planning and added items changed it. */
+  /** Each day's plan as it was when the day began, and as Move agenda to now shifted it. Added items are not in it. */
   readonly plans: ReadonlyMap<string, DayPlan>;
   /** In the day that is running, whichever it was planned for. `null` also when it was cancelled or removed. */
   readonly live: RunItem | null;

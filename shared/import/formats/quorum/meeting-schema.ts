@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.ts';
 import { TABLES } from '../../../domain/fields/tables.ts';
 import { asOverview } from '../../../domain/overview.ts';
+import { storedPlanSchema } from '../../../domain/plan/plan-schema.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
 import { MAX_FROZEN } from '../../../domain/versions/frozen.ts';
 import { EMPTY_RICH_DOC } from '../../../text/rich-text.ts';
@@ -101,9 +102,10 @@ const comment = v.object({
 const attendance = v.object({ id, ...fieldSchemas(TABLES.attendance, 'person from to note') });
 
 const minutes = v.pipe(v.number(), v.finite());
+const plan = storedPlanSchema(id);
 const press = { id, at: whole, by: text };
 const runEvent = v.variant('type', [
-  v.object({ ...press, type: v.literal('start'), item: id }),
+  v.object({ ...press, type: v.literal('start'), item: id, plan: v.exactOptional(plan) }),
   v.object({ ...press, type: v.picklist(['pause', 'resume']), from: v.optional(v.nullable(id)) }),
   v.object({
     ...press,
@@ -111,8 +113,16 @@ const runEvent = v.variant('type', [
     from: v.optional(v.nullable(id)),
     overruled: v.optional(v.literal(true)),
   }),
-  v.object({ ...press, type: v.literal('next'), from: id, to: id, interrupts: v.optional(v.literal(true)) }),
+  v.object({
+    ...press,
+    type: v.literal('next'),
+    from: id,
+    to: id,
+    interrupts: v.optional(v.literal(true)),
+    plan: v.exactOptional(plan),
+  }),
   v.object({ ...press, type: v.literal('back'), from: id, to: id }),
+  v.object({ ...press, type: v.literal('plan'), plan }),
   v.object({ ...press, type: v.literal('skip'), item: id }),
   v.object({
     ...press,

@@ -14,12 +14,12 @@ import type { ItemId, MeetingId } from '../../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../../shared/domain/plan/find-item.ts';
 import { isCrowdedOut, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import { nextItem } from '../../../../../shared/domain/run/next-item.ts';
+import { dayAsPlanned } from '../../../../../shared/domain/run/promised-plan.ts';
 import type { RunEvent } from '../../../../../shared/domain/run/run-event.ts';
 import { runOrder } from '../../../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
 import { endUnit } from '../../../../../shared/domain/run/run-unit.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
-import { withoutAddedItems } from '../../../../../shared/publish/stated-plan.ts';
 import { createComputers } from '../../../../convergence/real-days/computers.ts';
 import { present } from '../../../../shared/doc/peers.ts';
 import { A, B, C, next, plain, start } from '../../../../shared/domain/presses.ts';
@@ -61,7 +61,7 @@ test('a left-over item is no part of the next day’s plan, and does not fit bef
     ['c', true],
     ['close', false],
   ]);
-  expect(planDay(withoutAddedItems(full, deriveRun(WEDNESDAY), record), zone).end).toBe(at(10));
+  expect(planDay(dayAsPlanned(full, deriveRun(WEDNESDAY), record, zone), zone).end).toBe(at(10));
 });
 
 test('a chosen day gives way to another item on screen, and to the one on screen becoming live', () => {

@@ -1,13 +1,13 @@
-// The planned times that an export may state. `planDay` gives an item without a duration no time, which suits a timer. Here its
+// The planned times that Quorum may state. `planDay` gives an item without a duration no time, which suits a timer. Here its
 // end is unknown, and so is every time up to the next fixed start.
 
-import type { AgendaItem, Day, MeetingRecord } from '../domain/meeting.ts';
-import { parseEstimate } from '../domain/plan/estimate.ts';
-import { type DayPlan, type PlannedStretch, planDay } from '../domain/plan/plan-times.ts';
-import { hasUnplannedStart, wasAddedDuring, type ZonedLog } from '../domain/plan/unplanned.ts';
-import type { RunState } from '../domain/run/run-state.ts';
-import { REVIEW_ID } from '../domain/series/standing.ts';
-import type { TimeZone } from '../domain/time.ts';
+import type { AgendaItem, Day, Meeting } from '../meeting.ts';
+import { REVIEW_ID } from '../series/standing.ts';
+import { type TimeZone, timeOfDay } from '../time.ts';
+import { parseEstimate } from './estimate.ts';
+import { agendaItems } from './find-item.ts';
+import { type DayPlan, type PlannedStretch, planDay } from './plan-times.ts';
+import { hasUnplannedStart } from './unplanned.ts';
 
 /** Documents print no time for the review that a series adds, because the next item has the same. `timesReview` states it. */
 export function statedPlan(day: Day, zone: TimeZone | null, timesReview = false): DayPlan {
@@ -31,7 +31,7 @@ export function statedPlan(day: Day, zone: TimeZone | null, timesReview = false)
 }
 
 /** The day without the fixed start that Start now gave its item. */
-export function withoutStartNow(day: Day, meeting: MeetingRecord): Day {
+export function withoutStartNow(day: Day, meeting: Pick<Meeting, 'meta' | 'run'>): Day {
   const isUnplanned = hasUnplannedStart(day, meeting);
   const blocks = day.blocks.map((block) => ({
     ...block,
@@ -40,9 +40,8 @@ export function withoutStartNow(day: Day, meeting: MeetingRecord): Day {
   return { ...day, blocks };
 }
 
-/** The day as it was planned: without the items that were added after it had begun. */
-export function withoutAddedItems(day: Day, { stays }: RunState, meeting: ZonedLog): Day {
-  const isAdded = wasAddedDuring(day, stays, meeting);
+/** The day without the items that nobody planned for it. */
+export function withoutAddedItems(day: Day, isAdded: (item: AgendaItem) => boolean): Day {
   const all = day.blocks.flatMap(({ items }) => items);
   const first = all.find((item) => !isAdded(item));
   // An item that is moved to the top takes the day's start with it.
@@ -58,6 +57,22 @@ export function withoutAddedItems(day: Day, { stays }: RunState, meeting: ZonedL
       })),
   }));
   return { ...day, blocks };
+}
+
+/** The day with all its items, where each has the start and the length that it has in `asPlanned`, or none. */
+export function withPlannedTimes(day: Day, asPlanned: Day, zone: TimeZone | null): Day {
+  const { slots } = statedPlan(asPlanned, zone);
+  const durations = new Map(agendaItems([asPlanned]).map(({ id, duration }) => [id, duration]));
+  const planned = (item: AgendaItem): AgendaItem => {
+    const start = slots.get(item.id)?.start ?? null;
+    return {
+      ...item,
+      start: start === null ? null : timeOfDay(start),
+      duration: durations.get(item.id) ?? '',
+      slots: item.slots.map(planned),
+    };
+  };
+  return { ...day, blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(planned) })) };
 }
 
 /** The day with all its items, where those that `plan` lacks have no length or start. */
