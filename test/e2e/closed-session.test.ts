@@ -22,6 +22,7 @@ import { button, go, join } from './support/team.ts';
 import { copyLink, pressTimer, startWeekly, WEEKS } from './support/weekly-team.ts';
 
 const [NEWS, FEES, BOOKS] = ['News from the branches', 'Should we end late fees?', 'Donated books'];
+const FOLDED = 'Confidential item';
 
 let apps: App[] = [];
 let chair: Page;
@@ -99,10 +100,12 @@ test('who may read a confidential item is asked on sharing, and a chosen person 
 
   mara = await (apps[1] as App).open(link);
   await join(mara, 'Mara Okafor');
+  await row(mara, FOLDED).click();
   await row(mara, 'Closed session').waitFor();
   await chair.getByText('Mara Okafor has joined, and was selected').waitFor();
   await button(chair, 'Give access').click();
   await row(mara, BOOKS).waitFor();
+  await row(mara, 'Welcome').click();
 });
 
 test('the row of somebody who joined unlisted makes him a guest for the item, also after he was ticked', async () => {
@@ -146,15 +149,14 @@ test('closing an item takes three presses, ticks the members, names the guest, a
   const missing = (text: string | null) => typed.filter((sign) => !text?.includes(sign));
   await expect.poll(() => minutesOf(chair).textContent().then(missing)).toEqual([]);
   await chair.getByText('What is written here goes only to Mara Okafor and you.').waitFor();
-  await expect.poll(() => row(guest, 'Closed session').count()).toBe(2);
+  await expect.poll(() => row(guest, FOLDED).count()).toBe(2);
   await mara.getByText(FEES).first().waitFor();
 });
 
-test('Next names a closed item to its readers, unless the agenda is hidden', async () => {
+test('Next names a closed item to a reader only while they have it open', async () => {
   await button(chair, new RegExp(`^Next: ${FEES}`)).waitFor();
-  await chair.keyboard.press(shortcut('leftColumn'));
-  await button(chair, /^Next: Closed session/).waitFor();
-  await chair.keyboard.press(shortcut('leftColumn'));
+  await row(chair, NEWS).click();
+  await button(chair, new RegExp(`^Next: ${FOLDED}`)).waitFor();
 });
 
 test('after Next the note-taker types on in the closed item, and the guest gets only its times', async () => {
@@ -248,7 +250,7 @@ test('a reader who is removed gets nothing more, and opening the item again name
 });
 
 test('what a reader writes offline while the item is opened again is shown to the readers, and one press adds it', async () => {
-  for (const page of [mara, chair, guest]) await row(page, page === guest ? 'Closed session' : BOOKS).click();
+  for (const page of [mara, chair, guest]) await row(page, FOLDED).click();
   await heading(mara, BOOKS).waitFor();
   await toggleOffline(mara);
   await choose(BOOKS, 'Open to everyone…');
@@ -298,7 +300,7 @@ test('what a reader types at a standing item before next week’s meeting has st
   const next = chair.getByRole('region', { name: 'Next meeting' }).filter({ hasText: '27 Oct' });
   await next.getByRole('link').first().click();
   await openView(chair, 'Run');
-  await row(chair, 'Discussion').click();
+  await row(chair, FOLDED).click();
   await chair.getByRole('main').getByRole('button', { name: 'Edit', exact: true }).waitFor();
   await chair.keyboard.type('Sorrel asks.\nYarrow');
   await expectMinutes(chair, /Yarrow/);

@@ -162,7 +162,7 @@ test('no confidential word leaves the app unasked, and the public ones do', asyn
   await button(/^Start/).click();
   await away('06:00', 'Your item');
   await visitTimers(meeting, 'Confidential item', 'Opening');
-  await button(/^Next: ZZTITLE/).click();
+  await button(/^Next: Confidential item/).click();
   await page.getByRole('heading', { level: 1, name: /ZZTITLE/ }).waitFor();
   const line = page.getByText('Left out of exports. Everyone invited can read this.');
   expect(await line.count(), 'the padlock line before sharing').toBe(0);
@@ -172,7 +172,7 @@ test('no confidential word leaves the app unasked, and the public ones do', asyn
     'Confidential item: Your item “Confidential item”',
     'Confidential item: Time is up',
   ]);
-  for (const name of [/^Next: Budget/, /^Next: Sales/, /^Next: ZZSLOT/, /^End meeting/]) {
+  for (const name of [/^Next: Budget/, /^Next: Sales/, /^Next: Confidential item/, /^End meeting/]) {
     await page.clock.fastForward('01:00');
     await button(name).click();
   }

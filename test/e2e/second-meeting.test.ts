@@ -64,14 +64,14 @@ test('a week later, the review comes first and leaves the later times and the en
     .click();
   await openView(page, 'Run');
   await button(page, /^Start: Review of action items/).click();
-  await row(/^about 10:10 Wages/).waitFor();
+  await row(/^about 10:10 Confidential item/).waitFor();
   await agenda()
     .getByText(/^Ends about/)
     .waitFor();
 });
 
 test('Discussed before shows the last minutes in place, and no word of a confidential item', async () => {
-  await row(/Wages/).click();
+  await row(/Confidential item/).click();
   await button(page, 'Discussed before').click();
   const talks = page.getByRole('dialog', { name: 'Discussed before' });
   await talks.getByRole('link', { name: /^Confidential item.*4 January/ }).waitFor();
@@ -91,7 +91,7 @@ test('the running item can be skipped from its menu or by key, and Undo returns 
   await row(/Roof.*Skipped, still open/).waitFor();
   await page.locator('[data-toasts]').getByRole('button', { name: 'Undo' }).click();
   await page.getByRole('textbox', { name: 'Minutes of Roof' }).waitFor();
-  await button(page, /^Next: Wages/).waitFor();
+  await button(page, /^Next: Confidential item/).waitFor();
   await page.keyboard.press('ControlOrMeta+Shift+Period');
   await button(page, /^Next: Questions/).waitFor();
 });

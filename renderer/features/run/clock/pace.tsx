@@ -6,7 +6,6 @@ import { type PaceWarning, paceWarning } from '../../../../shared/domain/run/pac
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { lateEndWords } from '../../../session/meeting/run/moment-words.ts';
 import { minutesWord } from '../../../session/meeting/run/pace-words.ts';
@@ -15,6 +14,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Notice } from '../../../ui/notices/notice.tsx';
 import { useAnnouncement } from '../../../ui/overlays/live-region.tsx';
+import { useTitles } from '../people/use-titles.ts';
 import { useRun } from '../run-context.tsx';
 import styles from './pace.module.css';
 
@@ -37,10 +37,11 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
   const [now, projection, plan] = [useProjectionTime(), useProjection(run, day), plans.get(day.id)];
   const warning = plan && paceWarning({ day, plan, run: state, zone, now }, projection);
   const missed = warning?.kind === 'late' && props.only !== 'off-plan' ? warning.missed : null;
+  const titleOf = useTitles();
   const due =
     missed &&
     t('run.pace.due', {
-      title: itemTitle([day], missed.item) ?? '',
+      title: titleOf(missed.item) ?? '',
       time: times.time(missed.at),
       past: missed.isPast,
     });

@@ -29,7 +29,7 @@ interface LeavingChoice extends Leaving {
 }
 
 export function useLeaving(day: Day, asItIs: Replan | null): LeavingChoice {
-  const { days, state, times } = useRun();
+  const { days, state, times, titleOf } = useRun();
   const others = days
     .filter(({ id }) => id !== day.id)
     .map((other) => ({ id: other.id, label: plannedDay(times, other, days).date('short') }));
@@ -47,7 +47,7 @@ export function useLeaving(day: Day, asItIs: Replan | null): LeavingChoice {
     to: chosen.to ?? (others.length > 0 ? 'day' : 'proposals'),
     day: chosen.day ?? later,
     reason: chosen.reason ?? '',
-    choices: topics.map(({ item }) => ({ id: item.id, label: item.title || t('common.untitledItem') })),
+    choices: topics.map(({ item }) => ({ id: item.id, label: titleOf(item) })),
     days: others,
     change: (part) => setChosen((before) => ({ ...before, ...part })),
   };

@@ -1,7 +1,6 @@
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { isMoved, type Replan } from '../../../../shared/domain/run/replan.ts';
-import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { endWord } from '../../../session/meeting/run/pace-words.ts';
 import { cx } from '../../../ui/cx.ts';
@@ -17,7 +16,7 @@ export function ReplanPreview(props: {
   readonly out: { readonly item: ItemId; readonly words: string } | null;
 }) {
   const { replan, out } = props;
-  const { times, days } = useRun();
+  const { times, days, titleOf } = useRun();
   const shown = replan.items.filter((one) => one.kept || isMoved(one) || one.change !== 0);
   const leaving = out && findItem(days, out.item)?.item;
   const late = replan.late === null ? '' : ` · ${endWord(replan.late).text}`;
@@ -37,7 +36,7 @@ export function ReplanPreview(props: {
           {leaving && (
             <tr>
               <th scope="row">
-                <s>{shownTitle(leaving)}</s>
+                <s>{titleOf(leaving)}</s>
               </th>
               <td />
               <td>{out.words}</td>
@@ -48,7 +47,7 @@ export function ReplanPreview(props: {
               key={one.item.id}
               className={cx(one.kept && !isMoved(one) && one.change === 0 && styles.quiet)}
             >
-              <th scope="row">{shownTitle(one.item)}</th>
+              <th scope="row">{titleOf(one.item)}</th>
               <td>{one.planned !== null && isMoved(one) && <s>{times.bare.time(one.planned)}</s>}</td>
               <td className={cx(!one.reached && styles.over)}>
                 {[
