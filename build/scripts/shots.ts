@@ -57,7 +57,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   };
   const view = (name: string) =>
     page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
-  const minutes = () => page.getByRole('textbox', { name: /^Minutes/ }).waitFor();
+  const minutes = () => page.locator('[data-current-minutes]').getByRole('textbox').waitFor();
 
   await heading();
   await shoot('library-empty');
@@ -181,7 +181,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
     await other.getByRole('textbox', { name: 'Your name' }).fill('Tomo Kimura');
     await other.getByRole('button', { name: 'Join' }).click();
     await other.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name: 'Run' }).click();
-    await other.getByRole('textbox', { name: /^Minutes/ }).click();
+    await other.locator('[data-current-minutes]').getByRole('textbox').click();
     await other.keyboard.press('ControlOrMeta+End');
     await other.keyboard.type(' Tomo adds a line.');
     await page.getByText('Tomo adds a line.').first().waitFor();

@@ -2,12 +2,20 @@
 // own chunk, loaded with the first text that is edited.
 
 import { type ReactNode, useEffect } from 'react';
+import { createStore } from 'zustand/vanilla';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { registerEditor } from './open-minutes.ts';
 import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
 
-const LIVE = lazyCode(async () => (await import('./live-editor.tsx')).LiveEditor);
+/** Whether the editor's code has arrived. */
+export const hasEditorCode = createStore(() => false);
+
+const LIVE = lazyCode(async () => {
+  const { LiveEditor } = await import('./live-editor.tsx');
+  hasEditorCode.setState(true);
+  return LiveEditor;
+});
 
 /** Fetch the editor before a text is shown. Only `loadEditor` tells how that went. */
 export const { preload: preloadEditor, fetch: loadEditor } = LIVE;

@@ -48,7 +48,7 @@ async function measure(count: number, checkout = ROOT): Promise<Record<'key' | '
     await page.locator('main h1').waitFor();
     await putMeeting(page, MEETING, await inSchemaOf(checkout, snapshot));
     await page.goto(`${app.url}#/m/${MEETING}/run`);
-    await page.getByText('All notes', { exact: true }).click();
+    if (checkout !== ROOT) await page.getByText('All notes', { exact: true }).click();
     const session = await app.context.newCDPSession(page);
     await session.send('Performance.enable');
     const busy = async (): Promise<number> => {

@@ -69,7 +69,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
         await inApp(async (page, launchMs) => {
           launch.push(launchMs);
           await go(page, LAST);
-          await page.locator('[contenteditable="true"] p').first().click();
+          await page.locator('[data-current-minutes] [contenteditable="true"] p').first().click();
           key.push(
             ...(
               await measurePresses(

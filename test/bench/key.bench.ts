@@ -30,7 +30,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
       await putMeeting(page, MEETING, await inSchemaOf(checkout, big.snapshot));
       await page.goto(`${app.url}#/m/${MEETING}/run/${big.items[20]}`);
       await page.reload();
-      await page.locator('[contenteditable="true"] p').first().click();
+      await page.locator('[data-current-minutes] [contenteditable="true"] p').first().click();
       subjects.push({ page, times: [] });
     }
     // The first round warms up.

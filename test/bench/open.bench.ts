@@ -12,8 +12,8 @@ import { type BigMeeting, buildBigMeeting } from './big-meeting.ts';
 import { measurePresses, type PressTimes, workOf } from './press-times.ts';
 import { putMeeting } from './put-meeting.ts';
 
-const MEETING = 'bench-meeting-000000000';
-const EDITOR = '[contenteditable="true"]';
+export const MEETING = 'bench-meeting-000000000';
+const EDITOR = '[data-current-minutes] [contenteditable="true"]';
 const KEYS = 300;
 const ROUNDS = 7;
 

@@ -5,7 +5,10 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../../build/scripts/project.ts';
 
-export const LAST_RELEASE = { version: '0.9.0', commit: '37cee029be56da681f713f272033b84d817f2478' } as const;
+export const LAST_RELEASE = {
+  version: '0.10.0',
+  commit: '562dc3019b73f8dea914c10495f6ffd47d32b35d',
+} as const;
 /** Names the last release in figures. */
 export const RELEASE = LAST_RELEASE.version;
 

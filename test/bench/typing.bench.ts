@@ -50,7 +50,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
     await putMeeting(page, MEETING, Y.encodeStateAsUpdateV2(doc));
     await page.goto(`${app.url}#/m/${MEETING}/run/${item}`);
     await page.reload();
-    const paragraph = page.locator('[contenteditable="true"] p').first();
+    const paragraph = page.locator('[data-current-minutes] [contenteditable="true"] p').first();
     await paragraph.click();
     const alone = await press(page);
     const stop = await writeMeanwhile(app, page, updatesOf(doc, item));

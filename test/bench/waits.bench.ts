@@ -30,7 +30,7 @@ const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
 const MEETING = 'bench-waits-00000000000';
 /** How long the user looks at a screen before the next click, and before Publish in a meeting that has ended. */
 const [LOOK_MS, GOODBYE_MS] = [2_000, 5_000];
-const MINUTES = 'main [contenteditable="true"]';
+const MINUTES = '[data-current-minutes] [contenteditable="true"]';
 export const FIRST_PAGE = '[data-page="1"] span';
 
 /** Each wait's goal, as a multiple of the release or of the command line. */

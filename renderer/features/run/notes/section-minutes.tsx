@@ -1,12 +1,13 @@
 import { type ReactNode, useRef } from 'react';
 import { flushSync } from 'react-dom';
+import { useStore } from 'zustand';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { FindNeighbour } from '../../../editor/keyboard/crossing.ts';
 import { editors } from '../../../editor/open-minutes.ts';
-import { TextEditor } from '../../../editor/text-editor.tsx';
+import { hasEditorCode, TextEditor } from '../../../editor/text-editor.tsx';
 import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { useRun } from '../run-context.tsx';
@@ -22,6 +23,8 @@ interface MinutesProps extends Pick<TextEditorProps, 'text' | 'people' | 'carets
 export function SectionMinutes({ item, isSelected, isNear, ...text }: MinutesProps): ReactNode {
   const services = useTextServices(item.id);
   const { readOnly, show } = useRun();
+  // If the editor's code cannot be fetched, only the selected item says so.
+  const hasEditor = (useStore(hasEditorCode) && isNear) || isSelected;
   const box = useRef<HTMLElement>(null);
 
   // Folded items, and those that are closed to this user, have no editor and are passed over.
@@ -54,7 +57,7 @@ export function SectionMinutes({ item, isSelected, isNear, ...text }: MinutesPro
         placeholder={t('run.minutesHint')}
         toolbar={isSelected && 'slot'}
         findNeighbour={findNeighbour}
-        readOnly={readOnly || !isNear}
+        readOnly={readOnly || !hasEditor}
       />
     </section>
   );
