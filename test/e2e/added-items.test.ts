@@ -35,4 +35,11 @@ test('an item that is typed in during the meeting, or duplicated after it, was n
   expect(minutes.match(/^## \d.*/gm)).toEqual(['## 1. News', '## 2. News', '## 3. Roof']);
   expect(minutes.match(/planned [^)]*/g)).toEqual(['planned 10:00–10:05', 'planned 10:00–10:05']);
   expect(minutes).not.toContain('Not reached');
+
+  await openView(page, 'Run');
+  await page.getByRole('link', { name: 'Planned vs. actual' }).click();
+  await page.getByText(/^Planned 10:00–10:05/).waitFor();
+  await page.getByRole('row', { name: /News 5 under 1/ }).waitFor();
+  await button(/^Use current agenda as plan/).click();
+  await page.getByText(/^Planned 10:00–10:30/).waitFor();
 });
