@@ -171,7 +171,7 @@ test('after Next the note-taker types on in the closed item, and the guest gets 
     .getByText(/^started /i)
     .waitFor();
   await guest.keyboard.type('Walnut');
-  expect(await guest.getByRole('main').getByRole('textbox').count()).toBe(1);
+  expect(await selectedItem(guest).getByRole('textbox').count()).toBe(1);
   expect(await ownNotes(guest).inputValue()).toBe('Walnut');
   expect([...(await axeViolations(mara)), ...(await axeViolations(guest))]).toEqual([]);
 });

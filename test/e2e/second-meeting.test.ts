@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
-import { appendToMinutes, exportAs, minutesOf, openView } from './support/meeting.ts';
+import { appendToMinutes, exportAs, minutesOf, openView, selectedItem } from './support/meeting.ts';
 import { button, go } from './support/team.ts';
 
 let app: App;
@@ -72,13 +72,13 @@ test('a week later, the review comes first and leaves the later times and the en
 
 test('Discussed before shows the last minutes in place, and no word of a confidential item', async () => {
   await row(/Confidential item/).click();
-  await button(page, 'Discussed before').click();
+  await selectedItem(page).getByRole('button', { name: 'Discussed before' }).click();
   const talks = page.getByRole('dialog', { name: 'Discussed before' });
   await talks.getByRole('link', { name: /^Confidential item.*4 January/ }).waitFor();
   expect(await talks.textContent()).not.toMatch(/Ruth|Wages/);
   await page.keyboard.press('Escape');
   await moveOn(/^Next: Roof/, 2);
-  await button(page, 'Discussed before').click();
+  await selectedItem(page).getByRole('button', { name: 'Discussed before' }).click();
   await talks.getByRole('region', { name: 'Last minutes' }).getByText('It leaks above the hall.').waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
