@@ -82,7 +82,7 @@ test('the host is told of a take-over, and the attendee’s keys before it did n
       expect.stringContaining(': Started Welcome'),
       expect.stringContaining('Undone: Started Welcome'),
     ]);
-  await button(host, 'Close').click();
+  await host.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).click();
 });
 
 test('a writer who pauses in mid-sentence stays in the item, and undoes the move', async () => {
