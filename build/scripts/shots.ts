@@ -172,7 +172,7 @@ async function preview(page: Page, shoot: (name: string) => Promise<void>): Prom
 
 /** Somebody joins with a browser of their own: the invite, the connection, and two in one text. */
 async function together(app: App, page: Page, shoot: (name: string) => Promise<void>): Promise<void> {
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   const guest = await startApp({ served: { url: app.url, close: async () => {} } });
   try {

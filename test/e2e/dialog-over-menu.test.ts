@@ -6,7 +6,7 @@ test('Escape closes a dialog that opened over a menu, and then the menu', async 
   onTestFinished(() => app.close());
   const page = await app.open();
   await page.getByRole('button', { name: 'Start now' }).click();
-  const share = await page.getByRole('button', { name: 'Share' }).elementHandle();
+  const share = await page.getByRole('button', { name: 'Share', exact: true }).elementHandle();
   await page.getByRole('button', { name: 'Options for Discussion' }).click();
   await page.getByRole('menu').waitFor();
   // As a dialog that comes without a press.

@@ -42,7 +42,7 @@ async function share(page: Page): Promise<string> {
   await page.goto(page.url().replace(/plan$/, 'run'));
   await minutesOf(page).waitFor();
   await chip(page, /^Only on this device/).waitFor();
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const invite = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.keyboard.press('Escape');
   await chip(page, /^Nobody else here/).waitFor();

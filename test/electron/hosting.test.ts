@@ -28,7 +28,7 @@ test.runIf(SHELL_RUNS_ON === 'electron')(
     const { app, page } = await startDesktop({ args: ONLY_LOOPBACK, prepare: putOnNetwork });
     await button(page, 'library.startNow').click();
     await appendToMinutes(page, 'a: Book the room');
-    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
     await button(page, 'share.hosting.shareLan').click();
     const link = new URL(await page.getByRole('textbox', { name: 'Invite link' }).inputValue());
     await page.keyboard.press('Escape');
@@ -102,7 +102,7 @@ test.runIf(SHELL_RUNS_ON === 'electron')(
     const start = () => startDesktop({ args: ONLY_LOOPBACK, prepare: putOnNetwork, userData });
     const first = await start();
     await button(first.page, 'library.startNow').click();
-    await first.page.getByRole('button', { name: 'Share' }).click();
+    await first.page.getByRole('button', { name: 'Share', exact: true }).click();
     await button(first.page, 'share.hosting.shareLan').click();
     await first.page.getByRole('textbox', { name: 'Invite link' }).waitFor();
     const { hash } = new URL(first.page.url());

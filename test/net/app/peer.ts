@@ -165,7 +165,7 @@ export async function openPeer({
       await minutes().waitFor();
     },
     share: async () => {
-      await page.getByRole('button', { name: 'Share' }).click();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
       const dialog = page.getByRole('dialog', { name: 'Share this meeting' });
       const link = dialog.getByRole('textbox', { name: 'Invite link' });
       await link.waitFor();
