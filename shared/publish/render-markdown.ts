@@ -76,7 +76,7 @@ export function writeMarkdown(copy: Copy): string {
     isOneDay: copy.days.size === 1,
     reviewOf: ({ id }) => (id === record.review?.item ? renderReview(context) : ''),
     numberOf: (item) => numbers.get(item.id) ?? '',
-    numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
+    numberOfItem: (id) => (id && context.referTo(id) && numbers.get(id)) || '',
   };
   const isDetail = ({ kind }: JoinWay): boolean => kind === 'other';
   const title = record.meta.title.trim() || 'Untitled meeting';

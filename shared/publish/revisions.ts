@@ -30,6 +30,14 @@ const CHANGES = {
   exactTotal: 8,
   /** In the table of times, an item that had less than a minute took "under 1". */
   underOne: 9,
+  /** Somebody who had the chair or the minutes more than once is named once. */
+  rolesOnce: 9,
+  /** The ways to join are left out where they only name a service. */
+  bareService: 9,
+  /** A decision that ends in a colon includes the list below it. */
+  decisionLists: 9,
+  /** An item whose title was typed with a number goes by that number. */
+  typedNumbers: 9,
 } as const;
 
 /** What this release publishes with. No change has a higher number. */

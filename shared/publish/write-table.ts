@@ -3,7 +3,9 @@
 
 import { type Cell, writeCsv } from '../domain/files/csv.ts';
 import type { ItemId } from '../domain/ids.ts';
+import type { MeetingRecord } from '../domain/meeting.ts';
 import { confidentialItems } from '../domain/plan/confidential.ts';
+import { decisionPoints, withPoints } from '../domain/registers/decision-lists.ts';
 import { collectRegisters, type RegisteredDecision } from '../domain/registers/registers.ts';
 import { statedDate } from '../domain/run/held-dates.ts';
 import { MINUTE } from '../domain/time.ts';
@@ -80,8 +82,10 @@ function attendanceRows(context: Context): Rows {
 }
 
 /** Labelled in the language of the copy. */
-const linesOf = ({ record, language }: Context) =>
-  collectRegisters({ ...record, meta: { ...record.meta, language } });
+const labelled = ({ record, language }: Context): MeetingRecord => ({
+  ...record,
+  meta: { ...record.meta, language },
+});
 
 function itemNamer({ referTo, record }: Context): (id: ItemId) => string {
   const hidden = confidentialItems(record.days);
@@ -94,7 +98,7 @@ function itemNamer({ referTo, record }: Context): (id: ItemId) => string {
 function actionRows(context: Context): Rows {
   const { options, namesOf, lineNumber } = context;
   const itemName = itemNamer(context);
-  const rows = linesOf(context).actions.flatMap(({ action, text, item }) => {
+  const rows = collectRegisters(labelled(context)).actions.flatMap(({ action, text, item }) => {
     const { assignees, helpers, due, status } = action.attrs;
     if (options.person && ![...assignees, ...helpers].includes(options.person)) return [];
     return [
@@ -120,7 +124,8 @@ function reviewRows(context: Context): Rows {
 
 function decisionRows(context: Context): Rows {
   const itemName = itemNamer(context);
-  const { decisions } = linesOf(context);
+  const { decisions } = collectRegisters(labelled(context));
+  const points = predates('decisionLists', context) ? null : decisionPoints(labelled(context));
   const hasVotes = decisions.some(({ decision }) => decision.type === 'motion');
   const voteOf = (decision: RegisteredDecision['decision'], text: string): string =>
     decision.type === 'motion' ? motionFacts(statedMotion(decision, text, context)) : '';
@@ -128,7 +133,7 @@ function decisionRows(context: Context): Rows {
     ['No.', 'Decision', 'Item', ...(hasVotes ? ['Vote'] : [])],
     ...decisions.map(({ decision, text, item }) => [
       LINE_KINDS[decision.type].letter + context.lineNumber(decision),
-      text,
+      withPoints(text, points?.get(decision)),
       itemName(item),
       ...(hasVotes ? [voteOf(decision, text)] : []),
     ]),

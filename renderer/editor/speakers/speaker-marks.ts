@@ -4,19 +4,17 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { readName } from '../../../shared/grammar/known-name.ts';
+import { speakersAmong } from '../../../shared/grammar/speaker.ts';
 import { scrollerOf } from '../../ui/scroller-of.ts';
 import { highlightOf } from '../highlight.ts';
 
 const MARK = 'speaker';
-/** A name, then a colon; what follows is said by them. */
-const HEAD = /^[^:\n]{1,60}(?=:(?:\s|$))/;
 
 /** Marks the speakers in `text` until the result is called. A change looks again only at the lines that it touched. */
 export function markSpeakers(text: Element, people: readonly Person[]): Dispose {
   if (typeof Highlight === 'undefined') return () => {};
   const marks = new Map<Element, Range>();
-  const names = new Map<string, boolean>();
+  const speakerLength = speakersAmong(people);
   const far = new WeakSet<Element>();
   const view = new IntersectionObserver(
     (entries) => {
@@ -28,18 +26,11 @@ export function markSpeakers(text: Element, people: readonly Person[]): Dispose 
     { root: scrollerOf(text), rootMargin: '50% 0%' },
   );
 
-  function isName(head: string): boolean {
-    const answer = names.get(head) ?? readName(head, 0, people)?.end === head.length;
-    names.set(head, answer);
-    return answer;
-  }
-
   function mark(line: Element): void {
     const [words, old] = [line.firstChild, marks.get(line)];
-    const head = words instanceof Text && text.contains(line) ? HEAD.exec(words.data)?.[0] : undefined;
-    const hasName = head !== undefined && isName(head);
-    view[hasName ? 'observe' : 'unobserve'](line);
-    const end = hasName && !far.has(line) ? head.length : 0;
+    const length = words instanceof Text && text.contains(line) ? speakerLength(words.data) : 0;
+    view[length > 0 ? 'observe' : 'unobserve'](line);
+    const end = far.has(line) ? 0 : length;
     // A mark that is taken and given again has the browser draw another frame.
     if (end > 0 && old?.startContainer === words && old.startOffset === 0 && old.endOffset === end) return;
     if (old) highlightOf(MARK).delete(old);

@@ -4,7 +4,7 @@ import type { ItemId } from '../ids.ts';
 import type { Attachment, Meeting, MeetingRecord } from '../meeting.ts';
 import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
-import type { MeetingRegister } from '../registers/register-lines.ts';
+import type { DecisionLine, MeetingRegister } from '../registers/register-lines.ts';
 import { plainText, type RichNode } from '../registers/registers.ts';
 import { isWithin, type Stretches, secretStretches } from './quote-transcript.ts';
 import { type Cue, isTranscript } from './transcript.ts';
@@ -95,9 +95,11 @@ export function confidentialQuotes(
 export function withSecretTalkMarked(register: MeetingRegister, cues: CuesByFile | null): MeetingRegister {
   if (!register.secretTalk || !cues?.size) return register;
   const tests = register.secretTalk.map(({ sha256, stretches }) => lineTest(cues.get(sha256), stretches));
-  const mark = <L extends { readonly text: string }>(lines: readonly L[]): L[] =>
+  const mark = <L extends Pick<DecisionLine, 'text' | 'points'>>(lines: readonly L[]): L[] =>
     lines.map((line) =>
-      tests.some((test) => test(line.text, false)) ? { ...line, confidential: true as const } : line,
+      [line, ...(line.points ?? [])].some(({ text }) => tests.some((test) => test(text, false)))
+        ? { ...line, confidential: true as const }
+        : line,
     );
   const { actions, decisions, remarks } = register;
   return {

@@ -76,6 +76,18 @@ export function serviceOf(link: string): string {
   return named?.[0] ?? (path ? host : host.replace(/^[^.]+\.(?=.*\.)/, ''));
 }
 
+/** Whether the text is no more than the name of a service: "Zoom", "Teams call", "Microsoft Teams-Besprechung". */
+export function isServiceName(text: string): boolean {
+  const name = text
+    .toLowerCase()
+    .replace(/^(?:r[eé]uni[oó]n (?:de )?|ms )|[ -](?:meeting|call|besprechung)\b|[ …]+$/gu, '');
+  return [...NAMES, ...OTHERS].some(([known]) =>
+    [known, known.replace(/^(?:Microsoft|Google) | Meeting$/, '')].some(
+      (each) => each.toLowerCase() === name,
+    ),
+  );
+}
+
 /** Whether this link can let somebody into a call. */
 export function isCallLink(link: string): boolean {
   return (

@@ -22,6 +22,7 @@ import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Approval } from '../versions/version-facts.ts';
 import type { VotingRules } from '../voting/rules.ts';
+import { decisionPoints, type ListPoint } from './decision-lists.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, keyedNotes, lineText } from './registers.ts';
 import type { TopicLine } from './topic-line.ts';
@@ -80,6 +81,8 @@ export interface DecisionLine extends ItemOfLine, LineNumber {
   readonly id: DecisionId;
   readonly replaces: DecisionId | null;
   readonly text: string;
+  /** The list directly below it, where it ends in a colon. */
+  readonly points?: readonly ListPoint[];
   /** Where it is a carried motion. */
   readonly motion?: Omit<MotionNode['attrs'], 'id'>;
   /** Who was in the room, with the meeting's time zone; `null` if attendance was not taken. */
@@ -152,6 +155,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     ]),
   );
   const roomOf = decisions.length === 0 ? null : roomsIn(record);
+  const listed = decisions.length === 0 ? null : decisionPoints(record);
   return {
     title: meta.title,
     series: meta.series,
@@ -177,7 +181,9 @@ export function registerLines(record: MeetingRecord): RegisterLines {
       const place = placeOf(item, decision.attrs.id);
       const own = decision.type === 'motion' ? { replaces: null, motion: decision.attrs } : decision.attrs;
       const room = roomOf?.(item, decision) ?? null;
-      return place ? [{ id: decision.attrs.id, ...own, ...place, ...number, text, room }] : [];
+      const points = listed?.get(decision);
+      const words = { text, ...(points?.length && { points }) };
+      return place ? [{ id: decision.attrs.id, ...own, ...place, ...number, ...words, room }] : [];
     }),
     ...(motions.length > 0 && {
       motions: motions.map(({ motion, amends, isApart, worded, isDecision, item, text, ...number }) => ({

@@ -2,6 +2,7 @@
 
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
+import { decisionPoints } from '../../domain/registers/decision-lists.ts';
 import { collectRegisters, plainText } from '../../domain/registers/registers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import type { DefaultTitles } from '../default-titles.ts';
@@ -143,7 +144,9 @@ export function reportDoubts(
   doubtNumbering(lines, topics, warn);
   doubtAttendees(record, lines, warn);
   const { actions, decisions } = collectRegisters(record);
-  for (const { text } of [...decisions, ...actions.filter(({ action }) => action.content.length === 1)])
+  const listed = decisionPoints(record);
+  const alone = decisions.filter(({ decision }) => !listed.has(decision));
+  for (const { text } of [...alone, ...actions.filter(({ action }) => action.content.length === 1)])
     if (/:$| (?:the|an?|of|and|or|that)$/.test(text)) warn('import.finding.cutShort', text);
   reportLines(lines, record, topics, actions.length > 0, warn);
 

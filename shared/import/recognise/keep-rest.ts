@@ -59,7 +59,9 @@ export function withoutSubtitle(
   const text = textOf(first.part.nodes);
   // A German range begins "10.–11. März".
   const dates = text.replace(/^\d\d?\.\s?–\s?| · (?:online|en ligne|en línea)$/g, '');
-  const isOnline = ways.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
+  // Minutes do not list a way to join that only names a service.
+  const isOnline =
+    !text.endsWith(dates) || ways.some(({ kind }) => kind === 'link' || kind === 'phone' || kind === 'room');
   if (!isOnline || dates.includes(':') || !isDateLine(dates)) return parts;
   report.read(first.part.line, text, 'date');
   return rest;

@@ -3,6 +3,7 @@
 import {
   Bookmark,
   ExternalHyperlink,
+  FootnoteReferenceRun,
   ImageRun,
   InternalHyperlink,
   type IParagraphOptions,
@@ -39,6 +40,8 @@ export interface Place {
   readonly alignEnd?: boolean;
   /** Filled while writing: the start of each numbered list. */
   readonly starts: number[];
+  /** Filled while writing: the address in each footnote. */
+  readonly footnotes: string[];
   readonly warnings: ExportWarning[];
 }
 
@@ -132,7 +135,8 @@ function paragraph(
   });
 }
 
-function runs(span: Span, { size }: Place): readonly ParagraphChild[] {
+function runs(span: Span, { size, footnotes }: Place): readonly ParagraphChild[] {
+  if (span.note) return [new FootnoteReferenceRun(footnotes.push(span.note))];
   const children = (span.tick ? TICKS[span.tick] : cleanText(span.text)).split('\n').map(
     (text, line) =>
       new TextRun({
@@ -147,7 +151,7 @@ function runs(span: Span, { size }: Place): readonly ParagraphChild[] {
         ...(span.subscript && !span.superscript && { subScript: true }),
         ...(span.code && { font: 'Courier New' }),
         ...(span.dim && { color: DIM }),
-        ...((span.superscript || span.note) && { superScript: true }),
+        ...(span.superscript && { superScript: true }),
         ...(span.href && { style: 'Hyperlink' }),
         ...(isRtl(text) && { rightToLeft: true }),
       }),

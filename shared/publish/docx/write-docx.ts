@@ -25,11 +25,20 @@ const twips = (points: number): number => Math.round(points * TWIPS);
 export async function writeDocx(doc: Printable): Promise<Exported> {
   const t = translator(doc.language);
   const starts: number[] = [];
+  const footnotes: string[] = [];
   const warnings: ExportWarning[] = [];
   const [width, height] = PAPER_SIZES[doc.paper];
   const margin = twips(MARGIN);
   const sections = paginate(doc).map((run, index) => {
-    const place: Place = { width: run.width, height: run.height, style: 'body', depth: 0, starts, warnings };
+    const place: Place = {
+      width: run.width,
+      height: run.height,
+      style: 'body',
+      depth: 0,
+      starts,
+      footnotes,
+      warnings,
+    };
     // As `text`, not among `children`: there the library would take the word CURRENT for a page number.
     const text = (words: string): TextRun => new TextRun({ text: cleanText(words) });
     const line = (left: string, ...right: readonly TextRun[]): Paragraph =>
@@ -81,6 +90,19 @@ export async function writeDocx(doc: Printable): Promise<Exported> {
         ...starts.map((start, index) => ({ reference: `numbers-${index}`, levels: listLevels(start) })),
       ],
     },
+    footnotes: Object.fromEntries(
+      footnotes.map((address, at) => [
+        at + 1,
+        {
+          children: [
+            new Paragraph({
+              style: styleId('links'),
+              children: [new TextRun({ text: ` ${cleanText(address)}` })],
+            }),
+          ],
+        },
+      ]),
+    ),
     sections,
   });
   return { bytes: new Uint8Array(await Packer.toArrayBuffer(file)), warnings };

@@ -16,7 +16,7 @@ interface Line {
 }
 
 /** The fields of a row that hold typed words. */
-const WORDS = ['text', 'itemTitle', 'deferredTo', 'links', 'progress'];
+const WORDS = ['text', 'itemTitle', 'deferredTo', 'links', 'progress', 'points'];
 
 /** Actions, decisions or remarks without those of confidential items. `meetings` tell which progress notes are public, and have passcodes to remove. */
 export function redactLines<T extends Line>(

@@ -16,8 +16,10 @@ import { namesakeHint } from '../../domain/people/namesakes.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { numberBefore } from '../../domain/registers/registers.ts';
+import { typedNumbers } from '../../domain/registers/typed-numbers.ts';
 import { datesOfItems } from '../../domain/run/held-dates.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
+import { type SpeakerLength, speakersAmong } from '../../grammar/speaker.ts';
 import type { DecisionNode } from '../../text/rich-text.ts';
 import { attendancePhrases } from '../labels/labels.ts';
 import { hasMinutes } from '../publish-options.ts';
@@ -26,11 +28,15 @@ import { predates } from '../revisions.ts';
 import { isFullRoll, rollCall, withUntimedDays } from '../roll-call.ts';
 
 export interface ItemReference {
+  /** The number that its title was typed with, or else its place in the agenda. */
   readonly number: string;
   /** The number as it is printed before the title. */
   readonly label: string;
+  /** Without a typed number. */
   readonly title: string;
   readonly anchor: string;
+  /** Another item goes by the same number. */
+  readonly isAmbiguous?: boolean;
 }
 
 export interface Context extends Copy {
@@ -44,6 +50,7 @@ export interface Context extends Copy {
   readonly hasRoll: boolean;
   /** The attachments, without the pictures that the texts show. One that has a description is still listed. */
   readonly listedFiles: readonly Attachment[];
+  readonly speakerLength: SpeakerLength;
   /** '' where no zone is known. */
   clock(at: Instant | null): string;
   /** The name, with what tells it from a namesake's in this meeting. */
@@ -94,6 +101,8 @@ export function createContext(copy: Copy): Context {
     record.people.map((person) => [person.id, distinct(person)]),
   );
   const items = new Map<ItemId | null, RecordItem>(agendaItems(record.days).map((item) => [item.id, item]));
+  const typed = typedNumbers(predates('typedNumbers', copy) ? [] : [...items.values()], copy.itemNumbers);
+  const printed = [...copy.itemNumbers].map(([id, number]) => typed.get(id)?.number ?? number);
   const attendance = readAttendance(record, run.stays, 'all');
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
   const dayZone = zone ?? ('UTC' as TimeZone);
@@ -128,6 +137,7 @@ export function createContext(copy: Copy): Context {
     months: 'short',
     sittings,
     hasRoll,
+    speakerLength: speakersAmong(record.people),
     clock,
     distinct,
     isAwaited,
@@ -147,8 +157,10 @@ export function createContext(copy: Copy): Context {
       const item = items.get(id);
       const number = item && copy.itemNumbers.get(item.id);
       if (!number) return null;
-      const label = numberBefore(item.title, number);
-      return { number, label, title: item.title.trim() || t('untitledItem'), anchor: `item-${number}` };
+      const title = item.title.trim() || t('untitledItem');
+      const named = typed.get(item.id) ?? { number, label: numberBefore(item.title, number), title };
+      const isAmbiguous = printed.indexOf(named.number) !== printed.lastIndexOf(named.number);
+      return { ...named, anchor: `item-${number}`, isAmbiguous };
     },
     attendanceOf: (person) => {
       if (isAwaited(person))

@@ -1,6 +1,7 @@
 // The body of the minutes and of the agenda. A one-day meeting has one section that names no day.
 
 import type { Block as AgendaBlock, Day, RecordItem } from '../../domain/meeting.ts';
+import { confidentialItems } from '../../domain/plan/confidential.ts';
 import { formatDuration, formatEstimate, parseEstimate } from '../../domain/plan/estimate.ts';
 import { agendaItems, agendaLines } from '../../domain/plan/find-item.ts';
 import { placeholdersAfter } from '../placeholders.ts';
@@ -18,7 +19,7 @@ import {
   spans,
   words,
 } from './blocks.ts';
-import type { Context } from './context.ts';
+import type { Context, ItemReference } from './context.ts';
 import type { Block, HeadingBlock, Row, Span } from './model.ts';
 import { isBreakNotTaken, isDayOver, missedItems, missedWords } from './reached.ts';
 import { reviewBlocks } from './review.ts';
@@ -38,6 +39,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
       level: isSlot ? 4 : 3,
       anchor: `item-${number}`,
       spans: spans(`${number} `, t('confidentialItem')),
+      runningItem: `${number} ${t('confidentialItem')}`,
     }));
 
   const layOut = (item: RecordItem, level: number): readonly Block[] => {
@@ -88,6 +90,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
         anchor: reference.anchor,
         spans: spans(`${reference.label} `, titleOf(item, context)),
         aside,
+        runningItem: runningItem(item, reference, context),
       },
       ...textsOf(item, level, context, lines),
     ];
@@ -160,7 +163,15 @@ export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Bl
       return blocks.length === 0
         ? []
         : [
-            { type: 'heading', level: 3, spans: title, ...(reference && { anchor: reference.anchor }) },
+            {
+              type: 'heading',
+              level: 3,
+              spans: title,
+              ...(reference && {
+                anchor: reference.anchor,
+                runningItem: runningItem(item, reference, context),
+              }),
+            },
             ...blocks,
           ];
     }),
@@ -175,7 +186,7 @@ export function agendaList(day: Day<RecordItem>, context: Context): readonly (re
     const isListed = item.cancelled === null && !isBreakNotTaken(item, day, context);
     const line = joined(' ', [
       plannedTime(item, day, context),
-      titleOf(item, context),
+      wholeTitleOf(item, context),
       dim(inBrackets(context.namesOf(item.presenters))),
     ]);
     return [...(isListed ? [line] : []), ...withheld(item.id)];
@@ -234,7 +245,18 @@ function plannedTime({ id }: RecordItem, day: Day, { days, hours }: Context): st
   return formatSpan(slot?.start, slot?.end, hours);
 }
 
-export function titleOf({ title, kind, cancelled }: RecordItem, { t }: Context): Span {
+/** The head of a page is read at a glance, also by others than its reader, so it never has a confidential title. */
+function runningItem({ id }: RecordItem, { label, title }: ItemReference, { record, t }: Context): string {
+  const isSecret = record.meta.kind === 'closed' || confidentialItems(record.days).has(id);
+  return `${label} ${isSecret ? t('confidentialItem') : title}`;
+}
+
+/** The title as it stands beside the item's number. */
+export function titleOf(item: RecordItem, context: Context): Span {
+  return wholeTitleOf({ ...item, title: context.referTo(item.id)?.title ?? item.title }, context);
+}
+
+function wholeTitleOf({ title, kind, cancelled }: RecordItem, { t }: Context): Span {
   const text = title.trim() || t(kind === 'break' || kind === 'close' ? kind : 'untitledItem');
   return cancelled === null ? { text } : { text, strike: true };
 }

@@ -3,6 +3,7 @@
 import { type DaysOfPerson, dayName } from '../../domain/attendance/attendance-days.ts';
 import type { JoinWay, Person } from '../../domain/meeting.ts';
 import { foldName } from '../../domain/people/person-search.ts';
+import { isServiceName } from '../../domain/plan/call-links.ts';
 import { undatedName } from '../../domain/series/undated-name.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
@@ -115,7 +116,14 @@ function presumed({ kind }: Person): DaysOfPerson {
   return { came: kind === 'attendee' || kind === 'guest', missed: true, words: '' };
 }
 
-export function joinFacts({ record: { logistics } }: Context): readonly Fact[] {
+/** Without dial-in details, the link of an unknown service has given way to its host. */
+function namesServiceOnly({ kind, value, details }: JoinWay, { options }: Context): boolean {
+  const isHost = kind === 'link' && !options.dialIn && /^[\w-]+(?:\.[\w-]+)+(?::\d+)?$/.test(value);
+  return details === '' && (isHost || isServiceName(value));
+}
+
+export function joinFacts(context: Context): readonly Fact[] {
+  const { logistics } = context.record;
   const isDetail = ({ kind }: JoinWay): boolean => kind === 'other';
   const line = (entry: JoinWay): readonly Span[] => {
     const { kind, label, value, details } = entry;
@@ -127,8 +135,12 @@ export function joinFacts({ record: { logistics } }: Context): readonly Fact[] {
     return isDetail(entry) ? joined('\n', [way, details]) : joined(' ', [way, dim(inBrackets(details))]);
   };
   const lines = (wanted: (entry: JoinWay) => boolean) => joined('\n', logistics.filter(wanted).map(line));
+  const isWay = (entry: JoinWay): boolean => entry.kind !== 'slides' && !isDetail(entry);
+  const isBare =
+    !predates('bareService', context) &&
+    logistics.filter(isWay).every((way) => namesServiceOnly(way, context));
   return [
-    ['toJoin', lines((entry) => entry.kind !== 'slides' && !isDetail(entry))],
+    ['toJoin', isBare ? [] : lines(isWay)],
     ['slides', lines(({ kind }) => kind === 'slides')],
     ['details', lines(isDetail)],
   ];

@@ -39,13 +39,13 @@ export interface Span extends Readonly<Partial<Record<StyleMark, boolean>>> {
   readonly withPage?: true;
   /** The same as `to`, for a link of little use that only the web page has: Typst lays out whatever holds a link twice. */
   readonly webTo?: string;
-  /** The raised number of a link's note, on paper only. */
-  readonly note?: boolean;
+  /** The address in a link's note, which only paper has. `text` is the note's raised number within its item. */
+  readonly note?: string;
   /** Drawn as a checkbox, with `text` as its alternative text. */
   readonly tick?: ActionStatus;
 }
 
-/** `links` lists link targets, on paper only. `section` and `label` stay with what follows. */
+/** `links` lists an item's link notes for a printed web page; PDF and Word have footnotes instead. `section` and `label` stay with what follows. */
 export type ParagraphStyle = 'body' | 'subtitle' | 'small' | 'label' | 'section' | 'break' | 'links';
 
 export interface ParagraphBlock {
@@ -67,6 +67,8 @@ export interface HeadingBlock {
   readonly anchor?: string;
   /** Starts a new page; the text is the running head from there on. */
   readonly runningHead?: string;
+  /** How the PDF's running head names the item that begins here. */
+  readonly runningItem?: string;
 }
 
 export interface ListBlock {

@@ -84,6 +84,8 @@ function withTypedMarkers({ start, items }: ListBlock): readonly Block[] {
 
 function fitBlocks(blocks: readonly Block[], width: number, depth: number): readonly Block[] {
   return blocks.flatMap((block): readonly Block[] => {
+    // Pages have footnotes instead.
+    if (block.type === 'paragraph' && block.style === 'links') return [];
     const children = childrenOf(block);
     const isLine = block.type === 'box' && block.anchor !== undefined;
     if (depth >= MAX_DEPTH && block.type === 'list') return fitBlocks(withTypedMarkers(block), width, depth);

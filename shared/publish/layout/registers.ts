@@ -5,6 +5,7 @@ import { isExtract } from '../publish-options.ts';
 import { type Column, cells, dim, joined, paragraph, register, section, spans } from './blocks.ts';
 import type { Context } from './context.ts';
 import { titleOf } from './days.ts';
+import { withList } from './decision-list.ts';
 import { REGISTERS, type RegisterId } from './line.ts';
 import type { Block } from './model.ts';
 import { missingWords } from './review.ts';
@@ -48,21 +49,19 @@ export function registerTable({ id, title, lines }: Register, context: Context):
     const number = { text: line.number, ...(!alone && { to: line.anchor }) };
     const place = item
       ? {
-          ...dim(rest < TITLE_FROM ? item.number : `${item.label} ${item.title}`),
+          ...dim(rest < TITLE_FROM && !item.isAmbiguous ? item.number : `${item.label} ${item.title}`),
           ...(!alone && { webTo: item.anchor }),
         }
       : '';
     // Link notes are numbered within their item.
-    const [text = [], ...others] = cells(
-      ...line.cells.map((cell) => spans(cell).filter(({ note }) => !note)),
-    );
+    const [text = [], ...others] = line.cells.map((cell) => spans(cell).filter(({ note }) => !note));
     const itemTitle = paragraph(alone && item && rest < TITLE_FROM ? item.title : '', 'small');
     return {
       anchor: line.rowAnchor,
       cells: [
         paragraph(joined('\u00a0', [lead.tick ? lead : '', number])),
-        [...text, ...itemTitle],
-        ...others,
+        [...withList(text, line.list), ...itemTitle],
+        ...cells(...others),
         paragraph(place),
       ],
     };

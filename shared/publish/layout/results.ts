@@ -5,6 +5,7 @@ import type { Copy } from '../redact.ts';
 import { spans, textOfSpans } from './blocks.ts';
 import { createContext } from './context.ts';
 import { minutesOfDay } from './days.ts';
+import { typedLines, withList } from './decision-list.ts';
 import { peopleFacts, subtitleOf } from './head.ts';
 import type { RegisterId } from './line.ts';
 import type { PlacedLines } from './rich-text.ts';
@@ -14,6 +15,7 @@ export interface ResultLine {
   readonly item: ItemId;
   /** "D3". */
   readonly number: string;
+  /** Each point of a decision's list has a line of its own. */
   readonly text: string;
 }
 
@@ -31,9 +33,9 @@ export function resultsOf(copy: Copy): Results {
   const placed: PlacedLines = new Map();
   for (const day of copy.record.days) minutesOfDay(day, context, placed);
   const linesOf = (wanted: RegisterId): readonly ResultLine[] =>
-    [...placed.values()].flatMap(({ register, source, number, summary, content }) =>
+    [...placed.values()].flatMap(({ register, source, number, summary, content, list }) =>
       register === wanted && source
-        ? { ...source, number, text: textOfSpans((summary ?? content).filter(({ note }) => !note)) }
+        ? { ...source, number, text: textOfSpans(typedLines(withList(summary ?? content, list))) }
         : [],
     );
   return {

@@ -1,6 +1,7 @@
 // The texts of one item or proposal as blocks.
 
 import type { RecordItem } from '../../domain/meeting.ts';
+import { decisionLists, type List } from '../../domain/registers/decision-lists.ts';
 import { motionsIn } from '../../domain/registers/registers.ts';
 import { sayIn } from '../../domain/voting/motion-words.ts';
 import type { WrittenVote } from '../../grammar/written-votes.ts';
@@ -8,8 +9,10 @@ import { isLine } from '../../text/line-nodes.ts';
 import type { ImageNode, LineNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { isEmptyText } from '../cut-record.ts';
+import { predates } from '../revisions.ts';
 import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context, ItemReference } from './context.ts';
+import { repeated } from './decision-list.ts';
 import type { Line } from './line.ts';
 import { describeLine } from './lines.ts';
 import type { Block, Span } from './model.ts';
@@ -23,6 +26,8 @@ export interface PlacedLine extends Line {
   readonly source?: { readonly id: string; readonly item: RecordItem['id'] };
   /** It is an action item of an earlier meeting. */
   readonly isReviewed?: true;
+  /** The list that continues a decision. */
+  readonly list?: readonly Block[];
 }
 
 /** The numbered lines laid out so far, by number. */
@@ -49,6 +54,8 @@ export function createTextLayout(
   let motions: ReturnType<typeof motionsIn> = [];
   let written: ReturnType<typeof writtenResults> = new Map();
   let votes: readonly WrittenVote[] = [];
+  const laidOutLists = new Map<RichBlock, readonly Block[]>();
+  const numbers = new Map<LineNode, string>();
 
   const line = (node: LineNode): Block => {
     votes = (node.type === 'motion' && written.get(node)) || [];
@@ -65,6 +72,7 @@ export function createTextLayout(
     if (isFirst) {
       const source = { id: node.attrs.id, item: item.id };
       lines.set(number, { ...described, anchor, rowAnchor, source, item: placeOf(item, anchor, context) });
+      numbers.set(node, number);
     }
     const isListed =
       isFirst && register !== null && context.options.summary && context.options.what === 'minutes';
@@ -76,15 +84,25 @@ export function createTextLayout(
   const nested = (parent: { readonly content: readonly RichBlock[] }): readonly Block[] =>
     parent.content.flatMap((node) => block(node, true));
   // Enter after the last point leaves an empty one.
-  const list = (start: number | null, all: readonly (readonly Block[])[]): readonly Block[] => {
+  const list = (node: List, start: number | null): readonly Block[] => {
+    const all = node.content.map(nested);
     const items = all.slice(0, all.findLastIndex(({ length }) => length > 0) + 1);
-    return items.length > 0 ? [{ type: 'list', start, items }] : [];
+    const blocks: readonly Block[] = items.length > 0 ? [{ type: 'list', start, items }] : [];
+    laidOutLists.set(node, blocks);
+    return blocks;
+  };
+  const attachLists = (text: RichDoc): void => {
+    for (const [node, lists] of decisionLists(text)) {
+      const placed = lines.get(numbers.get(node) ?? '');
+      const blocks = lists.flatMap((each) => laidOutLists.get(each) ?? []);
+      if (placed) lines.set(placed.number, { ...placed, list: repeated(blocks) });
+    }
   };
   const block = (node: RichBlock, isNested: boolean): readonly Block[] => {
     if (isLine(node)) return [line(node)];
     switch (node.type) {
       case 'paragraph':
-        return paragraph(inline(node.content));
+        return paragraph(withBoldSpeaker(inline(node.content), context));
       case 'heading': {
         const spans = inline(node.content);
         // Headings in cells and lists are no part of the document's outline.
@@ -94,9 +112,9 @@ export function createTextLayout(
         return [{ type: 'heading', level: lastLevel, spans, isSubheading: true }];
       }
       case 'bulletList':
-        return list(null, node.content.map(nested));
+        return list(node, null);
       case 'orderedList':
-        return list(node.attrs.start, node.content.map(nested));
+        return list(node, node.attrs.start);
       case 'blockquote':
         return [{ type: 'box', style: 'quote', blocks: nested(node) }];
       case 'codeBlock': {
@@ -119,7 +137,9 @@ export function createTextLayout(
       isMinutes = text === item?.minutes;
       motions = motionsIn(text);
       written = writtenResults(text, motions, sayIn(context.language));
-      return isEmptyText(text) ? [] : text.content.flatMap((node) => block(node, item === null));
+      const blocks = isEmptyText(text) ? [] : text.content.flatMap((node) => block(node, item === null));
+      if (!predates('decisionLists', context)) attachLists(text);
+      return blocks;
     },
     linkNotes: () => paragraph(links.map((href, index) => `${index + 1}\u00a0${href}`).join('\n'), 'links'),
   };
@@ -144,13 +164,20 @@ function toSpan(node: RichInline): Span {
   return span;
 }
 
+/** As in the editor, a name that has a format of its own is left as it is. */
+function withBoldSpeaker(spans: readonly Span[], { speakerLength }: Context): readonly Span[] {
+  const [{ text, ...formats } = { text: '' }, ...rest] = spans;
+  const length = Object.keys(formats).length === 0 ? speakerLength(text) : 0;
+  return length === 0 ? spans : [bold(text.slice(0, length)), { text: text.slice(length) }, ...rest];
+}
+
 /** Adds a raised number after each link that does not show its target, and the target to `links`. */
 function withLinkNotes(spans: readonly Span[], links: string[]): readonly Span[] {
   const bare = (address: string): string => address.trim().replace(/^(?:mailto:|tel:|https?:\/\/)|\/$/gu, '');
   return spans.flatMap((span, index) => {
     const { href, text } = span;
     if (href === undefined || spans[index + 1]?.href === href || bare(text) === bare(href)) return [span];
-    return [span, { text: String(links.indexOf(href) + 1 || links.push(href)), note: true }];
+    return [span, { text: String(links.indexOf(href) + 1 || links.push(href)), note: href }];
   });
 }
 

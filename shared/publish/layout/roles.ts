@@ -1,11 +1,12 @@
 // Who chaired and who took the minutes. Both can change hands during a meeting.
 
+import { wallTime } from '../../domain/calendar/zones.ts';
 import type { PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
 import { agendaLines } from '../../domain/plan/find-item.ts';
 import type { RunRole } from '../../domain/run/run-event.ts';
 import { ROLE_WORDS } from '../../domain/run/runners.ts';
-import { type Instant, MINUTE } from '../../domain/time.ts';
+import { type Instant, MINUTE, type TimeZone } from '../../domain/time.ts';
 import { predates } from '../revisions.ts';
 import { dim, inBrackets, joined } from './blocks.ts';
 import type { Context } from './context.ts';
@@ -33,6 +34,8 @@ const SHORTEST_TERM = MINUTE;
 /** Roles are picked once the timer runs: whoever had one by default for less than this never took it up. */
 const SETTING_UP = 5 * MINUTE;
 
+const MOST_PERIODS = 2;
+
 interface Term {
   readonly people: readonly PersonId[];
   readonly from: Instant | null;
@@ -52,12 +55,42 @@ export function holdersOf(role: RunRole, context: Context): readonly string[] {
 export function roleLine(role: RunRole, context: Context): readonly Span[] {
   const { options, zone, namesOf, t } = context;
   if (!options.actualTimes || zone === null) return joined(', ', holdersOf(role, context));
+  const terms = termsOf(role, context);
+  const holders = terms.flatMap(({ people }) => people);
+  if (new Set(holders).size < holders.length && !predates('rolesOnce', context))
+    return lineByPerson(terms, zone, context);
   return joined(
     ', ',
-    termsOf(role, context).map(({ people, from }, index) => {
+    terms.map(({ people, from }, index) => {
       const since = index === 0 || from === null ? '' : t('from', momentWords(from, zone, context));
       return joined(' ', [namesOf(people), dim(inBrackets(since))]);
     }),
+  );
+}
+
+/** "Jo (until 09:10 and from 09:20), Sam (09:10–09:20)". People who took turns more often than that are only named. */
+function lineByPerson(terms: readonly Term[], zone: TimeZone, context: Context): readonly Span[] {
+  const { t, nameOf, clock } = context;
+  const moment = (at: Instant): string => momentWords(at, zone, context);
+  const periodWords = (from?: Instant | null, to?: Instant | null): string => {
+    if (!from || !to) return from ? t('from', moment(from)) : to ? t('until', moment(to)) : '';
+    const isOneDay = wallTime(from, zone).date === wallTime(to, zone).date;
+    return `${moment(from)}–${isOneDay ? clock(to) : moment(to)}`;
+  };
+  const holders = [...new Set(terms.flatMap(({ people }) => people))].filter(nameOf).map((id) => {
+    const periods = terms.flatMap(({ people, from }, at) => {
+      if (!people.includes(id) || terms[at - 1]?.people.includes(id)) return [];
+      const successor = terms.slice(at).find((term) => !term.people.includes(id));
+      return periodWords(at === 0 ? null : from, successor?.from);
+    });
+    return { name: nameOf(id), periods };
+  });
+  const hasTimes = holders.every(({ periods }) => periods.length <= MOST_PERIODS);
+  return joined(
+    ', ',
+    holders.map(({ name, periods }) =>
+      joined(' ', [name, dim(hasTimes ? inBrackets(periods.join(` ${t('and')} `)) : '')]),
+    ),
   );
 }
 

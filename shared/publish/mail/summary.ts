@@ -5,6 +5,7 @@ import { nextMeetingLine } from '../layout/annex.ts';
 import { joined, spans, textOfSpans } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
 import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
+import { typedLines, withList } from '../layout/decision-list.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
 import type { Span } from '../layout/model.ts';
 import { overviewLines } from '../layout/overview.ts';
@@ -100,8 +101,13 @@ function listsOf(context: Context): readonly List[] {
     ...registersOf(earlier, context).map((register) => ({ ...register, title: t('earlierActions') })),
   ].map(({ title, lines }) => ({
     title,
-    lines: lines.map(({ number, content, summary }) =>
-      spans(`${number} `, summary ?? content).filter(({ note }) => !note),
+    lines: lines.map(({ number, content, summary, list }) =>
+      typedLines(
+        withList(
+          spans(`${number} `, summary ?? content).filter(({ note }) => !note),
+          list,
+        ),
+      ),
     ),
   }));
   if (isExtract(options.what)) return registers;

@@ -64,3 +64,14 @@ export function breakLongWords(text: string, fits: (word: string) => boolean): s
   }
   return start === 0 ? text : [...pieces, text.slice(start)];
 }
+
+/** `text` on one line of at most `width` em, ending in "…" if it was longer. */
+export function cutTo(width: number, text: string, measure: Measure): string {
+  const line = text.replace(/\s+/gu, ' ');
+  let used = 0;
+  for (const { segment, index } of new Intl.Segmenter().segment(line)) {
+    used += measure(segment);
+    if (used > width) return `${line.slice(0, index).trimEnd()}…`;
+  }
+  return line;
+}

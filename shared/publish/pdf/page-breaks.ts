@@ -1,7 +1,7 @@
 // Decides which blocks of the PDF must not end a page.
 // A heading, a label or a moderator's row stays with what it introduces.
 
-import { estimateLines, textOfSpans } from '../layout/blocks.ts';
+import { estimateLines, textOf, textOfSpans } from '../layout/blocks.ts';
 import type { Block, ParagraphBlock, Row, TableBlock } from '../layout/model.ts';
 
 export interface Keep {
@@ -146,6 +146,8 @@ function introduces(block: Block, next: Block): boolean {
     if (next.type === 'heading') return next.level > block.level;
     return block.level < 3 || !(isSection || (next.type === 'paragraph' && next.style === 'break'));
   }
+  if (block.type === 'box')
+    return block.style === 'strong' && next.type === 'list' && /[:：]\s*$/u.test(textOf([block]));
   if (block.type !== 'paragraph') return false;
   if (block.style === 'section') return !isSection && !(next.type === 'heading' && next.level < 3);
   if (block.style !== 'body') return block.style === 'label';

@@ -44,8 +44,15 @@ export const TEMPLATE: string = `
 // Typst's first pass knows no anchors, and would leave a link's words out. The pages would then change, at the cost of a third pass.
 #let link-to(anchor, body) = context if query(label(anchor)) == () { body } else { link(label(anchor), body) }
 
+// A link's raised number. Its footnote is invisible, and keeps room for what draw-link-notes sets there (link-notes.ts).
+#let link-mark((number, needsRoom)) = {
+  [#metadata(number)<link-mark>]
+  super(typographic: false, size: 0.68em, text(dim, str(number)))
+  if needsRoom { pdf.artifact(footnote(metadata(number))) }
+}
+
 #let inline(spans) = [] + for span in spans {
-  if type(span) == str { span } else if "tick" in span { tick(span.tick); h(1.5pt) } else {
+  if type(span) == str { span } else if "tick" in span { tick(span.tick); h(1.5pt) } else if "note" in span { link-mark(span.note) } else {
     // The pieces of a very long word, with a chance to break between them.
     let it = if type(span.text) == array { span.text.join(box()) } else { span.text }
     if "font" in span { it = text(font: span.font, it) }
@@ -59,7 +66,6 @@ export const TEMPLATE: string = `
     if "superscript" in span { it = super(typographic: false, size: 0.72em, it) }
     if "highlight" in span { it = highlight(fill: rgb("#fff0a0"), top-edge: 0.9em, bottom-edge: -0.26em, it) }
     if "dim" in span { it = text(dim, it) }
-    if "note" in span { it = super(typographic: false, size: 0.68em, text(dim, it)) }
     if "href" in span { it = link(span.href, underline(it)) }
     if "withPage" in span { it += context for target in query(label(span.to)) {
       let there = target.location().page()
@@ -68,6 +74,34 @@ export const TEMPLATE: string = `
     if "to" in span { it = link-to(span.to, it) }
     it
   }
+}
+
+#let (note-gap, note-line) = (2.2pt, 10pt)
+#let link-note(number) = {
+  set text(7.8pt, dim, dir: ltr)
+  set par(leading: note-gap)
+  grid(columns: (1.9em, 1fr), inset: (top: note-gap), str(number), inline(doc.linkNotes.at(number - 1)))
+}
+#show footnote: none
+#set footnote.entry(separator: none, clearance: 8pt, gap: 0pt)
+#show footnote.entry: it => layout(size => {
+  let height = calc.min(measure(link-note(it.note.body.value), width: size.width).height, 300pt)
+  block(height: height, breakable: false)[#metadata(height)<link-room>]
+})
+#let on-page(name) = query(name).filter(it => it.location().page() == here().page()).map(it => it.value)
+
+// Sets the notes of this page's marks above the footer. Where their room slipped to another page, they push the footer down a
+// little, and only then get smaller.
+#let draw-link-notes(width) = {
+  let numbers = on-page(<link-mark>).dedup().sorted()
+  if numbers == () { return }
+  let notes = block(width: width, stack(..numbers.map(link-note)))
+  let height = measure(notes).height
+  notes = block(height: height, notes)
+  let room = on-page(<link-room>).sum(default: 0pt) + (doc.spareLines + 1) * note-line
+  let push = calc.max(0pt, calc.min(height + 2pt - room, 2 * note-line))
+  let share = calc.min(1, (room + push) / height)
+  block(height: push, below: 0pt, place(bottom + left, dy: -3pt, if share < 1 { scale(share * 100%, origin: bottom + left, notes) } else { notes }))
 }
 
 #let anchored(node, it) = if "anchor" in node [#it#label(node.anchor)] else { it }
@@ -80,14 +114,16 @@ export const TEMPLATE: string = `
   v(0.22em - depth)
 }
 
+// An item begins here, or with an empty name, the one above ends.
+#let item-boundary(name) = [#metadata(name)<item-boundary>]
+
 #let paragraphs = (
   body: (it, sticky) => if sticky { block(sticky: true, width: 100%, it) } else { it },
   subtitle: (it, sticky) => block(sticky: sticky, below: 1.3em * space, text(dim, it)),
   small: (it, sticky) => text(0.9em, dim, block(sticky: sticky, width: 100%, it)),
-  links: (it, sticky) => text(0.78em, dim, block(sticky: sticky, width: 100%, it)),
   label: (it, sticky) => block(sticky: sticky, below: 0.55em, text(0.95em, dim, weight: 600, it)),
-  section: (it, sticky) => block(sticky: sticky, above: 1.3em * space, it),
-  "break": (it, sticky) => block(sticky: sticky, width: 100%, above: 1.3em * space, inset: (y: 0.5em * space), stroke: (y: hairline), breakable: false, text(0.93em, dim, it)),
+  section: (it, sticky) => block(sticky: sticky, above: 1.3em * space, item-boundary(()) + it),
+  "break": (it, sticky) => block(sticky: sticky, width: 100%, above: 1.3em * space, inset: (y: 0.5em * space), stroke: (y: hairline), breakable: false, item-boundary(()) + text(0.93em, dim, it)),
 )
 
 #let bars = (
@@ -118,6 +154,7 @@ export const TEMPLATE: string = `
   show heading: set text(size: 9.2pt, fill: dim) if "isSubheading" in node
   block(sticky: "sticky" in node, breakable: node.tall, width: 100%, above: above * space, below: 7pt * space, ..ruled, {
     if "day" in node [#metadata(node.day)<day-boundary>]
+    if "isSubheading" not in node { item-boundary(node.at("runningItem", default: ())) }
     if node.aside == () { title }
     else if node.beside { grid(columns: (1fr, auto), column-gutter: 1em, align: bottom, title, aside) }
     else { stack(spacing: 4pt, title, aside) }
@@ -200,26 +237,33 @@ export const TEMPLATE: string = `
   else { panic("Unknown block", kind) }
 }
 
-// Names the days on a page: the one that goes on from the page before, and those that begin. The title page has no head.
-#let running-head = context if here().page() > 1 {
-  let (boundary, days) = (selector(<day-boundary>), ())
+// The days or items on this page: the one that goes on from the page before, and those that begin.
+#let names-on-page(kind) = {
+  let (boundary, names) = (selector(kind), ())
   let continued = query(boundary.before(here())).last(default: none)
   for mark in query(boundary.after(here())) {
     let (page, y) = mark.location().position()
     if page > here().page() { break }
     if y < ${MARGIN}pt + 15pt { continued = none }
-    days.push(mark.value)
+    names.push(mark.value)
   }
-  if continued != none { days.insert(0, continued.value) }
-  days.filter(day => day != ()).map(inline).join("\u00a0·\u00a0")
+  if continued != none { names.insert(0, continued.value) }
+  names.filter(name => name != ())
+}
+
+// Names a page's first item and all its days. The title page has no head.
+#let running-head = context if here().page() > 1 {
+  let item = inline(names-on-page(<item-boundary>).first(default: ()))
+  let days = names-on-page(<day-boundary>).map(inline).join("\u00a0·\u00a0")
+  grid(columns: (auto, 1fr), column-gutter: 2em, align: (left + bottom, right + bottom), item, days)
 }
 
 // Typst lays a paragraph out again whenever a style around it changes, and the footer is such a style. So the footer reads
 // its words, which include the time, only when it is drawn.
-#set page(width: doc.width * 1pt, height: doc.height * 1pt, footer-descent: 14pt,
-  margin: (rest: ${MARGIN}pt, bottom: if json("footer.json").lines.last() == () { 60pt } else { 78pt }),
-  header: align(end, text(8.2pt, dim, lang: doc.language, running-head)),
-  footer: block(width: 100%, stroke: (top: hairline), inset: (top: 6pt), text(8.2pt, dim, lang: doc.language, context {
+#set page(width: doc.width * 1pt, height: doc.height * 1pt, footer-descent: 14pt + doc.spareLines * note-line,
+  margin: (rest: ${MARGIN}pt, bottom: doc.spareLines * note-line + if json("footer.json").lines.last() == () { 60pt } else { 78pt }),
+  header: text(8.2pt, dim, lang: doc.language, running-head),
+  footer: layout(size => draw-link-notes(size.width)) + block(above: 0pt, width: 100%, stroke: (top: hairline), inset: (top: 6pt), text(8.2pt, dim, lang: doc.language, context {
     let footer = json("footer.json")
     inline(footer.lines.first())
     h(1fr)

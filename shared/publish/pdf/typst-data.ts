@@ -10,7 +10,8 @@ import { INDENT } from '../layout/pages.ts';
 import { arrangeContents } from './contents.ts';
 import { type FittedTable, notesOf, numberColumns } from './fit-columns.ts';
 import type { FontPicker } from './fonts.ts';
-import { bindDots, breakLongWords, CODE_WIDTH, spanWidth } from './line-breaks.ts';
+import { bindDots, breakLongWords, CODE_WIDTH, cutTo, spanWidth } from './line-breaks.ts';
+import type { LinkNotes } from './link-notes.ts';
 import { isShortEntry, isShortForm, KEEP_LINES, type Keeps, POINTS_PER_CHARACTER } from './page-breaks.ts';
 import type { PartHeading } from './page-runs.ts';
 
@@ -38,6 +39,8 @@ export type PlacePicture = (picture: Picture | null, alt: string) => Promise<str
 const TEXT_POINTS = 11.5;
 /** What fits a line of a heading, of the contents or of the footer, in em. */
 const SHORT_LINE = 19;
+/** The most that an item's name takes of the running head, in em. */
+const RUNNING_ITEM = 36;
 /** Wrapped code starts two characters further in than its line, but no further than this. */
 const DEEPEST_HANG = 18;
 /** Typst refuses longer addresses. */
@@ -56,6 +59,7 @@ export async function mapInOrder<T, R>(
 export function createTypstData(
   fonts: FontPicker,
   { mainLanguage, blocks: all }: Printable,
+  linkNotes: LinkNotes,
   placePicture: PlacePicture,
 ): TypstData {
   const cancelled = new Set(
@@ -80,6 +84,10 @@ export function createTypstData(
         room && !room.fitted ? fits({ ...style, text: word }) : word.length <= LONGEST_WORD;
       if (style.tick) {
         result.push({ tick: style.tick });
+        continue;
+      }
+      if (style.note) {
+        result.push({ note: linkNotes.mark(style.note) });
         continue;
       }
       for (const run of await runsOf(printable(text), style.code === true)) {
@@ -168,7 +176,7 @@ export function createTypstData(
       case 'paragraph':
         return { ...block, spans: await spans(block.spans, room) };
       case 'heading': {
-        const { aside = [], level, day }: PartHeading = block;
+        const { aside = [], level, day, runningItem }: PartHeading = block;
         const beside =
           textOfSpans([...block.spans, ...aside]).length * POINTS_PER_CHARACTER < room.width - 20;
         const tall = textOfSpans([...block.spans, ...aside]).length > (level === 1 ? 200 : 800);
@@ -178,6 +186,9 @@ export function createTypstData(
           tall,
           spans: await spans(block.spans),
           aside: await spans(aside, room),
+          ...(runningItem && {
+            runningItem: await spans([{ text: cutTo(RUNNING_ITEM, runningItem, fonts.measure) }]),
+          }),
           ...(day !== undefined && { day: await spans([{ text: day }]) }),
         };
       }

@@ -16,6 +16,7 @@ import type { PackPaper } from './append-papers.ts';
 import { declareAccessible } from './declare-accessible.ts';
 import { createFontPicker, type ReadFont } from './fonts.ts';
 import { withFittedEnd } from './last-page.ts';
+import { createLinkNotes } from './link-notes.ts';
 import { findKeeps } from './page-breaks.ts';
 import { pageRuns } from './page-runs.ts';
 import { openPdf, type PdfObjects } from './pdf-objects.ts';
@@ -74,7 +75,8 @@ async function typeset(
   const fonts = await createFontPicker(typesetter.readFont);
   const probe = (path: string, bytes: Uint8Array) =>
     typesetter.compile(`#image("${path}")`, new Map([[path, bytes]]), []).catch(() => null);
-  const data = createTypstData(fonts, doc, async (picture, alt) => {
+  const linkNotes = createLinkNotes();
+  const data = createTypstData(fonts, doc, linkNotes, async (picture, alt) => {
     const path = `picture-${files.size}.${picture?.type}`;
     if (picture && (!probePictures || (await probe(path, picture.bytes)))) {
       files.set(path, picture.bytes);
@@ -106,6 +108,8 @@ async function typeset(
       landscape,
       blocks: await data.blocks(blocks, { width, height, keeps: findKeeps(blocks, width) }),
     })),
+    linkNotes: await mapInOrder(linkNotes.addresses, line),
+    spareLines: linkNotes.spareLines(),
   };
   files.set('footer.json', strToU8(JSON.stringify(footer)));
   const fontFiles = await fonts.files();

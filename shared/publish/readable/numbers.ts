@@ -6,7 +6,9 @@ import type { Block, BoxBlock, HeadingBlock, Span } from '../layout/model.ts';
 /** Gives "2. Budget", but leaves "2.1 Budget". The number has its full stop already before a title like "1.2 release". */
 export function numberedTitle({ anchor = '', spans: parts }: HeadingBlock): readonly Span[] {
   const [first, ...rest] = parts;
-  return first && /^item-\d+$/.test(anchor) ? spans(first.text.replace(/^(\d+)\.?/, '$1.'), rest) : parts;
+  return first && /^item-\d+$/.test(anchor)
+    ? spans(first.text.replace(/^(\d+)\.?(?=\s|$)/, '$1.'), rest)
+    : parts;
 }
 
 /** Gives "Decision D1: Ship it" and "Ana: Call Ben (A1), due 5 Jan 2027". Only the box of a numbered line has an anchor. */

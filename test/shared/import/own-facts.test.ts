@@ -121,8 +121,8 @@ describe.each(['pdf', 'docx'] as const)('%s', (format) => {
     test('a second round trip adds nothing', async () => {
       const read = await again(await again(MEETING, { what }), { what });
       expect(factsOf(read)).toEqual(factsOf(MEETING));
-      const call = what === 'agenda' ? 'https://example.org/call' : 'example.org';
-      expect(read.logistics.map(({ value }) => value)).toEqual([call]);
+      const calls = what === 'agenda' ? ['https://example.org/call'] : [];
+      expect(read.logistics.map(({ value }) => value)).toEqual(calls);
     });
   });
 

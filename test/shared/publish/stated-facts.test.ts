@@ -30,7 +30,7 @@ import {
   point,
   table,
 } from './sample-record.ts';
-import { buildPrintable } from './whole-meeting.ts';
+import { buildPrintable, ofRevision } from './whole-meeting.ts';
 
 const people = [person('n', 'Nora'), person('s', 'Sam'), person('j', 'Jo')];
 const agenda = [
@@ -85,7 +85,19 @@ describe('chairs', () => {
     [
       'who takes it back',
       [start, hand('09:10:00', 's'), hand('09:20:00', 'j'), end],
-      'Jo, Sam (from 09:10), Jo (from 09:20)',
+      'Jo (until 09:10 and from 09:20), Sam (09:10–09:20)',
+    ],
+    [
+      'only the names of those who keep taking turns',
+      [
+        start,
+        hand('09:10:00', 's'),
+        hand('09:20:00', 'j'),
+        hand('09:30:00', 's'),
+        hand('09:40:00', 'j'),
+        end,
+      ],
+      'Jo, Sam',
     ],
     [
       'not the moderator, where the chair was picked at the start',
@@ -105,6 +117,11 @@ describe('chairs', () => {
     ],
   ])('%s', async (_, log, chairs) => {
     expect(await read(held(log, { moderators: ['j'] }))).toContain(`Chair\n${chairs}\n`);
+  });
+
+  test('a version of an earlier release names somebody for each of their turns', async () => {
+    const record = held([start, hand('09:10:00', 's'), hand('09:20:00', 'j'), end], { moderators: ['j'] });
+    expect(await read(ofRevision(record, 8))).toContain('Chair\nJo, Sam (from 09:10), Jo (from 09:20)\n');
   });
 
   test('each note-taker is named too', async () => {

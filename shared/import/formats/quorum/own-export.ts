@@ -23,6 +23,9 @@ const CONTENTS = /<h2>[^<]*<\/h2>(?:<nav>.*?<\/nav>)+/s;
 const POINTER =
   /<p><a href="#\w+">[^<]*\(\d+\)\s?: (?:see the table|siehe die Tabelle|voir le tableau|véase la tabla) (?:(?!<\/p>).)*<\/p>/g;
 const LINK_NOTE = /(?<=<a href="[^#][^>]*>(?:(?!<\/a>).){1,500}<\/a>)<sup>\d{1,3}<\/sup>/g;
+/** The footnote of a link's target has lost its words to `OWN_STYLES`. One that somebody added in Word has not. */
+const LINK_FOOTNOTE = /<li id="footnote-(\d+)">(?:<p>)? ?<a href="#footnote-ref-\1">↑<\/a>(?:<\/p>)?<\/li>/g;
+const FOOTNOTE_MARK = /<sup><a href="#footnote-(\d+)" id="footnote-ref-\1">\[\d+\]<\/a><\/sup>/g;
 const ITEM_NUMBER = /<a id="item_\d+"><\/a>\d+(?= )/g;
 const SUMMARY =
   /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval|amendments)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
@@ -63,7 +66,7 @@ export function withoutRepeats(html: string, isEditable = false): { html: string
     checksums.size > 0
       ? !checksums.has(rowChecksum(textOfHtml(row.replace(/<[^>]*>/g, '')))) && cellsOf(row).length > 0
       : isEditable && isRepeat(row) && wordsIn(cellsOf(row)[1] ?? '').some((word) => !known.has(word));
-  const plain = withWholeReview(html)
+  const plain = withWholeReview(withoutLinkFootnotes(html))
     .replace(CHECKSUM, '')
     .replace(CONTENTS, '')
     .replace(POINTER, '')
@@ -93,6 +96,14 @@ export function withoutRepeats(html: string, isEditable = false): { html: string
       isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
     );
   return { html: plain, findings };
+}
+
+function withoutLinkFootnotes(html: string): string {
+  const ids = new Set([...html.matchAll(LINK_FOOTNOTE)].map(([, id]) => id));
+  return html
+    .replace(FOOTNOTE_MARK, (mark, id: string) => (ids.has(id) ? '' : mark))
+    .replace(LINK_FOOTNOTE, '')
+    .replace(/<ol><\/ol>$/, '');
 }
 
 /** Moves the lists of earlier action items back under the review. */

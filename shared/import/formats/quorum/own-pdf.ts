@@ -29,9 +29,9 @@ const SUMMARY = new RegExp(
 /** The other tables that Quorum generates, in the four languages. */
 const GENERATED =
   /<h2>(?=(?:Planned vs\. actual|Plan und Verlauf|Prévu et réel|Previsto y real|Approval|Genehmigung|Approbation|Aprobación|Amendments since approval|Änderungen seit der Genehmigung|Modifications depuis l’approbation|Modificaciones desde la aprobación)<\/h2><table>)/g;
-/** For paper, a link has a raised number, and its item ends in the targets. */
+/** For paper, a link has a raised number. Up to 0.10.0, its item ends in the targets. */
 const LINK_NOTES =
-  /(?<=<\/a>)<small>\d{1,3}<\/small>|<p><small>\d{1,3}(?:<\/small>\s*<small>| )(?:https?|mailto):.*?<\/p>/g;
+  /(?<=<\/a>)<small>\d{1,4}<\/small>|<p><small>\d{1,3}(?:<\/small>\s*<small>| )(?:https?|mailto):.*?<\/p>/g;
 /** In bold, the title of the preparation would claim the minutes below it too: where its box ends is not tagged. */
 const PREPARATION = /<p><strong>(Preparation|Vorbereitung|Préparation|Preparación)<\/strong><\/p>/g;
 const NUMBER = '\\d+[b-z]*';
