@@ -176,6 +176,7 @@ function ToastLine(props: {
             <Button
               size="sm"
               className={styles.button}
+              preventFocusOnPress
               onPress={() => {
                 onClose();
                 action.run();
