@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
-import { appendToMinutes, minutesOf } from './support/meeting.ts';
+import { appendToMinutes, minutesOf, selectedItem } from './support/meeting.ts';
 import { startNow } from './support/offline.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -76,7 +76,7 @@ test('an item says where the same was discussed before, also one that is named l
     await entry.press('Enter');
     await page.getByRole('button', { name: `Options for ${title}` }).click();
     await page.getByRole('menuitem', { name: 'Open notes and minutes' }).click();
-    await page.getByRole('button', { name: 'Discussed before' }).click();
+    await selectedItem(page).getByRole('button', { name: 'Discussed before' }).click();
     await page.getByRole('link', { name: new RegExp(`^${title}.*spring review`) }).waitFor();
     await page.goto(plan);
   };
