@@ -38,7 +38,11 @@ export function useWriting(selected: ItemId | null, onTyped: () => void): Writin
       read: () => {
         const focus = document.activeElement ?? document.body;
         const editor = hands.field?.editor;
-        const isInField = focus.matches(FIELD) && !focus.matches(`${NOTES}, ${EMPTY_OWN_NOTES}`);
+        // A field beside the page keeps its keys wherever the page goes.
+        const isInField =
+          focus.closest('main') !== null &&
+          focus.matches(FIELD) &&
+          !focus.matches(`${NOTES}, ${EMPTY_OWN_NOTES}`);
         const isBusy =
           isInField ||
           focus.closest(OVERLAY) !== null ||
