@@ -76,10 +76,10 @@ export function LiveEditor(props: TextEditorProps) {
   const isNote = props.note !== undefined;
   const leaveNote = useEffectEvent((step: 1 | -1) => props.note?.onLeave(step) ?? false);
   const findNeighbour = useEffectEvent((step: 1 | -1) => props.findNeighbour?.(step));
-  const onReady = useEffectEvent((ready: Editor): void => {
+  const register = useEffectEvent((ready: Editor): void => {
     if (props.minutesOf) ready.on('destroy', registerEditor(props.minutesOf, ready));
-    props.onReady?.();
   });
+  const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
   useShownTickets(editor);
@@ -128,32 +128,25 @@ export function LiveEditor(props: TextEditorProps) {
       return;
     }
     setEditor(mounted.editor);
-    const takeFocus = (): void => {
-      mounted.editor.view.focus();
-      mounted.editor.chain().setTextSelection(mounted.editor.state.doc.content.size).scrollIntoView().run();
-    };
-    const cancelFocus = autoFocus && mayTakeFocus() ? whenComposed(takeFocus) : undefined;
-    onReady(mounted.editor);
+    register(mounted.editor);
     return () => {
-      cancelFocus?.();
       setEditor(null);
       setDetails(null);
       mounted.dispose();
     };
-  }, [
-    text,
-    obstacle,
-    source,
-    label,
-    placeholder,
-    autoFocus,
-    mayTakeFocus,
-    carets,
-    images,
-    followUp,
-    isNote,
-    isPlain,
-  ]);
+  }, [text, obstacle, source, label, placeholder, carets, images, followUp, isNote, isPlain]);
+
+  // A menu that led here keeps the page inert until its effects have been cleaned up.
+  useEffect(() => {
+    if (!editor || editor.isDestroyed) return;
+    const takeFocus = (): void => {
+      editor.view.focus();
+      editor.chain().setTextSelection(editor.state.doc.content.size).scrollIntoView().run();
+    };
+    const cancelFocus = autoFocus && mayTakeFocus() ? whenComposed(takeFocus) : undefined;
+    onReady();
+    return cancelFocus;
+  }, [editor, autoFocus, mayTakeFocus]);
 
   // A change may take the obstacle away; mounting asks again.
   useEffect(() => {

@@ -42,7 +42,8 @@ export function StaticText(props: {
   useEffect(() => void (frame.current && anchorScroll(frame.current)), []);
   useEffect(() => (shown.current ? markSpeakers(shown.current, people) : undefined), [people]);
   return (
-    <section ref={frame} aria-label={props.label}>
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for controls, and a page has too many texts for landmarks
+    <section ref={frame} role="group" aria-label={props.label}>
       {props.heading && <div className={styles.head}>{props.heading}</div>}
       {props.reason && (
         <p role="note" className={styles.reason}>

@@ -564,6 +564,10 @@ describe('the agenda', () => {
     const rail = page.getByRole('navigation', { name: 'Agenda' });
     await rail.getByRole('link', { name: /One naming rule.*Done/i }).waitFor();
     await rail.getByRole('link', { name: /^11:34 ?Recovery rehearsals ?30$/ }).waitFor();
+    await page
+      .getByRole('main')
+      .getByText(/^Expected 11:34/)
+      .waitFor();
     await rail.getByRole('link', { name: /Night lights.*Cancelled: presenter unavailable/ }).waitFor();
     expect(await page.getByRole('region', { name: 'Pace' }).count()).toBe(0);
   });
@@ -586,7 +590,9 @@ describe('the agenda', () => {
   test('without a zone says that there is none', async () => {
     await open({ query: '?zone=none' });
     await page.getByRole('link', { name: /Recovery rehearsals/ }).click();
-    await page.getByText('11:30–12:00, no time zone').waitFor();
+    await selectedItem(page)
+      .getByText(/^Expected 11:\d\d, no time zone$/)
+      .waitFor();
   });
 });
 

@@ -1,6 +1,7 @@
 // What the first meeting of test/fixtures/released-d6bd50ea shows.
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { selectedItem } from './meeting.ts';
 import { openMinutes } from './orchard.ts';
 
 const LINES = [
@@ -28,6 +29,6 @@ export async function expectHarbourTranscriptAndDispute(page: Page): Promise<voi
   await conflict.getByRole('button', { name: 'Keep this edit: Ilse Varga' }).click();
   await conflict.waitFor({ state: 'detached' });
   await expect.poll(() => minutes.textContent()).toContain('The buoy is red.');
-  await page.getByText('Transcript', { exact: true }).click();
+  await selectedItem(page).getByText('Transcript', { exact: true }).click();
   await page.getByRole('listbox', { name: 'Transcript' }).getByText('The tide tables are late.').waitFor();
 }

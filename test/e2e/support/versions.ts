@@ -18,8 +18,7 @@ export async function pickVersion(page: Page, name: string): Promise<void> {
 }
 
 /** In Run, under the item "Approve the minutes". */
-export const minutesToApprove = (page: Page): Locator =>
-  page.getByRole('region', { name: /^Minutes of / }).and(page.locator('[aria-labelledby]'));
+export const minutesToApprove = (page: Page): Locator => page.getByRole('region', { name: /^Minutes of / });
 
 /** Above approved minutes. */
 export const approvalStrip = (page: Page): Locator => page.getByRole('region', { name: 'Approval' });

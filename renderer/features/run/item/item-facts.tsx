@@ -4,11 +4,14 @@ import { CircleSlash, Clock, Lock, Play, Ticket } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
+import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
+import { ownStays } from '../../../../shared/domain/run/carried-over.ts';
 import { itemSpans } from '../../../../shared/domain/run/item-spans.ts';
 import { isDayEnd, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isRoughTime, plannedDay, roughly } from '../../../session/meeting/agenda/day-plan.ts';
 import { runDay } from '../../../session/meeting/run/run-day.ts';
+import { useProjection } from '../../../session/meeting/run/use-projection.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import { Chip } from '../../../ui/display/chip.tsx';
@@ -27,10 +30,11 @@ export function ItemFacts(props: {
   const { found, people, isClosed } = props;
   const { item, day } = found;
   const named = useTicketsIn(item.title);
-  const { days, state, plans, zone, floating, times, confidential } = useRun();
+  const { days, state, live, plans, zone, times, confidential } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const asPlanned = plannedDay(times, day);
   const planned = slot && roughly(asPlanned.slot(slot.from, slot.to), isRoughTime(day, item.id));
+  const wasTimed = live?.day.id === day.id || ownStays(day, state).length > 0;
   const spans = itemSpans({ ...item, slots: [] }, state).map((span) => {
     const held = runDay({ days, times, state, zone }, day, span.start);
     const isOtherDate =
@@ -55,9 +59,8 @@ export function ItemFacts(props: {
           {item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled')}
         </Fact>
       )}
-      {planned && spans.length === 0 && (
-        <Fact icon={<Clock />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
-      )}
+      {spans.length === 0 && live?.day.id === day.id && <ExpectedStart found={found} />}
+      {spans.length === 0 && planned && !wasTimed && <Time time={planned} />}
       {spans.length > 0 && <Fact icon={<Play />}>{spans.join(' · ')}</Fact>}
       {confidential.has(item.id) && !isClosed && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
@@ -72,6 +75,19 @@ export function ItemFacts(props: {
       {!isClosed && <DiscussedBefore item={item.id} />}
     </ul>
   );
+}
+
+/** On the running day, the time that the agenda beside the page shows. */
+function ExpectedStart({ found: { item, day } }: { readonly found: FoundItem }): ReactNode {
+  const run = useRun();
+  const projected = useProjection(run, day).items.get(item.id);
+  if (!projected?.reached || !hasPlannedLength(day)) return null;
+  const time = runDay(run, day).time(projected.start.at);
+  return <Time time={t('run.expectedAt', { time: roughly(time, projected.start.isRough === true) })} />;
+}
+
+function Time({ time }: { readonly time: string }): ReactNode {
+  return <Fact icon={<Clock />}>{useRun().floating ? t('run.noTimeZone', { time }) : time}</Fact>;
 }
 
 /** Out of turn: for an item that is neither live nor what the large press would make live. */
