@@ -13,7 +13,7 @@ import { planted, plantedIn } from '../shared/publish/planted.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { importPage } from './support/import-page.ts';
-import { inviteLink, openView } from './support/meeting.ts';
+import { inviteLink, openView, selectedTitle } from './support/meeting.ts';
 import { onScreen } from './support/on-screen.ts';
 
 const NOT_PRINTED = 'go to Publish';
@@ -163,7 +163,7 @@ test('no confidential word leaves the app unasked, and the public ones do', asyn
   await away('06:00', 'Your item');
   await visitTimers(meeting, 'Confidential item', 'Opening');
   await button(/^Next: Confidential item/).click();
-  await page.getByRole('heading', { level: 1, name: /ZZTITLE/ }).waitFor();
+  await selectedTitle(page, /ZZTITLE/).waitFor();
   const line = page.getByText('Left out of exports. Everyone invited can read this.');
   expect(await line.count(), 'the padlock line before sharing').toBe(0);
   await away('21:00', 'Time is up');
@@ -261,8 +261,12 @@ test('no confidential word leaves the app unasked, and the public ones do', asyn
   }
 
   await go(`${later}/run`);
-  await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: 'ZZTITLE' }).click();
-  await page.getByRole('heading', { level: 1, name: /ZZTITLE/ }).waitFor();
+  await page
+    .getByRole('navigation', { name: 'Agenda' })
+    .getByRole('link', { name: 'Confidential item' })
+    .first()
+    .click();
+  await selectedTitle(page, /ZZTITLE/).waitFor();
   await line.getByRole('button', { name: 'Everyone invited' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await line.getByRole('button').click();
