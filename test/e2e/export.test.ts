@@ -98,10 +98,10 @@ test('ending the meeting offers a draft and the summary', async () => {
   await openView(page, 'Run');
   const presses = [
     /^Start/,
-    /^Next: ZZTITLE/,
+    /^Next: Confidential item/,
     /^Next: Budget/,
     /^Next: Sales/,
-    /^Next: ZZSLOT/,
+    /^Next: Confidential item/,
     /^End meeting/,
   ];
   for (const name of presses) {

@@ -4,7 +4,7 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
-import { exportAs, minutesOf } from './support/meeting.ts';
+import { exportAs, minutesOf, selectedItem, selectedTitle } from './support/meeting.ts';
 import { pdfText, previewOf } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -69,11 +69,11 @@ test('minutes are published as a version, and say so when they are changed', asy
 
 test('an item is marked confidential while it is spoken of, and copies know nothing of it', async () => {
   await write('Nobody may read this.');
-  const title = (await page.locator('article h1').textContent()) ?? '';
+  const title = (await selectedTitle(page).textContent()) ?? '';
   await page.keyboard.press('ControlOrMeta+k');
   await page.keyboard.type('confidential');
   await page.keyboard.press('Enter');
-  await page.locator('article').getByText('Confidential', { exact: true }).waitFor();
+  await selectedItem(page).getByText('Confidential', { exact: true }).waitFor();
   await view('Publish');
   const printed = pdfText(await exportAs(page, 'PDF'));
   expect(printed).toContain('spring review');

@@ -71,15 +71,17 @@ export function useSelection(
 
   const [repeats, setRepeats] = useState(0);
   const last = useRef<{ readonly item: ItemId; readonly landing: Landing } | null>(null);
-  const current = useRef(selected);
-  if (current.current !== selected && last.current?.item !== selected) last.current = null;
-  current.current = selected;
+  const current = useRef({ selected, asked });
+  if (current.current.selected !== selected && last.current?.item !== selected) last.current = null;
+  current.current = { selected, asked };
   const show = useCallback(
     (item: ItemId, landing: Landing = 'heading') => {
+      if (landing === 'none' && item === current.current.asked) return;
+      const isSelected = item === current.current.selected;
       last.current = { item, landing };
-      if (item === current.current) setRepeats((count) => count + 1);
+      if (isSelected) setRepeats((count) => count + 1);
       // Following the meeting and moving the caret make no steps for the browser's Back.
-      navigate(`/m/${id}/run/${item}`, { replace: landing !== 'heading' || item === current.current });
+      navigate(`/m/${id}/run/${item}`, { replace: landing !== 'heading' || isSelected });
     },
     [id, navigate],
   );

@@ -53,7 +53,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       data-running={id === state.item || undefined}
       data-confidential={confidential.has(id) || undefined}
       data-folded={isFolded || undefined}
-      onFocusCapture={() => !isSelected && !isFolded && show(id, 'none')}
+      onFocusCapture={() => !isFolded && show(id, 'none')}
     >
       {isFolded ? (
         <Folded item={id} />
