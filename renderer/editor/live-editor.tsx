@@ -49,9 +49,8 @@ const REASONS: Readonly<Record<Obstacle, MessageKey>> = {
 };
 
 export function LiveEditor(props: TextEditorProps) {
-  const { text, people, label, placeholder, autoFocus, isPlain, carets = null } = props;
+  const { text, people, label, placeholder, isPlain, carets = null } = props;
   const frame = useRef<HTMLDivElement>(null);
-  const mayTakeFocus = useMayTakeFocus();
   const images = useTextImages();
   const slot = use(ToolbarSlot);
   const place = useRef<HTMLDivElement>(null);
@@ -79,7 +78,6 @@ export function LiveEditor(props: TextEditorProps) {
   const register = useEffectEvent((ready: Editor): void => {
     if (props.minutesOf) ready.on('destroy', registerEditor(props.minutesOf, ready));
   });
-  const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
   useShownTickets(editor);
@@ -136,17 +134,7 @@ export function LiveEditor(props: TextEditorProps) {
     };
   }, [text, obstacle, source, label, placeholder, carets, images, followUp, isNote, isPlain]);
 
-  // A menu that led here keeps the page inert until its effects have been cleaned up.
-  useEffect(() => {
-    if (!editor || editor.isDestroyed) return;
-    const takeFocus = (): void => {
-      editor.view.focus();
-      editor.chain().setTextSelection(editor.state.doc.content.size).scrollIntoView().run();
-    };
-    const cancelFocus = autoFocus && mayTakeFocus() ? whenComposed(takeFocus) : undefined;
-    onReady();
-    return cancelFocus;
-  }, [editor, autoFocus, mayTakeFocus]);
+  useFirstFocus(editor, props);
 
   // A change may take the obstacle away; mounting asks again.
   useEffect(() => {
@@ -223,6 +211,25 @@ export function LiveEditor(props: TextEditorProps) {
       )}
     </div>
   );
+}
+
+/**
+ * Runs after painting, since a menu that led here keeps the page inert until then. It is a function of its own because a
+ * closure over `editor` in the component would let each editor keep the one before it in memory.
+ */
+function useFirstFocus(editor: Editor | null, { autoFocus, onReady }: TextEditorProps): void {
+  const mayTakeFocus = useMayTakeFocus();
+  const tellReady = useEffectEvent(() => onReady?.());
+  useEffect(() => {
+    if (!editor || editor.isDestroyed) return;
+    const takeFocus = (): void => {
+      editor.view.focus();
+      editor.chain().setTextSelection(editor.state.doc.content.size).scrollIntoView().run();
+    };
+    const cancelFocus = autoFocus && mayTakeFocus() ? whenComposed(takeFocus) : undefined;
+    tellReady();
+    return cancelFocus;
+  }, [editor, autoFocus, mayTakeFocus]);
 }
 
 const FIELD = {
