@@ -30,6 +30,8 @@ const CHANGES = {
   exactTotal: 8,
   /** In the table of times, an item that had less than a minute took "under 1". */
   underOne: 9,
+  /** There, an item's minutes are the difference of its printed times. */
+  clockMinutes: 9,
   /** Somebody who had the chair or the minutes more than once is named once. */
   rolesOnce: 9,
   /** The ways to join are left out where they only name a service. */

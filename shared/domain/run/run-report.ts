@@ -68,9 +68,14 @@ export interface ReportDay {
 }
 
 /**
+ * How a row comes to whole minutes. By the `clock` it is the difference of the times that are shown: 10:50 to 10:57 is 7.
+ * Published versions of revision 8 have `carried` its seconds to the next row, and earlier ones round each row `alone`.
+ */
+export type Rounding = 'clock' | 'carried' | 'alone';
+
+/**
  * `heldByDay` is given where `days` are only a part of the meeting. Time counts on the day on which it was spent, unless
- * `ownDayOnly` asks for the day on which its item stands, as published versions up to revision 4 have it. Up to
- * revision 7 they also have `roundsAlone`, with which a row's seconds do not count towards the total.
+ * `ownDayOnly` asks for the day on which its item stands, as published versions up to revision 4 have it.
  */
 export function reportRun(
   days: readonly Day[],
@@ -78,7 +83,7 @@ export function reportRun(
   zone: TimeZone,
   heldByDay: ReadonlyMap<DayId, HeldTimes> = heldTimes(days, run, zone),
   ownDayOnly = false,
-  roundsAlone = false,
+  rounding: Rounding = 'clock',
 ): readonly ReportDay[] {
   const dayOf = new Map(days.flatMap((day) => agendaItems([day]).map(({ id }) => [id, day.id] as const)));
   const awayOn = (day: DayId): readonly Stay[] =>
@@ -87,6 +92,7 @@ export function reportRun(
       .filter(({ item }) => (dayOf.get(item) ?? day) !== day);
   const away = new Set([...heldByDay.keys()].flatMap(awayOn).map(({ begunBy }) => begunBy));
   const atHome = run.stays.filter(({ begunBy }) => !away.has(begunBy));
+  const onClock = atHome.map(withoutSeconds);
   return days.map((present) => {
     const stored = countingPlan(present, run, zone);
     const asPlanned = stored && storedDay(stored, present, zone);
@@ -101,7 +107,7 @@ export function reportRun(
       elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
     const end = held?.end ?? null;
     const isOver = held !== null && held.sittings.at(-1)?.end !== null;
-    const round = roundsAlone ? wholeMinutes : carryingRounder();
+    const round = rounding === 'alone' ? wholeMinutes : carryingRounder();
     // These come first, so that seconds carried over from the items cannot turn a moment's pause into a row.
     const removed = round(held?.removed ?? 0);
     const elsewhere = round(spentIn(awayOn(day.id)));
@@ -111,7 +117,8 @@ export function reportRun(
         const planned = itemEstimate(item)?.low ?? null;
         const had = timeOf(item, atHome);
         const counts = (isOver || !mayGoOn(item, run)) && (had.spent ?? planned) !== null;
-        const spent = had.spent === null ? null : (counts ? round : wholeMinutes)(had.spent);
+        const length = rounding === 'clock' ? timeOf(item, onClock).spent : had.spent;
+        const spent = length === null ? null : (counts ? round : wholeMinutes)(length);
         return {
           ...{ item: item.id, title: titleOf(item), planned, ...had, spent },
           isBrief: had.spent !== null && had.spent < MINUTE,
@@ -186,6 +193,12 @@ function timeOf(item: AgendaItem, all: readonly Stay[]): Pick<ReportLine, 'start
     isLive: stays.some(({ end }) => end === null),
     spent: stays.every(({ end }) => end === null) ? null : spentIn(stays),
   };
+}
+
+function withoutSeconds(stay: Stay): Stay {
+  const shown = (at: Instant): Instant => (Math.floor(at / MINUTE) * MINUTE) as Instant;
+  const [start, end] = [shown(stay.start), stay.end === null ? null : shown(stay.end)];
+  return { ...stay, start, end, paused: Math.min(stay.paused, (end ?? start) - start) as Duration };
 }
 
 /** The time of the stays that are over. */

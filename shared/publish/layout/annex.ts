@@ -192,8 +192,13 @@ export function timesTable(context: Context): readonly Block[] {
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
-  const [ownDayOnly, roundsAlone] = [predates('dayEnds', context), predates('exactTotal', context)];
-  const rows = heldDays(reportRun(days, run, zone, context.held, ownDayOnly, roundsAlone)).flatMap(
+  const ownDayOnly = predates('dayEnds', context);
+  const rounding = predates('exactTotal', context)
+    ? 'alone'
+    : predates('clockMinutes', context)
+      ? 'carried'
+      : 'clock';
+  const rows = heldDays(reportRun(days, run, zone, context.held, ownDayOnly, rounding)).flatMap(
     ({ day, blocks, sums }) => [
       {
         shaded: true,

@@ -241,3 +241,19 @@ test('the table of a meeting without a time limit has no minutes over', () => {
     [5, 5],
   ]);
 });
+
+test('an item took as many minutes as lie between its start and the next one on the clock', () => {
+  const one = day(
+    'd',
+    ['a', 'b', 'c'].map((each) => item(each, { duration: '10' })),
+  );
+  const presses = [
+    start('1', at(0.1), id('a')),
+    next('2', at(7.9), id('a'), id('b')),
+    next('3', at(20.1), id('b'), id('c')),
+    plain('4', at(30.9), 'end'),
+  ];
+  const [report] = reportRun([one], deriveRun(presses), ZONE);
+  const lengths = [...(report?.blocks[0]?.lines ?? []), ...(report?.sums ?? [])].map(({ spent }) => spent);
+  expect(lengths).toEqual([7, 13, 10, 30].map(minutes));
+});
