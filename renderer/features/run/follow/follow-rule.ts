@@ -7,7 +7,7 @@ export type Place = 'running' | 'behind' | 'chosen' | 'chosen-earlier';
 
 export interface FollowFacts {
   readonly place: Place;
-  /** The user has scrolled the end of the running item out of sight. */
+  /** The user has scrolled what is being written out of sight. */
   readonly isScrolledAway: boolean;
   /** Text is selected or being composed, or the focus is in a menu, a dialog, or another of the page's fields. */
   readonly isBusy: boolean;
@@ -25,7 +25,7 @@ export interface FollowFacts {
  * - `go`: select the running item, and scroll to it.
  * - `select`: select it, and leave the page where the user has scrolled it.
  * - `carry`: go there and take the caret along, even in the middle of a key.
- * - `read-on`: keep the end of the running item's minutes in sight.
+ * - `read-on`: keep what is being written in the running item in sight.
  * - `wait`: stay for now, and say by the caret where the meeting is.
  * - `stay`: stay until the user asks.
  */

@@ -1,6 +1,7 @@
 // Scrolls the meeting's page: to the item that is shown, and along with the minutes of the running one.
 
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { anchorScroll, type ScrollAnchor } from '../../../editor/scroll-anchor.ts';
@@ -8,15 +9,21 @@ import { homeOf } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useFollow } from '../../../session/meeting/people/follow.ts';
 import { useRun, useRunFollowing, useRunSelection } from '../run-context.tsx';
+import { watchLines } from './written-line.ts';
 
-/** The part of the view that is kept free below the last line that a reader follows. */
-const ROOM_BELOW = 0.2;
+/** The part of the view that is kept free below the line that a reader follows. */
+const ROOM = 0.2;
+/** Pixels at the top of the view that the toolbar may cover. */
+const TOOLBAR = 48;
+/** Milliseconds for which a reader stays with one note-taker's line, while another writes out of sight. */
+const STAYS_FOR = 3_000;
 
 export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
   const open = useOpenMeeting();
-  const running = useRun().state.item;
+  const { state, days } = useRun();
+  const running = state.item;
   const { selected, isAtTop, repeats, landingOf } = useRunSelection();
-  const { readsOn, setScrolledAway } = useRunFollowing();
+  const { readsOn, isWriting, setScrolledAway } = useRunFollowing();
   const people = useFollow();
   const sectionOf = (item: ItemId | null): HTMLElement | null =>
     (item && sheet.current?.querySelector(`:scope > [data-files-of="${CSS.escape(item)}"]`)) || null;
@@ -28,26 +35,39 @@ export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
     return (hasWords && sectionOf(running)?.querySelector('[data-minutes-of]')) || null;
   };
 
-  const showEnd = useEffectEvent((): void => {
-    const [anchor, minutes] = [anchorOf(), written()];
-    if (!anchor || !minutes) return;
+  /** The line that the view has followed last, and when it was written in. */
+  const followed = useRef<{ readonly line: Element; readonly at: number }>(null);
+
+  /** Scrolls as little as shows the end of `part`, with some room below it. */
+  const reveal = (part: Element | null): void => {
+    const anchor = anchorOf();
+    if (!anchor || !part) return;
     anchor.settle();
-    const view = anchor.scroller.getBoundingClientRect();
-    const hidden = minutes.getBoundingClientRect().bottom - view.bottom + ROOM_BELOW * view.height;
-    if (hidden < 1) return;
-    anchor.scroller.scrollTop += hidden;
+    const [view, { bottom }] = [anchor.scroller.getBoundingClientRect(), part.getBoundingClientRect()];
+    const room = ROOM * view.height;
+    const isAbove = bottom < view.top + TOOLBAR;
+    const by = isAbove ? bottom - view.bottom + 2 * room : Math.max(0, bottom - view.bottom + room);
+    if (Math.abs(by) < 1) return;
+    anchor.scroller.scrollTop += by;
     anchor.look();
-  });
+  };
+  const shows = (part: Element | null | undefined): boolean => {
+    const [view, box] = [anchorOf()?.scroller, part].map((each) => each?.getBoundingClientRect());
+    return !!view && !!box && box.bottom > view.top + TOOLBAR && box.top < view.bottom;
+  };
+  /** Whether the user sees where the meeting is being written. */
   const isInSight = useEffectEvent((): boolean => {
-    const view = anchorOf()?.scroller.getBoundingClientRect();
     const [section, minutes] = [sectionOf(running), written()];
-    if (!view || !section) return true;
-    const shows = ({ top, bottom }: DOMRect): boolean => bottom > view.top && top < view.bottom;
-    if (!minutes) return shows(section.getBoundingClientRect());
-    const caret = minutes.contains(document.activeElement) ? getSelection()?.focusNode : null;
-    const line = caret instanceof Element ? caret : caret?.parentElement;
-    const end = new DOMRect(0, minutes.getBoundingClientRect().bottom - ROOM_BELOW * view.height);
-    return shows(end) || (line?.nextElementSibling === null && shows(line.getBoundingClientRect()));
+    if (!section) return true;
+    if (!minutes) return shows(section);
+    const caret = section.contains(document.activeElement) && isWriting() ? getSelection()?.focusNode : null;
+    const last = minutes.querySelector(
+      '[data-findable] > :last-child:not([data-prose]), [data-prose] > :last-child',
+    );
+    const lastLine = [...(last?.querySelectorAll('p') ?? [])].at(-1) ?? last;
+    return [lastLine, followed.current?.line, caret instanceof Element ? caret : caret?.parentElement].some(
+      shows,
+    );
   });
 
   const isFirst = useRef(true);
@@ -64,28 +84,59 @@ export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
     }
     anchor.look();
     const catchesUp = selected === running && (wasFirst || landingOf(selected) === 'end');
-    if (catchesUp) showEnd();
+    const line = followed.current?.line;
+    if (catchesUp) reveal(line && section.contains(line) ? line : written());
     setScrolledAway(selected === running && !catchesUp && !isInSight());
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: these say when the page is to scroll
   useLayoutEffect(() => scrollToSelected(), [selected, isAtTop, repeats]);
 
-  const onGrown = useEffectEvent((): void => {
+  const hasTyped = useEffectEvent(() => isWriting());
+  const watch = useEffectEvent((section: Element): Dispose => {
+    const lines = watchLines(section);
+    let [frame, timer] = [0, 0];
     // Following a person scrolls to their caret instead.
-    if (people.state.getState().user === null && readsOn()) showEnd();
-  });
-  const observe = useEffectEvent((observer: ResizeObserver) => {
-    const section = sectionOf(running);
-    if (section) observer.observe(section);
-    return anchorOf()?.onScrolled(() => setScrolledAway(!isInSight()));
-  });
-  useEffect(() => {
-    if (running === null) return;
-    const observer = new ResizeObserver(() => onGrown());
-    const stop = observe(observer);
+    const mayScroll = (): boolean => people.state.getState().user === null && readsOn();
+    const follow = (line: Element): void => {
+      clearTimeout(timer);
+      const [last, at] = [followed.current, performance.now()];
+      const gap = last
+        ? Math.abs(line.getBoundingClientRect().top - last.line.getBoundingClientRect().bottom)
+        : 0;
+      const wait =
+        last && shows(last.line) && !shows(line) && gap > innerHeight / 2 ? last.at + STAYS_FOR - at : 0;
+      if (wait > 0) timer = window.setTimeout(() => line.isConnected && mayScroll() && follow(line), wait);
+      else {
+        followed.current = { line, at };
+        reveal(line);
+      }
+    };
+    const isTyping = (): boolean => hasTyped() && section.contains(document.activeElement);
+    const look = (): void => {
+      frame = 0;
+      const isFollowing = mayScroll();
+      if (!isFollowing && isTyping()) return void lines.forget();
+      const line = lines.next();
+      if (line && isFollowing) follow(line);
+      else if (line) followed.current = { line, at: 0 };
+    };
+    const observer = new MutationObserver(() => {
+      frame ||= requestAnimationFrame(look);
+    });
+    observer.observe(section, { subtree: true, childList: true, characterData: true });
+    const stop = anchorOf()?.onScrolled(onScrolled);
     return () => {
       observer.disconnect();
+      cancelAnimationFrame(frame);
+      clearTimeout(timer);
       stop?.();
+      followed.current = null;
     };
-  }, [running]);
+  });
+  const onScrolled = useEffectEvent(() => setScrolledAway(!isInSight()));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an item that moves to another day gets a new section
+  useEffect(() => {
+    const section = sectionOf(running);
+    return section ? watch(section) : undefined;
+  }, [running, days]);
 }

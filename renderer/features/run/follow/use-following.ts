@@ -25,6 +25,8 @@ export interface Following {
   readonly isWaiting: boolean;
   /** Whether the view is to keep up with the running item's minutes at this moment. */
   readonly readsOn: () => boolean;
+  /** Whether the user has typed in the selected item. */
+  readonly isWriting: () => boolean;
   readonly setScrolledAway: (isAway: boolean) => void;
 }
 
@@ -125,6 +127,7 @@ export function useFollowing(
     isAway: running !== null && (isScrolledAway || place === 'chosen' || place === 'chosen-earlier'),
     isWaiting: isApart && waitsIn === selected,
     readsOn: useCallback(() => latest.current(() => false) === 'read-on', []),
+    isWriting: writing.hasTyped,
     setScrolledAway,
   });
 }
