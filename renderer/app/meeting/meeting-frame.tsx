@@ -26,6 +26,7 @@ import { isPast } from '../../session/library/gate.ts';
 import {
   MeetingProvider,
   useAccess,
+  useIsWhole,
   useMeeting,
   useOpenMeeting,
   useSync,
@@ -138,7 +139,13 @@ function Entrance(props: MeetingFrameProps) {
   const isHeldBack = useMeeting(
     (open) => lacksSeries && (isPast({ now, ownZone }, open) || viewOfDay(open, now(), ownZone) === 'plan'),
   );
-  const isWaiting = useAccess().kind === 'waiting' || isHeldBack;
+  const hasNothing = useAccess().kind === 'waiting';
+  const [isFirstCopy, setFirstCopy] = useState(hasNothing);
+  const isWhole = useIsWhole();
+  // The first parts of a past meeting would show it as running, and then replay it.
+  const isPartOfPast = useMeeting((open) => isFirstCopy && !isWhole && isPast({ now, ownZone }, open));
+  const isWaiting = hasNothing || isHeldBack || isPartOfPast;
+  if (isFirstCopy && !isWaiting) setFirstCopy(false);
   const isEntering = useEntry(props.place, isWaiting);
   if (!isEntering) {
     return ofDay ? null : (
