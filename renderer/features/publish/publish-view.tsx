@@ -115,8 +115,10 @@ function Publish(
   const withdrawConfidential = (): void => {
     if (choices.meeting.confidential) choose('meeting', { confidential: false });
   };
-  const save = async (...what: Parameters<typeof saving.save>): Promise<void> => {
-    if (await saving.save(...what)) withdrawConfidential();
+  const save = async (...what: Parameters<typeof saving.save>): Promise<boolean> => {
+    const isSaved = Boolean(await saving.save(...what));
+    if (isSaved) withdrawConfidential();
+    return isSaved;
   };
   const [sending, setSending] = useState<'minutes' | 'chosen' | null>(props.sendsMinutes ? 'minutes' : null);
   const format = FORMAT_IDS.find((id) => id === choices.meeting.format) ?? 'pdf';
@@ -164,7 +166,7 @@ function Publish(
       ? [t('publish.changed.with', { parts: t('publish.option.deleted') })]
       : changedOptions(shown.outgoing.record, format, options, paper);
 
-  useWishedPdf(pdfWished, pdf, props.onPdfAnswered, () => void save('pdf', pdf.options));
+  useWishedPdf(pdfWished, pdf, props.onPdfAnswered, () => save('pdf', pdf.options));
 
   return (
     <div className={styles.view}>

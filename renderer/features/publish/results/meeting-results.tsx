@@ -19,6 +19,7 @@ import { Chip } from '../../../ui/display/chip.tsx';
 import { FollowUpContext } from '../../../ui/text/follow-up.ts';
 import { byline } from '../byline.ts';
 import { readerOptions } from '../reader-options.ts';
+import { leaveAfterSave } from '../use-wished-pdf.ts';
 import styles from './meeting-results.module.css';
 import { useRecordInSight } from './use-record-in-sight.ts';
 
@@ -38,6 +39,10 @@ export function MeetingResults(props: ResultsProps): ReactNode {
     const copy = redact(record, { ...defaultPublishOptions('minutes', now()), ...readerOptions(ownZone) });
     return { ...resultsOf(copy), language: copy.language, published: latestPublished(record) };
   }, [record, now, ownZone]);
+  const savePdf = (): void => {
+    props.onSavePdf();
+    leaveAfterSave();
+  };
   return (
     <div ref={box} className={styles.results} aria-busy={!read} data-results>
       {read && (
@@ -47,7 +52,7 @@ export function MeetingResults(props: ResultsProps): ReactNode {
               <p lang={read.language}>{read.subtitle}</p>
               <State published={read.published} />
             </div>
-            <Button icon={<FileDown />} onPress={props.onSavePdf}>
+            <Button icon={<FileDown />} onPress={savePdf}>
               {t('publish.save.pdf')}
             </Button>
           </div>
