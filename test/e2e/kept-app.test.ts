@@ -10,7 +10,14 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { FORMAT_IDS } from '../../shared/publish/export-formats.ts';
 import { type App, startApp } from './support/app.ts';
-import { appendToMinutes, exportAs, minutesOf, openView, saveExport } from './support/meeting.ts';
+import {
+  appendToMinutes,
+  exportAs,
+  minutesOf,
+  openView,
+  saveExport,
+  selectedTitle,
+} from './support/meeting.ts';
 import { forgetFailedRequests, search, shows, startNow, untilPdfEngine } from './support/offline.ts';
 import { pdfText, previewOf } from './support/publish.ts';
 
@@ -54,7 +61,7 @@ test('having only ever opened Run, it reloads, times an item, takes minutes, sea
     .filter({ hasText: /9:[0-5]\d/ })
     .first()
     .waitFor();
-  await shows(page, 'Budget');
+  await selectedTitle(page, 'Budget').waitFor();
   await appendToMinutes(page, 'Łukasz → runs `npm ci` **today** in Αθήνα and Київ');
   await minutesOf(page).locator('code', { hasText: 'npm ci' }).waitFor();
   await page

@@ -73,6 +73,10 @@ test('a confidential item is folded and untitled until its reader opens it, and 
   expect(await words()).not.toMatch(/Salaries|Ana asks/);
   await section(chair, 2).getByRole('button', { name: 'Open' }).click();
   await main(chair).getByText('Ana asks for more.').waitFor();
+  await reader
+    .getByRole('banner')
+    .getByRole('button', { name: /in Confidential item/ })
+    .waitFor();
   await follow(chair).click();
   await selectedTitle(chair, 'Item 1').waitFor();
   expect(await words()).not.toMatch(/Salaries|Ana asks/);
@@ -111,6 +115,15 @@ test('a reader stays at the end of what is written, and nothing moves for somebo
   expect(await follow(reader).count()).toBe(0);
 });
 
+test('a reader goes to a line that is written far above the end', async () => {
+  await writer.keyboard.press('ControlOrMeta+Home');
+  await writer.keyboard.type('Above. ');
+  await expect.poll(() => isInView(main(reader).getByText('Above.'))).toBe(true);
+  await writer.keyboard.press('ControlOrMeta+End');
+  await writer.keyboard.type(' Below.');
+  await expect.poll(() => isInView(main(reader).getByText('Below.'))).toBe(true);
+});
+
 test('a reader who scrolls away stays there until they press the button', async () => {
   await main(reader).hover();
   await reader.mouse.wheel(0, 2_000);
@@ -138,6 +151,9 @@ test('a writer finishes their sentence after Next, is told where the meeting is,
 });
 
 test('an ended meeting opens on its results without the timer, and a decision leads to its line', async () => {
+  await chair.getByRole('link', { name: 'Planned vs. actual' }).click();
+  await chair.getByRole('rowheader', { name: 'Confidential item' }).waitFor();
+  await chair.getByRole('link', { name: 'Back to the meeting' }).click();
   await button(chair, 'More controls').click();
   await chair.getByRole('menuitem', { name: 'End meeting' }).click();
   await reader.locator('[data-results]').getByText('Order tape').waitFor({ state: 'attached' });
@@ -149,6 +165,8 @@ test('an ended meeting opens on its results without the timer, and a decision le
   expect(await isInView(decision)).toBe(true);
   expect(await reader.locator('[data-clock-region]').count()).toBe(0);
   await main(reader).getByText('No version is published.').waitFor();
+  await reader.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
+  await Promise.all([reader.waitForEvent('download'), button(reader, 'Save PDF').click()]);
   await decision.click();
   await expect.poll(() => isInView(section(reader, 0).getByText('Buy boxes'))).toBe(true);
 });

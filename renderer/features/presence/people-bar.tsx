@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
+import { discreetTitle } from '../../session/meeting/agenda/item-title.ts';
 import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../session/meeting/meeting-context.tsx';
 import { useFollow } from '../../session/meeting/people/follow.ts';
 import { doingWords, doubtWords, firstName } from '../../session/meeting/people/people-words.ts';
@@ -174,7 +174,7 @@ function useWords(): (person: PersonHere) => string {
   );
   const now = useSeconds(inDoubt);
   return (person) => {
-    const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item);
+    const titleOf = (item: ItemId) => discreetTitle(meeting.getState().days, item);
     return doubtWords(person, now, times) ?? doingWords(person, null, titleOf);
   };
 }

@@ -6,7 +6,6 @@ import { useMemo } from 'react';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { DayId, EventId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { confidentialItems } from '../../../../shared/domain/plan/confidential.ts';
 import { pressesToReset } from '../../../../shared/domain/run/corrections.ts';
 import { sittingsByDay } from '../../../../shared/domain/run/held-times.ts';
 import {
@@ -28,7 +27,7 @@ import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { finishLine, requestCaret } from '../../../editor/open-minutes.ts';
 import { isLocked } from '../../../session/library/lock.ts';
-import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { discreetTitle, itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { submitEntries } from '../../../session/meeting/agenda/submit-entries.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { prepareBreak } from '../../../session/meeting/run/break-now.ts';
@@ -117,8 +116,7 @@ export function useRunControls(deps: {
     const justMoved = () => isSecondClick() || hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
     /** A skipped item does not run, so it is folded while its toast is on screen. */
-    const skippedTitle = (item: ItemId): string =>
-      confidentialItems(days).has(item) ? t('common.confidentialItem') : titleOf(item);
+    const skippedTitle = (item: ItemId): string => discreetTitle(days, item) ?? '';
 
     /** Undoing it, also by key, leads back to what was live. */
     const tellMove = (text: string, options = ANNOUNCED) => {

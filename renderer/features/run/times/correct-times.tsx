@@ -9,6 +9,7 @@ import { type Correctable, turnsOf } from '../../../../shared/domain/run/correct
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { discreetTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { correctTime } from '../../../session/meeting/run/press.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
@@ -58,7 +59,8 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   if (!turn) return null;
   const wordsOf = ({ item, isEnd }: Correctable, at: Instant): string =>
     t(isEnd ? 'run.correct.ended' : 'run.correct.started', {
-      title: shownTitle(readItemFate(open.doc, item) ?? { title: '', kind: 'topic' }),
+      title:
+        discreetTitle(days, item) ?? shownTitle(readItemFate(open.doc, item) ?? { title: '', kind: 'topic' }),
       when: times.moment(at),
     });
   return (

@@ -27,7 +27,7 @@ import { datedName } from '../../../../shared/publish/dated-name.ts';
 import { redactReport } from '../../../../shared/publish/gate/rows.ts';
 import { useTableExport } from '../../../session/library/exports/use-table-export.tsx';
 import { useRegisters } from '../../../session/library/use-registers.ts';
-import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { discreetTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { endWord } from '../../../session/meeting/run/pace-words.ts';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
@@ -205,7 +205,7 @@ function Line(props: {
   return (
     <tr className={cx(spent === null && styles.open)}>
       <td>{start !== null && format.time(start)}</td>
-      <th scope="row">{itemTitle([day], line.item)}</th>
+      <th scope="row">{discreetTitle([day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
       <td>{isLive ? t('run.times.running') : spent === null ? untimed : actual}</td>
       <td className={cx(over !== null && (isOver ? styles.over : styles.ok))}>
