@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
-import { exportAs, minutesOf } from './support/meeting.ts';
+import { exportAs, minutesOf, selectedItem } from './support/meeting.ts';
 import { choose, chooseFormat } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -64,7 +64,7 @@ const files = () => page.getByRole('region', { name: 'Files', exact: true });
 test('files are attached to an item, shown, renamed, removed and brought back, and leave as one archive', async () => {
   await page.getByRole('link', { name: 'Run', exact: true }).click();
   const chosen = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Attach files' }).click();
+  await selectedItem(page).getByRole('button', { name: 'Attach files' }).click();
   await (await chosen).setFiles([
     { name: 'Slides.pdf', mimeType: 'application/pdf', buffer: await slides(3) },
   ]);

@@ -31,7 +31,10 @@ const files = ({ page }: Pick<Peer, 'page'>) => page.getByRole('region', { name:
 
 export async function attach(peer: Pick<Peer, 'page'>, { path, name }: TestFile): Promise<void> {
   const chosen = peer.page.waitForEvent('filechooser');
-  await peer.page.getByRole('button', { name: /^Attach( files)?$/ }).click();
+  await peer.page
+    .getByRole('button', { name: /^Attach( files)?$/ })
+    .and(peer.page.locator(':not([data-unselected] *)'))
+    .click();
   await (await chosen).setFiles(path);
   await files(peer).getByRole('button', { name, exact: true }).waitFor();
 }
