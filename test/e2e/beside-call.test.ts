@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
-import { inviteLink, minutesOf, openView } from './support/meeting.ts';
+import { inviteLink, minutesOf, openView, selectedItem } from './support/meeting.ts';
 import { forgetFailedRequests } from './support/offline.ts';
 import { openSample } from './support/sample-meeting.ts';
 import { button, join, toggleOffline } from './support/team.ts';
@@ -71,23 +71,20 @@ test.each([455, 360])(
       expect(bottom).toBeLessThanOrEqual(row.bottom);
       expect(right).toBeLessThanOrEqual(width);
     }
-    // Only the running item's preparation notes come between.
+    // Only the running item's heading, facts and preparation notes come between.
+    const head = await edges(selectedItem(host).locator('> :first-child'));
     const notes = await edges(host.locator('[data-capped]'));
     expect(notes.bottom - notes.top).toBeLessThanOrEqual(NARROW.height / 4);
-    expect((await edges(minutesOf(host))).top - (notes.bottom - notes.top)).toBeLessThanOrEqual(200);
+    expect((await edges(minutesOf(host))).top - (notes.bottom - notes.top)).toBeLessThanOrEqual(
+      200 + head.bottom - head.top,
+    );
     expect(await host.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   },
 );
 
-test('the keyboard unfolds the presenter and the preparation', async () => {
-  const presenter = host.getByRole('main').getByText('Wanda Ferro');
-  expect(await presenter.count()).toBe(0);
-  await host.getByRole('radio', { name: 'One item' }).press('Tab');
-  await host.keyboard.press('Enter');
-  await presenter.waitFor();
+test('the running item shows its presenter and its preparation', async () => {
+  await selectedItem(host).getByText('Wanda Ferro').waitFor();
   await host.getByRole('region', { name: 'Preparation', exact: true }).waitFor();
-  await host.keyboard.press('Enter');
-  await presenter.waitFor({ state: 'detached' });
 });
 
 test('a notice makes way for the caret', async () => {

@@ -20,14 +20,13 @@ const sample = <T>(all: T[]): T[] => {
 };
 
 /** A new running meeting, so that no click changes what the next one finds. `opener` is pressed last. */
-async function prepare(page: Page, width: number, layout: string, opener: RegExp | null) {
+async function prepare(page: Page, width: number, opener: RegExp | null) {
   await page.setViewportSize({ width: 1440, height: 800 });
   await page.goto(page.url().replace(/#.*/, '#/'));
   await button(page, /^Start now/).click();
   await page.locator('[data-current-minutes] :focus').waitFor();
   await page.keyboard.insertText('a: Ring\nq: When\nd: Mend\nSaid');
   await page.getByLabel('New agenda item').pressSequentially('B 9m\nC\n');
-  await page.getByRole('radio', { name: layout }).click();
   await page.setViewportSize({ width, height: 800 });
   await page.locator(`[data-width=${width > 1000 ? 'wide' : 'small'}]`).waitFor();
   if (opener) await button(page, opener).click();
@@ -59,14 +58,13 @@ async function isKept(page: Page, sentence: string): Promise<boolean> {
 }
 
 test.for([
-  [1440, 'One item', null],
-  [1440, 'All notes', /^Take attendance/],
-  [700, 'One item', /^People and pace/],
-  [700, 'All notes', /^Agenda/],
+  [1440, /^Take attendance/],
+  [700, /^People and pace/],
+  [700, /^Agenda/],
 ] as const)(
-  'at %i px in %s, no click makes the next sentence get lost',
+  'at %i px with the panel %s, no click makes the next sentence get lost',
   { timeout: 1_800_000 },
-  async ([width, layout, panel]) => {
+  async ([width, panel]) => {
     const served = await serveApp(0);
     const app = await startApp({ served });
     onTestFinished(() => app.close().finally(served.close));
@@ -94,7 +92,7 @@ test.for([
     };
 
     const found = new Map<string, readonly [Control, RegExp | null]>();
-    await prepare(page, width, layout, null);
+    await prepare(page, width, null);
     for (const opener of new Set([null, panel])) {
       if (opener) await button(page, opener).click();
       for (const control of await page.evaluate(() => walkControls.read().controls))
@@ -113,7 +111,7 @@ test.for([
       if (!isControl) await tryAt(`blank ${point.x} ${point.y}`, point);
     }
     for (const [control, opener] of sample([...found.values()])) {
-      await prepare(page, width, layout, opener);
+      await prepare(page, width, opener);
       const point = await page.evaluate((wanted) => walkControls.reach(wanted), control);
       if (typeof point === 'object') await tryAt(control.name, point);
     }

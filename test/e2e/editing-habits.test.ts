@@ -88,13 +88,10 @@ test('Ctrl K links selected words, and searches without any', async () => {
 });
 
 test.each([
-  ['an item', 1280, 'line40'],
-  ['an item', 455, 'line42'],
-  ['All notes', 1280, 'line44'],
-  ['All notes', 455, 'line46'],
-])('the tools are in reach far down in %s at %i px', async (layout, width, words) => {
+  [1280, 'line40'],
+  [455, 'line42'],
+])('the tools are in reach far down at %i px', async (width, words) => {
   await page.setViewportSize({ width, height: 700 });
-  if (layout === 'All notes') await page.getByText(layout, { exact: true }).click();
   await minutes().getByText(words).click();
   await press('End', 'Shift+Home', 'ControlOrMeta+b');
   const scrolled = () =>

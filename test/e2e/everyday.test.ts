@@ -62,25 +62,6 @@ test('all notes are edited on one page, and Next takes the caret along', async (
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test('typing goes on when the remembered layout arrives, here from another window', async () => {
-  const other = await app.open(new URL(page.url()).hash);
-  await other.locator('[data-results]').waitFor();
-  // On a busy machine a key comes before the next frame does.
-  const frames = await page.evaluateHandle(() => requestAnimationFrame);
-  await page.evaluate(() => void Object.assign(window, { requestAnimationFrame: () => 1 }));
-  for (const name of ['One item', 'All notes']) {
-    await other.getByRole('radio', { name }).click();
-    await page.getByRole('radio', { name, checked: true }).waitFor();
-    await page.keyboard.type(' !');
-  }
-  await page.evaluate(
-    (requestAnimationFrame) => void Object.assign(window, { requestAnimationFrame }),
-    frames,
-  );
-  await other.close();
-  await expect.poll(() => minutes('Interns').textContent()).toBe('two in June ! !');
-});
-
 test('a setting overrides the locale', async () => {
   await page.keyboard.press('ControlOrMeta+,');
   await button(/Time format/).click();
@@ -91,7 +72,7 @@ test('a setting overrides the locale', async () => {
     .waitFor();
 });
 
-test('with 300 items, the page of all notes has editors only near the viewport', async () => {
+test('with 300 items, the page has editors only near the viewport', async () => {
   await page.getByRole('link', { name: 'Plan', exact: true }).click();
   await button(/^Options for Tuesday/).click();
   await page.getByRole('menuitem', { name: 'Paste an agenda…' }).click();

@@ -80,7 +80,7 @@ test('from the text through the whole meeting and back, replacing on the way', a
   expect(app.problems).toEqual([]);
 });
 
-test('in All notes, Find stays on the page, and one count runs through the whole meeting', async () => {
+test('Find stays on the page, and one count runs through the whole meeting', async () => {
   await page.goto('about:blank');
   await page.goto(app.url);
   await page.getByRole('button', { name: /^Start now/ }).click();

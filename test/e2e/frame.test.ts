@@ -239,7 +239,7 @@ test('the focus goes on with the work when what had it is gone', async () => {
   await page.getByRole('main', { name: 'Plan' }).and(focused).waitFor();
   await page.keyboard.press(shortcut('home'));
   await page.getByRole('link', { name: /spring review/ }).press('Enter');
-  await page.getByRole('main').filter({ hasText: 'All notes' }).and(focused).waitFor();
+  await page.getByRole('main', { name: 'Minutes' }).and(focused).waitFor();
   await page.keyboard.press(shortcut('plan'));
   await page.getByRole('button', { name: /^Options for Tuesday/ }).press('Enter');
   await page.getByRole('menuitem', { name: 'Start day 1' }).press('Enter');

@@ -109,20 +109,15 @@ test('a key, own or a colleague’s, does no more below 400 lines of each kind t
     return { own, colleague, marks };
   }
 
-  for (const layout of ['One item', 'All notes']) {
-    await Promise.all([her, him].map((page) => page.getByText(layout, { exact: true }).click()));
-    const [short, long] = [await measure(0, 40), await measure(1, 400)];
-    for (const whose of ['own', 'colleague'] as const) {
-      expect(short[whose].layoutReads).toBeGreaterThan(0);
-      for (const kind of Object.keys(long[whose]) as (keyof Work)[])
-        expect
-          .soft(long[whose][kind], `${layout}, ${whose}: ${kind}`)
-          .toBeLessThanOrEqual(short[whose][kind]);
-    }
-    // The browser goes through every painted range after each key.
-    expect.soft(new Set(long.marks)).toEqual(new Set(['Mara Okafor']));
-    expect.soft(long.marks.length).toBeLessThan(40);
+  const [short, long] = [await measure(0, 40), await measure(1, 400)];
+  for (const whose of ['own', 'colleague'] as const) {
+    expect(short[whose].layoutReads).toBeGreaterThan(0);
+    for (const kind of Object.keys(long[whose]) as (keyof Work)[])
+      expect.soft(long[whose][kind], `${whose}: ${kind}`).toBeLessThanOrEqual(short[whose][kind]);
   }
+  // The browser goes through every painted range after each key.
+  expect.soft(new Set(long.marks)).toEqual(new Set(['Mara Okafor']));
+  expect.soft(long.marks.length).toBeLessThan(40);
 
   // A speaker is marked again when the line comes into view.
   const line = her.getByText('Mara Okafor: box 600 has gone missing.');

@@ -34,14 +34,13 @@ beforeAll(async () => {
 });
 afterAll(() => app?.close());
 
-describe.each(['One item', 'All notes'])('in %s', (layout) => {
+describe('in a running meeting', () => {
   beforeEach(async () => {
     await page.goto('about:blank');
     await page.goto(app.url);
     await button(page, /^Start now/).click();
     await minutes().and(page.locator(':focus')).waitFor();
     await page.getByLabel('New agenda item').pressSequentially(`${TITLES.slice(1).join('\n')}\n`);
-    await page.getByRole('radio', { name: layout }).click();
   });
 
   test('Close leaves the caret in the item that was written in while the bar was open', async () => {

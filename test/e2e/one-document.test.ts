@@ -1,4 +1,4 @@
-// A meeting that is held and tidied in All notes, in half a screen and by keyboard.
+// A meeting that is held and tidied on Run's page, in half a screen and by keyboard.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
@@ -127,9 +127,7 @@ test('an item that is split from a finished one without a time does not come nex
   expect(await button(page, /^Take up/).count()).toBe(0);
 });
 
-test('the palette switches the layout and opens Replace', async () => {
-  await command('One item');
-  await sections().first().waitFor({ state: 'detached' });
+test('the palette opens Replace', async () => {
   await command('Replace everywhere');
   await page.getByRole('textbox', { name: 'Find' }).and(page.locator(':focus')).waitFor();
   await page.getByRole('textbox', { name: 'Replace with' }).waitFor();

@@ -104,7 +104,7 @@ test('an item that a break cut short can be resumed beside Next', async () => {
   await bar(phone).getByText('Budget', { exact: true }).waitFor();
 });
 
-test('a reader who scrolled up in All notes stays, and follows again from the running item', async () => {
+test('a reader who scrolled up stays, and follows again from the running item', async () => {
   await choose('Roof', 'Skip for now');
   await view(phone, 'run');
   await phone.getByText('That is all.').waitFor();

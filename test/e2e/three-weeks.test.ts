@@ -118,7 +118,7 @@ test('week 1: the default link shares the series, and who joins by name attends'
   await host.getByText('3 attending').waitFor();
 
   await openView(host, 'Run');
-  await moveOn(host, /^Next: Budget/);
+  await moveOn(host, /^Next: /);
   await minutes(host, 'Budget').click();
   await host.keyboard.type('a: offer Ruth a rise\n');
   await minutes(sam, 'Budget').getByText('offer Ruth a rise').waitFor();
@@ -186,7 +186,7 @@ test('week 2, with the host away and the clocks changed: the right Sam is remind
   await minutes(sam, REVIEW).click();
   await sam.keyboard.type('Chart is live');
   await moveOn(namesake, /^Next: Discussion/);
-  await moveOn(namesake, /^Next: Budget/);
+  await moveOn(namesake, /^Next: /);
   await button(sam, 'Follow the meeting').waitFor();
   await sam.keyboard.type(' now');
   await button(sam, 'Follow the meeting').click();

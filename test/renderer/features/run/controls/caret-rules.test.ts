@@ -56,7 +56,7 @@ test.for([
   ['On a phone it does not', 'shown', { ...TOUCH, lastFocus: 'text' }, 'nobody'],
   ['A dialog that leads to an item leads into its minutes', 'shown', { ...KEYS, lastFocus: 'closed-overlay' }, 'note-taker'],
   ['So does a control that has asked for the caret', 'shown', { ...TABBED, isPending: true }, 'note-taker'],
-  ['In All notes, the focus stays where it chose the item', 'shown', { isInItem: true, lastFocus: 'text' }, 'nobody'],
+  ['The focus stays where it chose the item', 'shown', { isInItem: true, lastFocus: 'text' }, 'nobody'],
 ] as const)('%s', ([, reason, facts, grant]) => {
   expect(grantCaret(reason, { ...USUAL, ...facts })).toBe(grant);
 });
