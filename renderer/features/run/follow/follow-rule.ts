@@ -31,8 +31,8 @@ export interface FollowFacts {
  */
 export type FollowStep = 'go' | 'select' | 'carry' | 'read-on' | 'wait' | 'stay';
 
-/** The pause, in milliseconds, after which a writer rests. */
-export const REST_AFTER = { empty: 3_000, finished: 20_000, unfinished: Number.POSITIVE_INFINITY } as const;
+/** The pause, in milliseconds, after which a writer rests. Many lines of notes end without a full stop. */
+export const REST_AFTER = { empty: 3_000, finished: 20_000, unfinished: 60_000 } as const;
 
 export function followStep(facts: FollowFacts): FollowStep {
   const { place, isScrolledAway, line } = facts;

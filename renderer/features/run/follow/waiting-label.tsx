@@ -11,7 +11,10 @@ import { useRun, useRunFollowing } from '../run-context.tsx';
 import styles from './follow.module.css';
 import { isInNotes } from './use-writing.ts';
 
-/** Tells a writer whom the meeting has left behind, below their line, which item runs and which key goes there. */
+/** Pixels between the words and the label. */
+const GAP = 32;
+
+/** Tells a writer whom the meeting has left behind, at their line, which item runs and which key goes there. */
 export function WaitingLabel(): ReactNode {
   const { live, shown } = useRun();
   const { isWaiting } = useRunFollowing();
@@ -31,9 +34,14 @@ function Label(props: { readonly running: AgendaItem; readonly selected: ItemId 
       element.hidden = !line?.closest(`[data-files-of="${CSS.escape(props.selected)}"]`);
       if (!line) return;
       const [box, page] = [line.getBoundingClientRect(), sheet.getBoundingClientRect()];
-      element.style.top = `${box.bottom - page.top}px`;
-      element.style.left = `${box.left - page.left}px`;
+      element.style.right = `${page.right - box.right}px`;
       element.style.maxWidth = `${box.width}px`;
+      // It takes the free end of the line, and goes below only when the words reach it.
+      const words = document.createRange();
+      words.selectNodeContents(line);
+      const end = [...words.getClientRects()].at(-1)?.right ?? box.left;
+      const hasRoom = end + GAP + element.offsetWidth < box.right;
+      element.style.top = `${box.bottom - page.top - (hasRoom ? element.offsetHeight : 0)}px`;
     };
     const resized = new ResizeObserver(place);
     resized.observe(sheet);

@@ -40,8 +40,8 @@ test.each<[string, Partial<FollowFacts>, string]>([
   ['a writer who listens after a sentence stays', { line: 'finished', pause: 19_999 }, 'wait'],
   ['a writer follows twenty seconds after a finished sentence', { line: 'finished', pause: 20_000 }, 'go'],
   [
-    'a writer in the middle of a sentence stays for any time',
-    { line: 'unfinished', pause: 3_600_000 },
+    'a writer in the middle of a sentence stays through a long pause',
+    { line: 'unfinished', pause: 59_999 },
     'wait',
   ],
   [
@@ -54,6 +54,7 @@ test.each<[string, Partial<FollowFacts>, string]>([
     { place: 'running', line: 'empty', pause: 3_000 },
     'read-on',
   ],
+  ['a writer follows a minute after a line without a full stop', { line: 'unfinished', pause: 60_000 }, 'go'],
   ['a writer who chose another item stays, also at rest', { place: 'chosen', line: 'empty' }, 'stay'],
   ['somebody who chose another item stays after the next Next too', { place: 'chosen-earlier' }, 'stay'],
   [
