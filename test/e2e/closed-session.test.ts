@@ -22,7 +22,7 @@ import { button, go, join } from './support/team.ts';
 import { copyLink, pressTimer, startWeekly, WEEKS } from './support/weekly-team.ts';
 
 const [NEWS, FEES, BOOKS] = ['News from the branches', 'Should we end late fees?', 'Donated books'];
-const FOLDED = 'Confidential item';
+const FOLDED = 'Closed session';
 
 let apps: App[] = [];
 let chair: Page;

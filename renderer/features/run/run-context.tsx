@@ -14,6 +14,7 @@ import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts'
 import type { Runners } from '../../../shared/domain/run/runners.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useClosedItems } from '../../session/meeting/closed/use-closed.ts';
 import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { isOver } from '../../session/meeting/run/moment-words.ts';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
@@ -96,9 +97,13 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     useMemo(() => foldedItems(days, [state.item, selection.asked]), [days, state.item, selection.asked]),
   );
   const folded = useMemo(() => new Set(foldedIds), [foldedIds]);
+  const closed = useClosedItems();
   const titleOf = useCallback(
-    (item: AgendaItem) => (folded.has(item.id) ? t('common.confidentialItem') : shownTitle(item)),
-    [folded],
+    (item: AgendaItem) =>
+      folded.has(item.id)
+        ? t(closed.has(item.id) ? 'closed.session' : 'common.confidentialItem')
+        : shownTitle(item),
+    [folded, closed],
   );
   const canControl = !readOnly && runners.includesMe;
   const [isReading, stopReading] = useReading(props.item, !canControl && isMeetingOver(days, state));

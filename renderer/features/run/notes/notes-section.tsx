@@ -56,7 +56,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       onFocusCapture={() => !isFolded && show(id, 'none')}
     >
       {isFolded ? (
-        <Folded item={id} />
+        <Folded item={id} title={titleOf(found.item)} />
       ) : distance === 'unread' ? (
         <h2>{titleOf(found.item)}</h2>
       ) : (
@@ -68,7 +68,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
   );
 });
 
-function Folded({ item }: { readonly item: ItemId }): ReactNode {
+function Folded({ item, title }: { readonly item: ItemId; readonly title: string }): ReactNode {
   const { show } = useRun();
   const open = (): void => {
     show(item);
@@ -77,7 +77,7 @@ function Folded({ item }: { readonly item: ItemId }): ReactNode {
   return (
     <div className={styles.folded}>
       <Lock size={16} aria-hidden />
-      <h2>{t('common.confidentialItem')}</h2>
+      <h2>{title}</h2>
       <Button size="sm" onPress={open}>
         {t('run.unfold')}
       </Button>
