@@ -156,6 +156,7 @@ test('the database of b22b09d0 opens whole, with its days’ ends and its unsent
     page.getByRole('textbox').evaluateAll((all) => all.map((field) => Reflect.get(field, 'value')));
   await page.evaluate((hash) => location.assign(hash), `#/m/${expected.id}/run`);
   await leaveReadersUnanswered(page);
+  await page.getByRole('radio', { name: /Wed 30/ }).click();
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name: 'Outlook' }).click();
   await expect.poll(fields).toContain(expected.unsentComment);
   await openView(page, 'Plan');

@@ -4,7 +4,7 @@ import { timesRows, timesWord } from '../../../../renderer/features/run/times/ti
 import { endWord } from '../../../../renderer/session/meeting/run/pace-words.ts';
 import { timeFormat } from '../../../../shared/domain/calendar/time-format.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.ts';
+import { minutesOf, type Rounding, reportRun } from '../../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { type Instant, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import { day, item } from '../../../renderer/features/plan/builders.ts';
@@ -177,12 +177,13 @@ describe('planned against actual', () => {
       ...names.slice(1).map((name, i) => next(name, at((i + 1) * 1.4), id(names[i] ?? ''), id(name))),
       plain('z', at(7), 'end'),
     ]);
-    const spent = (roundsAlone: boolean): number[] =>
-      reportRun([brief], presses, ZONE, undefined, false, roundsAlone)
+    const spent = (rounding: Rounding): number[] =>
+      reportRun([brief], presses, ZONE, undefined, false, rounding)
         .flatMap(({ blocks, sums }) => [...blocks.flatMap(({ lines }) => lines), ...sums])
         .map((row) => minutesOf(row.spent ?? minutes(0)));
-    expect(spent(false)).toEqual([1, 2, 1, 2, 1, 7]);
-    expect(spent(true), 'versions that were published earlier keep their numbers').toEqual([
+    expect(spent('clock')).toEqual([1, 1, 2, 1, 2, 7]);
+    expect(spent('carried')).toEqual([1, 2, 1, 2, 1, 7]);
+    expect(spent('alone'), 'versions that were published earlier keep their numbers').toEqual([
       1, 1, 1, 1, 1, 5,
     ]);
   });
