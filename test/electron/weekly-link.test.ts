@@ -89,7 +89,10 @@ test.runIf(SHELL_RUNS_ON === 'electron')(
     await expect.poll(() => guest.evaluate(hasPdfTools), { interval: 1_000 }).toBe(true);
     await app.quit();
     await guest.getByText('The host’s computer can’t be reached. Keep this tab open').waitFor();
-    const [download] = await Promise.all([guest.waitForEvent('download'), button(guest, 'Save PDF').click()]);
+    const [download] = await Promise.all([
+      guest.waitForEvent('download'),
+      guest.locator('[data-notices]').getByRole('button', { name: 'Save PDF' }).click(),
+    ]);
     const pdf = pdfText(readFileSync(await download.path()));
     for (const words of [
       '3 November 2026',
