@@ -17,6 +17,7 @@ export interface ResultLine {
   readonly number: string;
   /** Each point of a decision's list has a line of its own. */
   readonly text: string;
+  readonly itemTitle: string;
 }
 
 export interface Results {
@@ -33,9 +34,14 @@ export function resultsOf(copy: Copy): Results {
   const placed: PlacedLines = new Map();
   for (const day of copy.record.days) minutesOfDay(day, context, placed);
   const linesOf = (wanted: RegisterId): readonly ResultLine[] =>
-    [...placed.values()].flatMap(({ register, source, number, summary, content, list }) =>
+    [...placed.values()].flatMap(({ register, source, item, number, summary, content, list }) =>
       register === wanted && source
-        ? { ...source, number, text: textOfSpans(typedLines(withList(summary ?? content, list))) }
+        ? {
+            ...source,
+            number,
+            itemTitle: item?.title ?? '',
+            text: textOfSpans(typedLines(withList(summary ?? content, list))),
+          }
         : [],
     );
   return {

@@ -108,10 +108,13 @@ function Lines(
     <section>
       <h2>{props.title}</h2>
       <ul>
-        {props.lines.map(({ id, item, number, text }) => (
+        {props.lines.map(({ id, item, number, text, itemTitle }) => (
           <li key={number}>
             <a href={props.lineHref(meeting, item, id)} onClick={leaveFromTop}>
-              <b>{number}</b> <span dir="auto">{text}</span>
+              <b>{number}</b>{' '}
+              <span dir="auto">
+                {text} <small>{itemTitle}</small>
+              </span>
               {followed?.get(id)?.label && <Chip>{followed.get(id)?.label}</Chip>}
             </a>
           </li>
