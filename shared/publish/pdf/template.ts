@@ -45,10 +45,11 @@ export const TEMPLATE: string = `
 #let link-to(anchor, body) = context if query(label(anchor)) == () { body } else { link(label(anchor), body) }
 
 // A link's raised number. Its footnote is invisible, and keeps room for what draw-link-notes sets there (link-notes.ts).
+// As an artifact it would leave its tag directly in a list or table, which PDF/UA forbids.
 #let link-mark((number, needsRoom)) = {
   [#metadata(number)<link-mark>]
   super(typographic: false, size: 0.68em, text(dim, str(number)))
-  if needsRoom { pdf.artifact(footnote(metadata(number))) }
+  if needsRoom { footnote(metadata(number)) }
 }
 
 #let inline(spans) = [] + for span in spans {
