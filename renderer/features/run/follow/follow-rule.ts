@@ -9,7 +9,7 @@ export interface FollowFacts {
   readonly place: Place;
   /** The user has scrolled what is being written out of sight. */
   readonly isScrolledAway: boolean;
-  /** Text is selected or being composed, or the focus is in a menu, a dialog, or another of the page's fields. */
+  /** Text is selected or being composed, or the focus is in a menu, a dialog, or a field of the page that is no shared text. */
   readonly isBusy: boolean;
   /** The line with the caret, for somebody who has typed in the selected item. `null` for a reader. */
   readonly line: 'empty' | 'finished' | 'unfinished' | null;

@@ -13,7 +13,7 @@ import { READING_KEYS } from '../controls/caret-rules.ts';
 import type { Selection } from '../use-selection.ts';
 import { useVisit } from '../visit.ts';
 import { compareReaders, type FollowStep, followStep, nextPlace, type Place } from './follow-rule.ts';
-import { isInNotes, useWriting } from './use-writing.ts';
+import { isInText, useWriting } from './use-writing.ts';
 
 /** Milliseconds between looks at a writer who may have come to rest. */
 const CHECK_EVERY = 500;
@@ -72,7 +72,7 @@ export function useFollowing(
     if (step !== 'go' && step !== 'select') return;
     if (writing.hasTyped()) finishLine();
     // The caret would take the page along. The next letter brings both to the running item.
-    if (step === 'select' && isInNotes()) (document.activeElement as HTMLElement).blur();
+    if (step === 'select' && isInText()) (document.activeElement as HTMLElement).blur();
     show(running, step === 'go' ? 'end' : 'none');
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: each move of the timer is checked at once

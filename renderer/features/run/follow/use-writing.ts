@@ -10,12 +10,12 @@ import { OVERLAY } from '../../../ui/keyboard/focus-origin.ts';
 import { FIELD } from '../../../ui/keyboard/replay-key.ts';
 import type { FollowFacts } from './follow-rule.ts';
 
-// i18n-ignore: a selector for the texts in which notes are taken: minutes, and the notes of a review
-const NOTES = 'main [data-files-of] [contenteditable="true"]:not([data-preparation] *)';
+// i18n-ignore: a selector for minutes, preparation, the notes of a review and the overview
+const TEXTS = 'main [contenteditable="true"]';
 // i18n-ignore: a CSS selector
 const EMPTY_OWN_NOTES = '[data-own-notes="empty"] *';
 
-export const isInNotes = (): boolean => document.activeElement?.matches(NOTES) === true;
+export const isInText = (): boolean => document.activeElement?.matches(TEXTS) === true;
 
 export interface Writing {
   readonly read: () => Pick<FollowFacts, 'isBusy' | 'line' | 'pause'>;
@@ -42,7 +42,7 @@ export function useWriting(selected: ItemId | null, onTyped: () => void): Writin
         const isInField =
           focus.closest('main') !== null &&
           focus.matches(FIELD) &&
-          !focus.matches(`${NOTES}, ${EMPTY_OWN_NOTES}`);
+          !focus.matches(`${TEXTS}, ${EMPTY_OWN_NOTES}`);
         const isBusy =
           isInField ||
           focus.closest(OVERLAY) !== null ||
@@ -61,16 +61,16 @@ export function useWriting(selected: ItemId | null, onTyped: () => void): Writin
         return !editor || isLineOver(editor, pause());
       },
       noteActivity: ({ target }) => {
-        if (target instanceof Element && target.closest(NOTES)) hands.at = performance.now();
+        if (target instanceof Element && target.closest(TEXTS)) hands.at = performance.now();
       },
     };
   }, [hands]);
 
   const noteInput = (): void => {
     const field = document.activeElement;
-    if (!(field instanceof HTMLElement && field.closest('main [data-files-of]'))) return;
+    if (!(field instanceof HTMLElement && field.closest(`${TEXTS}, main [data-files-of]`))) return;
     [hands.field, hands.at] = [field, performance.now()];
-    onTyped();
+    if (field.closest('[data-files-of]')) onTyped();
   };
   useListen(
     window,

@@ -9,7 +9,7 @@ import { Kbd } from '../../../ui/keyboard/kbd.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
 import { useRun, useRunFollowing } from '../run-context.tsx';
 import styles from './follow.module.css';
-import { isInNotes } from './use-writing.ts';
+import { isInText } from './use-writing.ts';
 
 /** Pixels between the words and the label. */
 const GAP = 32;
@@ -28,7 +28,7 @@ function Label(props: { readonly running: AgendaItem; readonly selected: ItemId 
     const [element, sheet] = [label.current, label.current?.parentElement];
     if (!element || !sheet) return;
     const place = (): void => {
-      const node = isInNotes() ? getSelection()?.focusNode : null;
+      const node = isInText() ? getSelection()?.focusNode : null;
       const line =
         node && (node instanceof Element ? node : node.parentElement)?.closest('p, h4, h5, h6, pre, div');
       element.hidden = !line?.closest(`[data-files-of="${CSS.escape(props.selected)}"]`);

@@ -59,7 +59,6 @@ export function Preparation(props: {
   return (
     <section
       className={styles.prep}
-      data-preparation
       data-capped={isCapped || undefined}
       aria-labelledby={isSelected ? id : undefined}
     >
