@@ -108,7 +108,7 @@ test('in long minutes a comment stands beside its words, or in a sheet below the
   expect(await page.getByRole('article', { name: /^Comment by/ }).count()).toBeLessThan(8);
   expect((await highlighted(page)).length).toBeLessThan(8);
 
-  await focused(minutes);
+  await keyboard.press('Escape');
   await centre(2);
   // The item above gets its minutes once it is near the view, which moves the line until the next frame.
   await page.getByRole('textbox', { name: 'Minutes of Item 1' }).waitFor();

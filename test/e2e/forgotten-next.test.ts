@@ -79,7 +79,7 @@ test('a forgotten Next is repaired from the line menu, undone by one key, and re
   await page.clock.fastForward(5 * 60_000);
   await page
     .getByRole('navigation', { name: 'Agenda' })
-    .getByRole('link', { name: /Welcome/ })
+    .getByRole('link', { name: /Confidential item/ })
     .click();
   await button(page, 'Resume this item').click();
   await expect

@@ -15,6 +15,7 @@ beforeAll(async () => {
   await button(page, /^Start now/).click();
   await caretIn('Discussion');
   await page.getByLabel('New agenda item').pressSequentially('Dues\n');
+  await minutes('Discussion').click();
   await page.setViewportSize({ width: 700, height: 800 });
 });
 afterAll(() => app?.close());

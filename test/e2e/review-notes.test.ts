@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
-import { openView } from './support/meeting.ts';
+import { openView, selectedTitle } from './support/meeting.ts';
 import { button, go, join } from './support/team.ts';
 
 let apps: App[] = [];
@@ -74,7 +74,7 @@ test.for([
   ['lease', '1 of 2'],
 ] as const)('from another item, Find leads to “%s” in the review', async ([words, count]) => {
   await agenda(ann).getByRole('link', { name: 'Discussion' }).click();
-  await note(ann).waitFor({ state: 'detached' });
+  await selectedTitle(ann, 'Discussion').waitFor();
   await ann.keyboard.press('ControlOrMeta+f');
   await ann.getByRole('search').getByRole('textbox').fill(words);
   const status = () => ann.getByRole('search').getByRole('status').textContent();

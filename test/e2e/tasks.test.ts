@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
-import { minutesOf, openView, saveExport } from './support/meeting.ts';
+import { minutesOf, openView, saveExport, selectedTitle } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
@@ -220,7 +220,8 @@ test('Next shows a long review from its start, to the note taker too', async () 
   await row('Open action items', 'count shelf 11').waitFor();
   await minutesOf(page).and(page.locator(':focus')).waitFor();
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-  expect(await page.getByRole('main').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
+  const [view, title] = [await page.getByRole('main').boundingBox(), await selectedTitle(page).boundingBox()];
+  expect(Number(title?.y) - Number(view?.y)).toSatisfy((top: number) => top > 0 && top < 100);
 });
 
 test('picking oneself gives a name to somebody who has none', async () => {
