@@ -119,7 +119,6 @@ function Notes(props: {
         }}
       >
         <CommentsContext value={null}>
-          {/* A label would make a landmark of every row's notes. */}
           <StaticText text={text} label="" people={people} />
         </CommentsContext>
       </div>
