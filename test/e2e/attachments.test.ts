@@ -70,7 +70,7 @@ test('files are attached to an item, shown, renamed, removed and brought back, a
   ]);
   await files().getByRole('button', { name: 'Slides.pdf', exact: true }).waitFor();
 
-  await drop('article', 'Room.png', 'image/png', await readFile(PICTURE));
+  await drop('main [data-selected]', 'Room.png', 'image/png', await readFile(PICTURE));
   await files().getByRole('button', { name: 'Room.png', exact: true }).waitFor();
 
   await files().getByRole('button', { name: 'Slides.pdf', exact: true }).click();

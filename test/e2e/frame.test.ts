@@ -10,7 +10,7 @@ import { type App, startApp } from './support/app.ts';
 import { runAxe } from './support/axe.ts';
 import { showPlan } from './support/import-page.ts';
 import { shortcut } from './support/keys.ts';
-import { minutesOf } from './support/meeting.ts';
+import { minutesOf, selectedTitle } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
@@ -120,7 +120,7 @@ describe('keys', () => {
     await page.keyboard.type('kiosk');
     await page.getByRole('menuitem', { name: /^Kiosk displays/ }).waitFor();
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { level: 1, name: /^Kiosk displays/ }).waitFor();
+    await selectedTitle(page, /^Kiosk displays/).waitFor();
     await page.keyboard.press(shortcut('actions'));
     await page.getByRole('heading', { level: 1, name: 'Action items' }).waitFor();
   });

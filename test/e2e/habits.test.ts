@@ -205,7 +205,10 @@ test('Print has all the notes, with their images, in Run, Plan and Publish', asy
   for (const view of ['Run', 'Plan', 'Publish']) {
     await openView(page, view);
     await page
-      .getByRole('heading', { level: 1, name: { Run: /Budget/, Plan: /Closed/ }[view] ?? /Publish/ })
+      .getByRole('heading', {
+        level: view === 'Run' ? 2 : 1,
+        name: { Run: /Budget/, Plan: /Closed/ }[view] ?? /Publish/,
+      })
       .waitFor();
     const { path, missing } = await printed([...NOTES, ...LATER, ...TASKS]);
     expect(missing, view).toEqual([]);

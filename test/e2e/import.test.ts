@@ -9,6 +9,7 @@ import { documentBytes } from '../shared/import/documents.ts';
 import { pdfFile, pdfLine } from '../shared/import/office-files.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
+import { selectedItem } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
@@ -54,7 +55,7 @@ test('asks about an ambiguous date, and before a second import, and opens on the
     await page.locator('[data-results]').waitFor();
     await page.getByText('Two are free.').waitFor();
   }
-  await page.getByRole('region', { name: 'Attendees' }).getByText('Ann Lee').waitFor();
+  await page.locator('[data-results] dl').getByText('Ann Lee').waitFor();
   await page.getByRole('group', { name: /due Tue,? 6 Apr 2021/ }).waitFor();
   await page.getByRole('link', { name: 'Plan', exact: true }).click();
   await page.getByText('1 attendee').waitFor();
@@ -277,7 +278,7 @@ test('splits a transcript among the items, moves it, quotes from it, and finds i
     { 'call.vtt': `WEBVTT\n\n${cue('00:05', 'Two are torn.')}${cue('09:00', 'Diesel is dear.')}` },
     /^Attach files/,
   );
-  await page.getByText('Transcript', { exact: true }).click();
+  await selectedItem(page).getByText('Transcript', { exact: true }).click();
   await page.getByText('Diesel is dear.').waitFor();
   await button('Adjust timing…').click();
   await page.getByRole('textbox', { name: 'First item starts at' }).fill('-2:00');

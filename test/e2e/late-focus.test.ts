@@ -99,7 +99,7 @@ test.each([
   await expect.poll(typed).toBe('Is this');
   await page.keyboard.type(' right?');
   await expect.poll(typed).toBe('Is this right?');
-  expect(await page.locator('main [contenteditable="true"]').last().textContent()).toBe(before);
+  expect(await minutesOf(page).textContent()).toBe(before);
   // An unsent comment would come back in the next test.
   await page.locator(':focus').fill('');
 });
@@ -142,7 +142,7 @@ test.each([
   await expect
     .poll(() => page.evaluate(() => (document.activeElement as HTMLInputElement).value))
     .toBe('한 2글');
-  expect(await page.locator('main [contenteditable="true"]').last().textContent()).toBe(before);
+  expect(await minutesOf(page).textContent()).toBe(before);
   await page.locator(':focus').fill('');
 });
 

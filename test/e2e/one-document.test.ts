@@ -66,10 +66,12 @@ test('an item that is split from a confidential one, or added during one, is con
   expect(await axeViolations(page)).toEqual([]);
   await press('Enter');
   await page.keyboard.type('/new\nBonus\n');
-  await expectItems(['Discussion', 'Roof', 'Wages', 'Bonus', 'Dues']);
-  expect(await minutes('Wages').textContent()).toBe('Pay rises');
+  await expectItems(['Discussion', 'Confidential item', 'Confidential item', 'Bonus', 'Dues']);
+  await sections().nth(2).getByRole('button', { name: 'Open' }).click();
+  await expect.poll(() => minutes('Wages').textContent()).toBe('Pay rises');
   for (const at of [2, 3]) await sections().nth(at).getByText('Confidential', { exact: true }).waitFor();
   await sections().nth(3).getByText('Now', { exact: true }).waitFor();
+  await press(shortcut('liveItem'));
 });
 
 test('Tab reaches Replace with, and Replace everywhere offers its count and Undo', async () => {

@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
-import { exportAs, minutesOf, openView } from './support/meeting.ts';
+import { exportAs, minutesOf, openView, selectedItem } from './support/meeting.ts';
 import { choose, chooseFormat, pdfText } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
@@ -190,7 +190,7 @@ test('a deleted picture is copied from History, and the item that it is pasted i
   await toast(/copied/i).waitFor();
   await openView(page, 'Run');
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link').nth(2).click();
-  await row('Slides.txt').waitFor({ state: 'detached' });
+  await selectedItem(page).getByText('Slides.txt').waitFor({ state: 'detached' });
   await minutesOf(page).click();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.press('Backspace');
@@ -198,6 +198,6 @@ test('a deleted picture is copied from History, and the item that it is pasted i
   expect(await minutesOf(page).locator('figure').count()).toBe(1);
   await expectDrawn(picture(page));
   await expect
-    .poll(() => files().getByRole('listitem').allInnerTexts())
+    .poll(() => selectedItem(page).locator(files()).getByRole('listitem').allInnerTexts())
     .toEqual([expect.stringMatching(/\.jpe?g/)]);
 });

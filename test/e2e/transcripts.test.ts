@@ -14,7 +14,12 @@ test('asks for the day of a Teams document, and before its words leave a meeting
   onTestFinished(() => app.close());
   const page = await app.open();
   await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
-  const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).last().click();
+  const press = (name: string | RegExp) =>
+    page
+      .getByRole('button', { name, exact: true })
+      .and(page.locator(':not([data-unselected] *)'))
+      .last()
+      .click();
   const choose = async (opener: RegExp, files: Record<string, string | Uint8Array>): Promise<void> => {
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(opener)]);
     const given = Object.entries(files).map(([name, content]) => ({
