@@ -117,7 +117,7 @@ export interface MeetingPlace {
   readonly view: MeetingView;
   /** Where the address leads is known only once the meeting is open. */
   readonly ofDay?: true;
-  /** Of a copied link: the hashes of an item in `view`, and of a line in it. */
+  /** A copied link names an item in `view`, and a line in it, by these hashes. */
   readonly hashes?: readonly string[];
   readonly item: ItemId | null;
   /** Words of a line in the item's texts. */
