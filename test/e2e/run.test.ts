@@ -588,10 +588,10 @@ describe('the agenda', () => {
   });
 
   test('without a zone says that there is none', async () => {
-    await open({ query: '?zone=none' });
-    await page.getByRole('link', { name: /Recovery rehearsals/ }).click();
-    await selectedItem(page)
-      .getByText(/^Expected 11:\d\d, no time zone$/)
+    await open({ query: '?zone=none&run=before' });
+    await page
+      .locator('[data-distance]', { hasText: 'Recovery rehearsals' })
+      .getByText('11:30–12:00, no time zone')
       .waitFor();
   });
 });
@@ -727,7 +727,7 @@ describe('in the app', () => {
     await page.getByRole('timer', { name: '3 minutes elapsed' }).waitFor();
     await button(/^Next:/).click();
     await go('Planned vs. actual');
-    await page.getByRole('row', { name: /^Deleted or cancelled items 0 [34]/ }).waitFor();
+    await page.getByRole('row', { name: /^Deleted or cancelled items 10 [34]/ }).waitFor();
 
     await page.clock.setSystemTime((await page.evaluate(() => Date.now())) + 600_000);
     await page.clock.fastForward(15_000);

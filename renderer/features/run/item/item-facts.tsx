@@ -30,7 +30,7 @@ export function ItemFacts(props: {
   const { found, people, isClosed } = props;
   const { item, day } = found;
   const named = useTicketsIn(item.title);
-  const { days, state, live, plans, zone, times, confidential } = useRun();
+  const { days, state, live, plans, zone, floating, times, confidential } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const asPlanned = plannedDay(times, day);
   const planned = slot && roughly(asPlanned.slot(slot.from, slot.to), isRoughTime(day, item.id));
@@ -60,7 +60,9 @@ export function ItemFacts(props: {
         </Fact>
       )}
       {spans.length === 0 && live?.day.id === day.id && <ExpectedStart found={found} />}
-      {spans.length === 0 && planned && !wasTimed && <Time time={planned} />}
+      {spans.length === 0 && planned && !wasTimed && (
+        <Fact icon={<Clock />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
+      )}
       {spans.length > 0 && <Fact icon={<Play />}>{spans.join(' · ')}</Fact>}
       {confidential.has(item.id) && !isClosed && <Fact icon={<Lock />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
@@ -83,11 +85,11 @@ function ExpectedStart({ found: { item, day } }: { readonly found: FoundItem }):
   const projected = useProjection(run, day).items.get(item.id);
   if (!projected?.reached || !hasPlannedLength(day)) return null;
   const time = runDay(run, day).time(projected.start.at);
-  return <Time time={t('run.expectedAt', { time: roughly(time, projected.start.isRough === true) })} />;
-}
-
-function Time({ time }: { readonly time: string }): ReactNode {
-  return <Fact icon={<Clock />}>{useRun().floating ? t('run.noTimeZone', { time }) : time}</Fact>;
+  return (
+    <Fact icon={<Clock />}>
+      {t('run.expectedAt', { time: roughly(time, projected.start.isRough === true) })}
+    </Fact>
+  );
 }
 
 /** Out of turn: for an item that is neither live nor what the large press would make live. */
