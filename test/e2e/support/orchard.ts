@@ -1,7 +1,7 @@
 // What the first meeting of test/fixtures/released-881e2861 shows.
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { openView, selectedTitle } from './meeting.ts';
+import { openView } from './meeting.ts';
 import { approvalStrip } from './versions.ts';
 
 const LINES = [
@@ -16,7 +16,8 @@ const CELLS = ['Variety', 'Trees', 'Kilos', 'Boskoop', '12', '480', 'Topaz', '7'
 export async function openMinutes(page: Page, name: string): Promise<Locator> {
   await openView(page, 'Run');
   await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name }).click();
-  await selectedTitle(page, name).waitFor();
+  // The last release, which a test drives too, has no sections.
+  await page.locator('[data-current-minutes]').getByLabel(`Minutes of ${name}`).first().waitFor();
   return page.getByRole('region', { name: 'Minutes', exact: true });
 }
 
