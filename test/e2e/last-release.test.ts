@@ -100,7 +100,7 @@ async function startTeam() {
   await button(host, 'Save').click();
   await button(host, /^Repeat: Weekly/).waitFor();
   await button(host, 'Share').click();
-  await button(host, 'Copy link').click();
+  await button(host, 'Copy team link').click();
   const link = await host.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await host.keyboard.press('Escape');
   const guest = await apps[1].open(new URL(link).hash);
