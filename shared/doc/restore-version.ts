@@ -104,7 +104,7 @@ function restoreReview(doc: Y.Doc, version: Y.Doc): void {
   writeUpdates(doc, { add: onlyIn(version, doc), remove: onlyIn(doc, version) });
 }
 
-/** One item with the slots it had, where it stands now. `false` where the version does not have it. */
+/** One item with the slots and files it had, where it stands now. `false` where the version does not have it. */
 export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: NewId): boolean {
   const found = findItem(readMeeting(version), item);
   if (!found) return false;
@@ -116,7 +116,13 @@ export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: N
       return source ? restoreEntity(doc, 'items', id, source, PLACE) : [];
     });
     const record = readRecord(version);
-    const pictures = filesInTexts(record, (id) => [found, ...found.slots].some((each) => each.id === id));
+    const isOwn = (id: string | null): boolean => [found, ...found.slots].some((each) => each.id === id);
+    for (const { id, item: place } of record.attachments) {
+      const [known, source] = [entityOf(doc, 'attachments', id), entityOf(version, 'attachments', id)];
+      if (isOwn(place) && source && known && isRemoved(known) && !isErased('attachments', known))
+        restoreEntity(doc, 'attachments', id, source, fieldOf(source, 'sha256') ? [] : FILE);
+    }
+    const pictures = filesInTexts(record, isOwn);
     restoreAttachments(
       doc,
       record.attachments.map(({ id }) => id).filter((id) => pictures.has(id)),

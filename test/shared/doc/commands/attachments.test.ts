@@ -88,20 +88,31 @@ function overwritten() {
 }
 
 test.each(['deleted text', 'an item', 'a version'])(
-  'restoring %s brings back its removed picture, in one step to undo',
+  'restoring %s brings back its removed files, in one step to undo',
   (what) => {
     const { doc, item, version, names } = overwritten();
     const undo = createUndoManager(doc);
     if (what === 'deleted text') restoreDeletion(doc, present(readDeletions(doc)[0]).id);
     else if (what === 'an item') restoreItemOf(doc, version, item, newId);
     else restoreVersion(doc, version, newId);
-    expect(names()).toEqual(what === 'a version' ? ['room.png', 'b.pdf'] : ['room.png']);
+    expect(names()).toEqual(what === 'deleted text' ? ['room.png'] : ['room.png', 'b.pdf']);
     undo.undo();
     expect(names()).toEqual([]);
   },
 );
 
-test('restoring an item does not bring back an erased picture', () => {
+test('restoring an item leaves the removed files of other items and of the meeting', () => {
+  const scene = createScene();
+  const [own, other] = [scene.item(), scene.item()];
+  for (const [name, item] of Object.entries({ own, other, meeting: null }))
+    attachFiles(scene.doc, newId, [file(name)], item);
+  const doc = fork(scene.doc);
+  for (const { id } of readMeeting(doc).attachments) removeAttachment(doc, id);
+  restoreItemOf(doc, scene.doc, own, newId);
+  expect(readMeeting(doc).attachments.map(({ name }) => name)).toEqual(['own']);
+});
+
+test('restoring an item does not bring back erased files', () => {
   const { doc, item, version, names } = overwritten();
   eraseDeletedText(doc, 1 as Instant);
   restoreItemOf(doc, version, item, newId);
