@@ -7,7 +7,7 @@ import { importedTwice } from '../../session/library/duplicates.ts';
 import { dateMark, pastWhen, whenOf } from '../../session/library/meeting-times.ts';
 import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
-import { useUpdatedTasks } from '../../session/library/use-registers.ts';
+import { useDoneSince } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/display/chip.tsx';
 import { Ellipsis } from '../../ui/display/dots-icons.tsx';
@@ -81,10 +81,7 @@ function MeetingLine(props: {
   readonly href: string | null;
 }) {
   const { past, state, acts } = props;
-  const actionsDone = useUpdatedTasks(props.meeting.id).reduce(
-    (count, { status, agreed }) => count + Number(status === 'done') - Number(agreed?.status === 'done'),
-    props.meeting.actionsDone,
-  );
+  const actionsDone = props.meeting.actionsDone + useDoneSince(props.meeting.id);
   const meeting = { ...props.meeting, actionsDone };
   const services = useServices();
   const row = useFocusBeside<HTMLLIElement>();

@@ -10,7 +10,7 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { deleteMeeting, restoreMeeting } from '../../session/library/delete-meeting.ts';
+import { deleteMeeting } from '../../session/library/delete-meeting.ts';
 import { listedDay } from '../../session/library/meeting-times.ts';
 import { listMeetings } from '../../session/library/read-library.ts';
 import { useServices } from '../../session/services.tsx';
@@ -61,7 +61,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
   const underWay = useRef(new Set<string>()).current;
   return useMemo(() => {
     const { library, host, now, ownZone, newId, me } = services;
-    const told = (act: () => Promise<void>, failed: string) => () => {
+    const told = (act: () => Promise<unknown>, failed: string) => () => {
       act().catch((error: unknown) => {
         console.error(error);
         show({ text: `${failed} ${errorText(error)}`.trim(), tone: 'warn' });
@@ -86,7 +86,11 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
       );
     const isInSeries = async (id: MeetingId): Promise<boolean> =>
       (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
-    const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
+    const deleteNow = async (
+      id: MeetingId,
+      title: string,
+      moveBack?: () => Promise<unknown>,
+    ): Promise<void> => {
       if (await isInSeries(id)) {
         if (!(await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id)))
           throw new UserError(message('library.failed.marksNeeded'));
@@ -222,7 +226,8 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
       remove,
       restore: (id, title) =>
         told(async () => {
-          const { duplicates: count, undo } = await restoreMeeting(services, id);
+          const { restoreWithTasks } = await import('../../session/series/rescue-tasks.ts');
+          const { duplicates: count, undo } = await restoreWithTasks(services, id);
           show(
             count > 0
               ? {

@@ -5,6 +5,7 @@ import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { dateMark, listedDay, whenOf } from '../../session/library/meeting-times.ts';
 import { skipMeeting } from '../../session/series/edit-series.ts';
+import { restoreWithTasks } from '../../session/series/rescue-tasks.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -149,7 +150,7 @@ function DateRow({
           variant="quiet"
           size="sm"
           aria-label={t('library.deleted.restore', { name: date })}
-          onPress={() => void report(services.library.restore(meeting.id))}
+          onPress={() => void report(restoreWithTasks(services, meeting.id))}
         >
           {t('common.restore')}
         </Button>

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
+import { tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import type { AllRegisters } from '../../storage/lists/registers.ts';
 import { useServices } from '../services.tsx';
@@ -27,18 +27,24 @@ export function seriesWhenRead(
   return !all || (all.missing > 0 && (series || meta.series !== '')) ? undefined : series;
 }
 
-const updated = new WeakMap<AllRegisters, ReadonlyMap<MeetingId, readonly Task[]>>();
+const counted = new WeakMap<AllRegisters, ReadonlyMap<MeetingId, number>>();
 
-/** The action items of a meeting that have updates. Its summary knows only their lines. */
-export function useUpdatedTasks(meeting: MeetingId): readonly Task[] {
+/** By meeting, how many more of its action items are done than its lines say. One that moved to the series' list still counts. */
+export function countDoneSince(all: AllRegisters): ReadonlyMap<MeetingId, number> {
+  const known = counted.get(all);
+  if (known) return known;
+  const counts = new Map<MeetingId, number>();
+  for (const task of tasksOf(all.registers)) {
+    const { of, line } = task.of.kind === 'tasks' ? task.origin : { of: task.of, line: task.agreed ?? task };
+    const more = Number(task.status === 'done') - Number(line.status === 'done');
+    counts.set(of.meeting, (counts.get(of.meeting) ?? 0) + more);
+  }
+  counted.set(all, counts);
+  return counts;
+}
+
+/** A meeting's summary knows only its lines, so lists add this to its count of done action items. */
+export function useDoneSince(meeting: MeetingId): number {
   const all = useRegisters();
-  if (!all) return [];
-  const byMeeting =
-    updated.get(all) ??
-    Map.groupBy(
-      tasksOf(all.registers).filter(({ history }) => history),
-      ({ of }) => of.meeting,
-    );
-  updated.set(all, byMeeting);
-  return byMeeting.get(meeting) ?? [];
+  return (all && countDoneSince(all).get(meeting)) ?? 0;
 }

@@ -5,10 +5,11 @@ import { bool, create, int32, oneOf } from 'lib0/prng';
 import { describe, expect, test } from 'vitest';
 import { actionEntries, namesOf } from '../../../../renderer/features/actions/model/action-entry.ts';
 import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import { countDoneSince } from '../../../../renderer/session/library/use-registers.ts';
 import { deleteSeries } from '../../../../renderer/session/series/edit-series.ts';
 import { homeOfUpdates, keepUpdates } from '../../../../renderer/session/series/follow-up.ts';
 import { leaveSeries, setRepeat } from '../../../../renderer/session/series/repeat.ts';
-import { rescueTasks } from '../../../../renderer/session/series/rescue-tasks.ts';
+import { rescueTasks, restoreWithTasks } from '../../../../renderer/session/series/rescue-tasks.ts';
 import { editPerson } from '../../../../shared/doc/commands/people.ts';
 import { writeUpdates } from '../../../../shared/doc/follow-up/updates.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
@@ -16,9 +17,9 @@ import type { ActionUpdate } from '../../../../shared/domain/follow-up/updates.t
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
-import { newId } from '../../../shared/doc/peers.ts';
+import { newId, present } from '../../../shared/doc/peers.ts';
 import { action, ids } from '../../../shared/publish/sample-record.ts';
-import { date, NEWS, startDesk, weekly } from './desk.ts';
+import { date, NEWS, retype, startDesk, weekly } from './desk.ts';
 
 const FIRST = 'first' as MeetingId;
 const TASKS = ['rent', 'keys', 'roof', 'bank'];
@@ -142,6 +143,28 @@ describe.each([1, 2, 3])('after random updates with seed %i', (seed) => {
     expect(await rows()).toEqual(now);
     await expectFound();
     expect(await rows(await library.duplicate(FIRST))).toEqual(now);
+  });
+
+  test('a restored meeting has its moved action items again, with the updates since, and Home counts them', async () => {
+    const { library, services, edit, tasks, rows } = await followedUp(seed);
+    await rescueTasks(services, FIRST);
+    await library.remove(FIRST);
+    const { of, history = [] } = present((await tasks()).find(({ id }) => id === 'rent'));
+    const made = { task: 'rent', meeting: of.meeting, by: '', date: '2026-11-04', at: services.now() };
+    const replaces = history.flatMap(({ update }) => (update.field === 'status' ? update.id : []));
+    const tick = { ...made, id: newId(), replaces, field: 'status', to: 'done' } as never;
+    await edit(of.meeting, (doc) => writeUpdates(doc, { add: [tick] }));
+    await edit(of.meeting, (doc) => retype(doc, { item: 'tasks' as never, id: 'roof' }, 'roof tiles'));
+    const moved = await rows();
+    expect(moved).toContainEqual(expect.objectContaining({ text: 'rent', status: 'done' }));
+
+    const { undo } = await restoreWithTasks(services, FIRST);
+    expect(await rows()).toEqual(moved);
+    expect(await rows(FIRST)).toEqual(moved.filter(({ text }) => text !== 'roof tiles'));
+    const done = moved.filter(({ status }) => status === 'done');
+    expect(countDoneSince(await readRegisters(library)).get(FIRST)).toBe(done.length);
+    await undo();
+    expect([await rows(), await rows(FIRST)]).toEqual([moved, []]);
   });
 });
 
