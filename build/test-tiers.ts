@@ -49,6 +49,7 @@ export const SIMULATION_TESTS: readonly string[] = [
   'test/renderer/session/access/{access,change-access,erase,lifetime,namesakes,receipts}.test.ts',
   'test/renderer/session/access/{move-series,series-access,share-series,store-and-forward}.test.ts',
   'test/renderer/session/closed/{answers,at-random,closed,following,late-words,planted-words}.test.ts',
+  'test/renderer/storage/interrupted-restore.test.ts',
   'test/shared/doc/restore-version.test.ts',
 ];
 

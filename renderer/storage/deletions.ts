@@ -31,9 +31,13 @@ export function deletionsIn(db: LibraryDb, now: () => Instant): Deletions {
   };
 }
 
+const CLOSED = 'closed-';
+
+export const isClosedId = (id: string): boolean => id.startsWith(CLOSED);
+
 /** A meeting's closed sessions are deleted, restored and purged with it. They come first. */
 export async function withClosed(db: LibraryDb, ids: readonly MeetingId[]): Promise<readonly MeetingId[]> {
-  const closed = await db.summaries.where('id').startsWith('closed-').toArray();
+  const closed = await db.summaries.where('id').startsWith(CLOSED).toArray();
   return [
     ...closed.flatMap(({ id, summary }) => (ids.some((open) => open === summary.closedIn) ? id : [])),
     ...ids,

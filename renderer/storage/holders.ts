@@ -81,7 +81,7 @@ const HOLDERS = {
   },
   caches: {
     tables: ['summaries', 'registers', 'passages'],
-    erase: ({ db, id }) => refreshIndex(db, id),
+    erase: ({ db, id }) => refreshIndex(db, [id]),
     purge: ({ db, id }) => deleteDerived(db, id),
   },
   files: {

@@ -22,6 +22,10 @@ export const BACKUP_LABEL = v.object({
   device: v.optional(text),
   /** Set for a series' own documents, whose `title` is the series' name. Absent from backups of releases before 0.6. */
   kind: v.optional(v.picklist(['series', 'tasks', 'closed'])),
+  /** Absent from backups of releases up to 0.10.0, as `createdAt` is. */
+  template: v.optional(v.boolean()),
+  /** When the meeting first came into a library. A restore keeps this time. */
+  createdAt: v.optional(v.number()),
   /** When it was made, if its name is later than that: names keep growing when the clock is set back. */
   madeAt: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1e15))),
 });

@@ -19,7 +19,11 @@ const files = v.optional(v.array(v.string()));
 const stored = { at: instant, bytes, crc: number };
 
 const ARCHIVE = v.object({
-  meeting: v.object({ createdAt: instant, invitedAs: v.optional(v.string()) }),
+  meeting: v.object({
+    createdAt: instant,
+    deletedAt: v.optional(v.nullable(instant)),
+    invitedAs: v.optional(v.string()),
+  }),
   updates: v.array(v.object({ ...stored, seq: number })),
   snapshots: v.array(
     v.object({

@@ -31,7 +31,7 @@ export async function backUpLibrary(
 
   async function backUp(
     row: MeetingRow,
-    { title, date, kind }: Pick<BackupLabel, 'title' | 'date' | 'kind'>,
+    { title, date, kind, template }: Pick<BackupLabel, 'title' | 'date' | 'kind' | 'template'>,
     before?: MeetingBackups,
   ): Promise<void> {
     const meeting = row.id;
@@ -76,6 +76,8 @@ export async function backUpLibrary(
       date,
       device,
       kind,
+      template,
+      createdAt: row.createdAt,
       ...(time > Math.round(now) && { madeAt: now }),
     };
     await folder.write({ meeting, name: `${time}.backup`, label, bytes });
@@ -86,7 +88,8 @@ export async function backUpLibrary(
     const kind = summary?.kind;
     const date = kind ? null : (summary?.firstDay ?? null);
     const title = ((kind && summary.series) || summary?.title || row.invitedAs || '').slice(0, 200);
-    await backUp(row, { title, date, kind }, existing.get(row.id)).catch((cause: Error) => {
+    const template = summary && !kind && summary.template;
+    await backUp(row, { title, date, kind, template }, existing.get(row.id)).catch((cause: Error) => {
       failures.push(new BackupError(title, cause));
     });
   }

@@ -2,7 +2,7 @@
 // It is no zip, because it may exceed both 4 GB and memory: it is written as a list of Blobs, and read by slices.
 import * as v from 'valibot';
 import { message, UserError } from '../../../shared/i18n/message.ts';
-import { BACKUP_ENTRY, type BackupLabel, type MeetingBackups } from '../../../shared/ipc/backups.ts';
+import { BACKUP_ENTRY, type MeetingBackups } from '../../../shared/ipc/backups.ts';
 import type { LibraryDb } from '../library-db.ts';
 import { crc32 } from '../log/checksum.ts';
 import { type BackupWriter, backUpLibrary } from './back-up.ts';
@@ -53,12 +53,15 @@ export async function openExportFile(file: Blob): Promise<ExportFile> {
   const index = v.safeParse(INDEX, await file.slice(header.length, offset).text());
   if (!index.success) throw new UserError(message('desktop.backup.damaged'));
   const entries = new Map<string, { readonly content: Blob; readonly crc: number }>();
-  const meetings: MeetingBackups[] = [];
-  for (const { meeting, name, label, size, crc } of index.output) {
+  for (const { meeting, name, size, crc } of index.output) {
     entries.set(`${meeting}/${name}`, { content: file.slice(offset, offset + size), crc });
     offset += size;
-    if (name.endsWith('.backup')) meetings.push(listed(meeting, name, label));
   }
+  const meetings = [...Map.groupBy(index.output, ({ meeting }) => meeting)].flatMap(([meeting, own]) => {
+    const backup = own.findLast(({ name }) => name.endsWith('.backup'));
+    const names = own.map(({ name }) => name);
+    return backup ? { meeting, label: backup.label, names, times: [Number.parseInt(backup.name, 10)] } : [];
+  });
   return {
     meetings,
     read: async (meeting, name) => {
@@ -68,8 +71,4 @@ export async function openExportFile(file: Blob): Promise<ExportFile> {
       return bytes;
     },
   };
-}
-
-function listed(meeting: string, name: string, label: BackupLabel | null): MeetingBackups {
-  return { meeting, label, names: [name], times: [Number.parseInt(name, 10)] };
 }

@@ -4,13 +4,14 @@ import type { Table } from 'dexie';
 import * as Y from 'yjs';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { readMeta } from '../../../shared/doc/rows.ts';
 import { detachFromSeries } from '../../../shared/doc/series/detach.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
-import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
+import type { Instant } from '../../../shared/domain/time.ts';
+import { isClosedId } from '../deletions.ts';
 import { putBlob } from '../files/blobs.ts';
 import type { KeptRow, LibraryDb, MeetingRow, SnapshotRow } from '../library-db.ts';
-import { buildFacts } from '../lists/meeting-summary.ts';
 import { crc32 } from '../log/checksum.ts';
 import { type Archive, decodeArchive, partNames } from './archive.ts';
 import { prepareSharing, type RestoredSharing } from './sharing.ts';
@@ -44,10 +45,13 @@ export async function restoreMeeting(
   const archive = decodeArchive(await read(`${time}.backup`));
   const id = (await db.meetings.get(original)) ? (copy.newId() as MeetingId) : original;
   const lostFiles = await restoreFiles(db, read, archive, id, original);
-  const restoreSharing = await prepareSharing(db, id, id !== original, archive);
+  const restoreSharing = await prepareSharing(db, id, id === original ? 'missing' : 'copy', archive);
   const renamed = id === original ? null : renameCopy(archive, copy);
+  const closedIn = isClosedId(id) && readMeta(documentOf(archive)).closedIn;
   const sharing = await db.transaction('rw', restoredTables(db), async () => {
-    await db.meetings.add({ ...archive.meeting, id, deletedAt: null } as MeetingRow);
+    // A closed session is deleted for as long as its meeting is.
+    const deletedAt = (closedIn && (await db.meetings.get(closedIn))?.deletedAt) || null;
+    await db.meetings.add({ ...archive.meeting, id, deletedAt } as MeetingRow);
     await addHistory(db, id, archive);
     if (renamed) {
       const { bytes } = renamed;
@@ -87,17 +91,9 @@ export async function restoreFiles(
   return lostFiles;
 }
 
-/** The meeting's first day, for a backup whose label does not give it. */
-export async function readDate(read: ReadBackup, id: MeetingId, time: number): Promise<CalendarDate | null> {
-  const doc = documentOf(decodeArchive(await read(`${time}.backup`)));
-  const { firstDay } = buildFacts(id, readRecord(doc), time as Instant);
-  doc.destroy();
-  return firstDay;
-}
-
-function documentOf({ snapshots, updates }: Archive): Y.Doc {
+/** Applies the backup's document to `doc`. */
+export function documentOf({ snapshots, updates }: Archive, doc = new Y.Doc()): Y.Doc {
   const base = snapshots.at(-1);
-  const doc = new Y.Doc();
   doc.transact(() => {
     if (base) Y.applyUpdateV2(doc, base.bytes);
     for (const { seq, bytes } of updates) if (seq > (base?.through ?? 0)) Y.applyUpdate(doc, bytes);

@@ -50,11 +50,12 @@ export async function readSharing(db: LibraryDb, id: MeetingId, target: BackupTa
 /**
  * Asks the keychain, which a transaction cannot wait for, and returns the work to do inside one. A copy stays unshared,
  * but its key is kept all the same: it may own the original. So is an unshared meeting's, which opens its closed sessions.
+ * What this device knows of a meeting's sharing is newer than the backup, and stays.
  */
 export async function prepareSharing(
   db: LibraryDb,
   id: MeetingId,
-  isCopy: boolean,
+  as: 'missing' | 'copy' | 'merge',
   archive: Archive,
 ): Promise<() => Promise<RestoredSharing>> {
   const hasKeys =
@@ -67,9 +68,11 @@ export async function prepareSharing(
     const name = archive.userName ?? memberName(room);
     if (name)
       await createSettings(db).update('preferences', (kept) => ({ ...kept, name: kept.name || name }));
-    if (!hasKeys) return !isCopy && Object(archive.room).room ? { lostKeys: true } : {};
-    await restoreIdentity(db, archive, known, isCopy || !memory);
-    if (isCopy || !memory) return {};
+    const present = await setting(db, roomKey(id));
+    const takesRoom = as === 'merge' ? present === undefined : as === 'missing' && !Object(present).room;
+    if (!hasKeys) return takesRoom && Object(archive.room).room ? { lostKeys: true } : {};
+    await restoreIdentity(db, archive, known, !takesRoom || !memory);
+    if (!takesRoom || !memory) return {};
     await db.settings.put({ key: roomKey(id), value: db.vault.encrypt(roomKey(id), memory) });
     return room && !room.ended ? restoreHosting(db, id, room, archive) : {};
   };
@@ -90,13 +93,14 @@ async function restoreIdentity(
 ): Promise<void> {
   const key = db.vault.open(SIGNING_KEY, archive.signingKey);
   const isNew = Boolean(key) && !known.includes(key);
-  const rooms = await db.settings.where('key').startsWith(ROOMS).toArray();
-  if (isUnshared || rooms.some(({ value }) => Object(value).room)) {
+  // The device id stays: the computer that made the backup may still be in use.
+  const { user } = readSetting('identity', archive.identity);
+  if (!isNew && user === (await createSettings(db).get('identity')).user) return;
+  const rooms = db.settings.where('key').startsWith(ROOMS);
+  if (isUnshared || (await rooms.filter(({ value }) => Boolean(Object(value).room)).first())) {
     if (isNew) await keepEarlierKey(db, key);
     return;
   }
-  // The device id stays: the computer that made the backup may still be in use.
-  const { user } = readSetting('identity', archive.identity);
   await createSettings(db).update('identity', (kept) => ({ ...kept, user }));
   if (!isNew) return;
   const present = await setting(db, SIGNING_KEY);

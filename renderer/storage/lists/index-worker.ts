@@ -1,4 +1,5 @@
 import { answerJob } from '../worker-job.ts';
+import type { IndexJob } from './indexer.ts';
 import { refreshIndex } from './meeting-index.ts';
 
-answerJob((db) => refreshIndex(db));
+answerJob<IndexJob>((db, { only }) => refreshIndex(db, only));

@@ -43,7 +43,7 @@ function listOf({ meetings, summaries: rows }: IndexRows): readonly MeetingSumma
 const AT_ONCE = 20;
 
 /** Brings the caches up to the documents where a crash left them behind, or an older app did not make them. */
-export async function refreshIndex(db: LibraryDb, only?: MeetingId): Promise<void> {
+export async function refreshIndex(db: LibraryDb, only?: readonly MeetingId[]): Promise<void> {
   let made: (() => Promise<void>)[] = [];
   const write = async () => {
     const writing = made;
@@ -52,7 +52,10 @@ export async function refreshIndex(db: LibraryDb, only?: MeetingId): Promise<voi
       for (const put of writing) await put();
     });
   };
-  for (const { id, createdAt } of await (only ? db.meetings.where({ id: only }) : db.meetings).toArray()) {
+  for (const { id, createdAt } of await (only
+    ? db.meetings.where('id').anyOf(only)
+    : db.meetings
+  ).toArray()) {
     const end = await readLogEnd(db, id);
     if (!(await isBehind(db, id, end.through))) continue;
     const loaded = await loadMeeting(db, id);

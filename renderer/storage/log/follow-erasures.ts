@@ -15,6 +15,8 @@ export interface Erasing {
 /** A meeting has this setting from the start of an erasure until every holder has confirmed it. */
 const UNFINISHED = 'safety.erasing.';
 
+export const erasingKey = (id: MeetingId): `${typeof UNFINISHED}${string}` => `${UNFINISHED}${id}`;
+
 export async function unfinishedErasures(db: LibraryDb): Promise<readonly MeetingId[]> {
   return [...(await createSettings(db).getAll(UNFINISHED)).keys()] as MeetingId[];
 }
@@ -26,7 +28,7 @@ export function followErasures(
   doc: Y.Doc,
   erase: (isNew: boolean) => Promise<void>,
 ): Erasing {
-  const [erasures, settings, key] = [erasuresOf(doc), createSettings(db), `${UNFINISHED}${id}` as const];
+  const [erasures, settings, key] = [erasuresOf(doc), createSettings(db), erasingKey(id)];
   let last = Promise.resolve(true);
   let isQueued = false;
   const queue = (work: () => Promise<unknown>): void => {

@@ -87,6 +87,11 @@ const PAUSE_MS = 5_000;
 /** Sooner when a meeting has just been opened; its first screen is made in the same pause. */
 const COMPACT_AT_OPENING = 100;
 
+/** Any message on it makes the windows that have the meeting open read its new rows. */
+export function openLogChannel(db: LibraryDb, id: MeetingId): BroadcastChannel {
+  return new BroadcastChannel(`quorum:log:${db.name}:${id}`);
+}
+
 export function openStoredMeeting(
   db: LibraryDb,
   id: MeetingId,
@@ -105,7 +110,7 @@ export function openStoredMeeting(
   const { doc } = loaded;
   const log = createUpdateLog({ write, now, ...(retryEvery === undefined ? {} : { retryEvery }) });
   const journal = openJournal(log, db, id, doc.clientID);
-  const channel = new BroadcastChannel(`quorum:log:${db.name}:${id}`);
+  const channel = openLogChannel(db, id);
   const storeBackup = backUpBeforeUpgrade(db, id, doc, now);
   const own = new Set<number>();
   let seen = loaded.through;

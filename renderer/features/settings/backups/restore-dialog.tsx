@@ -1,12 +1,14 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
-import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { createStore, type StoreApi, useStore } from 'zustand';
+import { fail, ok } from '../../../../shared/base/result.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../../platform/pick-files.ts';
 import {
   type BackupEntry,
   type Backups,
   isMissing,
+  type RestoreOutcome,
   type RestoreSource,
 } from '../../../session/library/backups.ts';
 import type { ListedDays } from '../../../session/library/meeting-times.ts';
@@ -15,11 +17,10 @@ import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
-import { BackupRow, backupTitle } from './backup-row.tsx';
+import { BackupRow, type DetailsStore, makesCopy } from './backup-row.tsx';
 import styles from './backups.module.css';
+import { restoreReport } from './restore-report.ts';
 import { useTask } from './use-task.ts';
-
-const HOSTING_NOTES = ['resumesHosting', 'wasPeerHosted'] as const;
 
 interface RestoreProps {
   readonly backups: Backups;
@@ -41,7 +42,8 @@ export function StandaloneRestoreDialog(
   const hasRestored = useRef(false);
   const restoring = useRef<Promise<void>>(Promise.resolve());
   const source = useRef<RestoreSource>('backups');
-  const dates = useMeetingDates(backups, entries);
+  const details = useDetails(backups, entries);
+  const [progress] = useState(() => createStore(() => ({ done: 0, total: 0 })));
   const { busy, message, run } = useTask();
   const refresh = useCallback(async (): Promise<string> => {
     const found = await backups.list(source.current);
@@ -78,40 +80,23 @@ export function StandaloneRestoreDialog(
     }
     return refresh();
   };
-  const restore = async (wanted: readonly BackupEntry[], time?: number): Promise<string> => {
-    const problems: string[] = [];
-    let count = 0;
-    const hosted = { resumesHosting: 0, wasPeerHosted: 0 };
-    for (const entry of wanted) {
-      try {
-        const chosen = time ?? entry.times[0] ?? 0;
-        const restored = await backups.restore(entry.meeting, chosen, entry.source, entry.madeAt?.[chosen]);
-        const { lostFiles, lostKeys, copyTitle } = restored;
-        for (const kind of HOSTING_NOTES) if (restored[kind]) hosted[kind] += 1;
-        count += 1;
-        hasRestored.current = true;
-        if (copyTitle) problems.push(t('desktop.restore.copyNamed', { title: copyTitle }));
-        if (lostKeys) problems.push(t('desktop.restore.lostKeys', { title: backupTitle(entry) }));
-        if (lostFiles > 0)
-          problems.push(t('desktop.restore.lostFiles', { title: backupTitle(entry), count: lostFiles }));
-      } catch (error) {
-        problems.push(t('desktop.restore.failed', { title: backupTitle(entry), reason: errorText(error) }));
-      }
-    }
-    if (folder) {
-      for (const kind of HOSTING_NOTES)
-        if (hosted[kind] > 0) problems.push(t(`desktop.restore.note.${kind}`, { count: hosted[kind] }));
-    } else if (HOSTING_NOTES.some((kind) => hosted[kind] > 0))
-      problems.push(t('desktop.restore.note.cannotHost'));
-    await refresh();
-    return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
+  const restoreOne = async (entry: BackupEntry, time: number): Promise<readonly RestoreOutcome[]> => {
+    if (!makesCopy(entry)) return backups.restoreWithSessions({ ...entry, lacking: time }, entries);
+    const copy = backups.restore(entry.meeting, time, entry.source, entry.madeAt?.[time]);
+    return [{ entry, ...(await copy.then(ok, fail)) }];
   };
-  const start = (wanted: readonly BackupEntry[], time?: number): void => {
-    restoring.current = run(() => whileRestoring(() => restore(wanted, time)));
+  const restoreAll = (wanted: readonly BackupEntry[]): Promise<readonly RestoreOutcome[]> => {
+    progress.setState({ done: 0, total: wanted.length });
+    return backups.restoreMissing(wanted, (done) => progress.setState({ done }));
   };
-  const dateOf = ({ meeting }: BackupEntry): string | null => {
-    const date = dates[meeting];
-    return date ? props.listed(meeting as MeetingId, date).date('shortWithYear') : null;
+  const start = (restore: () => Promise<readonly RestoreOutcome[]>): void => {
+    const work = async (): Promise<string> => {
+      const outcomes = await restore().finally(() => progress.setState({ total: 0 }));
+      hasRestored.current ||= outcomes.some((outcome) => outcome.ok);
+      await refresh();
+      return restoreReport(outcomes, Boolean(folder));
+    };
+    restoring.current = run(() => whileRestoring(work));
   };
   const missing = entries.filter(isMissing);
   return (
@@ -132,7 +117,7 @@ export function StandaloneRestoreDialog(
           <Button
             variant="primary"
             isPending={busy}
-            onPress={() => (missing.length > 0 ? start(missing) : close())}
+            onPress={() => (missing.length > 0 ? start(() => restoreAll(missing)) : close())}
           >
             {missing.length > 0
               ? t('desktop.restore.allMissing', { count: missing.length })
@@ -142,15 +127,17 @@ export function StandaloneRestoreDialog(
       }
     >
       <p role="status">{message || t('desktop.restore.hint')}</p>
+      <Progress store={progress} />
       <ul className={styles.list}>
         {entries.map((entry) => (
           <BackupRow
             key={entry.meeting}
             entry={entry}
-            date={dateOf(entry)}
+            details={details}
+            listed={props.listed}
             ownZone={props.ownZone}
             busy={busy}
-            onRestore={(time) => start([entry], time)}
+            onRestore={(time) => start(() => restoreOne(entry, time))}
             onDelete={() => void run(async () => (await folder?.remove(entry.meeting).then(refresh)) ?? '')}
           />
         ))}
@@ -159,25 +146,35 @@ export function StandaloneRestoreDialog(
   );
 }
 
-type Dates = Readonly<Record<string, CalendarDate | null>>;
+/** A separate component, so that each step does not re-render every row. Screen readers hear only the result. */
+function Progress({ store }: { readonly store: StoreApi<{ done: number; total: number }> }): ReactNode {
+  const { done, total } = useStore(store);
+  if (total === 0) return null;
+  return (
+    <div className={styles.progress}>
+      <progress max={total} value={done} aria-label={t('desktop.restore.title')} />
+      {t('common.partOf', { part: done, total })}
+    </div>
+  );
+}
 
-/** By meeting. They come one by one, since an old backup has to be read whole for its date. */
-function useMeetingDates(backups: Backups, entries: readonly BackupEntry[]): Dates {
-  const [dates, setDates] = useState<Dates>({});
+/** The details come one by one, since a backup may have to be read whole for them. Each re-renders only its row. */
+function useDetails(backups: Backups, entries: readonly BackupEntry[]): DetailsStore {
+  const [store] = useState<DetailsStore>(() => createStore(() => ({})));
   useEffect(() => {
     let isCurrent = true;
     const readAll = async (): Promise<void> => {
       for (const entry of entries) {
         // A damaged backup is reported when it is restored.
-        const date = await backups.dateOf(entry).catch(() => null);
+        const details = await backups.describe(entry).catch(() => null);
         if (!isCurrent) return;
-        setDates((known) => (known[entry.meeting] === date ? known : { ...known, [entry.meeting]: date }));
+        if (details) store.setState({ [entry.meeting]: details });
       }
     };
     void readAll();
     return () => {
       isCurrent = false;
     };
-  }, [backups, entries]);
-  return dates;
+  }, [backups, entries, store]);
+  return store;
 }
