@@ -108,6 +108,7 @@ async function startTeam() {
   await minutesOf(guest).getByText('Pay the painter twice').waitFor();
   const first = new URL(host.url()).hash;
   await openSeries(guest);
+  await button(guest, 'More dates').click();
   const coming = guest.getByRole('region', { name: 'Next meeting', exact: true }).getByRole('link');
   const next = String(await coming.nth(1).getAttribute('href'));
   await go(guest, first);
