@@ -16,7 +16,7 @@ import { followMovedLine } from './follow-line.ts';
 import { describeLine, seekLine, wasMadePublic } from './lost-line.ts';
 import { lostLineOf, setLostLine } from './own-line.ts';
 import { render } from './render.ts';
-import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
+import { caretAfter, keepCaret, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
 import { MERGED, PLACING, type SyncSource, syncKey } from './sync-state.ts';
 import { unreadSelection } from './unread-selection.ts';
@@ -166,6 +166,7 @@ export class Binding {
     this.#shown = shown;
     if (!tr.docChanged) return false;
     if (selection) tr.setSelection(selection);
+    else if (!before) keepCaret(tr, state);
     // Lines come and go only with a new tree.
     if (source === 'remote' && old.layout.tree !== layout.tree) {
       const isKept =

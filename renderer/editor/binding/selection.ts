@@ -1,6 +1,12 @@
 // Keeps a selection with its characters while the document changes.
 
-import { NodeSelection, type Selection, TextSelection } from '@tiptap/pm/state';
+import {
+  type EditorState,
+  NodeSelection,
+  type Selection,
+  TextSelection,
+  type Transaction,
+} from '@tiptap/pm/state';
 import * as Y from 'yjs';
 import type { CharId } from '../../../shared/text/crdt/char-ids.ts';
 import { fromRelative, toRelative } from '../../../shared/text/crdt/positions.ts';
@@ -45,4 +51,12 @@ export function restoreSelection(index: TextIndex, shown: Shown, saved: SavedSel
     if (doc.nodeAt($anchor.before(depth))?.type.name === saved.node)
       return NodeSelection.create(doc, $anchor.before(depth));
   return TextSelection.between($anchor, doc.resolve(head));
+}
+
+/** Words that `tr` draws anew with other marks would push a caret among them to their end. */
+export function keepCaret(tr: Transaction, { doc, selection: { $head, empty } }: EditorState): void {
+  if (!empty || !$head.parent.isTextblock || tr.doc.nodeSize !== doc.nodeSize) return;
+  const $same = tr.doc.resolve($head.pos);
+  if ($same.parent.isTextblock && $same.parent.textContent === $head.parent.textContent)
+    tr.setSelection(new TextSelection($same));
 }
