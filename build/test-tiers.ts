@@ -23,7 +23,7 @@ export const SCENARIO_TESTS: readonly string[] = [
   'test/build/ready.test.ts',
   'test/convergence/{three-peers,follow-up/at-random}.test.ts',
   'test/convergence/{forgotten-next/at-random,leaks/files,sent-numbers}.test.ts',
-  'test/renderer/editor/{comments,corrections,typed,typists}/*.test.ts',
+  'test/renderer/editor/{comments,corrections,guard,typed,typists}/*.test.ts',
   'test/renderer/editor/{amendments,arrival,find/replace-everywhere,keyboard/habits,links/addresses,old-notes,typed-votes}.test.ts',
   'test/renderer/editor/merge/{beside,conflicts,large-deletions,motions,purge,scenarios,size-limits,undo}.test.ts',
   'test/renderer/features/{import/{import-archive,start-series},plan/paste/any-clipboard,publish/untidy-meetings,run/read-earlier}.test.ts',

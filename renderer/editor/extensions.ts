@@ -13,6 +13,8 @@ import { KeepLine } from './keep-line.ts';
 import { CaretKeys } from './keyboard/caret-keys.ts';
 import { Keys } from './keyboard/keys.ts';
 import { lineAnnouncements } from './line-announcements.ts';
+import { LineGuard } from './line-guard.ts';
+import { LineStyles } from './line-styles.ts';
 import { Lines } from './lines.ts';
 import { TicketLinks } from './links/ticket-links.ts';
 import { MoveLines } from './move/move-lines.ts';
@@ -66,6 +68,8 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
   return [
     ...schemaExtensions({ actions, openLink: host.openLink, images: host.images }),
     Lines.configure({ newId }),
+    LineGuard,
+    LineStyles,
     arrival(),
     Tables,
     Keys,

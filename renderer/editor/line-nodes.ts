@@ -1,6 +1,6 @@
 // What a line of the text is (plain, decision, action item, remark) and how one becomes another. Positions and nodes only.
 
-import type { Fragment, Node, ResolvedPos, Schema } from '@tiptap/pm/model';
+import type { Attrs, Fragment, Node, ResolvedPos } from '@tiptap/pm/model';
 import type { LineKind } from '../../shared/text/line-kinds.ts';
 import { isLine, kindOf as kindOfLine, nodeOf } from '../../shared/text/line-nodes.ts';
 
@@ -34,23 +34,16 @@ export function kindOf(node: Node): LineKind | null {
 }
 
 /** `old` as `kind`. Progress notes of an action become paragraphs after it; marks, text and line breaks are kept. */
-export function buildLine(
-  schema: Schema,
-  old: Node,
-  kind: LineKind | 'paragraph',
-  fresh: { readonly id: string; readonly status: string },
-): { readonly nodes: Node[]; readonly offset: number } {
-  const isAction = old.type.name === 'actionItem';
-  const text = isAction ? (old.firstChild?.content ?? null) : old.content;
-  const paragraph = schema.node('paragraph', null, text ?? undefined);
-  const notes: Node[] = [];
-  for (const part of isAction ? old.children.slice(1) : [])
-    notes.push(schema.node('paragraph', null, part.content));
-  if (kind === 'paragraph') return { nodes: [paragraph, ...notes], offset: 1 };
-  if (kind === 'actionItem') return { nodes: [schema.node(kind, fresh, paragraph), ...notes], offset: 2 };
+export function buildLine(old: Node, kind: LineKind | 'paragraph', attrs: Attrs = {}): readonly Node[] {
+  const { schema } = old.type;
+  const [first = old, ...rest] = old.isTextblock ? [] : old.children;
+  const paragraph = schema.node('paragraph', null, first.content);
+  const notes = rest.map((note) => schema.node('paragraph', null, note.content));
+  if (kind === 'paragraph') return [paragraph, ...notes];
+  if (kind === 'actionItem') return [schema.node(kind, attrs, paragraph), ...notes];
   // A question that becomes a parked topic is the same one still, also for those who write on it at that moment.
-  const id = old.type.name === nodeOf(kind) ? String(old.attrs.id) : fresh.id;
-  return { nodes: [schema.node(nodeOf(kind), { id, kind }, paragraph.content), ...notes], offset: 1 };
+  const { id } = old.type.name === nodeOf(kind) ? old.attrs : attrs;
+  return [schema.node(nodeOf(kind), { ...attrs, id, kind }, first.content), ...notes];
 }
 
 /** What one line says; `null` for more than one. */

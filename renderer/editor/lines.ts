@@ -2,16 +2,23 @@
 // into each other and back without losing a word, left by Enter.
 
 import { Extension } from '@tiptap/core';
-import type { Node, ResolvedPos } from '@tiptap/pm/model';
-import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state';
+import type { Attrs, Node, ResolvedPos } from '@tiptap/pm/model';
+import { type EditorState, Plugin, PluginKey, TextSelection, type Transaction } from '@tiptap/pm/state';
+import { hasLine } from '../../shared/doc/line-ids.ts';
 import type { NewId } from '../../shared/domain/ids.ts';
+import { formerDetails } from '../../shared/text/crdt/former-details.ts';
+import { indexOf } from '../../shared/text/crdt/read/text-index.ts';
+import { toPlace } from './binding/shown.ts';
+import { isFromDocument, sharedTextOf } from './binding/sync-state.ts';
 import { isList, takeOut } from './keyboard/take-out.ts';
+import { markConverted } from './line-guard.ts';
 import { buildLine, kindOf, type LineKind, lineAt } from './line-nodes.ts';
+import { changeLines, replaceLine, selectedLines } from './selected-lines.ts';
 
 declare module '@tiptap/core' {
   interface Commands<ReturnType> {
     lines: {
-      /** Turns the line of the caret into `kind`, or back into text when it is one. */
+      /** Turns the selected lines into `kind`, or back into text when all are one. */
       convertLine: (kind: LineKind, status?: 'open' | 'done') => ReturnType;
       /** A new line of `kind` after a finished one; otherwise (selection, empty line, caret inside) `convertLine`. */
       makeLine: (kind: LineKind) => ReturnType;
@@ -23,8 +30,8 @@ declare module '@tiptap/core' {
   }
 }
 
-/** Set on a transaction that makes another kind of line of a motion with a result. */
-export const REMOVES_VOTE = 'removesVote';
+/** The ids of the lines that the user made of a plain line, as opposed to a bullet. */
+const outsideLists = new PluginKey<ReadonlySet<unknown>>('outsideLists');
 
 export const Lines = Extension.create<{ readonly newId: NewId }>({
   name: 'lines',
@@ -41,21 +48,25 @@ export const Lines = Extension.create<{ readonly newId: NewId }>({
       convertLine:
         (kind, status = 'open') =>
         ({ state, tr, dispatch }) => {
-          if (!state.selection.$from.parent.isTextblock) return false;
-          if (dispatch) convert(tr, kind, { id: newId(), status });
+          if (selectedLines(state.selection).length === 0) return false;
+          const ticked = status === 'done' && { status };
+          if (dispatch)
+            convert(tr, kind, ($at) => ({ id: newId(), ...formerAttrs(state, $at, kind), ...ticked }));
           return true;
         },
       makeLine:
         (kind) =>
         ({ state, tr, dispatch, commands }) => {
           const { $from, empty } = state.selection;
-          if (!$from.parent.isTextblock) return false;
           const finished =
-            empty && $from.parent.content.size > 0 && $from.parentOffset === $from.parent.content.size;
+            empty &&
+            $from.parent.isTextblock &&
+            $from.parent.content.size > 0 &&
+            $from.parentOffset === $from.parent.content.size;
           if (!finished || lineAt($from)?.kind === kind) return commands.convertLine(kind);
           if (dispatch) {
             openLineAfter(tr, $from);
-            convert(tr, kind, { id: newId(), status: 'open' });
+            convert(tr, kind, () => ({ id: newId() }));
           }
           return true;
         },
@@ -77,38 +88,61 @@ export const Lines = Extension.create<{ readonly newId: NewId }>({
     return {
       'Mod-Shift-a': () => this.editor.commands.makeLine('actionItem'),
       'Mod-Shift-d': () => this.editor.commands.makeLine('decision'),
-      Enter: () => this.editor.commands.leaveLine(),
+      Enter: () => {
+        const { state, view } = this.editor;
+        // Selected lines go first, so that the key acts in the line that is left.
+        if (!state.selection.$from.sameParent(state.selection.$to)) view.dispatch(state.tr.deleteSelection());
+        return this.editor.commands.leaveLine();
+      },
       Backspace: () => this.editor.commands.unmakeLine(),
     };
   },
+
+  addProseMirrorPlugins: () => [
+    new Plugin<ReadonlySet<unknown>>({
+      key: outsideLists,
+      state: {
+        init: () => new Set(),
+        apply: (tr, ids, { selection: { $from } }) => {
+          const made = tr.docChanged && !isFromDocument(tr) && !lineAt($from) && lineAt(tr.selection.$from);
+          return made && !takeOut($from) ? new Set(ids).add(made.node.attrs.id) : ids;
+        },
+      },
+    }),
+  ],
 });
 
-export function convert(tr: Transaction, kind: LineKind, fresh: { id: string; status: string }): void {
-  const { $from, $to } = tr.selection;
-  const line = lineAt($from);
-  const target = line?.kind === kind ? 'paragraph' : kind;
-  const old = line ? line.node : $from.parent;
-  const { nodes, offset } = buildLine(tr.doc.type.schema, old, target, fresh);
-  if (line?.kind === 'motion' && old.attrs.result) tr.setMeta(REMOVES_VOTE, true);
-  const textStart = line?.start ?? $from.start();
-  const ends = [$from.pos - textStart, $to.pos - textStart];
-  const out = line ? null : takeOut($from);
-  let pos = line ? line.pos : $from.before();
-  if (out) {
-    tr.replaceWith(out.from, out.to, [...out.before, ...nodes, ...out.after]);
-    pos = out.from + out.before.reduce((size, node) => size + node.nodeSize, 0);
-  } else {
-    tr.replaceWith(pos, pos + old.nodeSize, nodes);
-  }
-  const start = pos + offset;
-  const length = firstText(nodes)?.content.size ?? 0;
-  const [anchor = 0, head = 0] = ends.map((end) => start + Math.min(Math.max(0, end), length));
-  tr.setSelection(TextSelection.create(tr.doc, anchor, head)).scrollIntoView();
+/**
+ * Makes the selected lines a `kind`, or plain lines if all are one already. Among several, empty lines and code stay as they are.
+ * `attrsFor` gives the attributes of a new line.
+ */
+export function convert(
+  tr: Transaction,
+  kind: LineKind | 'paragraph',
+  attrsFor: ($at: ResolvedPos) => Attrs = () => ({}),
+): void {
+  const lines = selectedLines(tr.selection).filter(
+    ({ parent }, _, { length }) => length === 1 || (parent.content.size > 0 && !parent.type.spec.code),
+  );
+  const others = lines.filter(($at) => lineAt($at)?.kind !== kind);
+  const target = others.length > 0 ? kind : 'paragraph';
+  const attrs = new Map(others.map(($at) => [$at.pos, attrsFor($at)]));
+  changeLines(tr, others.length > 0 ? others : lines, ($at) => {
+    const old = lineAt($at)?.node;
+    if (old) markConverted(tr, old);
+    replaceLine(tr, $at, buildLine(old ?? $at.parent, target, attrs.get($at.pos)));
+  });
 }
 
-function firstText(nodes: readonly Node[]): Node | null {
-  const [first] = nodes;
-  return first?.isTextblock ? first : (first?.firstChild ?? null);
+/** The details that the line at `$at` had when it was last a `kind`, and its id unless another line has that. */
+function formerAttrs(state: EditorState, $at: ResolvedPos, kind: LineKind): Attrs {
+  const text = sharedTextOf(state);
+  if (!text) return {};
+  const index = indexOf(text);
+  const layout = index.layout();
+  const line = layout.lines[toPlace({ layout, doc: $at.doc }, $at.pos)?.line ?? -1];
+  const { id, ...details } = line ? formerDetails(index, line, kind) : {};
+  return id && !hasLine(index.doc, String(id)) ? { id, ...details } : details;
 }
 
 /** An empty line after the one of `$from` (after what hangs below it, in a list), with the caret in it. */
@@ -132,9 +166,7 @@ function leave(state: EditorState, tr: Transaction, write: boolean): boolean {
   if (!line || !paragraph || !listItem || $to.pos > line.pos + line.node.nodeSize) return false;
   if (!write) return true;
   if (line.node.textContent === '') {
-    const { nodes } = buildLine(state.schema, line.node, 'paragraph', { id: '', status: 'open' });
-    tr.replaceWith(line.pos, line.pos + line.node.nodeSize, nodes);
-    tr.setSelection(TextSelection.create(tr.doc, line.pos + 1)).scrollIntoView();
+    convert(tr.setSelection(TextSelection.create(tr.doc, line.start)), 'paragraph');
     return true;
   }
   const rest = $to.parent.content.cut($to.parentOffset);
@@ -153,11 +185,19 @@ function leave(state: EditorState, tr: Transaction, write: boolean): boolean {
   const text = paragraph.create(null, rest);
   const item = listItem.create(null, text);
   const $after = tr.doc.resolve(after);
-  const joins = $after.nodeAfter !== null && isList($after.nodeAfter);
-  const below = joins ? item : (listGoingOn($after, item) ?? text);
+  const isOutside = hasLeftList(state, $after);
+  const joins = !isOutside && $after.nodeAfter !== null && isList($after.nodeAfter);
+  const below = joins ? item : isOutside ? text : (listGoingOn($after, item) ?? text);
   tr.insert(joins ? after + 1 : after, below);
   tr.setSelection(TextSelection.create(tr.doc, after + (below === text ? 1 : 3))).scrollIntoView();
   return true;
+}
+
+/** Whether one of the lines with a kind that end at `$at` was begun outside a list, as after Enter twice. */
+function hasLeftList(state: EditorState, $at: ResolvedPos): boolean {
+  const above = $at.parent.children.slice(0, $at.index());
+  const lines = above.slice(above.findLastIndex((node) => kindOf(node) === null) + 1);
+  return lines.some(({ attrs }) => outsideLists.getState(state)?.has(attrs.id));
 }
 
 /**

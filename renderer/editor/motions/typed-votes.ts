@@ -36,6 +36,7 @@ import { mayEndInCount, type Result } from '../../../shared/grammar/result.ts';
 import { readVoteLine } from '../../../shared/grammar/vote-line.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { markConverted } from '../line-guard.ts';
 import type { Command } from '../typed/choice.ts';
 import { wordsOf } from '../typed/read-lines.ts';
 import { amend, type Motion, motionAt, motionsOf, recordResult, type VotingHost } from './motions.ts';
@@ -125,6 +126,7 @@ function confirmMotionAbove(tr: Transaction, host: Host, writing: Writing): void
   const above = $from.depth === 1 ? tr.doc.resolve($from.before()).nodeBefore : null;
   if (!above || !isPutToVote(above, wordsOf($from.parent), writing)) return;
   const steps = tr.steps.length;
+  markConverted(tr, above);
   tr.setNodeMarkup($from.before() - above.nodeSize, above.type.schema.nodes.motion, { id: host.newId() });
   applyVote(tr.setSelection(TextSelection.create(tr.doc, $from.before() - 1)), host, writing);
   tr.setSelection(TextSelection.create(tr.doc, tr.mapping.slice(steps).map($from.pos)));

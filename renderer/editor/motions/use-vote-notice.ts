@@ -5,7 +5,7 @@ import { use, useEffect } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { ToastContext } from '../../ui/overlays/toast.tsx';
 import { VotingContext } from '../../ui/text/voting.ts';
-import { REMOVES_VOTE } from '../lines.ts';
+import { removesVote } from '../line-guard.ts';
 import { RECORDS_VOTE } from './motions.ts';
 
 export function useVoteNotice(editor: Editor | null): void {
@@ -15,7 +15,7 @@ export function useVoteNotice(editor: Editor | null): void {
     const tell = ({ transaction }: EditorEvents['transaction']): void => {
       const motion = transaction.getMeta(RECORDS_VOTE);
       if (motion) noteVote?.(motion);
-      if (transaction.getMeta(REMOVES_VOTE))
+      if (removesVote(transaction))
         toasts?.show({ text: t('editor.line.voteRemoved'), tone: 'warn', subject: 'meeting' });
     };
     editor?.on('transaction', tell);

@@ -4,6 +4,7 @@ import type { Node } from '@tiptap/pm/model';
 import { TextSelection, type Transaction } from '@tiptap/pm/state';
 import { statesTask } from '../../../shared/grammar/check-box.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
+import { markConverted } from '../line-guard.ts';
 import { lineAt } from '../line-nodes.ts';
 import { readOwnWords, wordsOf } from '../typed/read-lines.ts';
 
@@ -43,6 +44,6 @@ export function boxAsText(tr: Transaction): void {
   const { schema } = node.type;
   const box = schema.text(node.attrs.status === 'done' ? '☑ ' : '☐ ');
   const paragraph = schema.node('paragraph', null, [box, ...node.child(0).children]);
-  tr.replaceWith(pos, pos + node.nodeSize, paragraph);
+  markConverted(tr, node).replaceWith(pos, pos + node.nodeSize, paragraph);
   tr.setSelection(TextSelection.create(tr.doc, pos + paragraph.nodeSize - 1));
 }

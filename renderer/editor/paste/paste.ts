@@ -150,7 +150,7 @@ export const PasteAsText = Extension.create<PasteHost>({
             if (isRefused && slice.size === 0) return true;
             if (pastedImages(event.clipboardData).length === 0 && waitsForPictures(true)) return true;
             arriving = null;
-            clearLines(view);
+            clearLines(view, slice);
             if (pasteCells(view, slice) || (isForeign && pasteIntoList(view, slice))) return true;
             if (pasteOverEmptyItem(view, slice)) return true;
             const placed = withLineBelow(asItems(slice, view));
@@ -194,11 +194,12 @@ function isPoured({ content, openStart }: Slice, { state }: EditorView): boolean
   return openStart > 0 && isInLine && onlyWords(content) !== null;
 }
 
-/** Lines that are pasted over go first, so that what is pasted has a caret to go to. */
-function clearLines(view: EditorView): void {
+/** Lines that are pasted over go first, so that what is pasted has a caret to go to. So do words in a line with a kind. */
+function clearLines(view: EditorView, { content }: Slice): void {
   const { selection, tr } = view.state;
-  if (!selection.$from.sameParent(selection.$to) || !selection.$from.parent.isTextblock)
-    view.dispatch(tr.deleteSelection());
+  const { $from, $to, empty } = selection;
+  const isInLine = !empty && lineAt($from) !== null && content.firstChild?.isBlock;
+  if (isInLine || !$from.sameParent($to) || !$from.parent.isTextblock) view.dispatch(tr.deleteSelection());
 }
 
 /**
@@ -213,8 +214,7 @@ function pasteAtLine(view: EditorView, slice: Slice): boolean {
   const words = slice.openStart > 0 ? onlyWords(slice.content) : null;
   if (words) tr.replaceSelection(new Slice(words, 0, 0));
   else if (line.node.textContent === '') {
-    const { nodes } = buildLine(tr.doc.type.schema, line.node, 'paragraph', { id: '', status: 'open' });
-    tr.replaceWith(line.pos, line.pos + line.node.nodeSize, nodes);
+    tr.replaceWith(line.pos, line.pos + line.node.nodeSize, buildLine(line.node, 'paragraph'));
     view.dispatch(tr.setSelection(TextSelection.create(tr.doc, line.pos + 1)));
     return false;
   } else {

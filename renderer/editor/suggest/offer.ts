@@ -68,7 +68,7 @@ export function takeOffer(
   if (!isHere) tr.setSelection(TextSelection.create(tr.doc, start + line.length));
   const prefix = capitalPrefix(tr.selection.$from);
   if (prefix?.kind === kind) {
-    convert(tr.delete(start, start + prefix.length), prefix.kind, { id: reader.newId(), status: 'open' });
+    convert(tr.delete(start, start + prefix.length), prefix.kind, () => ({ id: reader.newId() }));
     // Only the kind was offered, so an unsure name gets an offer of its own.
     applyReading(tr, { writing: reader.writing, newId: reader.newId });
   } else applyReading(tr, reader);

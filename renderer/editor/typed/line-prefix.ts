@@ -12,6 +12,7 @@ import { isPlaceholder, isWording, LEFT_OPEN, readLine } from '../../../shared/g
 import { anyOf, only } from '../../../shared/grammar/words.ts';
 import type { Writing } from '../../../shared/grammar/writing.ts';
 import { ALL_LINE_KINDS, specOf } from '../../../shared/text/line-kinds.ts';
+import { markConverted } from '../line-guard.ts';
 import { type Line, type LineKind, lineAt } from '../line-nodes.ts';
 import { mainId, motionsOf } from '../motions/motions.ts';
 
@@ -125,7 +126,7 @@ export function restoreFirstOption(tr: Transaction, id: unknown): void {
   if (above.childCount > 1 || above.attrs.assignees.length > 0 || above.attrs.due) return;
   const { schema } = above.type;
   const option = schema.node('paragraph', null, [schema.text('a: '), ...above.child(0).children]);
-  tr.replaceWith($from.before() - above.nodeSize, $from.before(), option);
+  markConverted(tr, above).replaceWith($from.before() - above.nodeSize, $from.before(), option);
 }
 
 /** Removes the prefix before the caret and converts the line. */

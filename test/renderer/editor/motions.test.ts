@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
-import { REMOVES_VOTE } from '../../../renderer/editor/lines.ts';
+import { removesVote } from '../../../renderer/editor/line-guard.ts';
 import { motionsOf, recordResult } from '../../../renderer/editor/motions/motions.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import { UNKNOWN_FLOOR } from '../../../shared/domain/voting/quorum.ts';
@@ -56,7 +56,7 @@ describe('typing', () => {
   ])('Backspace before "%s" reports %i removed votes', (typed, count) => {
     const peer = fresh().type(`m: ${typed}`).press('Enter').before('Buy');
     const removed: unknown[] = [];
-    peer.editor.on('transaction', ({ transaction }) => removed.push(transaction.getMeta(REMOVES_VOTE)));
+    peer.editor.on('transaction', ({ transaction }) => removed.push(removesVote(transaction)));
     peer.press('Backspace');
     expect([peer.outline[0], removed.filter(Boolean).length]).toEqual(['Buy a van', count]);
   });
