@@ -92,6 +92,8 @@ export interface MeetingMeta extends Headcount {
   readonly kind?: 'series' | 'tasks' | 'closed';
   /** The open meeting of a closed session. */
   readonly closedIn?: MeetingId;
+  /** A closed session's lines are numbered from the next one on. */
+  readonly numbersAfter?: number;
 }
 
 /** What can be confidential for the sake of an item that it no longer belongs to (plan/confidential.ts). */

@@ -1,7 +1,13 @@
 // A closed session stores its words alone. Its minutes take the times, the attendance and the rules from the meeting around it.
 
 import { meets, readAttendance } from '../domain/attendance/attendance.ts';
-import { type Around, attendanceInside, headcountWithout, type Outside } from '../domain/closed/outside.ts';
+import {
+  type Around,
+  attendanceInside,
+  headcountWithout,
+  leftRoomFor,
+  type Outside,
+} from '../domain/closed/outside.ts';
 import type { AttendanceId, EventId, ItemId, PersonId } from '../domain/ids.ts';
 import type {
   AgendaItem,
@@ -22,19 +28,19 @@ import { countingPlan } from '../domain/run/counting-plan.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
 import { type Instant, timeOfDay } from '../domain/time.ts';
-import { approvedVersions } from '../domain/versions/versions.ts';
 import { mayVote } from '../domain/voting/quorum.ts';
 import type { PublishOptions } from './publish-options.ts';
-import { latestPublished } from './published.ts';
 
-/** The item keeps its number, and its minutes are a draft for as long as the open ones are. */
-export function placeIn(open: Meeting): NonNullable<PublishOptions['partOf']> {
-  return { itemNumbers: Object.fromEntries(itemNumbers(open)), isPublished: open.publications.length > 0 };
+/** The items of the session `closed` keep the numbers that they have in the open meeting. */
+export function placeIn(open: Meeting, closed: Meeting): NonNullable<PublishOptions['partOf']> {
+  return {
+    itemNumbers: Object.fromEntries([...itemNumbers(open)].filter(([id]) => findItem(closed.days, id))),
+  };
 }
 
 /**
  * It lists the `participants`, except for a guest who came just for another item. Under voting rules it also lists all
- * voters, since the quorum and the votes count them, and one who left the room is absent for that time. Nothing of another item is taken.
+ * voters, since the quorum and the votes count them, and one who left the room does not count for that time. Nothing of another item is taken.
  */
 export function closedMinutes(
   closed: MeetingRecord,
@@ -90,7 +96,7 @@ export function closedMinutes(
   }));
   const isAdded = ({ id }: AgendaItem): boolean => !asPlanned || !findItem([asPlanned], id);
   const plan = stored && days[0] ? storePlan(withoutAddedItems(days[0], isAdded), zone) : null;
-  return withAmended(open, {
+  return {
     ...closed,
     meta: {
       ...headcountWithout(
@@ -98,6 +104,7 @@ export function closedMinutes(
         open.people.filter(({ id }) => isAmong(gone, id)),
       ),
       kind: 'closed',
+      ...(closed.meta.numbersAfter !== undefined && { numbersAfter: closed.meta.numbersAfter }),
       // The open meeting calls the item "Closed session", in its language.
       title: [meta.title, around.item.title].filter(Boolean).join(' – '),
     },
@@ -105,17 +112,13 @@ export function closedMinutes(
     attendance: attendance.filter(({ person }) => isListed(person)),
     run: runOf(agendaItems(closed.days), open.run, plan),
     days,
-  });
-}
-
-/** `minutes` keep the version that a reader stored as approved only if they have been amended since its approval. */
-function withAmended(open: Meeting, minutes: MeetingRecord): MeetingRecord {
-  const { id, approval } = approvedVersions(open.publications).at(-1)?.publication ?? {};
-  const publications = minutes.publications.flatMap((each) =>
-    approval && each.id === id ? { ...each, approval } : [],
-  );
-  const approved = { ...minutes, publications };
-  return latestPublished(approved)?.approved?.isAmended ? approved : { ...minutes, publications: [] };
+    leftRoom: leftRoomFor(open, around.item.id, open.outside ?? []).filter(({ person }) => isListed(person)),
+    // The wording that was approved with the open minutes has the id of their version, and takes its approval.
+    publications: closed.publications.map((each) => {
+      const approval = each.approval ?? open.publications.find(({ id }) => id === each.id)?.approval;
+      return approval ? { ...each, approval } : each;
+    }),
+  };
 }
 
 function isAmong(spans: readonly Pick<AttendanceSpan, 'person'>[], id: PersonId): boolean {
@@ -133,6 +136,7 @@ function attendanceAt(
     outside,
   );
   const held = items.flatMap((id) => times.get(id) ?? []);
+  const end = Math.max(...held.map(({ to }) => to ?? Number.POSITIVE_INFINITY));
   if (held.length === 0) return open.attendance.filter(({ person }) => !isAmong(outside, person));
   return [...presences].flatMap(([person, all]) =>
     all.flatMap((presence) => {
@@ -140,7 +144,9 @@ function attendanceAt(
       const met = held.find((each) => meets(each, presence));
       if (!met) return [];
       const seen = isImplied && { seenAt: Math.max(from, met.from) as Instant };
-      return { id: spans[0] as AttendanceId, person, from, to: left ? to : null, note, ...seen };
+      // Leaving after the session would otherwise count as a change to its minutes.
+      const isEarly = left && to !== null && to < end;
+      return { id: spans[0] as AttendanceId, person, from, to: isEarly ? to : null, note, ...seen };
     }),
   );
 }

@@ -8,7 +8,8 @@ import type { Copy } from './redact.ts';
 
 /** The meeting as a web page or a PDF carries it: without the fields and people that those do not print. */
 export function embeddedRecord(copy: Copy): MeetingRecord {
-  const { record, pictures, hasAllItems, options } = copy;
+  const { leftRoom: _, ...record } = copy.record;
+  const { pictures, hasAllItems, options } = copy;
   // The logs cover all days and items.
   const run = hasAllItems ? record.run.map((event) => ({ ...event, by: '' })) : [];
   const attendance = run.length > 0 ? record.attendance : [];

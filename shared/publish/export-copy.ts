@@ -145,7 +145,7 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
     datedName(record.meta.title, statedDate(first), t('untitledMeeting')),
     number && `${language === 'en' ? 'item' : t('item')} ${number}`,
     language === 'en' ? content : t(content),
-    hasMinutes(what) && !options.partOf?.isPublished && versionInName(record, what, isRedacted(format), t),
+    hasMinutes(what) && versionInName(record, what, isRedacted(format), t),
     (isRedacted(format)
       ? options.confidential && countConfidential(record) > 0
       : holdsConfidential(record)) && t('confidential').toLowerCase(),

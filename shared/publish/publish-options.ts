@@ -59,8 +59,8 @@ export interface PublishOptions {
   readonly discloses?: DisclosureTest | null;
   /** What the copy calls itself, instead of what the record says: "Draft minutes", "Minutes, version 2", "Agenda". */
   readonly status?: string;
-  /** For the minutes of a closed session: the open meeting's item numbers, and whether its minutes are published. */
-  readonly partOf?: { readonly itemNumbers: Readonly<Record<string, string>>; readonly isPublished: boolean };
+  /** For the minutes of a closed session: the numbers that its items have in the open meeting. */
+  readonly partOf?: { readonly itemNumbers: Readonly<Record<string, string>> };
   /** With `actions`: only those of this person. */
   readonly person?: PersonId | undefined;
   /** A `data:` address, printed above the title. */

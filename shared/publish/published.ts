@@ -7,7 +7,7 @@ import { withoutLaterNotes } from '../domain/follow-up/old-notes.ts';
 import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
 import { thaw } from '../domain/versions/frozen.ts';
-import { canonical, hasOtherApprovals, whatIsSaid } from '../domain/versions/said.ts';
+import { canonical, hasOtherApprovals, hasOtherLeavers, whatIsSaid } from '../domain/versions/said.ts';
 import { withShortNames } from '../domain/versions/short-names.ts';
 import { type ApprovedVersion, approvedVersions, versionsOf } from '../domain/versions/versions.ts';
 import { type Translate, translator } from './labels/labels.ts';
@@ -53,7 +53,12 @@ export function latestPublished(record: MeetingRecord): Published | null {
       record.review !== undefined &&
       record.review.tasks.length > (frozen.record.review?.tasks.length ?? 0) &&
       Boolean(frozen.record.review?.missing);
-    return !isSame || isFuller || hasOtherApprovals(record, frozen.record);
+    return (
+      !isSame ||
+      isFuller ||
+      hasOtherApprovals(record, frozen.record) ||
+      hasOtherLeavers(record, frozen.record)
+    );
   };
   const all = approvedVersions(record.publications);
   const [approved, others] = [all.at(-1), all.slice(0, -1).map((each) => each.name)];

@@ -16,7 +16,7 @@ export function redactSeries(
   { what }: PublishOptions,
   latest: Publication | undefined,
 ): MeetingRecord {
-  const { review, numbers, schedule: _, lateMarks: __, ...record } = cut;
+  const { review, numbers, schedule: _, lateMarks: __, leftRoom, ...record } = cut;
   // Published minutes read as they were published, whatever becomes of the rule.
   const isOpenEnded = what === 'minutes' && whole.next.length === 0;
   const dates = isOpenEnded && (latest ? dateByRuleIn(latest) : impliedNextDate(whole));
@@ -32,6 +32,10 @@ export function redactSeries(
         review: hasMinutes(what)
           ? review
           : { ...review, tasks: review.tasks.map(({ notes: _, reworded: __, ...task }) => task) },
+      }),
+    ...(leftRoom &&
+      hasMinutes(what) && {
+        leftRoom: leftRoom.filter(({ person }) => cut.people.some(({ id }) => id === person)),
       }),
     ...(kept.length > 0 && { numbers: kept }),
   };

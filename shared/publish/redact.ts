@@ -134,9 +134,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const approved = hasMinutes(options.what) ? approvedVersions(meeting.publications).at(-1) : undefined;
   const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
-  const status =
-    options.status ??
-    (partOf?.isPublished && !approved ? t(options.what) : statusWords(meeting, options.what, t));
+  const status = options.status ?? statusWords(meeting, options.what, t);
   const told = options.absenceReasons ? labelled : withoutTypedReasons(labelled);
   const whole = options.dialIn ? told : withoutAccess(told, seriesCalls);
   const derive = predates('skippedItems', meeting.asVersion) ? deriveRunWithPausedSkips : deriveRun;

@@ -47,6 +47,7 @@ export function writeMeetingJson(meeting: MeetingRecord): string {
     schedule: record.schedule,
     lateMarks: record.lateMarks,
     approved: record.approved,
+    leftRoom: record.leftRoom,
     withheldTasks: record.withheldTasks,
     laterNotes: record.laterNotes?.map(({ review: _, isDoubtful: __, ...note }) => note),
     updates: record.updates,

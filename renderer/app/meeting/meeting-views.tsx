@@ -152,7 +152,13 @@ function View({ place, pdfWished, onPdfAnswered }: MeetingViewProps) {
       );
     case 'publish':
       return (
-        <SessionTabs renderClosed={(session) => <ClosedMinutes {...{ session, pdfWished, onPdfAnswered }} />}>
+        <SessionTabs
+          renderClosed={(session) => (
+            <SessionScope session={session}>
+              <ClosedMinutes {...{ session, itemPath, pdfWished, onPdfAnswered }} />
+            </SessionScope>
+          )}
+        >
           <Publish
             itemPath={itemPath}
             changesHref={(version) => `#${historyPath(place.id, `now-v${version}`)}`}
@@ -252,10 +258,13 @@ function Publish(
 }
 
 function ClosedMinutes(
-  props: { readonly session: OwnSession } & Pick<MeetingViewProps, 'pdfWished' | 'onPdfAnswered'>,
+  props: RecordViewProps & { readonly session: OwnSession } & Pick<
+      MeetingViewProps,
+      'pdfWished' | 'onPdfAnswered'
+    >,
 ): ReactNode {
   useTypesetter();
-  const record = useRecord(props.session.open);
+  const record = useRecord();
   return <LazyView code={CLOSED_MINUTES} props={{ ...props, record }} waiting={<Busy />} />;
 }
 

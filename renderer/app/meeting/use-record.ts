@@ -3,14 +3,12 @@ import { throttle } from '../../../shared/base/debounce.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 
 const SETTLE = 150;
 
 /** The meeting with all its texts, read anew a moment after each change: for views that show what the texts hold. */
-export function useRecord(of?: OpenMeeting): MeetingRecord {
-  const open = useOpenMeeting();
-  const { doc } = of ?? open;
+export function useRecord(): MeetingRecord {
+  const { doc } = useOpenMeeting();
   const [record, setRecord] = useState(() => readRecord(doc));
   useEffect(() => {
     const read = () => setRecord(readRecord(doc));

@@ -31,7 +31,8 @@ export function MinutesState(props: {
   readonly record: MeetingRecord;
   /** Of the minutes. The next version keeps them. */
   readonly options: PublishOptions;
-  readonly changesHref: (version: string) => string;
+  /** A closed session has no History. */
+  readonly changesHref?: (version: string) => string;
   readonly itemPath: (item: ItemId) => string;
 }) {
   const { record } = props;
@@ -61,7 +62,7 @@ export function MinutesState(props: {
           {version && hasOtherApprovals(record, version) && (
             <div className={styles.hint}>{t('publish.approval.earlierChanged')}</div>
           )}
-          {published.isAmended && isStored && (
+          {published.isAmended && isStored && props.changesHref && (
             <a href={props.changesHref(published.name)}>{t('publish.whatChanged')}</a>
           )}
         </>
@@ -120,7 +121,12 @@ function PublishDialog(props: {
           scope={{ what: 'minutes', confidential: props.options.confidential, isVersion: true }}
           itemPath={props.itemPath}
         />
-        <p>{rich('publish.confirm.effect', { version, b: (text) => <b>{text}</b> })}</p>
+        <p>
+          {rich(props.options.partOf ? 'closed.publish.effect' : 'publish.confirm.effect', {
+            version,
+            b: (text) => <b>{text}</b>,
+          })}
+        </p>
         <p>{t('publish.confirm.laterEdits')}</p>
       </div>
     </Dialog>

@@ -1,5 +1,6 @@
 // The open meeting on its way out of the app. Publish, its preview, Send and Print all take it from here.
 
+import { type Context, createContext, useContext } from 'react';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import type { PublicationId } from '../../../shared/domain/ids.ts';
@@ -49,20 +50,19 @@ export function outgoingOf(
   return { record, stored, series, numbered: [own, ...new Set(origins)] };
 }
 
-/**
- * The meeting as it is at this moment, with its numbers fixed, or a version of it. Throws where that cannot be read.
- * `complete` adds what the document does not store.
- */
-export function useHandOut(
-  complete = (stored: MeetingRecord): MeetingRecord => stored,
-): (series: Series | null, version?: PublicationId) => Outgoing {
+/** A closed session takes the rest of its minutes from the meeting around it, and not from a series. */
+export const OutgoingContext: Context<typeof outgoingOf> = createContext(outgoingOf);
+
+/** The meeting as it is at this moment, with its numbers fixed, or a version of it. Throws where that cannot be read. */
+export function useHandOut(): (series: Series | null, version?: PublicationId) => Outgoing {
+  const complete = useContext(OutgoingContext);
   const services = useServices();
   const open = useOpenMeeting();
   const fix = useFixNumbers(useToasts().show);
   return (series, id) => {
     const read = (): Outgoing => {
-      const stored = complete(readRecord(open.doc));
-      return outgoingOf(open, stored, series, todayIn(services, stored.meta.timeZone));
+      const stored = readRecord(open.doc);
+      return complete(open, stored, series, todayIn(services, stored.meta.timeZone));
     };
     const today = read();
     if (id === undefined) {

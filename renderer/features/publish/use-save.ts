@@ -22,17 +22,13 @@ export interface Saving {
   cancel(): void;
 }
 
-export function useSave(
-  series: Series | null,
-  isDeletedLeftOut = false,
-  complete?: Parameters<typeof useHandOut>[0],
-): Saving {
+export function useSave(series: Series | null, isDeletedLeftOut = false): Saving {
   const services = useServices();
   const { host, now } = services;
   const { id, doc, versions, files } = useOpenMeeting();
   // Deleted text is not for a viewer to take away.
   const omitDeleted = useReadOnly() || isDeletedLeftOut;
-  const handOut = useHandOut(complete);
+  const handOut = useHandOut();
   const { show } = useToasts();
   const [stage, setStage] = useState<Saving['stage']>(null);
   const [problem, setProblem] = useState('');

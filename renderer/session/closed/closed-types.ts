@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Result } from '../../../shared/base/result.ts';
-import type { Outside } from '../../../shared/domain/closed/outside.ts';
+import type { Participants } from '../../../shared/doc/closed/participants.ts';
 import type { Words } from '../../../shared/domain/closed/words.ts';
 import type { ItemId, MeetingId, PersonId } from '../../../shared/domain/ids.ts';
 import type { MemberRole } from '../../../shared/invite/invite.ts';
@@ -24,7 +24,7 @@ export interface Candidate {
   readonly doubt: 'guest' | 'viewer' | 'doubled' | 'unlisted' | null;
 }
 
-export interface ClosedSession<S> {
+export interface ClosedSession<S> extends Participants {
   /** The id of the closed meeting. */
   readonly id: MeetingId;
   /** The closed meeting, if the user reads it. Its items have the ids that they have in the open one. */
@@ -35,10 +35,6 @@ export interface ClosedSession<S> {
   readonly readers: readonly Candidate[];
   /** The people who were ticked before they joined. One with a `role` has joined since, and waits for `add`. */
   readonly awaited: readonly Candidate[];
-  /** The people who were ticked while it was held, whoever reads it today. */
-  readonly participants: readonly PersonId[];
-  /** Who was out of the room while it was held. Empty without voting rules. */
-  readonly outside: readonly Outside[];
   /** The ids of the candidates who leave the room for it today. */
   readonly left: readonly string[];
 }

@@ -24,7 +24,7 @@ import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.
 import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { mayVote } from '../../../shared/domain/voting/quorum.ts';
 import { isPast } from '../library/gate.ts';
-import { isLocked } from '../library/lock.ts';
+import { amendingOf, isLocked } from '../library/lock.ts';
 import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { todayIn } from '../series/series-services.ts';
 import { candidatesIn } from './candidates.ts';
@@ -211,7 +211,9 @@ export async function reopen(services: ClosedServices, holder: Holder, item: Ite
   if (await holder.read(isLocked)) return fail('locked');
   // A session that the user does not read would keep the item closed.
   if (sessions.length === 0 || !sessions.every((each) => signerFor(state, each))) return fail('not-reader');
+  const isAmending = await holder.read((doc) => amendingOf(doc).getState());
   for (const { session } of sessions) {
+    if (!isAmending && (await storedHolder(services, session).read(isLocked))) return fail('locked');
     const { attachments } = await storedHolder(services, session).read((doc) => readWords(doc, covered));
     if ((await copyFiles(services, attachments, session, null)).length > 0) return fail('files-missing');
   }

@@ -12,9 +12,9 @@ export async function keepFrame(
   founding: Founding,
   covered: readonly ItemId[],
 ): Promise<void> {
-  const { services, holder, meeting, mayEdit } = state;
+  const { services, holder, meeting, mayEdit, sessions } = state;
   const { library } = services;
-  const frame = await holder.read((doc) => frameOf(doc, meeting, founding, covered));
+  const frame = await holder.read((doc) => frameOf(doc, meeting, founding, covered, sessions));
   const isHere = async (): Promise<boolean> =>
     (await listMeetings(library)).some(({ id }) => id === founding.session);
   // A backup that is being restored may still bring it, with its words.

@@ -14,6 +14,7 @@ import {
   NOTE,
   unansweredItems,
 } from '../../../shared/doc/closed/closed-items.ts';
+import { participantsOf } from '../../../shared/doc/closed/participants.ts';
 import { closedLines, mayWithhold } from '../../../shared/doc/moved-lines.ts';
 import { PURGE } from '../../../shared/doc/origins.ts';
 import { entityOf, erasuresOf, rootOf, runOf } from '../../../shared/doc/schema.ts';
@@ -36,7 +37,6 @@ import type {
 import type * as Commands from './commands.ts';
 import { type ClosedServices, type Holder, inTurn } from './holder.ts';
 import { roomStamp, twinStamp } from './keep-closed.ts';
-import { participantsOf } from './participants.ts';
 import type { Survey } from './survey.ts';
 import { keepTakenLines, ownStrays } from './taken-lines.ts';
 
@@ -184,18 +184,19 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       if (!wanted.some((each) => each.session === session) && opened.delete(session)) await unused.dispose();
   }
 
-  function run<T>(work: (code: typeof Commands, state: Survey) => Promise<T>): Promise<T> {
-    return inTurn(library, async () => {
-      const code = await import('./commands.ts');
-      return work(code, await code.survey(services, holder));
-    });
+  /** What only reads takes no turn: a dialog would wait for the visits to every meeting that is syncing. */
+  async function run<T>(work: (code: typeof Commands, state: Survey) => Promise<T>): Promise<T> {
+    const code = await import('./commands.ts');
+    return work(code, await code.survey(services, holder));
   }
 
   const command = (work: (code: typeof Commands, state: Survey) => Outcome): Outcome =>
-    run((code, state) => work(code, state).finally(() => show(code))).catch((error: unknown) => {
-      console.warn('A closed session could not be changed', error);
-      return fail('not-saved');
-    });
+    inTurn(library, () => run((code, state) => work(code, state).finally(() => show(code)))).catch(
+      (error: unknown) => {
+        console.warn('A closed session could not be changed', error);
+        return fail('not-saved');
+      },
+    );
 
   function visitNow(isQuick: boolean): void {
     const isConcerned = closings.length + known.own.length + closedEntriesOf(doc).size > 0;

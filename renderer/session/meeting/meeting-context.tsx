@@ -60,10 +60,11 @@ export const isApproved = ({ publications }: Meeting): boolean =>
 /** For what the minutes say: read-only, or approved and not being amended. Tasks and comments go on. */
 export function useLocked(): boolean {
   const { meeting, around, amending } = useOpenMeeting();
-  // A closed session is approved with the meeting around it.
-  const [readOnly, approved] = [useReadOnly(), useStore(around?.meeting ?? meeting, isApproved)];
+  const [readOnly, approved] = [useReadOnly(), useStore(meeting, isApproved)];
+  // A closed session is also locked with the meeting around it.
+  const isAroundApproved = useStore(around?.meeting ?? meeting, isApproved);
   const isAmending = useStore(amending);
-  return readOnly || (approved && !isAmending);
+  return readOnly || ((approved || isAroundApproved) && !isAmending);
 }
 
 /** Whether the meeting is over, or its minutes were imported. */

@@ -23,7 +23,7 @@ export interface Derived {
 }
 
 /** Goes up when what is derived changes its form: everything that was kept in another form is made anew. */
-export const DERIVED_FORM = 33;
+export const DERIVED_FORM = 34;
 
 export function derive(id: MeetingId, doc: Y.Doc, updatedAt: Instant): Derived {
   const record = readRecord(doc);

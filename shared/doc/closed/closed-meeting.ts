@@ -7,11 +7,17 @@ import type { BlockId, DayId, ItemId } from '../../domain/ids.ts';
 import type { Meeting, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import type { Claims } from '../../domain/people/claim.ts';
 import { findItem } from '../../domain/plan/find-item.ts';
+import { type LineNumber, NUMBERS_PER_SESSION } from '../../domain/registers/line-numbers.ts';
+import { namesOfLines, numbersOfLines } from '../../domain/registers/registers.ts';
 import type { Instant } from '../../domain/time.ts';
+import { mapItems } from '../../domain/versions/said.ts';
+import { EMPTY_RICH_DOC } from '../../text/rich-text.ts';
 import { PURGE } from '../origins.ts';
 import { claimsOf, readClaims } from '../people/read-claims.ts';
+import { readRecord } from '../record.ts';
 import { ENTITY_ROOTS, type Entity, entityOf, metaOf, rootOf } from '../schema.ts';
 import { seedRecord } from '../seed-record.ts';
+import { fixNumbers } from '../sent-numbers.ts';
 import { fieldOf, setField } from '../values.ts';
 
 const [DAY, BLOCK] = ['day' as DayId, 'block' as BlockId];
@@ -20,9 +26,28 @@ const [DAY, BLOCK] = ['day' as DayId, 'block' as BlockId];
 export interface Frame {
   readonly record: MeetingRecord;
   readonly claims: Claims;
+  /** The numbers under which the item's lines were sent before it was closed. */
+  readonly sent: ReadonlyMap<string, LineNumber>;
 }
 
-export function frameOf(doc: Y.Doc, meeting: Meeting, founding: Founding, covered: readonly ItemId[]): Frame {
+/** `sessions` are all that the open meeting has had. */
+export function frameOf(
+  doc: Y.Doc,
+  meeting: Meeting,
+  founding: Founding,
+  covered: readonly ItemId[],
+  sessions: readonly Founding[],
+): Frame {
+  const open = readRecord(doc);
+  const numbers = [...numbersOfLines(open)];
+  const blank = { prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC };
+  const own = new Set(
+    namesOfLines(mapItems(open, (each) => (covered.includes(each.id) ? each : { ...each, ...blank }))),
+  );
+  const isEarlier = ({ at, session }: Founding): boolean =>
+    session !== founding.session && (at === founding.at ? session < founding.session : at < founding.at);
+  const reached = Math.floor(Math.max(0, ...numbers.map(([, { number }]) => number)) / NUMBERS_PER_SESSION);
+  const numbersAfter = (reached + 1 + sessions.filter(isEarlier).length) * NUMBERS_PER_SESSION;
   const { title, timeZone, language, voting, tracker, template } = meeting.meta;
   const itemOf = (id: ItemId, slots: readonly RecordItem[]): RecordItem => {
     const { kind = 'topic' } = findItem(meeting.days, id)?.item ?? {};
@@ -41,11 +66,12 @@ export function frameOf(doc: Y.Doc, meeting: Meeting, founding: Founding, covere
   const date = findItem(meeting.days, founding.item)?.day.date ?? BLANK_DAY.date;
   return {
     claims: readClaims(doc),
+    sent: new Map(numbers.filter(([name, { fixedOn }]) => own.has(name) && fixedOn !== undefined)),
     record: {
       ...BLANK_RECORD,
       meta: {
         ...{ ...BLANK_RECORD.meta, title, timeZone, template, createdAt: founding.at as Instant },
-        ...{ kind: 'closed', closedIn: founding.open },
+        ...{ kind: 'closed', closedIn: founding.open, numbersAfter },
         ...{ ...(language && { language }), ...(voting && { voting }), ...(tracker && { tracker }) },
       },
       people: meeting.people.map(({ id, kind, name, shortName, email, organisation, role }) => ({
@@ -66,7 +92,7 @@ export function frameOf(doc: Y.Doc, meeting: Meeting, founding: Founding, covere
 }
 
 /** Creates the closed meeting, or brings it up to date. Readers who do so apart get one meeting. */
-export function writeFrame(doc: Y.Doc, { record, claims }: Frame): void {
+export function writeFrame(doc: Y.Doc, { record, claims, sent }: Frame): void {
   const [day] = record.days;
   const item = day?.blocks[0]?.items[0];
   if (!day || !item) return;
@@ -80,11 +106,12 @@ export function writeFrame(doc: Y.Doc, { record, claims }: Frame): void {
     }
   };
   doc.transact(() => {
-    follow(metaOf(doc), record.meta, ['title', 'timeZone', 'language', 'voting', 'tracker']);
+    follow(metaOf(doc), record.meta, ['title', 'timeZone', 'language', 'voting', 'tracker', 'numbersAfter']);
     follow(entityOf(doc, 'days', DAY), day, ['date']);
     if (item.kind === 'round') follow(entityOf(doc, 'items', item.id), item, ['kind']);
     for (const person of record.people)
       follow(entityOf(doc, 'people', person.id), person, ['name', 'shortName', 'kind']);
+    fixNumbers(doc, sent, day.date, record.meta.createdAt);
     const known = readClaims(doc);
     for (const [user, claim] of Object.entries(claims))
       if (claim.revision > (known[user]?.revision ?? -1)) claimsOf(doc).set(user, claim);

@@ -28,6 +28,7 @@ import { isReviewItem, REVIEW_ID, reviewItemOf } from '../../domain/series/stand
 import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
 import { hasClosedItems, unansweredItems } from '../closed/closed-items.ts';
+import { readLeftRoom } from '../closed/participants.ts';
 import { readOldNoteKeys } from '../follow-up/old-notes.ts';
 import { readReview } from '../follow-up/review.ts';
 import { readRoster } from '../people/read-claims.ts';
@@ -90,6 +91,7 @@ export function readRegister(
     actions: withCopyFacts(doc, lines.actions),
     hours: hoursOf(record),
     venue: venueOf(record),
+    ...readLeftRoom(id, doc, record),
     ...(calls.links.length + calls.lines.length > 0 && { callSecrets: calls }),
     ...(isClosed(record) && { isClosed: true }),
     ...(secretTalk.length > 0 && { secretTalk }),

@@ -1,8 +1,18 @@
-// Voting members who leave the room for a closed session. They attend the meeting around it, but do not count in the session.
+// People who leave the room for a closed session. They attend the meeting around it, but do not count in the session.
 
-import type { Attendance, Presence, Stretch } from '../attendance/attendance.ts';
-import type { AttendanceId, PersonId } from '../ids.ts';
+import {
+  type Attendance,
+  joined,
+  meets,
+  type Presence,
+  readAttendance,
+  type Stretch,
+} from '../attendance/attendance.ts';
+import type { AttendanceId, ItemId, PersonId } from '../ids.ts';
 import type { Meeting, Person } from '../meeting.ts';
+import { findItem } from '../plan/find-item.ts';
+import { deriveRun } from '../run/run-state.ts';
+import type { LeftRoom } from '../series/from-series.ts';
 import type { Instant } from '../time.ts';
 import { type Floor, floorAt, mayVote, type VotingMeta } from '../voting/quorum.ts';
 
@@ -12,6 +22,32 @@ export interface Outside extends Stretch {
 
 /** An open meeting, with those who are outside one of its closed sessions. */
 export type Around = Meeting & { readonly outside?: readonly Outside[] };
+
+/** Who of those `outside` left the room for the item `id` and its slots, and when. Somebody who was not there has not left. */
+export function leftRoomFor(meeting: Meeting, id: ItemId, outside: readonly Outside[]): readonly LeftRoom[] {
+  const { item } = findItem(meeting.days, id) ?? {};
+  const { stays } = deriveRun(meeting.run);
+  if (!item || item.cancelled !== null) return [];
+  const own = stays.filter((stay) => [item, ...item.slots].some((each) => each.id === stay.item));
+  const held = joined(
+    own.map(({ start, end }) => ({ from: start, to: end })),
+    0,
+  );
+  const { presences } = readAttendance(meeting, stays);
+  const hasTicks = meeting.attendance.some(({ seenAt }) => seenAt === undefined);
+  return meeting.people.flatMap(({ id: person, kind, apology }): readonly LeftRoom[] => {
+    const out = outside.filter((each) => each.person === person);
+    const there = presences.get(person) ?? [];
+    const came = hasTicks ? there.length > 0 : kind === 'attendee' && apology === null;
+    if (!came) return [];
+    if (stays.length === 0)
+      return out.some(({ to }) => to === null) ? [{ person, item: id, from: null, to: null }] : [];
+    const away = held.flatMap((stretch) => without(stretch, without(stretch, out)));
+    return away
+      .filter((stretch) => !hasTicks || there.some((presence) => meets(presence, stretch)))
+      .map((stretch) => ({ person, item: id, ...stretch }));
+  });
+}
 
 /** `meta` with an entered number of members reduced by those among `gone` whom it counted. */
 export function headcountWithout<M extends VotingMeta>(meta: M, gone: readonly Person[]): M {

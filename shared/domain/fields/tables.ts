@@ -38,6 +38,7 @@ export const MEETING: Table<Entity.MeetingMeta> = {
   occurrence: { ...OPTIONAL, ...ONCE, type: 'date', internal: true },
   kind: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['series', 'tasks', 'closed'], internal: true },
   closedIn: { ...OPTIONAL, ...ONCE, type: 'id', internal: true },
+  numbersAfter: { ...OPTIONAL, ...ONCE, type: 'size', internal: true },
 };
 
 export const JOIN_WAY: Table<Entity.JoinWay> = {

@@ -1,7 +1,7 @@
 // The numbers by which people speak of lines: A3, D1, Q2. They are counted in agenda order until they leave the app. From
 // then on a line keeps the number that others may have written down, and what is added gets the next ones, wherever it stands.
 
-import type { Publication, SentNumber } from '../meeting.ts';
+import type { MeetingMeta, Publication, SentNumber } from '../meeting.ts';
 import type { CalendarDate } from '../time.ts';
 
 export interface LineNumber {
@@ -28,6 +28,9 @@ export function isLineName(name: string): boolean {
 
 export const NUMBER_TEXT = /^[1-9]\d{0,5}z{0,9}[b-y]?$/;
 
+/** Each closed session of a meeting has a hundred numbers of its own: A101, A201. So the open ones tell nothing of its lines. */
+export const NUMBERS_PER_SESSION = 100;
+
 /**
  * Gives the number of the line of this name. Lines without a fixed one are numbered as they are asked for: in agenda order.
  * A number that was ever given out is not given again, even if its line has gone.
@@ -35,6 +38,7 @@ export const NUMBER_TEXT = /^[1-9]\d{0,5}z{0,9}[b-y]?$/;
 export function createNumbering(
   publications: readonly Pick<Publication, 'lines'>[],
   sent: readonly SentNumber[] = [],
+  { kind, numbersAfter = NUMBERS_PER_SESSION }: Pick<MeetingMeta, 'kind' | 'numbersAfter'> = {},
 ): (name: string) => LineNumber {
   const numbers = new Map<string, LineNumber>();
   const last = new Map<string, number>();
@@ -69,7 +73,8 @@ export function createNumbering(
       suffix = nextSuffix(suffix);
     if (!numbers.has(line)) give(line, { ...given, suffix });
   }
-  return (name) => numbers.get(name) ?? give(name, { number: next(name) });
+  const first = kind === 'closed' ? numbersAfter + 1 : 1;
+  return (name) => numbers.get(name) ?? give(name, { number: Math.max(first, next(name)) });
 }
 
 /** A suffix that was sent has settled a clash. Otherwise the earlier one counts. */

@@ -16,7 +16,7 @@ import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { datesOfItems, datesOfMeeting, type MeetingDates } from '../run/held-dates.ts';
 import { deriveRun } from '../run/run-state.ts';
-import type { DayHours, Venue } from '../series/from-series.ts';
+import type { DayHours, LeftRoom, Venue } from '../series/from-series.ts';
 import type { Layout, SeriesFacts } from '../series/series-plan.ts';
 import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
@@ -117,6 +117,7 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts, ReviewFacts
   readonly meeting: MeetingId;
   readonly hours?: readonly DayHours[];
   readonly venue?: Venue;
+  readonly leftRoom?: readonly LeftRoom[];
   /** What exports of lists remove, since they do not have the meeting's texts. */
   readonly callSecrets?: CallSecrets;
   /** All of its agenda is confidential. */

@@ -69,7 +69,7 @@ export function collectRegisters(record: MeetingRecord): Registers {
   const decisions: RegisteredDecision[] = [];
   const motions: RegisteredMotion[] = [];
   const remarks: RegisteredRemark[] = [];
-  const numberOf = createNumbering(record.publications, record.numbers);
+  const numberOf = createNumbering(record.publications, record.numbers, record.meta);
 
   const visit = (doc: RichDoc, item: ItemId): void => {
     const standings = motionsIn(doc);

@@ -3,7 +3,7 @@
 import type { ActionStatus } from '../../text/rich-text.ts';
 import type { ActionUpdate, Details } from '../follow-up/updates.ts';
 import type { ActionId, DayId, ItemId, MeetingId, PersonId } from '../ids.ts';
-import type { CalendarDate, TimeZone } from '../time.ts';
+import type { CalendarDate, Instant, TimeZone } from '../time.ts';
 
 export interface FromSeries {
   readonly review?: ExportedReview;
@@ -15,8 +15,19 @@ export interface FromSeries {
   readonly approved?: readonly ApprovedMinutes[];
   /** Tasks that a published version reviews, and that are confidential by now. */
   readonly withheldTasks?: readonly string[];
+  /** From the entries of its closed sessions. Absent where it has none, or they are not known. */
+  readonly leftRoom?: readonly LeftRoom[];
   /** The secrets of earlier meetings' calls, for removing them. No file and no version holds this field. */
   readonly seriesCalls?: CallSecrets;
+}
+
+/** Somebody was out of the room for a closed item. */
+export interface LeftRoom {
+  readonly person: PersonId;
+  readonly item: ItemId;
+  /** `null` in a meeting that was not timed. */
+  readonly from: Instant | null;
+  readonly to: Instant | null;
 }
 
 export interface CallSecrets {

@@ -52,6 +52,7 @@ export function withSeries(
       ...(tracker !== undefined && { tracker }),
     },
     ...(item && tasks.length + missing > 0 && { review: { item, tasks: tasks.map(reviewed), missing } }),
+    ...(own.leftRoom && { leftRoom: own.leftRoom }),
     ...(followUp && { followUp }),
     ...(laterNotes.length > 0 && { laterNotes }),
     ...(calls && { seriesCalls: calls }),

@@ -49,7 +49,7 @@ export function mapItems(record: MeetingRecord, map: (item: RecordItem) => Recor
 /** These place a meeting in its series or say how it is shown. The rest of `meta` is part of the minutes. */
 const UNSAID: readonly string[] = [
   ...['series', 'seriesId', 'seriesLanguage', 'occurrence', 'kind', 'closedIn', 'repeat'],
-  ...['template', 'createdAt', 'language', 'tracker'],
+  ...['template', 'createdAt', 'language', 'tracker', 'numbersAfter'],
 ];
 
 /** What `meta` says, with the other fields from `rest`. */
@@ -94,6 +94,14 @@ export function reviewedValues({ updates = [] }: MeetingRecord): readonly string
 export function hasOtherApprovals(today: MeetingRecord, version: MeetingRecord): boolean {
   const said = ({ approved = [] }: MeetingRecord): string => JSON.stringify(canonical(approved, []));
   return today.approved !== undefined && said(today) !== said(version);
+}
+
+/** Whether other people left the room by `today`. A record without its closed sessions says nothing of that, nor does an older version. */
+export function hasOtherLeavers(
+  { leftRoom: now }: MeetingRecord,
+  { leftRoom: then }: MeetingRecord,
+): boolean {
+  return Boolean(now && then) && JSON.stringify(canonical(now, [])) !== JSON.stringify(canonical(then, []));
 }
 
 /** A copy with sorted keys, and without `ignored` fields and those that say nothing. Progress notes stay only `withNotes`. */

@@ -132,6 +132,7 @@ export const TRANSLATIONS = {
   quorum: ['Quorum', 'Quorum', 'Quorum', 'Quórum'],
   apologies: ['Apologies', 'Entschuldigt', 'Excusés', 'Ausencias justificadas'],
   absent: ['Absent', 'Abwesend', 'Absents', 'Ausentes'],
+  leftRoom: ['Left the room', 'Raum verlassen', 'Sortis de la salle', 'Salieron de la sala'],
   forItem: ['item {0}', 'TOP {0}', 'point {0}', 'punto {0}'],
   offAndOn: ['off and on', 'mit Unterbrechungen', 'par intermittence', 'a ratos'],
   partly: ['for a part', 'zeitweise', 'en partie', 'en parte'],

@@ -1,9 +1,11 @@
 // The title block (when, where, who) and the signature block.
 
 import { type DaysOfPerson, dayName } from '../../domain/attendance/attendance-days.ts';
+import type { PersonId } from '../../domain/ids.ts';
 import type { JoinWay, Person } from '../../domain/meeting.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { isServiceName } from '../../domain/plan/call-links.ts';
+import type { LeftRoom } from '../../domain/series/from-series.ts';
 import { undatedName } from '../../domain/series/undated-name.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
@@ -84,6 +86,7 @@ export function peopleFacts(context: Context): readonly Fact[] {
     person.came && person.kind !== 'guest' && !context.isOnlyInvited(person);
   const isEachRecorded =
     people.some(context.isOnlyInvited) && people.filter(attended).every(context.attendanceOf);
+  const left = leftRoom(context);
   const chairs = holdersOf('chair', context);
   const moderators = moderatorsOf(context);
   return [
@@ -97,10 +100,37 @@ export function peopleFacts(context: Context): readonly Fact[] {
     ['invited', list(context.isOnlyInvited)],
     ['guests', list(({ came, kind }) => came && kind === 'guest')],
     ['apologies', joined('\n', apologies)],
-    ['absent', list(({ came, kind, apology }) => !came && kind !== 'named' && apology === null)],
+    [
+      'absent',
+      list(({ id, came, kind, apology }) => !came && kind !== 'named' && apology === null && !left.has(id)),
+    ],
+    ['leftRoom', joined(', ', [...left.values()])],
     ['noRollCall', spans(unrecordedDays(context))],
     ['quorum', joined('\n', quorumLines(context))],
   ];
+}
+
+/** Each person who left the room for a closed item: "Cy (item 2, 09:40–09:52)". */
+function leftRoom(context: Context): ReadonlyMap<PersonId, readonly Span[]> {
+  const { record, options, days, itemNumbers, clock, t } = context;
+  const shown = (record.leftRoom ?? []).filter(({ item }) =>
+    record.days.some(({ id }) => days.get(id)?.items.has(item)),
+  );
+  const when = ({ item, from, to }: LeftRoom): string => {
+    const number = options.placeholders && !options.partOf && itemNumbers.get(item);
+    const [start, end] = [clock(from), clock(to)];
+    return words(
+      ', ',
+      number ? t('forItem', number) : '',
+      start && (end ? `${start}–${end}` : t('from', start)),
+    );
+  };
+  return new Map(
+    [...Map.groupBy(shown, ({ person }) => person)].map(([person, all]) => [
+      person,
+      joined(' ', [context.nameOf(person), dim(inBrackets(words('; ', ...all.map(when))))]),
+    ]),
+  );
 }
 
 /** The days without a roll call, where other days have one. */

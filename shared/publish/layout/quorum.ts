@@ -67,7 +67,7 @@ export function quorumLines(context: Context): readonly string[] {
     const present = isByTicks ? result.present : (quorum?.conditions ?? result).present;
     const words = quorum ? quorumWords(quorum, say) : '';
     // Without voting rules, a closed session lists only some of those whom the meeting's attendance counts.
-    const isComparable = meta.kind !== 'closed' || Boolean(meta.voting);
+    const isComparable = !options.partOf || Boolean(meta.voting);
     const isOther = isComparable && present !== null && !known.has(present);
     if (quorum?.withoutRecused !== undefined && !isByTicks) warnings.push(`${words} (${name})`);
     else if (

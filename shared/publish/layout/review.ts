@@ -111,7 +111,7 @@ function lineOf(task: ExportedTask, context: Context): Line {
       .flatMap((id) => everybody.find((each) => each.id === id) ?? [])
       .map(context.distinct)
       .join(', ');
-  const mark = bold(task.confidential ? `${context.t('confidential')}:` : '');
+  const mark = bold(task.confidential && !context.options.partOf ? `${context.t('confidential')}:` : '');
   const line = describeLine(node, {
     context: { ...context, namesOf },
     closedOn,

@@ -74,6 +74,7 @@ function amendmentsOf(
       ...(review?.tasks.some(isAmended) && {
         review: { ...review, missing: 0, tasks: review.tasks.filter(isAmended) },
       }),
+      ...(!(before.leftRoom && meeting.leftRoom) && { leftRoom: [] }),
       meta: { ...withSaidOf(state.meta, meeting.meta), language },
       attachments: state.attachments.map((file) => ({ ...file, item: null })),
       // Both states follow the copy's rules, so that a changed rule is no amendment.

@@ -16,6 +16,9 @@ const layoutSchema = v.object({
   paper: v.exactOptional(v.picklist(REGION_OPTIONS.paper)),
   footer: v.exactOptional(v.pipe(v.string(), v.maxLength(MAX_FOOTER))),
   ownZone: v.exactOptional(v.pipe(v.string(), v.check(isTimeZone))),
+  partOf: v.exactOptional(
+    v.object({ itemNumbers: v.record(v.string(), v.pipe(v.string(), v.regex(/^[\d.]{1,40}$/))) }),
+  ),
   region: v.optional(
     v.object({ clock: v.picklist(REGION_OPTIONS.clock), dateOrder: v.picklist(REGION_OPTIONS.dateOrder) }),
   ),

@@ -1,27 +1,30 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
-import { keepApprovedWording } from '../../../renderer/features/share/closed/keep-approved.ts';
+import { keepApprovedWording } from '../../../renderer/session/meeting/closed/keep-approved.ts';
 import { appendBlocks } from '../../../shared/doc/commands/append-action.ts';
 import { recordAttendance } from '../../../shared/doc/commands/attendance.ts';
 import { noteVote, updateVotes } from '../../../shared/doc/commands/voting.ts';
 import { readFloor, readVotes } from '../../../shared/doc/read-floor.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
-import type { Around } from '../../../shared/domain/closed/outside.ts';
+import { type Around, leftRoomFor } from '../../../shared/domain/closed/outside.ts';
 import type { AttendanceId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { AttendanceSpan, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { freeze, thaw } from '../../../shared/domain/versions/frozen.ts';
+import { whatIsSaid } from '../../../shared/domain/versions/said.ts';
 import { changeResult } from '../../../shared/domain/voting/record-vote.ts';
 import { USUAL_RULES } from '../../../shared/domain/voting/rules.ts';
 import { closedMinutes, placeIn } from '../../../shared/publish/closed-minutes.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
+import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { newId, present } from '../doc/peers.ts';
 import { next, plain, start } from '../domain/presses.ts';
-import { exportedText, withMeta } from './export-samples.ts';
+import { exportedText, reopen, withMeta } from './export-samples.ts';
 import {
   action,
   at,
@@ -87,8 +90,9 @@ const closed = emptyRecord({
 const printed = (around = open, own = closed): Promise<string> =>
   exportedText('readable', closedMinutes(own, around, ids('n', 's', 'l')), {
     confidential: true,
-    partOf: placeIn(around),
+    partOf: placeIn(around, own),
   });
+const approval = { at: NOW, by: '', date: '2026-03-17', meeting: null } as never;
 const withSpan = (who: string, span: Partial<AttendanceSpan>): readonly AttendanceSpan[] =>
   attendance.map((each) => (each.person === who ? { ...each, ...span } : each));
 
@@ -134,7 +138,11 @@ test('lists give a closed session’s lines no item number, since only the open 
 });
 
 test('the file of a closed session is named by its item’s number, and never by its title', () => {
-  const options = { ...defaultPublishOptions('minutes', NOW), confidential: true, partOf: placeIn(open) };
+  const options = {
+    ...defaultPublishOptions('minutes', NOW),
+    confidential: true,
+    partOf: placeIn(open, closed),
+  };
   const name = exportName('pdf', closedMinutes(closed, open, []), options);
   expect(name).toContain(`, item ${options.partOf.itemNumbers[PAY]}, minutes`);
   expect(name).not.toContain('Salaries');
@@ -188,20 +196,30 @@ test('the closed minutes have the number that the item has in the open meeting',
   expect(await printed()).toMatch(/\b2\W+Salaries/);
 });
 
-test('the closed minutes and their file are a draft until the open minutes are published', async () => {
+test('publishing and approving the open minutes leaves the closed ones and their file a draft', async () => {
   const options = defaultPublishOptions('minutes', NOW);
-  const publications = [{ id: 'v' as never, ...freezeVersion(open, { by: '', options }) }];
-  const said = async (around: MeetingRecord) => {
-    const name = exportName('pdf', closedMinutes(closed, around, []), {
-      ...options,
-      partOf: placeIn(around),
-    });
-    return [await printed(around), name].map((text) => /draft/i.test(text));
+  const around = {
+    ...open,
+    publications: [{ id: 'v' as never, ...freezeVersion(open, { by: '', options }), approval }],
   };
-  expect([await said(open), await said({ ...open, publications })]).toEqual([
-    [true, true],
-    [false, false],
-  ]);
+  const session = new Y.Doc();
+  writeRecord(session, withMeta(closed, { kind: 'closed' }));
+  keepApprovedWording(session, around, []);
+  expect(await printed(around, readRecord(session))).toContain('Draft minutes');
+  expect(exportName('pdf', closedMinutes(readRecord(session), around, []), options)).toContain('draft');
+});
+
+test('somebody who leaves the meeting after the closed session changes nothing in its minutes', () => {
+  const said = (around: MeetingRecord) => whatIsSaid(closedMinutes(closed, around, ids('n')), 'published');
+  expect(said({ ...open, attendance: withSpan('n', { to: time('10:00') }) })).toBe(said(open));
+});
+
+test('a closed line that an earlier release sent as A1 stays A1, and the next one is A101', () => {
+  const session = new Y.Doc();
+  const numbers = [{ line: 'A-a', number: '1', at: NOW, day: null }];
+  writeRecord(session, withMeta({ ...closed, numbers }, { kind: 'closed' }));
+  appendBlocks(session, PAY, [action('b', 'Ring Lena'), action('a', 'Tell Sam')]);
+  expect(registerLines(readRecord(session)).actions.map(({ number }) => number)).toEqual([101, 1]);
 });
 
 test.each(['in the session', 'before the item was closed'])(
@@ -236,16 +254,17 @@ test.each(['in the session', 'before the item was closed'])(
   },
 );
 
-test('a change to an approved closed session is printed as an amendment, and storing the wording changes nothing', async () => {
+test('a session whose open minutes an earlier release published is approved with them, and a change is an amendment', async () => {
   const version = freezeVersion(open, { by: '', options: defaultPublishOptions('minutes', NOW) });
-  const approval = { at: NOW, by: '', date: '2026-03-17', meeting: null } as never;
-  const around = { ...open, publications: [{ id: 'v' as never, ...version, approval }] };
+  const frozen = freeze({ ...present(thaw(version)), format: 5 });
+  const around = { ...open, publications: [{ id: 'v' as never, ...version, frozen, approval }] };
   const session = new Y.Doc();
   writeRecord(session, withMeta(closed, { kind: 'closed' }));
   const keep = () => keepApprovedWording(session, around, ids('n', 's', 'l'));
-  const before = await printed(around, readRecord(session));
   keep();
-  expect(await printed(around, readRecord(session))).toBe(before);
+  expect(await printed(around, readRecord(session))).toMatch(
+    /^(?!.*amended).*Version 1 was approved on 17 March/s,
+  );
   appendBlocks(session, PAY, [para('Of four percent')]);
   keep();
   const amended = await printed(around, readRecord(session));
@@ -269,13 +288,33 @@ describe('a voter who leaves the room for a closed session', () => {
     return readFloor(session, around, present(itemText(session, PAY, 'minutes')));
   };
 
-  test('is absent from its minutes, its quorum and its roll call', async () => {
+  test('is named so in its minutes, and counts neither for its quorum nor in its roll call', async () => {
     expect(await printed(meeting)).toContain('4 of 4');
     const text = await printed(leaving(0 as Instant));
-    expect(text).toMatch(/Absent.*Zeno/);
+    expect(text).toMatch(/Left the room.*Zeno \(09:40–09:52\)/);
+    expect(text).not.toContain('Absent');
     expect(text).toContain('3 of 4');
     const { voters, conditions } = floorIn(leaving(0 as Instant));
     expect([voters.map(({ name }) => name), conditions.present]).toEqual([['Nora', 'Sam', 'Lena'], 3]);
+  });
+
+  test('has not left it if he did not come, or had gone home before', async () => {
+    const without = attendance.filter(({ person }) => person !== 'z');
+    for (const spans of [without, withSpan('z', { to: time('09:20') })]) {
+      const text = await printed(leaving(0 as Instant, { ...meeting, attendance: spans }));
+      expect([/Absent.*Zeno/.test(text), text.includes('Left the room')]).toEqual([true, false]);
+    }
+  });
+
+  test('is named in the open minutes and their JSON, without times if the timer was not used, and in no agenda', async () => {
+    const said = async (of: MeetingRecord, what: 'minutes' | 'agenda' = 'minutes') => {
+      const json = writeMeetingJson({ ...of, leftRoom: leftRoomFor(of, PAY, leaving(0 as Instant).outside) });
+      const { record } = reopen('board.json', new TextEncoder().encode(json));
+      return /Left the room\W+(.*)/.exec(await exportedText('readable', record, { what }))?.[1]?.trim();
+    };
+    expect(await said(meeting)).toMatch(/^Zeno \(item 2, 09:40–09:52\)/);
+    expect(await said({ ...meeting, run: [] })).toMatch(/^Zeno \(item 2\)/);
+    expect(await said(meeting, 'agenda')).toBeUndefined();
   });
 
   test('is present until then, if the session had begun', async () => {

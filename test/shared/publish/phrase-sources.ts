@@ -33,6 +33,7 @@ export const SOURCES = {
   tick: list('present'),
   rollCallOrListedAbsent: list('absent'),
   arrivalOrDeparture: list('offAndOn partly from until only not'),
+  unselectedReader: list('leftRoom'),
   headcountSwitch: list('inRoom without others'),
   startTime: list('planned'),
   timer: list(

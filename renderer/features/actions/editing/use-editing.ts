@@ -5,6 +5,7 @@ import { fail } from '../../../../shared/base/result.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { warnOfNonReaders } from '../../../session/closed/assignees.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { isOnRecord } from '../../../session/library/gate.ts';
 import { registerStoreOf } from '../../../session/library/register-store.ts';
@@ -110,6 +111,14 @@ export function useEditing(
         if (done.length === 0) return void (step && open?.undo.discard(step));
         const text = isShared ? t('actions.syncsLater', { change: words }) : words;
         show({ text, subject, undo: () => (step && open?.undo.undo(step)) || take('undo') });
+        for (const { entry, patch, newcomer } of done) {
+          const had = [...entry.assignees, ...entry.helpers];
+          const added = [...(patch?.assignees ?? []), ...(patch?.helpers ?? [])].filter(
+            (id) => !had.includes(id),
+          );
+          const of = newcomer ? { ...entry.of, people: [...entry.of.people, newcomer] } : entry.of;
+          warnOfNonReaders(library, of, added, show).catch(console.warn);
+        }
       });
     },
     [apply, open, services, reviewing, today, show, drop],

@@ -1,15 +1,21 @@
 // Under "Approve the minutes": the earlier minutes of the series, their open suggestions, and the step to approve them.
+// A reader also gets their closed minutes. The item is public and may be on a shared screen, so it shows no word of those.
 
 import { type ReactNode, useId, useMemo, useState } from 'react';
 import { approveMinutes, withdrawApproval } from '../../../../shared/doc/commands/publish.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
+import { type Session, twinsOf } from '../../../../shared/domain/closed/entries.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import { itemNumbers } from '../../../../shared/domain/registers/registers.ts';
 import { approvalDate, minutesToApprove, withApprovals } from '../../../../shared/domain/series/approvals.ts';
 import type { Approval } from '../../../../shared/domain/versions/version-facts.ts';
 import { nextVersion } from '../../../../shared/domain/versions/versions.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { placeIn } from '../../../../shared/publish/closed-minutes.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { latestPublished } from '../../../../shared/publish/published.ts';
 import { editStored } from '../../../session/library/edit-stored.ts';
@@ -19,18 +25,20 @@ import type { Act } from '../../../session/library/lock.ts';
 import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
-import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { isApproved, useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
 import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
+import { closedOutgoing, type Known, useKnown } from '../closed-outgoing.ts';
 import { ConflictWarning } from '../conflict-warning.tsx';
 import { readerOptions } from '../reader-options.ts';
 import { withLogoFile } from '../store-version.ts';
 import styles from './approval-panel.module.css';
 import { approvalWords, withdrawLabel } from './approval-state.tsx';
-import { publishAndApprove } from './earlier-minutes.ts';
+import { type EarlierMinutes, publishAndApprove } from './earlier-minutes.ts';
 import { OpenQuestions } from './open-questions.tsx';
 import { Suggestions } from './suggestions.tsx';
 import { useEarlierMinutes } from './use-earlier-minutes.ts';
@@ -49,13 +57,36 @@ export function ApprovalPanel(props: PanelProps): ReactNode {
   );
 }
 
+interface MinutesProps extends PanelProps {
+  readonly review: OpenReview;
+  readonly earlier: MeetingRegister;
+}
+
+/** The sessions of `around` that the user reads. A removed reader still has one, but its room has ended for them. */
+function ClosedMinutes({ around, ...props }: MinutesProps & { readonly around: EarlierMinutes }): ReactNode {
+  const [known, sharingOf] = [useKnown(), useSharingStates()];
+  const isListed = (each: Session): boolean =>
+    each.open === props.earlier.meeting &&
+    !each.isReopened &&
+    twinsOf(each, known?.sessions ?? [])[0] === each &&
+    findItem(around.record.days, each.item)?.item.cancelled === null &&
+    known?.all.registers.some(({ meeting }) => meeting === each.session) === true &&
+    sharingOf(each.session).room?.ended !== 'removed';
+  return known?.sessions
+    .filter(isListed)
+    .map((session) => <Minutes key={session.session} {...props} closed={{ session, known, around }} />);
+}
+
 function Minutes(
-  props: PanelProps & { readonly review: OpenReview; readonly earlier: MeetingRegister },
+  props: MinutesProps & {
+    readonly closed?: { readonly session: Session; readonly known: Known; readonly around: EarlierMinutes };
+  },
 ): ReactNode {
   const listed = useListedDays();
   const { review, earlier } = props;
   const { own, series } = review;
-  const id = earlier.meeting;
+  const { session, known, around } = props.closed ?? {};
+  const id = session?.session ?? earlier.meeting;
   const services = useServices();
   const open = useOpenMeeting();
   const [heading, today] = [useId(), useToday()];
@@ -64,10 +95,19 @@ function Minutes(
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
   const { minutes, refresh } = useEarlierMinutes(id, setProblem);
-  const published = useMemo(
-    () => minutes && latestPublished(withApprovals(minutes.record, earlier, series)),
-    [minutes, earlier, series],
+  const complete = useMemo(
+    () =>
+      known &&
+      around &&
+      ((of: Pick<OpenMeeting, 'id' | 'doc'>, words: MeetingRecord) =>
+        closedOutgoing(known, { doc: around.doc, meeting: around.record }, of, words)),
+    [known, around],
   );
+  const published = useMemo(() => {
+    if (!minutes) return null;
+    const { doc, record } = minutes;
+    return latestPublished(complete?.({ id, doc }, record).record ?? withApprovals(record, earlier, series));
+  }, [id, minutes, complete, earlier, series]);
 
   async function edit(act: Act, exception: Exception = 'approval'): Promise<void> {
     if (isBusy) return;
@@ -89,9 +129,14 @@ function Minutes(
   async function publish(): Promise<void> {
     const chosen =
       minutes &&
-      (await sharedPublishOptions(services.library.settings, { id, doc: minutes.doc }, series, {
-        mayReveal: true,
-      }));
+      (await sharedPublishOptions(
+        services.library.settings,
+        { id: earlier.meeting, doc: (around ?? minutes).doc },
+        series,
+        {
+          mayReveal: true,
+        },
+      ));
     const usual = {
       ...defaultPublishOptions('minutes', services.now()),
       paper: currentRegion().paper,
@@ -100,9 +145,10 @@ function Minutes(
     const options = {
       ...readerOptions(services.ownZone),
       ...(minutes?.options ?? (await withLogoFile(services, id, usual))),
+      ...(minutes && around && { confidential: true, partOf: placeIn(around.record, minutes.record) }),
     };
     await edit(
-      (doc) => publishAndApprove(services, { id, doc }, { series, options, approval: approval() }),
+      (doc) => publishAndApprove(services, { id, doc }, { series, options, approval: approval() }, complete),
       'publishing',
     );
   }
@@ -113,13 +159,14 @@ function Minutes(
   const stored = minutes?.options ? published : null;
   const needsVersion = isOpen && (!stored || stored.isAmended);
   const version = published?.name ?? '';
-  return (
+  const date = earlier.firstDay && listed(earlier.meeting, earlier.firstDay).date('long');
+  const title = date ? t('publish.approval.of', { date }) : t('common.minutes');
+  const number = session && around && itemNumbers(around.record).get(session.item);
+  const panel = (
     <section aria-labelledby={heading} aria-busy={!minutes || isBusy} className={styles.panel}>
       <h2 id={heading}>
-        <a href={props.minutesHref(id)}>
-          {earlier.firstDay
-            ? t('publish.approval.of', { date: listed(id, earlier.firstDay).date('long') })
-            : t('common.minutes')}
+        <a href={props.minutesHref(earlier.meeting)}>
+          {session ? t('closed.approval.of', { title, number: number ?? '' }) : title}
         </a>
       </h2>
       {minutes && (
@@ -136,11 +183,11 @@ function Minutes(
               )}
         </p>
       )}
-      {minutes && (
+      {minutes && !session && (
         <Suggestions threads={minutes.suggestions} edit={mayEdit ? edit : null} onProblem={setProblem} />
       )}
-      {minutes && isOpen && <ConflictWarning record={minutes.record} doc={minutes.doc} />}
-      {minutes && needsVersion && (
+      {minutes && isOpen && <ConflictWarning record={(around ?? minutes).record} doc={minutes.doc} />}
+      {minutes && needsVersion && !session && (
         <OpenQuestions meeting={id} minutes={minutes} series={series} href={props.minutesHref(id)} />
       )}
       {problem && (
@@ -168,7 +215,7 @@ function Minutes(
               {t('publish.approval.mark', { version })}
             </Button>
           )}
-          {approved && isHere && (
+          {approved && isHere && isApproved(minutes.record) && (
             <Button
               size="sm"
               isDisabled={isBusy}
@@ -181,5 +228,11 @@ function Minutes(
         </div>
       )}
     </section>
+  );
+  return (
+    <>
+      {panel}
+      {minutes && !session && earlier.hasClosed && <ClosedMinutes {...props} around={minutes} />}
+    </>
   );
 }

@@ -9,7 +9,12 @@ import type { Approval } from '../../../../shared/domain/versions/version-facts.
 import { versionsWith } from '../../../../shared/domain/versions/versions.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import type { Published } from '../../../../shared/publish/published.ts';
-import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import {
+  isApproved,
+  useMeeting,
+  useOpenMeeting,
+  useReadOnly,
+} from '../../../session/meeting/meeting-context.tsx';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -55,6 +60,8 @@ export function ApprovalState({
   const { show } = useToasts();
   const [asks, setAsks] = useState(false);
   const { approved, publication } = published;
+  // A closed session may have taken its approval from the open minutes.
+  const isOwn = useMeeting(isApproved);
   return (
     <>
       {approved && <p>{approvalWords(approved)}</p>}
@@ -63,7 +70,7 @@ export function ApprovalState({
           {t('publish.approval.open')}
         </Button>
       )}
-      {!readOnly && approved && (
+      {!readOnly && approved && isOwn && (
         <Button
           size="sm"
           onPress={() => {

@@ -63,9 +63,10 @@ export function publishAndApprove(
   services: EditServices,
   open: Pick<OpenMeeting, 'id' | 'doc'>,
   how: { readonly series: Series; readonly options: PublishOptions; readonly approval: Approval },
+  complete: typeof outgoingOf = outgoingOf,
 ): boolean {
   const { doc } = open;
-  const read = (): Outgoing => outgoingOf(open, readRecord(doc), how.series, how.approval.date);
+  const read = (): Outgoing => complete(open, readRecord(doc), how.series, how.approval.date);
   // Its own numbers are fixed at once; those of the tasks that it reviews follow this edit.
   fixNumbersIn(services, read().numbered, { ...open, readOnly: false }).catch(console.warn);
   return approveMinutes(doc, storeVersion(doc, services, read(), how.options), how.approval);

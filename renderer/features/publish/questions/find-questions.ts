@@ -68,6 +68,8 @@ export function findQuestions(record: MeetingRecord, scope: Scope, facts: Facts 
     ({ key, places = [], offer }) =>
       !left.includes(key) &&
       places.every(isShown) &&
+      // A closed session's people and attendance are those of the open meeting, which asks about them.
+      !(record.meta.kind === 'closed' && offer && !('item' in offer)) &&
       // A merge may show that they came after all.
       !(offer?.kind === 'present' && unsure.includes(offer.person)),
   );

@@ -1,6 +1,7 @@
 // Decides where an item's words are read and written: in the open meeting, in its closed session, or nowhere on this device.
 
 import { type ReactNode, useCallback, useEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
@@ -14,6 +15,7 @@ import {
   ownSessions,
   useClosedItem,
   useHasWritableHome,
+  useIsHomeApproved,
   useReadableItem,
 } from '../../../session/meeting/closed/use-closed.ts';
 import { MeetingProvider, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -60,7 +62,8 @@ function InClosedItem(props: Parameters<typeof WithItemAccess>[0] & { readonly c
   const item = useReadableItem(props.item);
   const [session, ...others] = ownSessions(closed);
   const run = useRun();
-  const readOnly = !useHasWritableHome(item.id) || run.readOnly;
+  const [isApproved, isAmending] = [useIsHomeApproved(item.id), useStore(open.amending)];
+  const readOnly = !useHasWritableHome(item.id) || run.readOnly || (isApproved && !isAmending);
   const inside = useMemo(() => ({ ...run, readOnly }), [run, readOnly]);
   const { show } = useToasts();
   const refuseSplit = useCallback(() => void show({ text: t('closed.noSplit') }), [show]);

@@ -1,19 +1,28 @@
 // What a closed session needs from the user, in any view: to let in a chosen person who has joined, or to know of exposed words.
 
-import { type ReactNode, useLayoutEffect } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { watchAssignees } from '../../../session/closed/assignees.ts';
 import type { Candidate } from '../../../session/closed/closed-types.ts';
 import { useSetting } from '../../../session/library/use-setting.ts';
+import { keepApproved } from '../../../session/meeting/closed/keep-approved.ts';
 import { orThrow } from '../../../session/meeting/closed/or-throw.ts';
 import { ownSessions, useClosedItems } from '../../../session/meeting/closed/use-closed.ts';
 import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { Notice } from '../../../ui/notices/notice.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
-import { keepApproved } from './keep-approved.ts';
 import { readerList } from './reader-words.ts';
+
+function AssigneeWarning({ session }: { readonly session: OpenMeeting }): null {
+  const [{ library }, { show }] = [useServices(), useToasts()];
+  useEffect(() => watchAssignees(library, session, show), [library, session, show]);
+  return null;
+}
 
 export function ClosedNotices(): ReactNode {
   const open = useOpenMeeting();
@@ -23,7 +32,10 @@ export function ClosedNotices(): ReactNode {
   const { show } = useToasts();
   const [all, isAmending] = [useClosedItems(), useStore(open.amending)];
   useLayoutEffect(() => {
-    if (isAmending) for (const session of [...all.values()].flatMap(ownSessions)) keepApproved(open, session);
+    for (const session of [...all.values()].flatMap(ownSessions)) {
+      if (isAmending) keepApproved(open, session);
+      session.open.amending.setState(isAmending, true);
+    }
   }, [open, all, isAmending]);
   const items = [...all].flatMap(([id, each]) => (id === each.item ? each : []));
   const exposed = items.find(({ wasExposed }) => wasExposed);
@@ -47,6 +59,9 @@ export function ClosedNotices(): ReactNode {
   };
   return (
     <>
+      {items.flatMap(ownSessions).map((session) => (
+        <AssigneeWarning key={session.id} session={session.open} />
+      ))}
       {exposed && (
         <Notice kind="exposed">
           <Strip

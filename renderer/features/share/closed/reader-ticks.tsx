@@ -13,6 +13,9 @@ const withId = (ids: readonly string[], id: string, isIn: boolean): readonly str
   ...(isIn ? [id] : []),
 ];
 
+/** The minutes say of voters and attendees that they left the room, so the user is asked about those. */
+export const mayLeave = ({ isVoter, doubt }: Candidate): boolean => isVoter === true || doubt === null;
+
 /** One box for each person. The user's own cannot be unticked. Whoever is unticked leaves the room, unless a second box says otherwise. */
 export function ReaderTicks(props: {
   readonly candidates: readonly Candidate[];
@@ -41,11 +44,11 @@ export function ReaderTicks(props: {
             onChange={(isOn) =>
               onChange({
                 ticked: withId(ticked, candidate.id, isOn),
-                left: withId(left, candidate.id, !isOn),
+                left: withId(left, candidate.id, !isOn && mayLeave(candidate)),
               })
             }
           />
-          {candidate.isVoter && !readers.includes(candidate.person) && (
+          {mayLeave(candidate) && !readers.includes(candidate.person) && (
             <div className={styles.stays}>
               <Checkbox
                 label={t('closed.stays', { name: readerName(candidate, candidates) })}

@@ -2,20 +2,23 @@
 
 import { type ReactNode, useState } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { markedIn } from '../../../session/closed/answers.ts';
 import type { Candidate } from '../../../session/closed/closed-types.ts';
+import { keepApproved } from '../../../session/meeting/closed/keep-approved.ts';
 import { orThrow } from '../../../session/meeting/closed/or-throw.ts';
 import { ownSessions, useClosedItem } from '../../../session/meeting/closed/use-closed.ts';
 import type { ReadersAsk } from '../../../session/meeting/closed/use-mark-commands.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ConfirmDialog } from '../../../ui/overlays/confirm-dialog.tsx';
-import { keepApproved } from './keep-approved.ts';
-import { ReaderTicks, type Ticks } from './reader-ticks.tsx';
+import { mayLeave, ReaderTicks, type Ticks } from './reader-ticks.tsx';
 import { readerList } from './reader-words.ts';
 import { ReadersQuestion } from './readers-question.tsx';
 import { useLoaded } from './use-loaded.ts';
 import { useTypeAhead } from './use-type-ahead.ts';
+import { WaitingDialog } from './waiting-dialog.tsx';
 
 interface DialogProps {
   readonly item: ItemId;
@@ -31,15 +34,21 @@ function ChooseReaders({ item, onClose }: DialogProps): ReactNode {
   const { closed, meeting } = useOpenMeeting();
   const marked = useLoaded(() => markedIn(closed, meeting.getState(), [item]), onClose);
   const typeAhead = useTypeAhead();
-  return (
-    marked && (
-      <ReadersQuestion
-        question={{ marked, followers: [] }}
-        onAnswer={typeAhead}
-        onDone={onClose}
+  const found = findItem(meeting.getState().days, item)?.item;
+  if (!marked)
+    return (
+      <WaitingDialog
+        title={t('closed.ask.title', { title: found ? shownTitle(found) : '' })}
         onClose={onClose}
       />
-    )
+    );
+  return (
+    <ReadersQuestion
+      question={{ marked, followers: [] }}
+      onAnswer={typeAhead}
+      onDone={onClose}
+      onClose={onClose}
+    />
   );
 }
 
@@ -54,14 +63,14 @@ function ChangeReaders({ item, onClose }: DialogProps): ReactNode {
   const { ticked, left } = ticks;
   const members = useLoaded(() => closed.candidates(), onClose);
   const typeAhead = useTypeAhead();
-  if (!members) return null;
+  if (!members) return <WaitingDialog title={t('closed.change.title')} onClose={onClose} />;
   const isIn = (list: readonly Candidate[], { id }: Candidate): boolean =>
     list.some((each) => each.id === id);
   const candidates = [...members, ...before.filter((reader) => !isIn(members, reader))];
   const added = candidates.filter((each) => ticked.includes(each.id) && !isIn(before, each));
   const removed = before.filter(({ id }) => !ticked.includes(id));
-  const hasMoved = ({ id, isVoter }: Candidate): boolean =>
-    isVoter === true && !ticked.includes(id) && left.includes(id) !== first.left.includes(id);
+  const hasMoved = (each: Candidate): boolean =>
+    mayLeave(each) && !ticked.includes(each.id) && left.includes(each.id) !== first.left.includes(each.id);
   const outsiders = [...removed, ...members.filter((each) => hasMoved(each) && !isIn(removed, each))];
   const idsOf = (list: readonly Candidate[]): readonly string[] => list.map(({ id }) => id);
   const save = async (): Promise<void> => {
@@ -96,20 +105,17 @@ function ReopenQuestion({ item, onClose }: DialogProps): ReactNode {
   const { closed } = useOpenMeeting();
   const members = useLoaded(() => closed.candidates(), onClose);
   const typeAhead = useTypeAhead();
+  if (!members) return <WaitingDialog title={t('closed.reopen.title')} onClose={onClose} />;
   return (
-    members && (
-      <ConfirmDialog
-        title={t('closed.reopen.title')}
-        act={t('closed.reopen.confirm')}
-        isDestructive
-        run={() => typeAhead(orThrow(closed.reopen(item))).then(onClose)}
-        onClose={onClose}
-      >
-        <p>
-          {t('closed.reopen.who', { names: readerList(members.filter(({ role, isMe }) => role || isMe)) })}
-        </p>
-        <p>{t('closed.reopen.effect')}</p>
-      </ConfirmDialog>
-    )
+    <ConfirmDialog
+      title={t('closed.reopen.title')}
+      act={t('closed.reopen.confirm')}
+      isDestructive
+      run={() => typeAhead(orThrow(closed.reopen(item))).then(onClose)}
+      onClose={onClose}
+    >
+      <p>{t('closed.reopen.who', { names: readerList(members.filter(({ role, isMe }) => role || isMe)) })}</p>
+      <p>{t('closed.reopen.effect')}</p>
+    </ConfirmDialog>
   );
 }

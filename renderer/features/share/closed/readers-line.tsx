@@ -2,13 +2,16 @@
 
 import { Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { orThrow } from '../../../session/meeting/closed/or-throw.ts';
-import { type Closed, ownSessions } from '../../../session/meeting/closed/use-closed.ts';
+import { type Closed, ownSessions, useIsHomeApproved } from '../../../session/meeting/closed/use-closed.ts';
 import { askReaders } from '../../../session/meeting/closed/use-mark-commands.ts';
 import {
+  isApproved,
   MeetingProvider,
   useLocked,
+  useMeeting,
   useOpenMeeting,
   useReadOnly,
 } from '../../../session/meeting/meeting-context.tsx';
@@ -21,12 +24,17 @@ import { readerList } from './reader-words.ts';
 
 export function ReadersLine({ closed }: { readonly closed: Closed }): ReactNode {
   const { item, sessions, hasOpenWords } = closed;
-  const { start } = useOpenMeeting().closed;
+  const { closed: commands, amending } = useOpenMeeting();
+  const isAmending = useStore(amending);
+  // Approved open minutes have a notice, whose Amend unlocks both.
+  const [isHomeApproved, hasNotice] = [useIsHomeApproved(item), useMeeting(isApproved)];
   const [readOnly, isLocked] = [useReadOnly(), useLocked()];
   const { show } = useToasts();
   const [own] = ownSessions(closed);
   const write = (): void =>
-    void orThrow(start(item)).catch((error: unknown) => show({ text: errorText(error), tone: 'warn' }));
+    void orThrow(commands.start(item)).catch((error: unknown) =>
+      show({ text: errorText(error), tone: 'warn' }),
+    );
   return (
     <div className={styles.line}>
       <Lock size={14} aria-hidden />
@@ -37,6 +45,7 @@ export function ReadersLine({ closed }: { readonly closed: Closed }): ReactNode 
           </p>
         ))}
         {sessions.length === 0 && <p>{t('closed.session')}</p>}
+        {isHomeApproved && <p>{t('closed.line.approved')}</p>}
         {hasOpenWords && <p className={styles.exposed}>{t('closed.line.openWords')}</p>}
         {own && !own.isPreview && (
           <MeetingProvider open={own.open}>
@@ -47,6 +56,11 @@ export function ReadersLine({ closed }: { readonly closed: Closed }): ReactNode 
       {own?.isPreview && !isLocked && (
         <Button size="sm" onPress={write}>
           {t('closed.line.edit')}
+        </Button>
+      )}
+      {isHomeApproved && !hasNotice && !readOnly && (
+        <Button size="sm" onPress={() => amending.setState(!isAmending, true)}>
+          {t(isAmending ? 'publish.approval.lock' : 'publish.approval.amend')}
         </Button>
       )}
       {own && !readOnly && (

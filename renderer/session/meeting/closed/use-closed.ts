@@ -6,7 +6,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { ClosedItem, ClosedSession } from '../../closed/closed-types.ts';
-import { useOpenMeeting } from '../meeting-context.tsx';
+import { isApproved, useOpenMeeting } from '../meeting-context.tsx';
 import type { OpenMeeting } from '../open-meeting.ts';
 
 export type Closed = ClosedItem<OpenMeeting>;
@@ -41,6 +41,13 @@ export function useHasWritableHome(item: ItemId): boolean {
   const open = useOpenMeeting();
   const home = useStore(open.closed.store, () => homeOf(open, item));
   return useStore((home ?? open).access, ({ kind }) => home !== null && kind === 'edit');
+}
+
+/** Whether the minutes of a closed item are approved. Amending them goes by the meeting around them. */
+export function useIsHomeApproved(item: ItemId): boolean {
+  const open = useOpenMeeting();
+  const home = useStore(open.closed.store, () => homeOf(open, item));
+  return useStore((home ?? open).meeting, (meeting) => home !== open && home !== null && isApproved(meeting));
 }
 
 /** The item with its real title and presenters, if it is closed and the user reads it. For display only. */

@@ -93,6 +93,9 @@ export const seriesFields = {
   schedule: v.exactOptional(schedule),
   lateMarks: v.exactOptional(many(id)),
   approved: v.exactOptional(many(v.object({ day: date, version: text }))),
+  leftRoom: v.exactOptional(
+    many(v.object({ person: id, item: id, from: v.nullable(instant), to: v.nullable(instant) })),
+  ),
   laterNotes: v.exactOptional(
     many(
       v.object({
