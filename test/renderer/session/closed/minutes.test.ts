@@ -287,7 +287,8 @@ test('giving a closed action item to somebody who was not selected warns its wri
 
 test('the question about readers gets its people while other meetings are being visited', async () => {
   const { ana, open } = await startBoard([]);
-  const { promise, resolve } = Promise.withResolvers<void>();
+  let resolve = (): void => {};
+  const promise = new Promise<void>((release) => (resolve = release));
   void inTurn(ana.library, () => promise);
   expect([(await open.closed.candidates()).length, (await open.closed.preview(PAY)).refusal]).toEqual([
     4,
