@@ -75,7 +75,13 @@ export const RESULT: RichAttr<MotionResult | null> = {
         members: KNOWN_NUMBER,
         present: KNOWN_NUMBER,
       },
-      { atLeast: NUMBER, proxies: NUMBER, ownThreshold: among(true), thresholdUnknown: among(true) },
+      {
+        atLeast: NUMBER,
+        proxies: NUMBER,
+        ownThreshold: among(true),
+        thresholdUnknown: among(true),
+        needsQuorum: among(true),
+      },
     ),
   ),
 };

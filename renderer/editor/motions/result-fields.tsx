@@ -19,7 +19,7 @@ import {
   type MotionResult,
   OUTCOMES,
 } from '../../../shared/domain/voting/result.ts';
-import { isRuling, tallyOf } from '../../../shared/domain/voting/tally.ts';
+import { awaitsRuling, isRuling, tallyOf } from '../../../shared/domain/voting/tally.ts';
 import { formatList, shownLanguage, t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Select } from '../../ui/controls/select.tsx';
@@ -157,6 +157,11 @@ export function RollCall(
   );
 }
 
+function reasonProblem(result: MotionResult): string {
+  if (awaitsRuling(result)) return t('voting.rulingNeeded');
+  return isRuling(result) && result.reason.trim() === '' ? t('voting.reasonNeeded') : '';
+}
+
 export function OutcomeFields({ result, onChange }: FieldProps): ReactNode {
   const say = sayIn(shownLanguage());
   const tally = result && tallyOf(result);
@@ -190,7 +195,7 @@ export function OutcomeFields({ result, onChange }: FieldProps): ReactNode {
         <TextField
           label={say('reason')}
           maxLength={1000}
-          error={isRuling(result) && result.reason.trim() === '' ? t('voting.reasonNeeded') : ''}
+          error={reasonProblem(result)}
           value={result.reason}
           onChange={(reason) => onChange({ reason })}
         />

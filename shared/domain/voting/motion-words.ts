@@ -5,7 +5,7 @@ import type { PersonId } from '../ids.ts';
 import { inLanguage, type Language, type Translations } from '../language.ts';
 import { changedFrom } from './motions.ts';
 import { ANSWERS, ballotsFor, countOf, type MotionResult } from './result.ts';
-import { isRuling, outcomeOf, quorumAtVote, tallyOf } from './tally.ts';
+import { awaitsRuling, countedOutcome, isRuling, outcomeOf, quorumAtVote, tallyOf } from './tally.ts';
 import { VOTING_WORDS } from './voting-words.ts';
 
 export type Say = (words: keyof typeof VOTING_WORDS, ...values: readonly (string | number)[]) => string;
@@ -109,9 +109,9 @@ const isUnanimous = (result: MotionResult): boolean =>
 /** What the figures alone would not tell a reader. */
 function remarkOn(result: MotionResult, say: Say): string {
   const tally = tallyOf(result);
+  if (countedOutcome(result) === 'no-quorum') return whyNoQuorum(result, say);
   if (!tally || isUnanimous(result)) return '';
   const { threshold, base } = result.rules;
-  if (tally.outcome === 'no-quorum') return whyNoQuorum(result, say);
   if (tally.casting) return say(tally.casting === 'yes' ? 'castingFor' : 'castingAgainst');
   if (tally.outcome === 'tied') return say('castingOpen');
   if (threshold === 'majority' && base === 'cast') return tally.isTie ? say('tie') : '';
@@ -133,13 +133,16 @@ function warningOn(result: MotionResult, say: Say, nameOf: (id: PersonId) => str
   const tally = tallyOf(result);
   if (tally) return tally.excess ? say('excess', tally.excess.votes, tally.excess.voters) : '';
   // Nobody counted, so only attendance can speak against the outcome.
-  if (quorumAtVote(result)?.verdict !== 'missed') return '';
+  if (result.needsQuorum || quorumAtVote(result)?.verdict !== 'missed') return '';
   return say('labelled', say('no-quorum'), whyNoQuorum(result, say));
 }
 
 function detailsOf(result: MotionResult, say: Say, nameOf: (id: PersonId) => string): readonly string[] {
   const ruled = isRuling(result) ? 'ruling' : 'reason';
-  const reason = result.declared && result.reason ? say('labelled', say(ruled), result.reason) : '';
+  const reason =
+    result.declared && result.reason && !awaitsRuling(result)
+      ? say('labelled', say(ruled), result.reason)
+      : '';
   const roll = ANSWERS.map((answer) => {
     const names = ballotsFor(result, answer).map(({ id, name }) => nameOf(id) || name);
     return names.length > 0 ? say('labelled', say(answer), names.join(', ')) : '';

@@ -10,6 +10,7 @@ import {
   type Count,
   countOf,
   figuresOf,
+  isVerdict,
   isVote,
   type MotionResult,
   NO_CONDITIONS,
@@ -92,16 +93,20 @@ export function changeResult(
   conditions: Conditions,
   wording: string,
 ): MotionResult | null {
-  const next = { ...(old ?? NO_RESULT), ...change };
+  const { needsQuorum, ...next } = { ...(old ?? NO_RESULT), ...change };
   if (!isVote(next)) return beforeVote(next);
-  return isVote(old) ? next : { ...withConditions(next, conditions), wording: asVoted(wording) };
+  const vote = isVote(old) ? next : { ...withConditions(next, conditions), wording: asVoted(wording) };
+  const isNew = needsQuorum || vote.declared !== old?.declared;
+  return isNew && isVerdict(vote.declared) && vote.rules.quorum !== 'none'
+    ? { ...vote, needsQuorum: true }
+    : vote;
 }
 
 /** A count replaces a roll call and a stated outcome. Recusals stay. A ruling that has a reason stays until its count is corrected. */
 export function withCount(old: MotionResult | null, count: MotionResult['count']): ResultChange {
   const { ballots, declared, reason, count: before } = old ?? NO_RESULT;
   const isCorrected = before !== null && count !== null && !sameValue(figuresOf(before), figuresOf(count));
-  const isRuled = !isCorrected && reason !== '' && (declared === 'carried' || declared === 'lost');
+  const isRuled = !isCorrected && reason !== '' && isVerdict(declared);
   return {
     count,
     casting: null,

@@ -63,6 +63,8 @@ export interface MotionResult extends Conditions {
   readonly ownThreshold?: true;
   /** Nobody said which majority was needed, so the count gives no outcome. Only an import sets it. */
   readonly thresholdUnknown?: true;
+  /** Without a quorum, `declared` stands only as a ruling, which has a reason. Releases up to 0.10 did not set it. */
+  readonly needsQuorum?: true;
 }
 
 export const NO_CONDITIONS: Conditions = { rules: PLAIN_COUNTING, members: null, present: null };
@@ -79,9 +81,12 @@ export const NO_RESULT: MotionResult = {
 };
 
 export function isVote(result: MotionResult | null): boolean {
-  return (
-    result !== null && (result.count !== null || result.declared === 'carried' || result.declared === 'lost')
-  );
+  return result !== null && (result.count !== null || isVerdict(result.declared));
+}
+
+/** Whether the outcome is one that a vote gives. */
+export function isVerdict(outcome: Outcome | null): boolean {
+  return outcome === 'carried' || outcome === 'lost';
 }
 
 export function ballotsFor({ ballots }: MotionResult, answer: Answer): readonly Ballot[] {

@@ -5,6 +5,7 @@ import {
   type Conditions,
   countOf,
   figuresOf,
+  isVerdict,
   isVote,
   type MotionResult,
   type Outcome,
@@ -126,24 +127,32 @@ export function tallyOf(result: MotionResult): Tally | null {
   };
 }
 
-/** What the count alone gives; `null` where nobody counted, or the threshold is unknown. */
+function lacksQuorum(result: MotionResult): boolean {
+  return (
+    result.needsQuorum === true && isVerdict(result.declared) && quorumAtVote(result)?.verdict === 'missed'
+  );
+}
+
+/** Whether somebody stated an outcome without a quorum, and nobody has given the chair's reason for it. */
+export function awaitsRuling(result: MotionResult): boolean {
+  return lacksQuorum(result) && result.reason.trim() === '';
+}
+
+/** What the count and the quorum alone give; `null` where nobody counted, or the threshold is unknown. */
 export function countedOutcome(result: MotionResult): Tally['outcome'] | null {
+  if (lacksQuorum(result)) return 'no-quorum';
   return tallyOf(result)?.outcome ?? (result.count === 'unanimous' ? 'carried' : null);
 }
 
 /** `null` until something is recorded. */
 export function outcomeOf(result: MotionResult | null): Outcome | Tally['outcome'] | null {
-  return result && (result.declared ?? countedOutcome(result));
+  return result && ((awaitsRuling(result) ? null : result.declared) ?? countedOutcome(result));
 }
 
 /** Whether the chair declared something else than the count gives. */
 export function isRuling(result: MotionResult): boolean {
   const counted = countedOutcome(result);
-  return (
-    counted !== null &&
-    (result.declared === 'carried' || result.declared === 'lost') &&
-    result.declared !== counted
-  );
+  return counted !== null && isVerdict(result.declared) && outcomeOf(result) !== counted;
 }
 
 /** Two people who record the same vote agree, even if their devices saw other words or people. */

@@ -36,6 +36,7 @@ export function motionFactList(
     ),
     'casting vote': result.casting,
     declared: result.declared,
+    'needs quorum': result.needsQuorum ? 'yes' : '',
     reason: factText(result.reason),
     present: result.present,
     'at least present': result.atLeast ?? null,

@@ -12,9 +12,15 @@ import { collectRegisters } from '../../../shared/domain/registers/registers.ts'
 import { passagesOf } from '../../../shared/domain/search/passages.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
-import { parseCount, withAnswer, withCount } from '../../../shared/domain/voting/record-vote.ts';
+import {
+  changeResult,
+  parseCount,
+  withAnswer,
+  withCount,
+} from '../../../shared/domain/voting/record-vote.ts';
 import { type MotionResult, NO_RESULT } from '../../../shared/domain/voting/result.ts';
 import { PLAIN_COUNTING, USUAL_RULES } from '../../../shared/domain/voting/rules.ts';
+import { outcomeOf } from '../../../shared/domain/voting/tally.ts';
 import { exported, exportedText, minuted, reopen, withMeta } from './export-samples.ts';
 import { instant, motion, person } from './sample-record.ts';
 
@@ -110,7 +116,40 @@ describe('attendance and votes', () => {
   });
 });
 
-test('an outcome that is declared without a quorum has a warning', () => {
+test.each([
+  { declared: 'carried' },
+  { count: 'unanimous' },
+  { count: { yes: 2, no: 0, abstain: 0 } },
+] as const)(
+  'a new vote without a quorum is a decision only once the chair has ruled so (%j)',
+  async (change) => {
+    const conditions = { rules: { ...PLAIN_COUNTING, quorum: 'majority' }, members: 5, present: 2 } as const;
+    const stated = changeResult(null, change, conditions, 'Van');
+    const chosen = changeResult(stated, { declared: 'carried' }, conditions, 'Van');
+    const ruled = changeResult(chosen, { reason: 'Bylaw 7' }, conditions, 'Van');
+    for (const [result, outcome] of [
+      [stated, 'No quorum'],
+      [chosen, 'No quorum'],
+      [ruled, 'Carried'],
+    ] as const) {
+      const record = minuted(motion('m', 'Van', { result }));
+      const reopened = reopen('vote.md', Buffer.from(await exportedText('md', record))).record;
+      for (const each of [record, reopened]) {
+        const { decisions, motions } = collectRegisters(each);
+        const words = motionWords(motions[0]?.motion.attrs ?? attrsWith(NO_RESULT), 'en', () => '');
+        expect([decisions.length, words.outcome, words.warning]).toEqual([
+          Number(result === ruled),
+          outcome,
+          '',
+        ]);
+        expect(words.result).toContain('(the quorum is 3)');
+      }
+    }
+    expect(outcomeOf(changeResult(null, change, { ...conditions, present: 3 }, 'Van'))).toBe('carried');
+  },
+);
+
+test('an outcome that release 0.10 recorded without a quorum stands, with a warning', () => {
   const rules = { ...PLAIN_COUNTING, quorum: 'majority' } as const;
   const warning = (present: number): string =>
     motionWords(attrsWith(vote('', { declared: 'carried', rules, members: 5, present })), 'en', () => '')

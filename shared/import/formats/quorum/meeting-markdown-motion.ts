@@ -21,6 +21,7 @@ const OF_RESULT: readonly string[] = [
   'abstentions',
   'casting vote',
   'declared',
+  'needs quorum',
   'reason',
   'present',
   'at least present',
@@ -71,6 +72,7 @@ export function readMotionFacts(
     ...(facts.has('at least present') && { atLeast: number('at least present') }),
     ...(facts.has('proxies') && { proxies: number('proxies') }),
     ...(facts.has('own threshold') && { ownThreshold: fact('own threshold') === 'yes' }),
+    ...(facts.has('needs quorum') && { needsQuorum: fact('needs quorum') === 'yes' }),
     ...(facts.has('count') && { thresholdUnknown: true }),
   };
   if (!RESULT.check(result)) return null;
