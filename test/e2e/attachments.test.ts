@@ -212,6 +212,21 @@ test('a file that is pasted in a dialog about something else is not attached beh
   await files().getByRole('button', { name: 'Salaries.pdf', exact: true }).waitFor();
 });
 
+test('a film is attached only after a question about its camera data', async () => {
+  const question = page.getByRole('alertdialog', { name: 'Attach this file with its camera data?' });
+  await page.getByRole('link', { name: 'Run', exact: true }).click();
+  for (const [name, answer] of [
+    ['Home.mov', 'Cancel'],
+    ['Site.mov', 'Attach anyway'],
+  ] as const) {
+    await drop('main [data-selected]', name, 'video/quicktime', Buffer.from(name));
+    await question.getByRole('button', { name: answer }).click();
+    await question.waitFor({ state: 'detached' });
+  }
+  await files().getByRole('button', { name: 'Site.mov', exact: true }).waitFor();
+  expect(await files().getByText('Home.mov').count()).toBe(0);
+});
+
 async function expectWidth(slider: Locator, words: string): Promise<void> {
   await expect.poll(() => slider.getAttribute('aria-valuetext')).toBe(words);
 }

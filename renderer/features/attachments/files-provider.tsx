@@ -19,6 +19,7 @@ import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { ConfirmDialog } from '../../ui/overlays/confirm-dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { TextImagesProvider } from '../../ui/text/text-images.tsx';
+import { useCameraDataQuestion } from './camera-data-question.tsx';
 import { copyShownImages } from './copy-shown-images.ts';
 import { DropFiles } from './drop-files.tsx';
 import { ItemFiles } from './item-files.tsx';
@@ -45,7 +46,8 @@ export function preloadFiles(): void {
 
 export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
-  const { forText } = useAttach();
+  const [askAboutCameraData, cameraDataDialog] = useCameraDataQuestion();
+  const { forText } = useAttach(askAboutCameraData);
   const { show: showToast } = useToasts();
   const hasTranscript = useMeeting(({ attachments }) => attachments.some(isTranscript));
   const isClosed = useMeeting(({ meta }) => meta.kind === 'closed');
@@ -64,6 +66,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
     return {
       save,
       ...pasted,
+      askAboutCameraData,
       askToReplace: (names) =>
         new Promise((resolve) => {
           const answer: ReplaceQuestion['answer'] = (choice) => {
@@ -89,7 +92,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
         else save(file);
       },
     };
-  }, [open, acts, pasted]);
+  }, [open, acts, pasted, askAboutCameraData]);
   // A closed session's provider lies inside its meeting's.
   useOffered(
     isClosed ? [] : [{ id: 'files', label: t('common.files'), isRare: true, run: filesView.showAll }],
@@ -126,6 +129,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
         <LazyDialog code={PREVIEW} props={{ id: shown, onShow: setShown, onClose: () => setShown(null) }} />
       )}
       {question && <ReplaceDialog {...question} />}
+      {cameraDataDialog}
       {saving && (
         <ConfirmDialog
           title={t('attachments.covers.title')}

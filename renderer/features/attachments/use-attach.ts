@@ -10,6 +10,7 @@ import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import {
+  type AskAboutCameraData,
   type AskToReplace,
   type Attached,
   attachAgain,
@@ -40,20 +41,28 @@ export interface Attach {
 const WONDER = 400;
 const SUBJECT = 'attach';
 
-export function useAttach(): Attach {
+/** The provider of the files passes its own question, because it lies outside their context. */
+export function useAttach(askAboutCameraData?: AskAboutCameraData): Attach {
   const open = useOpenMeeting();
-  const services = useServices();
+  const all = useServices();
   const toasts = useToasts();
   const filesView = useFilesView();
   const undoable = useUndoToast(open.undo);
   return useMemo(() => {
     let isAsking = false;
-    const ask: AskToReplace = (names) => {
-      isAsking = true;
-      toasts.drop(SUBJECT);
-      return filesView.askToReplace(names).finally(() => {
-        isAsking = false;
-      });
+    const asking =
+      <T>(question: (names: readonly string[]) => Promise<T>) =>
+      (names: readonly string[]): Promise<T> => {
+        isAsking = true;
+        toasts.drop(SUBJECT);
+        return question(names).finally(() => {
+          isAsking = false;
+        });
+      };
+    const ask: AskToReplace = asking(filesView.askToReplace);
+    const services = {
+      ...all,
+      askAboutCameraData: asking(askAboutCameraData ?? filesView.askAboutCameraData),
     };
     const tell = async (given: readonly File[], attaching: Promise<Attached>) => {
       const wondering = setTimeout(
@@ -120,5 +129,5 @@ export function useAttach(): Attach {
       if (count === 1 && first?.how === 'given') return t('attachments.missingAdded', { name });
       return t(`attachments.attached.${to}`, { count, name, title });
     }
-  }, [open, services, toasts, undoable, filesView]);
+  }, [open, all, toasts, undoable, filesView, askAboutCameraData]);
 }

@@ -34,15 +34,21 @@ const MOST_OF_MEETING = MAX_MEETING_FILES / MB;
 
 export interface Attached {
   readonly files: readonly AttachedFile[];
-  /** A sentence for each file that was not attached, not cleaned, or not read as the transcript it seems to be: why, and what to do. */
+  /** A sentence for each file that was not attached, or not read as the transcript it seems to be: why, and what to do. */
   readonly problems: readonly string[];
 }
 
 type Open = Pick<OpenMeeting, 'id' | 'doc' | 'meeting' | 'access'>;
-type Keeping = Pick<Services, 'library' | 'newId' | 'now' | 'ownZone' | 'me'>;
+type Keeping = Pick<Services, 'library' | 'newId' | 'now' | 'ownZone' | 'me'> & {
+  /** Without it, such files are not attached. */
+  readonly askAboutCameraData?: AskAboutCameraData;
+};
 
 /** Asks what to do about files whose names are taken. `null` cancels. */
 export type AskToReplace = (names: readonly string[]) => Promise<'replace' | 'keep' | null>;
+
+/** Asks whether to attach files whose camera data cannot be removed. */
+export type AskAboutCameraData = (names: readonly string[]) => Promise<boolean>;
 
 /** Attaches to an item, or to the meeting as a whole (`null`). What can be attached is, whatever becomes of the others. */
 export async function keepFiles(
@@ -117,13 +123,15 @@ export async function attachAgain(
 
 async function keepBytes(
   { id, meeting, access }: Open,
-  { library, now, ownZone, me }: Keeping,
+  { library, now, ownZone, me, askAboutCameraData }: Keeping,
   files: readonly File[],
   item: ItemId | null,
 ): Promise<{ readonly kept: readonly KeptFile[]; readonly problems: readonly string[] }> {
   const kept: KeptFile[] = [];
   const problems: string[] = [];
-  for (const file of files) {
+  const uncleaned = await withCameraData(files, totalSize(meeting.getState().attachments));
+  const isAgreed = uncleaned.length > 0 && (await askAboutCameraData?.(uncleaned.map(({ name }) => name)));
+  for (const file of files.filter((each) => isAgreed || !uncleaned.includes(each))) {
     const name = file.name.trim() || t('attachments.untitled');
     const refusal = refuse(name, file.size, totalSize([...meeting.getState().attachments, ...kept]));
     if (refusal) {
@@ -140,7 +148,6 @@ async function keepBytes(
       }
       const photo = await cleanPhoto(file);
       const stored = await library.shelf(id).put(photo ?? file, type);
-      if (!photo && FROM_CAMERA.test(name)) problems.push(t('attachments.cameraData', { name }));
       kept.push({ ...stored, name, type, author: me.name, date: wallTime(now(), ownZone).date, ...fields });
       if (problem) problems.push(problem);
     } catch (error) {
@@ -153,9 +160,18 @@ async function keepBytes(
 
 /** Photos and films that may say where they were taken, raw formats included. */
 const FROM_CAMERA =
-  /\.(?:hei[cf]|hif|avif|jxl|jp2|tiff?|psd|dng|cr[23]|nef|arw|raf|orf|rw2|mov|mp4|m4v|3gp)$/i;
+  /\.(?:hei[cf]|hif|avif|jxl|jp2|tiff?|psd|dng|cr[23]|nef|arw|raf|orf|rw2|mov|mp4|m4v|3gp|3g2|avi|mkv|mts)$/i;
 /** How the formats that can be cleaned begin. No other file is read whole, or waits for the code. */
 const PHOTO = /^(?:\xff\xd8|\x89PNG|GIF8|.{8}WEBP|.{4}ftyp(?:hei|mif|avif))/s;
+
+/** The photos and films that would be attached with their camera data. A file that cannot be read is refused later. */
+async function withCameraData(files: readonly File[], before: number): Promise<readonly File[]> {
+  const found: File[] = [];
+  for (const file of files)
+    if (FROM_CAMERA.test(file.name.trim()) && !refuse(file.name, file.size, before))
+      if (!(await cleanPhoto(file).catch(() => file))) found.push(file);
+  return found;
+}
 
 /** The photo without its camera data, whatever the file is called; `null` for any other file. */
 async function cleanPhoto(file: File): Promise<Blob | null> {

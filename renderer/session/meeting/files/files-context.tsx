@@ -4,7 +4,7 @@ import { createContext, type ReactNode, useContext } from 'react';
 import type { AttachmentId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { useMeeting } from '../meeting-context.tsx';
-import type { AskToReplace } from './attach-files.ts';
+import type { AskAboutCameraData, AskToReplace } from './attach-files.ts';
 
 export interface FilesView {
   /** The files of an item, with all that can be done to them. */
@@ -16,6 +16,7 @@ export interface FilesView {
   /** Saves one, and asks first if it may hold what was said in confidence. */
   readonly save: (file: Attachment) => void;
   readonly askToReplace: AskToReplace;
+  readonly askAboutCameraData: AskAboutCameraData;
   /** The files of deleted pictures, which no list shows. */
   readonly hidden: readonly string[];
   /** The pasted files whose pictures have gone to another item, with that item. */
@@ -28,6 +29,7 @@ const NO_FILES: FilesView = {
   open: () => {},
   save: () => {},
   askToReplace: async () => 'keep',
+  askAboutCameraData: async () => false,
   hidden: [],
   moved: [],
 };

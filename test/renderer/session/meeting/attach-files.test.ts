@@ -83,11 +83,19 @@ test.each([keepFiles, keepPictures])(
   },
 );
 
-test('a photo whose format cannot be cleaned is attached with a warning', async () => {
-  const { services, meeting } = await start();
-  const { files, problems } = await keepFiles(meeting, services, [new File(['II*'], 'roof.dng')], null);
-  expect([files.length, problems]).toEqual([
-    1,
-    [expect.stringContaining('roof.dng may show where it was taken')],
-  ]);
-});
+test.each([
+  [true, ['roof.dng', 'site.MOV', 'notes.txt']],
+  [false, ['notes.txt']],
+])(
+  'a photo or film that cannot be cleaned is stored only after a yes (answer: %s)',
+  async (isAgreed, names) => {
+    const { services, meeting } = await start();
+    const listed = () => meeting.meeting.getState().attachments.map(({ name }) => name);
+    const asked: unknown[] = [];
+    const askAboutCameraData = async (about: readonly string[]) =>
+      asked.push([about, listed()]) > 0 && isAgreed;
+    const given = ['roof.dng', 'site.MOV', 'notes.txt'].map((name) => new File([name], name));
+    const { problems } = await keepFiles(meeting, { ...services, askAboutCameraData }, given, null);
+    expect([asked, listed(), problems]).toEqual([[[['roof.dng', 'site.MOV'], []]], names, []]);
+  },
+);
