@@ -51,7 +51,8 @@ export function latestPublished(record: MeetingRecord): Published | null {
     const isFuller =
       (frozen.format ?? 1) > 3 &&
       record.review !== undefined &&
-      record.review.tasks.length > (frozen.record.review?.tasks.length ?? 0) &&
+      record.review.tasks.filter(({ isDeleted }) => !isDeleted).length >
+        (frozen.record.review?.tasks.length ?? 0) &&
       Boolean(frozen.record.review?.missing);
     return (
       !isSame ||

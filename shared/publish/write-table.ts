@@ -113,7 +113,9 @@ function reviewRows(context: Context): Rows {
   if (!record.review) return [];
   const item = itemNamer(context)(record.review.item);
   const rows = record.review.tasks
-    .filter((task) => !options.person || peopleOf(task, context).includes(options.person))
+    .filter(
+      (task) => !task.isDeleted && (!options.person || peopleOf(task, context).includes(options.person)),
+    )
     .map((task) => [
       ...[referenceIn(task, context), task.text, namesIn(task.assignees), namesIn(task.helpers)],
       ...[task.due, task.status, words(' ', item, task.confidential && !item.endsWith(MARK) ? MARK : '')],

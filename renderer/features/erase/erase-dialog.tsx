@@ -2,7 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
-import { exportedTask } from '../../../shared/domain/follow-up/exported.ts';
+import { exportedReview } from '../../../shared/domain/follow-up/exported.ts';
 import { notesOnDeleted } from '../../../shared/domain/follow-up/notes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
@@ -41,7 +41,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
     // What the review takes from its series is not deleted, although this document lacks it.
     const item = review?.own.reviewItem;
     const reviewed = item && {
-      review: { item, missing: 0, tasks: review.tasks.map((task) => exportedTask(task, review.own)) },
+      review: { item, ...exportedReview(review, review.own, review.series), missing: 0 },
     };
     return passagesOnlyInVersions({
       ...record,

@@ -29,6 +29,7 @@ import { DAY_MINUTES, MINUTE } from '../../domain/time.ts';
 import { approvedVersions } from '../../domain/versions/versions.ts';
 import { hasClosedItems, unansweredItems } from '../closed/closed-items.ts';
 import { readLeftRoom } from '../closed/participants.ts';
+import { deletedActions } from '../follow-up/deleted-actions.ts';
 import { readOldNoteKeys } from '../follow-up/old-notes.ts';
 import { readReview } from '../follow-up/review.ts';
 import { readRoster } from '../people/read-claims.ts';
@@ -80,6 +81,7 @@ export function readRegister(
   const ticketCache = readTicketCache(doc);
   const comments = commentLines(record.comments);
   const calls = callSecrets(record);
+  const deleted = deletedActions(doc, lines.actions);
   const secretTalk = sensitiveTranscripts(record).flatMap((file) =>
     file.sha256 ? { sha256: file.sha256, stretches: secretStretches(record, file) } : [],
   );
@@ -109,6 +111,7 @@ export function readRegister(
     review: readReview(doc),
     ...facts,
     ...(updates.length > 0 && { updates }),
+    ...(deleted.length > 0 && { deletedActions: deleted }),
     ...(record.withheldTasks && { withheldTasks: record.withheldTasks }),
     ...(record.seenUpdates && { seenUpdates: record.seenUpdates }),
     ...(record.meta.kind === 'series' && { layout: readLayout(doc) }),

@@ -5,9 +5,15 @@ import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { noteKey } from '../registers/registers.ts';
 import { isClosed, rosterOf, type Task, tasksOf } from '../registers/tasks.ts';
-import type { ExportedFollowUp, ExportedNote, ExportedTask, NamedPerson } from '../series/from-series.ts';
-import { type ReviewedTask, registersWith } from '../series/review.ts';
-import type { Series } from '../series/series-registers.ts';
+import type {
+  ExportedFollowUp,
+  ExportedNote,
+  ExportedReview,
+  ExportedTask,
+  NamedPerson,
+} from '../series/from-series.ts';
+import { type Review, type ReviewedTask, registersWith } from '../series/review.ts';
+import { quotable, type Series } from '../series/series-registers.ts';
 import { type PlacedUpdate, rankOf, UNREVIEWED } from './history.ts';
 import { type ActionUpdate, detailsOf } from './updates.ts';
 
@@ -60,6 +66,43 @@ function printedNotes(
         : [];
     });
   });
+}
+
+/** The action items on which the review of `own` has a note, and which were public when they were deleted. */
+export function deletedTasks(own: MeetingRegister, series: Series): readonly ExportedTask[] {
+  const all = quotable(series);
+  return (own.updates ?? []).flatMap(({ field, to, task: id, item, date }): ExportedTask | [] => {
+    if (field !== 'note' || !item || item !== own.reviewItem || own.withheldTasks?.includes(id)) return [];
+    const home = all.find(({ deletedActions }) => deletedActions?.includes(id));
+    if (!home || all.some(({ actions }) => actions.some((each) => each.id === id))) return [];
+    const notes = to.split('\n').map((text, at): ExportedNote => {
+      return { key: noteKey(id, { date }, Array(at).fill({ date })), text, from: 'review' };
+    });
+    return {
+      ...{
+        id,
+        meeting: home.meeting,
+        day: null,
+        number: '',
+        text: '',
+        assignees: [],
+        helpers: [],
+        due: null,
+      },
+      ...{ status: own.review?.[id]?.status ?? 'open', confidential: false, isDeleted: true, notes },
+    };
+  });
+}
+
+/** A review as the minutes of `own` print it. */
+export function exportedReview(
+  { tasks, missing }: Pick<Review, 'tasks' | 'missing'>,
+  own: MeetingRegister,
+  series: Series,
+): Omit<ExportedReview, 'item'> {
+  const deleted = deletedTasks(own, series);
+  const counted = own.isFinal ? deleted.filter(({ id }) => own.review?.[id]).length : 0;
+  return { tasks: [...tasks.map((task) => exportedTask(task, own)), ...deleted], missing: missing - counted };
 }
 
 /** An update in the form in which another document can store it. A review's note is never copied. */

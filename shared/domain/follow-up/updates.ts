@@ -113,6 +113,8 @@ export interface ReviewFacts extends Pick<StoredFollowUp, 'seenUpdates'> {
   readonly review?: Readonly<Record<string, ReviewEntry>>;
   /** The reviewed action items that the document itself knows to be confidential. */
   readonly withheldTasks?: readonly string[];
+  /** The meeting's own action items that were public when they were deleted. */
+  readonly deletedActions?: readonly string[];
   /** The agenda item under which the review is shown and printed. */
   readonly reviewItem?: ItemId;
   /** The keys of the progress notes that release 0.5 wrote in this review. */

@@ -91,6 +91,8 @@ export interface ExportedTask extends Reference {
   readonly reworded?: CalendarDate;
   /** The day on which it was done or cancelled, if that was between the last meeting and this one. */
   readonly closedOn?: CalendarDate;
+  /** Its line was deleted, so it has nothing but the notes of this review. */
+  readonly isDeleted?: true;
   /** Two people gave it different values, and nobody has chosen one. */
   readonly disputed?: true;
   /** The notes since the last meeting, and those of this review. */

@@ -1,7 +1,7 @@
 // The one step between a stored meeting and every export: it resolves what the meeting takes from its series.
 
 import { addDays } from '../calendar/zones.ts';
-import { exportedFollowUp, exportedTask } from '../follow-up/exported.ts';
+import { exportedFollowUp, exportedReview } from '../follow-up/exported.ts';
 import { notesWrittenLater } from '../follow-up/old-notes.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import { marked } from '../plan/confidential.ts';
@@ -9,10 +9,9 @@ import { agendaItems } from '../plan/find-item.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { CalendarDate } from '../time.ts';
 import { withApprovals, withheldTasks } from './approvals.ts';
-import type { ExportedTask } from './from-series.ts';
 import { lateMarks } from './late-marks.ts';
 import { advance, formatRecurrence } from './recurrence.ts';
-import { type ReviewedTask, reviewOf } from './review.ts';
+import { reviewOf } from './review.ts';
 import { seriesCalls } from './series-calls.ts';
 import { currentRule, EMPTY_PLAN } from './series-plan.ts';
 import { keepsSeriesName, type Series } from './series-registers.ts';
@@ -39,7 +38,7 @@ export function withSeries(
   const withheld = withheldTasks(record, series);
   const later = [...(record.laterNotes ?? []), ...notesWrittenLater(own, series)];
   const laterNotes = [...new Map(later.map((note) => [note.key, note])).values()];
-  const reviewed = (task: ReviewedTask): ExportedTask => exportedTask(task, own);
+  const review = exportedReview({ tasks, missing }, own, series);
   const followUp = exportedFollowUp(own, series, tasks);
   const calls = seriesCalls(own, series);
   return {
@@ -51,7 +50,7 @@ export function withSeries(
       ...(repeat && { repeat }),
       ...(tracker !== undefined && { tracker }),
     },
-    ...(item && tasks.length + missing > 0 && { review: { item, tasks: tasks.map(reviewed), missing } }),
+    ...(item && review.tasks.length + missing > 0 && { review: { item, ...review } }),
     ...(own.leftRoom && { leftRoom: own.leftRoom }),
     ...(followUp && { followUp }),
     ...(laterNotes.length > 0 && { laterNotes }),

@@ -1,4 +1,4 @@
-import { exportedTask } from '../../domain/follow-up/exported.ts';
+import { exportedReview } from '../../domain/follow-up/exported.ts';
 import { notesWrittenLater } from '../../domain/follow-up/old-notes.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { lateMarks } from '../../domain/series/late-marks.ts';
@@ -17,7 +17,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
   const first = all.find(({ kind }) => !kind);
   const schedule = first && scheduleOfSeries(first, series);
   return (own) => {
-    const review = own.reviewItem ? reviewOf(own, series) : null;
+    const review = own.reviewItem ? exportedReview(reviewOf(own, series), own, series) : null;
     const approved = all.flatMap(({ firstDay, plannedDay, approvals }) =>
       approvals?.some(({ meeting, date }) => meeting === own.meeting || date === own.firstDay)
         ? [firstDay, plannedDay, approvals]
@@ -39,7 +39,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
       schedule && dateAfter(schedule, own.hours?.at(-1)?.date),
       lateMarks(own, series, today),
       notesWrittenLater(own, series),
-      [review?.tasks.map((task) => exportedTask(task, own)), review?.missing, approved, earlier],
+      [review?.tasks, review?.missing, approved, earlier],
       seriesCalls(own, series),
     ];
   };

@@ -82,6 +82,7 @@ export const TRANSLATIONS = {
     'actions confidentielles revues ({0})',
     'tareas confidenciales revisadas ({0})',
   ],
+  deletedTask: ['Deleted action item', 'Gelöschte Aufgabe', 'Action supprimée', 'Tarea eliminada'],
   unlistedTasks: [
     'Reviewed action items that are not listed: {0}',
     'Besprochene Aufgaben, die hier fehlen: {0}',

@@ -34,6 +34,12 @@ export function notesOf(task: ExportedTask, { t, locale }: Context): readonly st
   ];
 }
 
+/** For each action item that was deleted since, the notes that this meeting made on it. */
+export function notesOnDeletedTasks(context: Context): readonly (readonly string[])[] {
+  const tasks = context.record.review?.tasks.filter(({ isDeleted, notes }) => isDeleted && notes?.length);
+  return tasks?.map((task) => notesOf(task, context)) ?? [];
+}
+
 /** Who has the task, as people of this meeting. Somebody whose id it does not know is found by name. */
 export function peopleOf({ assignees, helpers }: ExportedTask, { record }: Context): readonly PersonId[] {
   return [...assignees, ...helpers].flatMap(({ id, name }) =>
@@ -81,7 +87,7 @@ function movedLists({ record: { review, days }, options, t }: Context): readonly
   if (!review || options.what !== 'minutes' || !options.summary) return [];
   if (findItem(days, review.item)?.item.confidential !== false) return [];
   const many = (isMoved: (task: ExportedTask) => boolean): readonly ExportedTask[] => {
-    const tasks = review.tasks.filter((task) => isMoved(task) && !task.confidential);
+    const tasks = review.tasks.filter((task) => isMoved(task) && !task.confidential && !task.isDeleted);
     return tasks.length < MOVED_FROM ? [] : tasks;
   };
   const settled = many(isSettled);
@@ -133,7 +139,7 @@ function boxOf(task: ExportedTask, context: Context): Block {
 export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines): readonly Block[] {
   const { record, options, t } = context;
   if (record.review?.item !== item) return [];
-  const { tasks } = record.review;
+  const tasks = record.review.tasks.filter(({ isDeleted }) => !isDeleted);
   for (const task of tasks) {
     const [line, anchor] = [lineOf(task, context), anchorOf(task, context)];
     lines.set(anchor, {
@@ -150,6 +156,10 @@ export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines)
       .filter((task) => !moved.has(task))
       .sort((a, b) => Number(isSettled(a)) - Number(isSettled(b)))
       .map((task) => boxOf(task, context)),
+    ...notesOnDeletedTasks(context).flatMap((notes): readonly Block[] => [
+      ...paragraph(bold(t('deletedTask'))),
+      { type: 'list', start: null, items: notes.map((note) => paragraph(note)) },
+    ]),
     ...lists.flatMap((list) =>
       paragraph({ text: t('listAfter', list.title, list.tasks.length), to: list.anchor, withPage: true }),
     ),

@@ -3,12 +3,14 @@
 import { formatDate } from '../../domain/calendar/zones.ts';
 import { words } from '../layout/blocks.ts';
 import type { Context } from '../layout/context.ts';
-import { namesIn, notesOf, referenceIn, unlistedWords } from '../layout/review.ts';
+import { namesIn, notesOf, notesOnDeletedTasks, referenceIn, unlistedWords } from '../layout/review.ts';
 import { joinParts } from './markdown-days.ts';
 import { escapeLineStart, fieldText, linkedText } from './markdown-text.ts';
 
 export function renderReview(context: Context): string {
-  const lines = (context.record.review?.tasks ?? []).map((task) => {
+  const noteLine = (text: string): string => `\n  - ${escapeLineStart(linkedText(text, context.tracker))}`;
+  const tasks = context.record.review?.tasks.filter(({ isDeleted }) => !isDeleted) ?? [];
+  const lines = tasks.map((task) => {
     const facts = words(
       '; ',
       task.due ? `due ${task.due}` : '',
@@ -21,11 +23,12 @@ export function renderReview(context: Context): string {
     const closing = task.closedOn
       ? [context.t(label, formatDate(task.closedOn, 'long', context.locale))]
       : [];
-    const notes = [...closing, ...notesOf(task, context)].map(
-      (text) => `\n  - ${escapeLineStart(linkedText(text, context.tracker))}`,
-    );
+    const notes = [...closing, ...notesOf(task, context)].map(noteLine);
     return `- [${task.status === 'done' ? 'x' : ' '}] ${escapeLineStart(fieldText(head))} — ${linkedText(task.text, context.tracker)} (${fieldText(facts)})${notes.join('')}`;
   });
-  const body = joinParts([lines.join('\n'), ...unlistedWords(context)]);
+  const deleted = notesOnDeletedTasks(context).map(
+    (notes) => `- ${context.t('deletedTask')}${notes.map(noteLine).join('')}`,
+  );
+  const body = joinParts([[...lines, ...deleted].join('\n'), ...unlistedWords(context)]);
   return body && `##### Review\n\n${body}`;
 }

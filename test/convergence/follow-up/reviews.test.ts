@@ -292,6 +292,30 @@ test('the notes on a deleted action item are found, and erased from saved versio
   expect(ann.printed(2)).toContain('Stays');
 });
 
+test.each([
+  ['public', true],
+  ['confidential', false],
+])(
+  'later minutes keep their note on a deleted action item only if that was public (it was %s)',
+  async (_, isKept) => {
+    const ann = new Device('Ann');
+    ann.press(2, 'start');
+    ann.editNote(2, 'pay', () => ['Paid on Friday']);
+    ann.press(2, 'end');
+    editItem(ann.doc(1), 'money' as never, { confidential: !isKept });
+    removeAction(ann.doc(1), 'money' as never, 'pay' as never);
+    eraseDeletedText(ann.doc(1), ann.now);
+    const record = ann.exported(2);
+    for (const text of [ann.printed(2), await exportedText('html', record)]) {
+      expect(/Deleted action item.*Paid on Friday/s.test(text)).toBe(isKept);
+      expect([text.includes('Paid on Friday'), text.includes('not listed: 1')]).toEqual([isKept, !isKept]);
+      expect(text).not.toContain('Task pay');
+    }
+    expect(reopen('week.json', strToU8(writeMeetingJson(record))).record.review).toEqual(record.review);
+    expect(ann.printed(3)).not.toContain('Deleted action item');
+  },
+);
+
 test('a note that is typed while a colleague deletes the review item keeps that item', () => {
   const [ann, ben] = two();
   removeEntity(ann.doc(2), 'items', REVIEW_ID);

@@ -12,7 +12,7 @@ export const SOURCES = {
   /** These describe the export, or say that something was not entered. */
   copy: list(`draft fileDraft untitledMeeting untitledItem untitledProposal somebody noZone openEnd none leftOut someDays
     omitPreparation omitDialIn omitAbsenceReasons omitInvites omitAttachments omitProposals omitComments
-    omitReviewed unlistedTasks rewordedOn disputedDetails`),
+    omitReviewed deletedTask unlistedTasks rewordedOn disputedDetails`),
   version:
     list(`version amended workingCopy uncheckedVersion fileUnchecked fileWorkingCopy fileAmended versionMarked
     versionWithheld versionErased basedOn fileBasedOn`),

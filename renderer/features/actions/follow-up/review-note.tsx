@@ -4,6 +4,7 @@
 import { type ReactNode, use, useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { openReviewNote, reviewNoteText } from '../../../../shared/doc/follow-up/review.ts';
 import { entityOf } from '../../../../shared/doc/schema.ts';
+import { deletedTasks } from '../../../../shared/domain/follow-up/exported.ts';
 import type { ActionId, ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { NoteCaretsContext } from '../../../editor/carets/caret-source.ts';
@@ -115,7 +116,7 @@ export function ConfidentialNote(props: { readonly entry: ActionEntry; readonly 
   );
 }
 
-/** The notes of this review whose action items were deleted. They are in no export, and can still be read, copied and deleted. */
+/** The notes of this review whose action items are gone. One is printed only if its action item is known to have been public. */
 export function OrphanedNotes({
   review: { own, tasks, series },
 }: {
@@ -130,11 +131,16 @@ export function OrphanedNotes({
   const notes = (own.updates ?? []).flatMap(({ id, item, task }) =>
     item && !tasks.some((each) => each.id === task) && wasHere(task) ? { id, item, task } : [],
   );
-  return notes.map(({ id, item, task }) => (
-    <div key={id} className={styles.orphan}>
-      <p>{t('actions.review.orphan')}</p>
-      <ReviewNote item={item} task={task} label={t('actions.review.orphan')} />
-      {!own.hasSecretReview && <ConfidentialLine />}
-    </div>
-  ));
+  const printed = notes.length > 0 ? deletedTasks(own, series) : [];
+  return notes.map(({ id, item, task }) => {
+    const isPrinted = printed.some((each) => each.id === task);
+    const label = t(isPrinted ? 'actions.review.onDeleted' : 'actions.review.orphan');
+    return (
+      <div key={id} className={styles.orphan}>
+        <p>{label}</p>
+        <ReviewNote item={item} task={task} label={label} />
+        {!own.hasSecretReview && !isPrinted && <ConfidentialLine />}
+      </div>
+    );
+  });
 }

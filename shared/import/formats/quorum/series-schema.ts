@@ -19,6 +19,7 @@ const task = v.object({
     confidential: v.boolean(),
     reworded: v.exactOptional(date),
     closedOn: v.exactOptional(date),
+    isDeleted: v.exactOptional(v.literal(true)),
     disputed: v.exactOptional(v.literal(true)),
     notes: v.exactOptional(
       many(
