@@ -72,7 +72,7 @@ export const EXTENDED_TESTS: readonly string[] = [
   'test/e2e/{added-twice,board,follow-up,one-person,share-series,team,three-weeks}.test.ts',
   'test/e2e/{attendance,frame,headcount,import,letterhead,library,plan,presence,proposals,publish-ahead}.test.ts',
   'test/e2e/{any-agenda,one-document,ordinary-hour,series-link}.test.ts',
-  'test/e2e/{email-link,second-meeting}.test.ts',
+  'test/e2e/{closed-lines,email-link,second-meeting}.test.ts',
   'test/e2e/{approval,attachments,comments,everyday,forgotten-next,pictures,review-notes,runners,tasks,transcripts}.test.ts',
   'test/e2e/{blind-controls,carets,editing-habits,editor-tools,find,habits,input-methods/app,leaving-find,pasting}.test.ts',
   'test/e2e/{company-network,help,key-work,languages/language-setting,small-screens,strained-typing,zones}.test.ts',

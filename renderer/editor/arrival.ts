@@ -5,10 +5,12 @@ import type { Node } from '@tiptap/pm/model';
 import { Plugin, Selection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { isDeletedType } from '../../shared/crdt/internals.ts';
-import type { SharedText } from '../../shared/text/crdt/model.ts';
+import type { CharId } from '../../shared/text/crdt/char-ids.ts';
+import { offsetOf, type SharedText } from '../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../shared/text/crdt/read/text-index.ts';
 import { arrive, beginFreshLine, needsOwnLine } from './binding/own-line.ts';
 import { restoreSelection, type SavedSelection, saveSelection } from './binding/selection.ts';
+import { toPosition } from './binding/shown.ts';
 import { isFromDocument, isRemote, JUST_TYPED, sharedTextOf } from './binding/sync-state.ts';
 import { MINUTES } from './focus-text.ts';
 import { pressEnter, typeText } from './input/type-text.ts';
@@ -22,6 +24,8 @@ declare module '@tiptap/core' {
       arrive: () => ReturnType;
       /** Puts the caret where the text's last editor had it, unless this one has its own. Without either, arrives. */
       restoreCaret: () => ReturnType;
+      /** Puts the caret after a character, as if it had just been typed. If that is gone, arrives. */
+      resumeAfter: (char: CharId) => ReturnType;
       /** Opens a new line for a command of the toolbar, if the user has chosen no line for it. */
       ensureLine: () => ReturnType;
       /** Changes nothing. For `can()`: whether the next word would be the first of a new line. */
@@ -89,6 +93,7 @@ export function arrival(): Extension {
     },
     addCommands: () => ({
       arrive: onView(arrive),
+      resumeAfter: (char) => onView((view) => resumeAfter(view, char))(),
       restoreCaret: onView((view) => {
         if (!hasCaret) restore(view);
         // A selection that the user no longer sees must not be typed over.
@@ -133,6 +138,17 @@ function onView(act: (view: EditorView) => unknown): () => Command {
       if (dispatch) act(editor.view);
       return true;
     };
+}
+
+function resumeAfter(view: EditorView, char: CharId): void {
+  const { doc, tr } = view.state;
+  const text = sharedTextOf(view.state);
+  const layout = text && layoutOf(text);
+  const offsets = layout?.lines.map(({ spans }) => offsetOf(spans, char) + 1) ?? [];
+  const line = offsets.findIndex(Boolean);
+  const pos = layout && line >= 0 ? toPosition({ layout, doc }, { line, offset: offsets[line] ?? 0 }) : null;
+  if (pos === null) arrive(view);
+  else view.dispatch(tr.setSelection(Selection.near(doc.resolve(pos))).setMeta(JUST_TYPED, true));
 }
 
 function restore(view: EditorView): void {

@@ -1,9 +1,11 @@
 // When each line and sentence of the minutes was begun. A line is late if the meeting had moved on by then and its writer had not
-// learned of it, as when they were offline. One that is late for a confidential item is withheld as a stray (moved-lines.ts).
+// learned of it, as when they were offline, or could not follow it into a closed session.
+// One that is late for a confidential item is withheld as a stray (moved-lines.ts).
 
 import type * as Y from 'yjs';
+import { writerOf } from '../crdt/internals.ts';
 import type { ItemId } from '../domain/ids.ts';
-import { deriveRun, type Stay } from '../domain/run/run-state.ts';
+import { deriveRun } from '../domain/run/run-state.ts';
 import type { Instant } from '../domain/time.ts';
 import { type Char, charsOf, isVisible, type Line, offsetOf, type SharedText } from '../text/crdt/model.ts';
 import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
@@ -21,7 +23,14 @@ export interface LateLine {
   readonly key: string;
   /** The first character of a late sentence in an older line. Absent if the line itself is late. */
   readonly first?: Char;
+  /** Who began it, and when. `null` if their device knew that they do not read the closed session that was running. */
+  readonly writer: { readonly client: number; readonly at: number } | null;
 }
+
+type Missed = Pick<LateLine, 'item' | 'writer'>;
+
+/** Stands for a turn that the writer knew of, but whose closed session they could not read. */
+const unread = (press: string): string => `unread ${press}`;
 
 /**
  * By segment id: the time, then the presses that began the last two turns that the writer knew. By strand id and client: a list
@@ -44,10 +53,10 @@ export function linesBegun(text: SharedText, since: number): readonly string[] {
 }
 
 /** The turn before the last counts too, because an undo may make it live again. */
-export function knownTurns(doc: Y.Doc): readonly string[] {
+export function knownTurns(doc: Y.Doc, isUnread: (item: ItemId) => boolean = () => false): readonly string[] {
   return deriveRun(readRun(runOf(doc)))
     .stays.slice(-2)
-    .map(({ begunBy }) => begunBy);
+    .map(({ item, begunBy }) => (isUnread(item) ? unread(begunBy) : begunBy));
 }
 
 /** Somebody's edits in one line, with none elsewhere in between. */
@@ -101,13 +110,17 @@ export function sentencesWith({ spans }: Line, firsts: readonly Char[]): readonl
 }
 
 /** Not undoable. A late line stays one however it is reworded. */
-export function noteLinesBegun(text: SharedText, segments: readonly string[], at: Instant): void {
+export function noteLinesBegun(
+  text: SharedText,
+  segments: readonly string[],
+  at: Instant,
+  known = knownTurns(indexOf(text).doc),
+): void {
   const { doc } = indexOf(text);
   const starts = lineStartsOf(doc);
   if (isFull(starts)) return;
   const late = new Set(lateLines(text).map(({ line }) => line));
   const { lineOf } = layoutOf(text);
-  const known = knownTurns(doc);
   doc.transact(() => {
     for (const id of segments) if (!late.has(lineOf.get(id) ?? -1)) starts.set(id, [at, ...known]);
   }, WRITER);
@@ -120,21 +133,23 @@ export function lateLines(text: SharedText): readonly LateLine[] {
   const { stays } = deriveRun(run);
   // A start that was corrected afterwards makes no line late.
   const pressedAt = new Map(run.map(({ id, at }) => [id, at]));
-  const missed = ([at, ...known]: readonly unknown[]): Stay | undefined =>
-    stays.find(
+  const missed = ([at, ...known]: readonly unknown[], client: number): Missed | undefined => {
+    if (typeof at !== 'number') return undefined;
+    const stay = stays.find(
       ({ start, end, begunBy }) =>
-        typeof at === 'number' &&
         at > Math.max(start, pressedAt.get(begunBy) ?? start) &&
         (end === null || at < end) &&
         !known.includes(begunBy),
     );
+    return stay && { item: stay.item, writer: known.includes(unread(stay.begunBy)) ? null : { client, at } };
+  };
   const { lineOf } = layoutOf(text);
   return indexOf(text)
     .strands()
     .flatMap(({ id: strand, clocks, segments, spans: stored }) => {
       const sentences = [...clocks.keys()].flatMap((client) =>
         sentencesOf(doc, strand, client).flatMap(([clock, ...start], _, all) => {
-          const stay = missed(start);
+          const stay = missed(start, client);
           const from = stay && typeof clock === 'number' ? offsetOf(stored, { client, clock }) : -1;
           const isItsOwn = (char: Char): boolean =>
             char.client === client &&
@@ -146,18 +161,19 @@ export function lateLines(text: SharedText): readonly LateLine[] {
           return stay && first ? { first, stay, key: `late ${client} ${clock}` } : [];
         }),
       );
-      let inherited: readonly Stay[] = [];
+      let inherited: readonly Missed[] = [];
       // What is split off a line was begun with it.
       return segments.flatMap(({ id, isEmpty, fields, spans }) => {
         const start = lineStartsOf(doc).get(id);
-        if (Array.isArray(start)) inherited = [missed(start) ?? []].flat();
+        if (Array.isArray(start))
+          inherited = [missed(start, Number(writerOf(lineStartsOf(doc), id))) ?? []].flat();
         const own = sentences.filter(({ first }) => offsetOf(spans, first) >= 0);
         const late = [...inherited.map((stay) => ({ stay, key: `late ${id}` })), ...own];
         inherited = late.map(({ stay }) => stay);
         const line = lineOf.get(id);
         const isShown = line !== undefined && (!isEmpty || isLeaf(fields));
         return late.flatMap(({ stay, ...rest }) =>
-          isShown && !movedLinesOf(doc).has(rest.key) ? { line, item: stay.item, ...rest } : [],
+          isShown && !movedLinesOf(doc).has(rest.key) ? { line, ...stay, ...rest } : [],
         );
       });
     });

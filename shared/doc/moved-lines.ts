@@ -1,6 +1,7 @@
 // Where "Next item starts here" took each line. What a colleague wrote meanwhile in or below those lines stays in the old text
 // as a stray line. If the others went to a confidential item, a record has it there too, until somebody decides.
 // The strays of a cut and paste (cut-lines.ts), and lines whose writer had missed a move (late-lines.ts), are treated the same.
+// A closed session takes its strays, except the late lines of people who do not read it: those stay where they were written.
 
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
@@ -9,12 +10,13 @@ import { baseOrder } from '../text/crdt/read/order.ts';
 import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
 import { isLeaf } from '../text/flatten.ts';
 import { textOf } from '../text/runs.ts';
-import { closedItems } from './closed/closed-items.ts';
+import { closedEntriesOf, closedItems } from './closed/closed-items.ts';
+import { wasReader } from './closed/session-readers.ts';
 import { placeOfText } from './comments/anchors.ts';
 import { findSecrets } from './confidential.ts';
 import { cutStrays, cutsOf } from './cut-lines.ts';
 import { command } from './entity.ts';
-import { lateLines, lineStartsOf, sentencesWith } from './late-lines.ts';
+import { type LateLine, lateLines, lineStartsOf, sentencesWith } from './late-lines.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readRows } from './rows.ts';
 import { entityOf, movedLinesOf, rootOf, runOf } from './schema.ts';
@@ -59,17 +61,50 @@ export function withheldLines(text: SharedText): ReadonlyMap<number, ItemId> {
   return new Map(strays.filter(([, item]) => items.has(item) && !items.has(place.item)));
 }
 
+const isReaders = (doc: Y.Doc, { item, writer }: LateLine): boolean =>
+  writer !== null && wasReader(doc, writer.client, item, writer.at);
+
+/** The lines that are strays as a whole, because they were written among lines that moved. */
+function wholeStrays(doc: Y.Doc, text: SharedText): readonly number[] {
+  return [...repairStrays(doc, text).keys(), ...cutStrays(text).map(({ line }) => line)];
+}
+
+/** By line, what was begun late for a confidential item. */
+function secretLateLines(doc: Y.Doc, text: SharedText): ReadonlyMap<number, readonly LateLine[]> {
+  const { items } = findSecrets(readRows(doc));
+  const late = lateLines(text).filter(({ item }) => items.has(item));
+  return Map.groupBy(late, ({ line }) => line);
+}
+
+/** The withheld lines that a closed session of their item takes, wholly or in part. */
+export function movingLines(text: SharedText): ReadonlyMap<number, ItemId> {
+  const { doc } = text;
+  const withheld = withheldLines(text);
+  if (!doc || withheld.size === 0) return withheld;
+  const [lateIn, whole] = [secretLateLines(doc, text), wholeStrays(doc, text)];
+  const moves = (at: number, item: ItemId): boolean => {
+    const late = lateIn.get(at) ?? [];
+    if (late.some((each) => each.item === item && isReaders(doc, each))) return true;
+    // An outsider's sentence cannot hold back a line that has to move, but a line that they began is theirs.
+    return whole.includes(at) && late.every((each) => each.first || isReaders(doc, each));
+  };
+  return new Map([...withheld].filter(([at, item]) => moves(at, item)));
+}
+
 /**
  * The lines that are withheld only for late sentences, with the characters of those. A move into a closed session takes just
- * them, because it erases what it takes, and the rest of the line was written in public.
+ * them, because it erases what it takes, and the rest of the line was written in public. Where readers and others have
+ * added sentences to one line, these are the readers', until they have moved.
  */
 export function lateSentences(text: SharedText): ReadonlyMap<number, readonly Char[]> {
   const { doc } = text;
   const withheld = withheldLines(text);
   if (!doc || withheld.size === 0) return new Map();
-  const whole = [...repairStrays(doc, text).keys(), ...cutStrays(text).map(({ line }) => line)];
+  const whole = wholeStrays(doc, text);
   return new Map(
-    [...Map.groupBy(lateLines(text), ({ line }) => line)].flatMap(([at, late]) => {
+    [...secretLateLines(doc, text)].flatMap(([at, all]) => {
+      const moving = all.filter((each) => each.item === withheld.get(at) && isReaders(doc, each));
+      const late = moving.length > 0 ? moving : all;
       const [line, firsts] = [layoutOf(text).lines[at], late.flatMap(({ first }) => first ?? [])];
       if (!line || !withheld.has(at) || whole.includes(at) || firsts.length < late.length) return [];
       const chars = sentencesWith(line, firsts);
@@ -79,20 +114,21 @@ export function lateSentences(text: SharedText): ReadonlyMap<number, readonly Ch
   );
 }
 
-/** The withheld lines that belong in a closed session. Nobody is shown them or decides about them: a reader's device moves them. */
+/** The withheld lines that are about to move into a closed session. Nobody is shown them or decides about them: a reader's device moves them. */
 export function closedLines(text: SharedText): ReadonlyMap<number, ItemId> {
-  const withheld = withheldLines(text);
-  if (!text.doc || withheld.size === 0) return withheld;
+  const moving = movingLines(text);
+  if (!text.doc || moving.size === 0) return moving;
   const closed = closedItems(readMeeting(text.doc));
-  return new Map([...withheld].filter(([, item]) => closed.includes(item)));
+  return new Map([...moving].filter(([, item]) => closed.includes(item)));
 }
 
 /** Whether a transaction may have changed which lines of `text` are withheld. */
 export function mayWithhold({ doc, changed, changedParentTypes }: Y.Transaction, text: SharedText): boolean {
   const types: ReadonlyMap<unknown, unknown> = changedParentTypes;
   return (
-    [text, movedLinesOf(doc), cutsOf(doc), lineStartsOf(doc), runOf(doc)].some((type) => types.has(type)) ||
-    [...changed.values()].some((keys) => keys.has('confidential') || keys.has('readers'))
+    [text, movedLinesOf(doc), cutsOf(doc), lineStartsOf(doc), runOf(doc), closedEntriesOf(doc)].some((type) =>
+      types.has(type),
+    ) || [...changed.values()].some((keys) => keys.has('confidential') || keys.has('readers'))
   );
 }
 

@@ -10,7 +10,7 @@ import { readRichText, toNode } from '../text/crdt/read/read-rich-text.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { shownDrafts } from '../text/crdt/write/edit-lines.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
-import { closedLines, lateSentences, withheldLines } from './moved-lines.ts';
+import { closedLines, lateSentences, movingLines, withheldLines } from './moved-lines.ts';
 import { itemText } from './texts.ts';
 
 /** A text without its withheld lines. */
@@ -25,7 +25,7 @@ export function readShownLines(text: SharedText): RichDoc {
   return closed.size === 0 ? readRichText(text).doc : readLines(text, (line) => !closed.has(line));
 }
 
-/** It leaves out the lines that are withheld for the `closed` items. The `moving` ones get only the late sentences of an older line. */
+/** The `moving` items get only what moves into their session, and the `closed` ones only the lines that stay where they are. */
 export function readMinutes(
   doc: Y.Doc,
   { days, attachments }: Meeting,
@@ -39,9 +39,12 @@ export function readMinutes(
       const withheld = withheldLines(text);
       for (const line of withheld.keys()) pictures.add(layoutOf(text).lines[line]?.fields.file);
       for (const item of new Set(withheld.values())) {
-        if (closed.includes(item)) continue;
-        const parts = moving.includes(item) ? lateSentences(text) : undefined;
-        const { content } = readLines(text, (line) => withheld.get(line) === item, parts);
+        const isMoving = moving.includes(item);
+        const moves = isMoving || closed.includes(item) ? movingLines(text) : null;
+        const isWanted = (line: number): boolean =>
+          withheld.get(line) === item && (!moves || moves.has(line) === isMoving);
+        if (![...withheld.keys()].some(isWanted)) continue;
+        const { content } = readLines(text, isWanted, isMoving ? lateSentences(text) : undefined);
         added.set(item, [...(added.get(item) ?? []), ...content]);
       }
     }
@@ -60,7 +63,7 @@ export function readMinutes(
 }
 
 /** A line in `parts` is read as a paragraph of those characters. */
-function readLines(
+export function readLines(
   text: SharedText,
   isWanted: (line: number) => boolean,
   parts: ReadonlyMap<number, readonly Char[]> = new Map(),

@@ -41,7 +41,7 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
   return readRecordToMove(doc, []);
 }
 
-/** Reads a record that includes the lines withheld for `items`, even if those are closed (moved-lines.ts). */
+/** Reads a record that gives `items` the lines that move into their closed session (moved-lines.ts). */
 export function readRecordToMove(doc: Y.Doc, items: readonly ItemId[]): MeetingRecord {
   const meeting = withListedFiles(doc, readMeeting(doc));
   const closed = closedItems(meeting).filter((id) => !items.includes(id));

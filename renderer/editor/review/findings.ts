@@ -1,6 +1,7 @@
 // What a merge left for people to decide, in words, each with its choices.
 
 import { namesOf } from '../../../shared/doc/changes-between.ts';
+import { closedItems, forgetOrigin, originOf } from '../../../shared/doc/closed/closed-items.ts';
 import { moveMinutes, moveObstacle } from '../../../shared/doc/commands/move-minutes.ts';
 import { placeOfText } from '../../../shared/doc/comments/anchors.ts';
 import { readItemFate } from '../../../shared/doc/item-fate.ts';
@@ -42,6 +43,7 @@ import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { textOf } from '../../../shared/text/runs.ts';
 import type { MotionAttrs } from '../../ui/text/motion-facts.ts';
 import { type ActionAttrs, dateWords, statusFact } from '../nodes/action-words.ts';
+import type { LineOrigins } from './line-origins.ts';
 
 export interface Choice {
   readonly label: string;
@@ -63,6 +65,10 @@ export interface Finding {
   readonly key: string;
   readonly title: string;
   readonly isConflict: boolean;
+  /** It looks like a conflict, but is only about a line that exports leave out. */
+  readonly isWithheld?: boolean;
+  /** It says where a line of a closed session was written. */
+  readonly isOrigin?: boolean;
   readonly line: number;
   readonly versions: readonly Version[];
   readonly choices: readonly Choice[];
@@ -86,7 +92,7 @@ const TITLES: Readonly<Record<Conflict['kind'], MessageKey>> = {
 
 const MOTION_TITLES: Partial<typeof TITLES> = { field: 'voting.conflict', converted: 'voting.converted' };
 
-export function findFindings(text: SharedText): Finding[] {
+export function findFindings(text: SharedText, origins: LineOrigins | null = null): Finding[] {
   const index = indexOf(text);
   const { lines } = index.layout();
   const writers = readWriters(index.doc);
@@ -111,11 +117,31 @@ export function findFindings(text: SharedText): Finding[] {
   return [
     ...conflicts,
     ...ofWithheld(text).filter(({ line }) => !conflicts.some((conflict) => conflict.line === line)),
+    ...(origins ? ofOrigins(text, origins) : []),
     ...duplicates.map((found) => ({
       ...ofDuplicate(found, nameOf),
       line: lines.indexOf(found.lines[1].line),
     })),
   ].filter(({ line }) => !closed.has(line));
+}
+
+function ofOrigins(text: SharedText, origins: LineOrigins): Finding[] {
+  const index = indexOf(text);
+  return index.layout().lines.flatMap(({ segments }, line): Finding | [] => {
+    const segment = segments[0]?.id ?? '';
+    const from = originOf(index.doc, segment);
+    const item = from && origins.titleOf(from);
+    if (!from || item === null) return [];
+    const choices = [
+      { label: t('closed.putBack.ask'), apply: () => origins.putBack(text, segment, from) },
+      { label: t('closed.putBack.keep'), apply: () => forgetOrigin(index.doc, segment) },
+    ];
+    return {
+      ...{ key: `origin ${segment}`, title: t('closed.putBack.from', { item }), line, versions: [] },
+      ...{ isConflict: false, isOrigin: true },
+      choices: choices.map((choice) => ({ ...choice, isCommand: true })),
+    };
+  });
 }
 
 function ofWithheld(text: SharedText): Finding[] {
@@ -124,19 +150,23 @@ function ofWithheld(text: SharedText): Finding[] {
   const [withheld, place] = [withheldLines(text), placeOfText(text)];
   if (!place || withheld.size === 0) return [];
   const late = lateLines(text).map(({ line }) => line);
+  const closed = closedItems(readMeeting(doc));
   return [...withheld].map(([line, to]) => {
+    const lateTitle = closed.includes(to) ? 'editor.review.withheldClosed' : 'editor.review.withheldLate';
     const from = { item: place.item, segment: lines[line]?.segments[0]?.id ?? '' };
     const item = readItemFate(doc, to)?.title || t('common.untitledItem');
     // A move takes along all lines below.
     const canMove =
+      !closed.includes(to) &&
       !moveObstacle(doc, from, to) &&
       lines.every(({ spans }, i) => i < line || spans.length === 0 || withheld.get(i) === to);
     const move = { label: t('editor.review.withheldMove'), apply: () => moveMinutes(doc, from, to, 'below') };
     const keep = { label: t('editor.review.withheldKeep'), apply: () => keepLineHere(text, line) };
     return {
       key: `withheld ${from.segment} ${canMove}`,
-      title: t(late.includes(line) ? 'editor.review.withheldLate' : 'editor.review.withheld', { item }),
+      title: t(late.includes(line) ? lateTitle : 'editor.review.withheld', { item }),
       isConflict: true,
+      isWithheld: true,
       line,
       versions: [],
       choices: (canMove ? [move, keep] : [keep]).map((choice) => ({ ...choice, isCommand: true })),

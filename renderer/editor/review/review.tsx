@@ -1,9 +1,9 @@
-// Conflicts and likely duplicates of one text. Each stands in the margin beside its line.
+// Conflicts, likely duplicates and moved lines of one text. Each stands in the margin beside its line.
 
 import type { Editor } from '@tiptap/core';
 import { Selection } from '@tiptap/pm/state';
-import { Copy, TriangleAlert } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { Copy, CornerDownRight, TriangleAlert } from 'lucide-react';
+import { type ReactNode, use, useState } from 'react';
 import { useLocation } from 'wouter';
 import { ownClients } from '../../../shared/doc/own-clients.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -17,8 +17,14 @@ import { syncKey } from '../binding/sync-state.ts';
 import { MarginNote } from '../margin/margin-note.tsx';
 import { asOneStep } from '../undo.ts';
 import { type Choice, type Finding, findFindings } from './findings.ts';
+import { LineOriginsContext } from './line-origins.ts';
 import styles from './review.module.css';
 import { useFindings } from './use-findings.ts';
+
+function iconOf({ isConflict, isOrigin }: Finding): ReactNode {
+  if (isConflict) return <TriangleAlert size={14} className={styles.warning} />;
+  return isOrigin ? <CornerDownRight size={14} /> : <Copy size={14} />;
+}
 
 export function Review(props: {
   readonly editor: Editor;
@@ -26,7 +32,8 @@ export function Review(props: {
   readonly frame: HTMLElement;
 }): ReactNode {
   const { editor, text, frame } = props;
-  const { open, cut, forgetCut } = useFindings(editor, text);
+  const origins = use(LineOriginsContext);
+  const { open, cut, forgetCut } = useFindings(editor, text, origins);
   const [path] = useLocation();
   // Only once: a conflict that arrives later must not take the focus.
   const [asked] = useState(
@@ -34,13 +41,13 @@ export function Review(props: {
   );
   /** What is on screen may be a moment old. */
   const current = ({ key }: Finding): Finding | undefined =>
-    findFindings(text).find((found) => found.key === key);
+    findFindings(text, origins).find((found) => found.key === key);
   const choose = (finding: Finding, choice: Choice | undefined): void => {
     if (!choice) return;
     showLine(finding);
     if (choice.isCommand) choice.apply();
     else asOneStep(editor.state, () => text.doc?.transact(choice.apply, syncKey));
-    announce(t('editor.review.resolved'));
+    if (!finding.isOrigin) announce(t('editor.review.resolved'));
   };
   const shown = (): Shown => ({ layout: layoutOf(text), doc: editor.state.doc });
   const showLine = (finding: Finding): void => {
@@ -73,7 +80,7 @@ export function Review(props: {
       words={wordsOf(finding)}
       label={finding.title}
       startsOpen={asked ? asked.key === finding.key : false}
-      icon={finding.isConflict ? <TriangleAlert size={14} className={styles.warning} /> : <Copy size={14} />}
+      icon={iconOf(finding)}
       onLeave={() => showLine(finding)}
     >
       <fieldset className={cx(styles.finding, finding.isConflict && styles.conflict)}>

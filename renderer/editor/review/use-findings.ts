@@ -2,6 +2,7 @@ import type { Editor, EditorEvents } from '@tiptap/core';
 import { useEffect, useState } from 'react';
 import type * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
+import { closedNotesOf } from '../../../shared/doc/closed/closed-items.ts';
 import { mayWithhold } from '../../../shared/doc/moved-lines.ts';
 import { writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -9,6 +10,7 @@ import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { type Finding, findFindings } from './findings.ts';
+import type { LineOrigins } from './line-origins.ts';
 
 /** Throttles the search while people type, in milliseconds. */
 const THROTTLE = 400;
@@ -20,7 +22,7 @@ export interface Findings {
   forgetCut(): void;
 }
 
-export function useFindings(editor: Editor, text: SharedText): Findings {
+export function useFindings(editor: Editor, text: SharedText, origins: LineOrigins | null): Findings {
   const [open, setOpen] = useState<readonly Finding[]>([]);
   const [cut, setCut] = useState<readonly Finding[]>([]);
   useEffect(() => {
@@ -28,8 +30,8 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
     let wasCut = false;
     const look = (): void => {
       if (editor.isDestroyed) return;
-      const found = findFindings(text);
-      const conflicts = found.filter(({ isConflict }) => isConflict);
+      const found = findFindings(text, origins);
+      const conflicts = found.filter(({ isConflict, isWithheld }) => isConflict && !isWithheld);
       const isGone = ({ key }: Finding): boolean => !conflicts.some((other) => other.key === key);
       const decided = wasCut ? known.filter(isGone).map(asCut) : [];
       if (decided.length > 0) announce(t('editor.review.cutOut'));
@@ -49,15 +51,17 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
     };
     doc.on('afterTransaction', onChange);
     writersOf(doc).observeDeep(soon);
+    closedNotesOf(doc).observe(soon);
     editor.on('transaction', noteCut);
     look();
     return () => {
       writersOf(doc).unobserveDeep(soon);
+      closedNotesOf(doc).unobserve(soon);
       doc.off('afterTransaction', onChange);
       editor.off('transaction', noteCut);
       soon.cancel();
     };
-  }, [editor, text]);
+  }, [editor, text, origins]);
   return { open, cut, forgetCut: () => setCut([]) };
 }
 

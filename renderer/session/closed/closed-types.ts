@@ -6,6 +6,7 @@ import type { Participants } from '../../../shared/doc/closed/participants.ts';
 import type { Words } from '../../../shared/domain/closed/words.ts';
 import type { ItemId, MeetingId, PersonId } from '../../../shared/domain/ids.ts';
 import type { MemberRole } from '../../../shared/invite/invite.ts';
+import type { CharId } from '../../../shared/text/crdt/char-ids.ts';
 
 /** Somebody who can be ticked: a member of the meeting, or a listed person who has not joined it. */
 export interface Candidate {
@@ -50,10 +51,23 @@ export interface ClosedItem<S> {
   readonly isStanding: boolean;
   /** The open meeting has words of it, which everybody can read until a reader's device has moved them. */
   readonly hasOpenWords: boolean;
-  /** The user wrote in it before their device knew that it was closed, or under another item while it was live, so others could see those words. */
+  /** The user wrote in it before their device knew that it was closed, or as a reader under another item while it was live, so others could see those words. */
   readonly wasExposed: boolean;
   /** What the user wrote in it before they were removed as a reader. */
   readonly formerLines: readonly string[];
+  /** The character of the session after which the user goes on, if they were typing when it closed (interrupted.ts). */
+  readonly resumeAfter?: CharId | undefined;
+}
+
+/** Whether the item is closed, and this device does not show its session. */
+export const isUnread = (closed: Pick<ClosedItem<unknown>, 'status'> | undefined): boolean =>
+  closed !== undefined && closed.status !== 'member';
+
+/** A line of a session that was written under another item. */
+export interface MovedLine {
+  readonly item: ItemId;
+  readonly field: 'prep' | 'minutes';
+  readonly segment: string;
 }
 
 /** What a reopened session still holds (late-words.ts). */
@@ -142,6 +156,8 @@ export interface ClosedSessions<S> {
   reopen(item: ItemId): Outcome;
   /** Moves late words into their item. */
   addLate(words: LateWords): Outcome;
+  /** Returns a moved line to the item under which it was written, where everybody reads it. */
+  putBack(session: MeetingId, line: MovedLine): Outcome;
   /** Clears `wasExposed`. */
   dismiss(item: ItemId): void;
 }

@@ -32,11 +32,12 @@ import type { Candidate, ClosedRefusal, ClosingChoices, ClosingPreview, Outcome 
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { addLateWords, findLateWords } from './late-words.ts';
 import { copyFiles } from './move.ts';
+import { putBack } from './put-back.ts';
 import { addEntry, isReader, type Survey, signerFor, survey } from './survey.ts';
 import { ownLines } from './taken-lines.ts';
 import { seriesHolder, visit } from './visit.ts';
 
-export { addLateWords, findLateWords, survey, visit };
+export { addLateWords, findLateWords, putBack, survey, visit };
 
 export async function candidates({
   services,

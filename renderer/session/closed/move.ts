@@ -12,6 +12,7 @@ import {
   NOTE,
   wasReopened,
 } from '../../../shared/doc/closed/closed-items.ts';
+import { readSources } from '../../../shared/doc/closed/copied-lines.ts';
 import { eraseMovedText } from '../../../shared/doc/closed/erase-moved.ts';
 import {
   blankWords,
@@ -73,21 +74,24 @@ export function eraseMoved({ newId, now }: ClosedServices, doc: Y.Doc, covered: 
   eraseMovedText(doc, now(), covered);
 }
 
+/** `onBlanked` runs in the same task as the blanking. */
 export async function moveIn(
   services: ClosedServices,
   open: Holder,
   { session, item, parent }: Session,
   covered: readonly ItemId[],
+  onBlanked?: (doc: Y.Doc) => void,
 ): Promise<void> {
   const key = NOTE.moved(item);
   let earlier: Words | undefined;
   for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
-    const { all, note, hasTraces, isOlder } = await open.read((doc) => {
+    const { all, note, hasTraces, isOlder, sources } = await open.read((doc) => {
       const noted = closedNotesOf(doc).get(key);
       const isFirst = noted === undefined && hadWords(doc, covered);
       const isStale = noted === ERASING || hasCoveredTitle(doc, covered);
       const isOlder = hasOwnMinutes(doc, covered);
-      return { all: readWords(doc, covered), note: noted, hasTraces: isFirst || isStale, isOlder };
+      const [all, sources] = [readWords(doc, covered), readSources(doc, covered)];
+      return { all, sources, note: noted, hasTraces: isFirst || isStale, isOlder };
     });
     const missing = await copyFiles(services, all.attachments, open.id, session);
     if (missing.length > 0)
@@ -100,7 +104,7 @@ export async function moveIn(
     // As the app's own write, so that two readers who move the same words write them once.
     if (hasWords(words))
       await storedHolder(services, session).edit((doc) =>
-        writeDerived(doc, (to) => copyWords(to, words, isFirst, { earlier, isOlder })),
+        writeDerived(doc, (to) => copyWords(to, words, isFirst, { earlier, isOlder, sources })),
       );
     earlier = words;
     let isMoved = false;
@@ -121,6 +125,7 @@ export async function moveIn(
       }, PURGE);
       if (erases) eraseMoved(services, doc, covered);
       doc.transact(() => notes.set(key, left()), PURGE);
+      onBlanked?.(doc);
       isMoved = true;
     });
     if (isMoved) return;

@@ -17,7 +17,7 @@ import {
 import { participantsOf } from '../../../shared/doc/closed/participants.ts';
 import { closedLines, mayWithhold } from '../../../shared/doc/moved-lines.ts';
 import { PURGE } from '../../../shared/doc/origins.ts';
-import { entityOf, erasuresOf, rootOf, runOf } from '../../../shared/doc/schema.ts';
+import { entityOf, erasuresOf, rootOf } from '../../../shared/doc/schema.ts';
 import { isUntouched } from '../../../shared/doc/series/untouched.ts';
 import { allTexts, type EntityText, itemText } from '../../../shared/doc/texts.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
@@ -36,9 +36,9 @@ import type {
 } from './closed-types.ts';
 import type * as Commands from './commands.ts';
 import { type ClosedServices, type Holder, inTurn } from './holder.ts';
+import { WAIT_MS, watchInterruptions } from './interrupted.ts';
 import { roomStamp, twinStamp } from './keep-closed.ts';
 import type { Survey } from './survey.ts';
-import { keepTakenLines, ownStrays } from './taken-lines.ts';
 
 type Known = Record<'own' | 'series', readonly Session[]>;
 
@@ -83,6 +83,8 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
   let late: readonly LateWords[] = [];
   /** The items whose notice the user has dismissed before their lines have moved. */
   const dismissed = new Set<ItemId>();
+  const interruptions = watchInterruptions(doc, services.now);
+  const publishLater = throttle(publish, WAIT_MS);
   let isOn = true;
   /** The `isQuick` values of the queued visits, so that each kind is queued only once. */
   const queued = new Set<boolean>();
@@ -130,8 +132,13 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
   /** Words that were typed before the earlier minutes arrive would stand above them. The user's own notes take the keys meanwhile. */
   function isReady({ session }: Session, covered: readonly ItemId[]): boolean {
     const closed = opened.get(session)?.doc;
-    if (!closed || !closedNotesOf(doc).has(NOTE.begun(session))) return closed !== undefined;
-    const hasArrived = covered.some((item) => itemText(closed, item, 'minutes')?.length);
+    if (!closed) return false;
+    const isAwaited = covered.some((item) => interruptions.isAwaited(closed, item));
+    const hasArrived =
+      !isAwaited &&
+      (!closedNotesOf(doc).has(NOTE.begun(session)) ||
+        covered.some((item) => itemText(closed, item, 'minutes')?.length));
+    if (isAwaited) publishLater();
     if (hasArrived) closed.off('update', publish);
     else closed.on('update', publish);
     return hasArrived;
@@ -158,7 +165,11 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
             closedNotesOf(doc).has(NOTE.exposed(item, me.user)) ||
             (seen?.withOwnLines.includes(item) === true && !dismissed.has(item)),
         };
-        return covered.map((each) => [each, state] as const);
+        const own = first && opened.get(first.session)?.doc;
+        return covered.map((each) => {
+          const resumeAfter = own && interruptions.resumeAfter(own, each);
+          return [each, resumeAfter ? { ...state, resumeAfter } : state] as const;
+        });
       }),
     );
     const next = { items, late, unanswered: unansweredItems(now, (item) => items.has(item)) };
@@ -217,25 +228,17 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
     moveWords.after(isFounder ? SETTLE_MS : SECOND_MS);
   }
 
-  function keepTakenLinesNow(): void {
-    const unread = [...store.getState().items].flatMap(([item, { status }]) =>
-      status === 'member' ? [] : item,
-    );
-    keepTakenLines(services, id, ownStrays(doc, unread, me.user)).catch(console.warn);
-  }
-
   let wasUntouched = isUntouched(doc);
   function onTransaction(transaction: Y.Transaction): void {
     const { changedParentTypes, origin } = transaction;
     const changed: ReadonlyMap<unknown, unknown> = changedParentTypes;
+    interruptions.note(transaction);
     const isTouched = wasUntouched && !isUntouched(doc);
     wasUntouched &&= !isTouched;
     if (changed.has(closedNotesOf(doc))) publish();
     if (origin === PURGE) return;
     if (isTouched || changed.has(closedEntriesOf(doc))) visitSoon();
     if (closings.length === 0) return;
-    // A reader's device may move the user's late lines a second after it gets them.
-    if (!transaction.local && changed.has(runOf(doc))) keepTakenLinesNow();
     if (moveWords.isPending()) return;
     const items = closings.flatMap(({ covered }) => covered.map((item) => entityOf(doc, 'items', item)));
     const others = (['comments', 'attachments', 'proposals', 'people'] as const).map((root) =>
@@ -276,6 +279,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
   doc.on('afterTransaction', onTransaction);
   off.add(() => doc.off('afterTransaction', onTransaction));
   off.add(moveWords.cancel);
+  off.add(publishLater.cancel);
   off.add(() => offSeries());
   off.add(
     meeting.subscribe(({ meta, days, people, run }, before) => {
@@ -305,7 +309,10 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       store,
       candidates: () => run((code, state) => code.candidates(state)),
       preview: (item) => run((code, state) => code.preview(state, item)),
-      close: (item, ticked, how) => command((code, state) => code.close(state, item, ticked, how)),
+      close: (item, ticked, how) => {
+        interruptions.forget();
+        return command((code, state) => code.close(state, item, ticked, how));
+      },
       leaveOpen: (item) => command((code, state) => code.leaveOpen(state, item)),
       start: (item) => command((code) => code.start(services, holder, item)),
       add: (session, ids, scope) =>
@@ -318,6 +325,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
         ),
       reopen: (item) => command((code) => code.reopen(services, holder, item)),
       addLate: (words) => command((code, state) => code.addLateWords(state, words)),
+      putBack: (session, line) => command((code, state) => code.putBack(state, session, line)),
       dismiss: (item) => {
         dismissed.add(item);
         publish();

@@ -23,7 +23,6 @@ import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { moveIn, moveOut } from './move.ts';
 import { clearUntouched, inherit, isDueInSeries, takeTitle } from './standing.ts';
 import { isReader, putEntries, type Survey, signerFor, survey } from './survey.ts';
-import { keepTakenLines, ownStrays } from './taken-lines.ts';
 
 /** An entry can make another one due, as when a lost key has signed for its successor. */
 const MAX_ENTRIES = 50;
@@ -83,6 +82,18 @@ async function markItems({ holder, accepted, sessions, closings, meeting }: Surv
   );
 }
 
+/** The entries leave together with the blanking: no other reader moves the same words meanwhile, and nobody types into the gap. */
+async function moveWordsIn(state: Survey, closings: Survey['closings']): Promise<void> {
+  for (const { item, sessions, covered } of closings) {
+    const session = sessions.find((each) => signerFor(state, each));
+    if (session)
+      await moveIn(state.services, state.holder, session, covered, (doc) => {
+        putEntries(doc, state.accepted);
+        setReaders(doc, item, 'ticked');
+      });
+  }
+}
+
 async function returnWords(state: Survey, session: Session): Promise<void> {
   const { services, holder, circle, meeting, closings } = state;
   const isOwn = session.entries.some(({ isReopened, by }) => isReopened && circle.own.includes(by));
@@ -135,25 +146,18 @@ export async function visit(
     if (isShown) await keepFrame(state, session, covered);
     if (isShown || here.has(session.session)) await followRoom(state, session);
   }
-  const unread = state.closings.flatMap(({ covered, sessions }) =>
-    sessions.some((each) => isReader(state, each)) ? [] : covered,
-  );
-  await keepTakenLines(
-    services,
-    holder.id,
-    await holder.read((doc) => ownStrays(doc, unread, services.me.user)),
-  );
   if (!state.mayEdit) return state;
   try {
-    // The entries leave together with the blanking, so that no other reader moves the same words meanwhile.
-    for (const { sessions, covered } of isQuick ? [] : state.closings) {
-      const session = sessions.find((each) => signerFor(state, each));
-      if (session) await moveIn(services, holder, session, covered);
-    }
+    if (!isQuick) await moveWordsIn(state, state.closings);
   } finally {
     await markItems(state);
   }
   if (isQuick) return state;
+  // Only now does the document say who reads a new session, and so whose late lines move into it.
+  await moveWordsIn(
+    state,
+    state.closings.filter(({ item }) => findItem(state.meeting.days, item)?.item.readers !== 'ticked'),
+  );
   for (const session of state.sessions) if (session.isReopened) await returnWords(state, session);
   for (const { sessions, covered } of state.closings) {
     const session = sessions.find((each) => signerFor(state, each));

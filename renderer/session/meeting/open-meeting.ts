@@ -17,6 +17,7 @@ import type { OpenMode } from '../../storage/library.ts';
 import type { OpenError } from '../../storage/log/open-error.ts';
 import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
 import type { ClosedSessions } from '../closed/closed-types.ts';
+import { isUnread } from '../closed/closed-types.ts';
 import { openClosed, readKnown } from '../closed/open-closed.ts';
 import type { MeetingFiles } from '../library/files/files.ts';
 import { type Health, watchHealth } from '../library/health.ts';
@@ -162,7 +163,6 @@ export async function openMeeting(
   };
   const offPresence = createDisposer();
   offPresence.add(noteOwnPresence(noting));
-  const offStarts = noteLineStarts(doc, session.parts.meeting.getState, sync.clock.now);
   const offLines = keepLinesApart(doc, mayEdit);
   const offSettling = keepVersionsSettled(doc, mayEdit);
   const marked = createStore(() => ({ count: 0 }));
@@ -196,6 +196,9 @@ export async function openMeeting(
       },
     },
     known,
+  );
+  const offStarts = noteLineStarts(doc, session.parts.meeting.getState, sync.clock.now, (item) =>
+    isUnread(sessions.closed.store.getState().items.get(item)),
   );
   const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
     console.warn('Deleted text was not purged', error),

@@ -35,6 +35,10 @@ export const NOTE = {
   begun: (session: MeetingId): string => `begun ${session}`,
   /** In a closed meeting: its words have gone back to the open one. */
   returned: 'returned',
+  /** In a closed meeting: which characters of the open one a move has copied, named after the first copy. */
+  copied: (char: string): string => `copied ${char}`,
+  /** In a closed meeting: the item under which a moved line was written. */
+  from: (segment: string): string => `from ${segment}`,
   /** The user wrote in the item after it was closed. */
   exposed: (item: ItemId, user: string): string => `exposed ${item} ${user}`,
   /** The file is to be deleted from relays. */
@@ -52,6 +56,16 @@ export function readSigned(doc: Y.Doc): readonly Signed[] {
 /** Whether a closed meeting was reopened, so that its open one no longer shows it. */
 export function wasReopened(closed: Y.Doc): boolean {
   return closedNotesOf(closed).has(NOTE.returned);
+}
+
+/** The item under which a line of a closed meeting was written, if a move has brought it from there. */
+export function originOf(closed: Y.Doc, segment: string): ItemId | null {
+  const item = closedNotesOf(closed).get(NOTE.from(segment));
+  return typeof item === 'string' ? (item as ItemId) : null;
+}
+
+export function forgetOrigin(closed: Y.Doc, segment: string): void {
+  closed.transact(() => closedNotesOf(closed).delete(NOTE.from(segment)), PURGE);
 }
 
 export function isMovedFile(doc: Y.Doc, hash: string): boolean {

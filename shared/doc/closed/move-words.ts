@@ -4,7 +4,7 @@ import * as Y from 'yjs';
 import { hadEarlierValue, writerOf } from '../../crdt/internals.ts';
 import { isDerivedClient, SEED } from '../../crdt/ranks.ts';
 import { CLOSED_TITLES, isClosedTitle } from '../../domain/closed/closed-title.ts';
-import { type ItemWords, isBlankBlock, type Words, wordsOf } from '../../domain/closed/words.ts';
+import { type ItemWords, isBlankBlock, NO_WORDS, type Words, wordsOf } from '../../domain/closed/words.ts';
 import { labelText } from '../../domain/disputes.ts';
 import { filesInTexts } from '../../domain/files/text-files.ts';
 import type { ItemId } from '../../domain/ids.ts';
@@ -36,8 +36,9 @@ import { DISPUTED, textOf } from '../../text/runs.ts';
 import { writeComment } from '../comments/write-comment.ts';
 import { addEntity, lastKey, membersOf, patchEntity, setMembers } from '../entity.ts';
 import { writeUpdates } from '../follow-up/updates.ts';
-import { lateSentences, noteDestination, textsListedUnder, withheldLines } from '../moved-lines.ts';
+import { lateSentences, movingLines, noteDestination, textsListedUnder } from '../moved-lines.ts';
 import { readClaims } from '../people/read-claims.ts';
+import { readLines } from '../read-minutes.ts';
 import { readRecord, readRecordToMove } from '../record.ts';
 import { isRemoved, markRemoved } from '../removal.ts';
 import { readMeta } from '../rows.ts';
@@ -46,6 +47,8 @@ import { itemText, proposalNotes, writeRichText } from '../texts.ts';
 import { clearTicketCache } from '../ticket-cache.ts';
 import { fieldOf, setField, writerOfField } from '../values.ts';
 import { readWriters } from '../writers.ts';
+import { originOf } from './closed-items.ts';
+import { noteCopiedLines, type Source, updateCopies } from './copied-lines.ts';
 import { noteBlanked, partsOfStrand } from './erase-moved.ts';
 
 const TEXTS = ['prep', 'minutes'] as const;
@@ -102,12 +105,39 @@ export function readWords(doc: Y.Doc, covered: readonly ItemId[]): Words {
   };
 }
 
+/** A moved line of a session as words of the item that it came from, with what it refers to. `null` if it is gone. */
+export function readMovedLine(
+  doc: Y.Doc,
+  item: ItemId,
+  field: Source['field'],
+  segment: string,
+): Words | null {
+  const [text, id] = [itemText(doc, item, field), originOf(doc, segment)];
+  const at = text?.length ? layoutOf(text).lineOf.get(segment) : undefined;
+  if (!text || !id || at === undefined) return null;
+  const content = undisputed(readLines(text, (line) => line === at));
+  const isSaid = (part: string): boolean => JSON.stringify(content).includes(`"${part}"`);
+  const { attachments, people, updates = [] } = readRecord(doc);
+  const blank = { title: '', presenters: [], presenterNote: '', duration: '', cancelled: null, tickets: [] };
+  return {
+    ...NO_WORDS,
+    items: [{ id, ...blank, prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC, [field]: content }],
+    attachments: attachments.flatMap(({ confidential: _, ...file }) =>
+      isSaid(file.id) ? { ...file, item: id } : [],
+    ),
+    people: people.filter((person) => isSaid(person.id)),
+    updates: updates.filter(({ task }) => isSaid(task)),
+  };
+}
+
 /** How the words of a move relate to what the target has. */
 export interface Copying {
   /** The words that an outdated attempt has copied. */
   readonly earlier?: Words | undefined;
   /** The minutes were written before the session began. They follow those that have moved, and precede those typed there. */
   readonly isOlder?: boolean;
+  /** The lines that the words were read from. */
+  readonly sources?: readonly Source[];
 }
 
 /** The index of the block after the last one that a move has brought. */
@@ -118,21 +148,28 @@ function afterMoved(text: SharedText): number {
   return last < 0 ? 0 : (layoutOf(text).paths[last]?.[0] ?? 0) + 1;
 }
 
-/**
- * Appends the blocks that the text lacks. They keep their ids, so an action item stays the same one. `earlier` is an outdated
- * copy of them, which they replace if the text says nothing else.
- */
-function append(
+/** `earlier` is an outdated copy of the blocks, which they replace if the text says nothing else. */
+function copyText(
   text: SharedText | null,
   blocks: readonly RichBlock[],
-  earlier?: RichDoc,
-  isOlder = false,
+  earlier: RichDoc | undefined,
+  { isOlder = false, sources = [] }: Omit<Copying, 'earlier'>,
 ): void {
-  const present = text?.length ? readRichText(text).doc.content : [];
   if (!text || blocks.every(isBlankBlock)) return;
   const isCopy = (block: RichBlock): boolean =>
     isBlankBlock(block) || [...blocks, ...(earlier?.content ?? [])].some((each) => sameValue(each, block));
-  const isReplaced = earlier ? present.every(isCopy) : present.every(isBlankBlock);
+  const isReplaced = earlier !== undefined && text.length > 0 && readRichText(text).doc.content.every(isCopy);
+  const [rest, fresh] = isReplaced ? [blocks, sources] : updateCopies(text, blocks, sources);
+  if (isReplaced) writeRichText(text, { type: 'doc', content: blocks });
+  else append(text, rest, isOlder);
+  noteCopiedLines(text, fresh);
+}
+
+/** Appends the blocks that the text lacks. They keep their ids, so an action item stays the same one. */
+function append(text: SharedText | null, blocks: readonly RichBlock[], isOlder = false): void {
+  const present = text?.length ? readRichText(text).doc.content : [];
+  if (!text || blocks.every(isBlankBlock)) return;
+  const isReplaced = present.every(isBlankBlock);
   const idOf = (block: RichBlock): unknown => 'attrs' in block && 'id' in block.attrs && block.attrs.id;
   const added = blocks.flatMap((block) => {
     if (isBlankBlock(block) || present.some((each) => sameValue(each, block))) return [];
@@ -143,8 +180,9 @@ function append(
     return plainText(moved).includes(words) ? [] : paragraph(words);
   });
   const at = isOlder ? afterMoved(text) : present.length;
-  if (isReplaced || added.length > 0)
-    writeRichText(text, { type: 'doc', content: isReplaced ? blocks : present.toSpliced(at, 0, ...added) });
+  const first = blocks.findIndex((block) => !isBlankBlock(block));
+  const content = isReplaced ? blocks.slice(first) : present.toSpliced(at, 0, ...added);
+  if (isReplaced || added.length > 0) writeRichText(text, { type: 'doc', content });
 }
 
 function copyItem(doc: Y.Doc, item: ItemWords, replaces: boolean, how: Copying): void {
@@ -159,8 +197,13 @@ function copyItem(doc: Y.Doc, item: ItemWords, replaces: boolean, how: Copying):
     return [];
   });
   for (const name of SETS) setMembers(entity, name, [...membersOf(entity, name), ...item[name]]);
-  append(itemText(doc, item.id, 'prep'), [...item.prep.content, ...lines], earlier?.prep);
-  append(itemText(doc, item.id, 'minutes'), item.minutes.content, earlier?.minutes, how.isOlder);
+  for (const field of TEXTS) {
+    const blocks = [...item[field].content, ...(field === 'prep' ? lines : [])];
+    copyText(itemText(doc, item.id, field), blocks, earlier?.[field], {
+      isOlder: field === 'minutes' && how.isOlder === true,
+      sources: how.sources?.filter((each) => each.item === item.id && each.field === field) ?? [],
+    });
+  }
 }
 
 function lacks(doc: Y.Doc, root: EntityRoot, id: string): boolean {
@@ -238,14 +281,15 @@ function blankItem(doc: Y.Doc, item: ItemWords): void {
   }
 }
 
-/** Removes the lines and sentences that are withheld for `item`. A line's caret, and what is typed below it meanwhile, follow it. */
+/** Removes the lines and sentences that move to `item`. A line's caret, and what is typed below it meanwhile, follow it. */
 function blankStrays(doc: Y.Doc, text: SharedText, item: ItemId): void {
-  const [withheld, parts, lines] = [withheldLines(text), lateSentences(text), linesOf(text)];
-  const strays = lines.filter((_, at) => withheld.get(at) === item && !parts.has(at));
-  const sentences = [...parts].flatMap(([at, chars]) => (withheld.get(at) === item ? chars : []));
+  const [moving, parts, lines] = [movingLines(text), lateSentences(text), linesOf(text)];
+  if (![...moving.values()].includes(item)) return;
+  const strays = lines.filter((_, at) => moving.get(at) === item && !parts.has(at));
+  const sentences = [...parts].flatMap(([at, chars]) => (moving.get(at) === item ? chars : []));
   for (const [at, line] of lines.entries())
     if (strays.includes(line)) noteDestination(doc, line, { item, segment: '' });
-    else if (!withheld.has(at) || parts.has(at)) noteDestination(doc, line, null);
+    else if (!moving.has(at) || parts.has(at)) noteDestination(doc, line, null);
   const index = indexOf(text);
   const strandsOf = (all: readonly { readonly strand: string }[]): readonly Strand[] =>
     [...new Set(all.map(({ strand }) => strand))].map((id) => index.strand(id));
@@ -310,13 +354,13 @@ export function hasCoveredTitle(doc: Y.Doc, covered: readonly ItemId[]): boolean
   );
 }
 
-/** The users who wrote the lines that are withheld for the items. */
+/** The users who wrote the lines that move to the items from others. */
 export function writersOfStrays(doc: Y.Doc, items: readonly ItemId[]): readonly string[] {
   const writers = readWriters(doc);
   return items
     .flatMap((item) => [...textsListedUnder(doc, item)])
     .flatMap((text) =>
-      [...withheldLines(text)].flatMap(([line, home]) =>
+      [...movingLines(text)].flatMap(([line, home]) =>
         items.includes(home) ? (lateSentences(text).get(line) ?? linesOf(text)[line]?.spans ?? []) : [],
       ),
     )

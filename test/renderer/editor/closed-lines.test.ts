@@ -1,15 +1,16 @@
 // @vitest-environment happy-dom
-// Ben begins a line under News while offline, after Ana has moved on to a closed session.
+// Ben begins a line under News while offline, after Ana has moved on to a closed session that he reads.
 
 import { expect, onTestFinished, test } from 'vitest';
 import type * as Y from 'yjs';
 import { hideClosedLines } from '../../../renderer/editor/review/closed-lines.ts';
 import { noteLineStarts } from '../../../renderer/session/meeting/text/note-line-starts.ts';
-import { setReaders } from '../../../shared/doc/closed/closed-items.ts';
 import { eraseMovedText } from '../../../shared/doc/closed/erase-moved.ts';
 import { blankWords, readWords } from '../../../shared/doc/closed/move-words.ts';
 import { PURGE } from '../../../shared/doc/origins.ts';
+import { noteWriter } from '../../../shared/doc/writers.ts';
 import { ITEMS, noteTaker } from '../../convergence/forgotten-next/note-taker.ts';
+import { closeItem } from '../../shared/doc/close-item.ts';
 import { fork, meet, newId } from '../../shared/doc/peers.ts';
 import { action, NOW, para } from '../../shared/publish/sample-record.ts';
 import { type } from './at-random/hands.ts';
@@ -32,10 +33,11 @@ test.each([[[]], [['Rota']]])(
   'D191: only its writer sees a line that has yet to move into a closed session (after %j)',
   async (before: string[]) => {
     const ana = noteTaker();
-    setReaders(ana.doc, PAY, 'ticked');
+    closeItem(ana.doc, PAY, ['ben']);
     ana.press({ type: 'start', item: NEWS }, 0);
     for (const line of before) ana.write(NEWS, para(line));
     const ben = noteTaker(fork(ana.doc));
+    noteWriter(ben.doc, ben.doc.clientID, { user: 'ben', name: 'Ben' });
     noteLineStarts(ben.doc, ben.open.meeting.getState, ben.clock.now);
     ana.press({ type: 'next', from: NEWS, to: PAY }, 10);
     ben.clock.minutes = 11;

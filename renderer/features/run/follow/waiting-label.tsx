@@ -3,10 +3,11 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
+import { useClosedItem, useReadableItem } from '../../../session/meeting/closed/use-closed.ts';
 import { listen } from '../../../stores/listen.ts';
 import { Kbd } from '../../../ui/keyboard/kbd.tsx';
 import { KEYS } from '../../../ui/keyboard/shortcuts.ts';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import { useRun, useRunFollowing } from '../run-context.tsx';
 import styles from './follow.module.css';
 import { isInText } from './use-writing.ts';
@@ -14,25 +15,41 @@ import { isInText } from './use-writing.ts';
 /** Pixels between the words and the label. */
 const GAP = 32;
 
-/** Tells a writer whom the meeting has left behind, at their line, which item runs and which key goes there. */
+/**
+ * Tells a writer whom the meeting has left behind, at their line, which item runs and which key goes there. Somebody who
+ * cannot read the closed session that is running is told so in any public item.
+ */
 export function WaitingLabel(): ReactNode {
-  const { live, shown } = useRun();
+  const { live, shown, confidential } = useRun();
   const { isWaiting } = useRunFollowing();
-  return isWaiting && live && shown && <Label running={live.item} selected={shown.item.id} />;
+  const closed = useClosedItem(live?.item.id ?? null);
+  if (!live || !shown) return null;
+  const isOutside = closed?.status === 'outsider' && !confidential.has(shown.item.id);
+  return (
+    (isWaiting || isOutside) && <Label running={live.item} selected={shown.item.id} isOutside={isOutside} />
+  );
 }
 
-function Label(props: { readonly running: AgendaItem; readonly selected: ItemId }): ReactNode {
+function Label(props: {
+  readonly running: AgendaItem;
+  readonly selected: ItemId;
+  readonly isOutside: boolean;
+}): ReactNode {
+  const { isOutside } = props;
   const label = useRef<HTMLParagraphElement>(null);
   const title = shownTitle(useReadableItem(props.running));
   useEffect(() => {
     const [element, sheet] = [label.current, label.current?.parentElement];
     if (!element || !sheet) return;
+    let isAnnounced = !isOutside;
     const place = (): void => {
       const node = isInText() ? getSelection()?.focusNode : null;
       const line =
         node && (node instanceof Element ? node : node.parentElement)?.closest('p, h4, h5, h6, pre, div');
       element.hidden = !line?.closest(`[data-files-of="${CSS.escape(props.selected)}"]`);
       if (!line) return;
+      if (!element.hidden && !isAnnounced) announce(t('closed.running'));
+      isAnnounced ||= !element.hidden;
       const [box, page] = [line.getBoundingClientRect(), sheet.getBoundingClientRect()];
       element.style.right = `${page.right - box.right}px`;
       element.style.maxWidth = `${box.width}px`;
@@ -50,12 +67,12 @@ function Label(props: { readonly running: AgendaItem; readonly selected: ItemId 
       resized.disconnect();
       stop();
     };
-  }, [props.selected]);
-  // Screen readers have heard it from `useShownAnnounced`.
+  }, [props.selected, isOutside]);
+  // Screen readers have heard it already, the running item from `useShownAnnounced`.
   return (
     <p ref={label} className={styles.label} data-waiting-label hidden aria-hidden>
-      <span>{t('run.nowRunning', { title })}</span>
-      <Kbd keys={KEYS.liveItem} inherit />
+      <span>{isOutside ? t('closed.running') : t('run.nowRunning', { title })}</span>
+      {!isOutside && <Kbd keys={KEYS.liveItem} inherit />}
     </p>
   );
 }

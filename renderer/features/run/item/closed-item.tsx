@@ -24,6 +24,7 @@ import { RunContext, useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './item-page.module.css';
 import { LateWords } from './late-words.tsx';
+import { WithMovedLines } from './moved-lines.tsx';
 import { OwnNotesField } from './own-notes-field.tsx';
 import { TakenLines } from './taken-lines.tsx';
 
@@ -92,7 +93,9 @@ function InClosedItem(props: Parameters<typeof WithItemAccess>[0] & { readonly c
       <RunContext value={inside}>
         {/* Lines cannot move between documents. */}
         <NextItemContext value={refuseSplit}>
-          {props.children({ item, readers, hasWords: true })}
+          <WithMovedLines open={open} session={session.id}>
+            {props.children({ item, readers, hasWords: true })}
+          </WithMovedLines>
         </NextItemContext>
       </RunContext>
     </Scope>

@@ -51,7 +51,8 @@ export function OwnNotesField({ item }: { readonly item: ItemId }): ReactNode {
       const typed = notes.texts.getState()[item] ?? '';
       holdTyping({ field: editor.view.dom, typed, onDropped: (rest) => notes.keep(item, rest) });
       notes.write(item, '');
-      editor.commands.arrive();
+      if (closed.resumeAfter) editor.commands.resumeAfter(closed.resumeAfter);
+      else editor.commands.arrive();
       editor.view.focus();
     };
     let frame = requestAnimationFrame(handOver);

@@ -1,4 +1,5 @@
-// Shows somebody who does not read a closed item their own lines that have moved into it, or that they wrote as its reader.
+// Shows somebody who does not read a closed item what they wrote as its reader, and their lines that a release up to 0.10
+// moved into it.
 
 import type { ReactNode } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';

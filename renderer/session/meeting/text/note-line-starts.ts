@@ -8,14 +8,23 @@ import {
   type Stint,
 } from '../../../../shared/doc/late-lines.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { isOwnEdit } from '../../library/rooms/unsent.ts';
 
-/** Records when the user begins a line or a sentence of the minutes, in a meeting that is timed or has a confidential item. */
-export function noteLineStarts(doc: Y.Doc, meeting: () => Meeting, now: () => Instant): Dispose {
+/**
+ * Records when the user begins a line or a sentence of the minutes, in a meeting that is timed or has a confidential item.
+ * `isUnread` says whether an item is a closed session that the user cannot read.
+ */
+export function noteLineStarts(
+  doc: Y.Doc,
+  meeting: () => Meeting,
+  now: () => Instant,
+  isUnread?: (item: ItemId) => boolean,
+): Dispose {
   let stint: (Stint & { readonly line: string | undefined }) | undefined;
   const onTransaction = ({
     origin,
@@ -34,14 +43,19 @@ export function noteLineStarts(doc: Y.Doc, meeting: () => Meeting, now: () => In
       if (!text || !changed.has(text)) continue;
       const since = beforeState.get(doc.clientID) ?? 0;
       const [begun, after] = [linesBegun(text, since), afterState.get(doc.clientID) ?? 0];
-      if (begun.length > 0) noteLinesBegun(text, begun, now());
+      if (begun.length > 0) noteLinesBegun(text, begun, now(), knownTurns(doc, isUnread));
       for (const line of layoutOf(text).lines) {
         if (!line.spans.some((span) => span.client === doc.clientID && span.clock + span.text.length > since))
           continue;
         const first = line.segments[0]?.id;
         const isBegun = begun.some((each) => each === first);
         if (!stint || stint.line !== first || isBegun)
-          stint = { line: first, since: isBegun ? after : since, known: knownTurns(doc), times: new Map() };
+          stint = {
+            line: first,
+            since: isBegun ? after : since,
+            known: knownTurns(doc, isUnread),
+            times: new Map(),
+          };
         noteSentencesBegun(doc, line, stint, now());
       }
     }

@@ -9,6 +9,7 @@ import { closedEntriesOf, readSigned } from '../../../../shared/doc/closed/close
 import { appendAction, appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
 import { addSlot, editItem } from '../../../../shared/doc/commands/items.ts';
 import { linesBegun, noteLinesBegun } from '../../../../shared/doc/late-lines.ts';
+import { withheldLines } from '../../../../shared/doc/moved-lines.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { runOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
@@ -23,6 +24,7 @@ import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts'
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { USUAL_RULES } from '../../../../shared/domain/voting/rules.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { newId, present, type } from '../../../shared/doc/peers.ts';
 import { para } from '../../../shared/publish/sample-record.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
@@ -80,14 +82,14 @@ test('D191: what a colleague wrote offline moves into the session, and the colle
   expect(stateOf(his)?.wasExposed).toBe(false);
 });
 
-test('D191: a line that was begun offline under a public item moves into the session, and its writer is told', async () => {
+test('D191: a line that a reader began offline under a public item moves into the session, he is told, and it can be put back', async () => {
   const { id, open, others } = await startBoard(['Cy']);
   const [cy] = others;
-  const session = await closeFor(open, []);
+  const session = await closeFor(open, ['Cy']);
   const press = (step: object, at: number) => runOf(open.doc).push([{ id: newId(), at, by: 'Ana', ...step }]);
   press({ type: 'start', item: NEWS }, 1_000);
   const his = await cy.open(id);
-  await eventually(() => [runOf(his.doc).length, stateOf(his)?.status]).toEqual([1, 'outsider']);
+  await eventually(() => [runOf(his.doc).length, stateOf(his)?.status]).toEqual([1, 'member']);
   cy.setNetwork(false);
   press({ type: 'next', from: NEWS, to: PAY }, 2_000);
   const news = present(itemText(his.doc, NEWS, 'minutes'));
@@ -100,23 +102,47 @@ test('D191: a line that was begun offline under a public item moves into the ses
     true,
     false,
   ]);
+  const segment = present(layoutOf(present(itemText(session.doc, PAY, 'minutes'))).lines[0]?.segments[0]).id;
+  await done(open.closed.putBack(session.id, { item: PAY, field: 'minutes', segment }));
+  await eventually(() => [wordsOf(news), withheldLines(news).size]).toEqual([['zqOffline'], 0]);
+  expect(shownIn(session)).toEqual(['zqTitle']);
+});
+
+test('D194: what a guest writes under a public item while a closed session runs stays there, withheld', async () => {
+  const { id, open, others } = await startBoard(['Gus']);
+  const [gus] = others;
+  const session = await closeFor(open, []);
+  runOf(open.doc).push([
+    { id: newId(), at: gus.services.now() - 60_000, by: 'Ana', type: 'start', item: PAY },
+  ]);
+  const his = await gus.open(id);
+  await eventually(() => [runOf(his.doc).length, stateOf(his)?.status]).toEqual([1, 'outsider']);
+  note(his, 'zqLate', NEWS);
+  const news = present(itemText(open.doc, NEWS, 'minutes'));
+  await eventually(() => [...withheldLines(news)]).toEqual([[0, PAY]]);
+  await done(open.closed.start(PAY));
+  expect([wordsOf(news), shownIn(session), stateOf(his)?.wasExposed]).toEqual([
+    ['zqLate'],
+    ['zqTitle'],
+    false,
+  ]);
 });
 
 test.each([
   ['after', 'zqAna stays. '.length - 1, ' zqLate too.'],
   ['before', 0, 'zqLate too. '],
 ])(
-  'a late sentence %s an older one moves into the session alone, and only its writer is told',
+  'a reader’s late sentence %s an older one moves into the session alone, and only its writer is told',
   async (_, at, late) => {
     const { id, open, others } = await startBoard(['Cy']);
     const [cy] = others;
     note(open, 'zqAna stays.', NEWS);
-    const session = await closeFor(open, []);
+    const session = await closeFor(open, ['Cy']);
     const press = (step: object, ago: number) =>
       runOf(open.doc).push([{ id: newId(), at: cy.services.now() - ago, by: 'Ana', ...step }]);
     press({ type: 'start', item: NEWS }, 600_000);
     const his = await cy.open(id);
-    await eventually(() => [shownIn(his), stateOf(his)?.status]).toEqual([['zqAna'], 'outsider']);
+    await eventually(() => [shownIn(his), stateOf(his)?.status]).toEqual([['zqAna'], 'member']);
     cy.setNetwork(false);
     press({ type: 'next', from: NEWS, to: PAY }, 60_000);
     const minutes = ({ doc }: typeof open, item = NEWS) => present(itemText(doc, item, 'minutes'));
@@ -132,7 +158,6 @@ test.each([
       ['zqAna'],
       true,
     ]);
-    expect(Object.values(await cy.library.settings.get(`closed.taken.${id}`))).toEqual(['zqLate too.']);
     expect([shownIn(open), storedIn(open), stateOf(open)?.wasExposed]).toEqual([['zqAna'], ['zqAna'], false]);
   },
 );
@@ -250,7 +275,7 @@ test('what a colleague types while the item closes follows its earlier words', a
   await eventually(() => minutes(session)).toEqual(['zqMinutes', 'zqLate', 'zqAna']);
 });
 
-test('words that were typed offline into an action item that has moved arrive once, as a line of their own', async () => {
+test('words that were typed offline into an action item that has moved arrive once, in their place', async () => {
   const { id, open, others } = await startBoard(['Cy']);
   const [cy] = others;
   appendAction(open.doc, newId, PAY, { text: 'zqTask for HR', assignees: [], due: null });
@@ -261,8 +286,7 @@ test('words that were typed offline into an action item that has moved arrive on
   const session = await closeFor(open, []);
   cy.setNetwork(true);
   await eventually(() => wordsOf(present(itemText(session.doc, PAY, 'minutes'))).filter(Boolean)).toEqual([
-    'zqTask for HR',
-    'HR zqLate',
+    'zqTask for HR zqLate',
   ]);
   expect(collectRegisters(readRecord(session.doc)).actions).toHaveLength(1);
 });

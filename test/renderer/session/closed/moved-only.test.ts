@@ -6,7 +6,6 @@ import { knownLines } from '../../../../renderer/editor/find/known-lines.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { eraseMoved } from '../../../../renderer/session/closed/move.ts';
 import { noteLineStarts } from '../../../../renderer/session/meeting/text/note-line-starts.ts';
-import { setReaders } from '../../../../shared/doc/closed/closed-items.ts';
 import { blankWords, readWords } from '../../../../shared/doc/closed/move-words.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { moveMinutes } from '../../../../shared/doc/commands/move-minutes.ts';
@@ -16,8 +15,10 @@ import { eraseFromVersion } from '../../../../shared/doc/erase-version.ts';
 import { lastErasure, readErasures } from '../../../../shared/doc/erasures.ts';
 import { PURGE } from '../../../../shared/doc/origins.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
+import { noteWriter } from '../../../../shared/doc/writers.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { ITEMS, noteTaker } from '../../../convergence/forgotten-next/note-taker.ts';
+import { closeItem } from '../../../shared/doc/close-item.ts';
 import { fork, meet, newId } from '../../../shared/doc/peers.ts';
 import { NOW, para } from '../../../shared/publish/sample-record.ts';
 import { splice } from '../../../shared/text/edit.ts';
@@ -35,10 +36,11 @@ function move(doc: Y.Doc): void {
 
 function withLateLine() {
   const ana = noteTaker();
-  setReaders(ana.doc, PAY, 'ticked');
+  closeItem(ana.doc, PAY, ['ben']);
   ana.press({ type: 'start', item: NEWS }, 0);
   ana.write(NEWS, para('okOld okNew'));
   const ben = noteTaker(fork(ana.doc));
+  noteWriter(ben.doc, ben.doc.clientID, { user: 'ben', name: 'Ben' });
   noteLineStarts(ben.doc, ben.open.meeting.getState, ben.clock.now);
   ana.press({ type: 'next', from: NEWS, to: PAY }, 10);
   ben.clock.minutes = 11;
