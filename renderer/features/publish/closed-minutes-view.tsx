@@ -140,7 +140,7 @@ function Pages(
           {passedOver > 0 && (
             <p className={styles.changes}>{t('closed.publish.passedOver', { count: passedOver })}</p>
           )}
-          {(working.what === 'minutes' || record.publications.length > 0) && (
+          {working.what === 'minutes' && (
             <MinutesState options={working} record={record} series={null} itemPath={props.itemPath} />
           )}
         </div>

@@ -16,6 +16,9 @@ import type { Library } from '../../storage/library.ts';
 
 const SETTLE_MS = 400;
 
+/** The subject of the warning. */
+export const ASSIGNED = 'closed-assignee';
+
 export type Warn = (message: {
   readonly text: string;
   readonly tone: 'warn';
@@ -37,7 +40,7 @@ export async function warnOfNonReaders(
   );
   if (names.length === 0) return;
   const text = t('closed.assigned', { names: formatList(names), count: names.length });
-  warn({ text, tone: 'warn', subject: 'closed-assignee' });
+  warn({ text, tone: 'warn', subject: ASSIGNED });
 }
 
 /** Warns after the user's own edits in an open session, wherever they are made. */

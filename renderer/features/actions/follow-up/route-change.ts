@@ -59,10 +59,10 @@ function isAfter(meeting: MeetingRegister, task: Task, isProgress: boolean, mome
 /** Whether a change outside a review becomes a dated update, and leaves the action item's line as it is. */
 export function isFollowUp(task: Task, isProgress: boolean, moment: Moment): boolean {
   const { history, of: own } = task;
-  if (history) return true;
+  if (history || (own.kind === 'closed' && own.isPublished)) return true;
   // No review prints the private list.
   if (own.kind && own.kind !== 'closed') return isInSeries(task);
-  // A closed session is over, and published, when the meeting around it is.
+  // A closed session is over when the meeting around it is, and counts as published with it too.
   const of = moment.registers.find(({ meeting }) => meeting === own.closedIn) ?? own;
   if (of.meeting === moment.open) return isAfter(of, task, isProgress, moment);
   if (own.meeting === moment.open) return isAfter(of, task, isProgress, { ...moment, isOver: undefined });

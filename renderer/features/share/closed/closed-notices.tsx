@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
-import { watchAssignees } from '../../../session/closed/assignees.ts';
+import { ASSIGNED, watchAssignees } from '../../../session/closed/assignees.ts';
 import type { Candidate } from '../../../session/closed/closed-types.ts';
 import { useSetting } from '../../../session/library/use-setting.ts';
 import { keepApproved } from '../../../session/meeting/closed/keep-approved.ts';
@@ -19,8 +19,10 @@ import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { readerList } from './reader-words.ts';
 
 function AssigneeWarning({ session }: { readonly session: OpenMeeting }): null {
-  const [{ library }, { show }] = [useServices(), useToasts()];
+  const [{ library }, { show, drop }] = [useServices(), useToasts()];
   useEffect(() => watchAssignees(library, session, show), [library, session, show]);
+  // The next meeting may be on a shared screen.
+  useEffect(() => () => drop(ASSIGNED), [drop]);
   return null;
 }
 
