@@ -160,6 +160,19 @@ test.each([
   },
 );
 
+test('a tick in a closed session whose minutes are published is an update, also while its meeting runs', () => {
+  const open = 'March' as MeetingId;
+  const closed = register('Pay', {
+    kind: 'closed',
+    closedIn: open,
+    isPublished: true,
+    actions: [line('pay')],
+  });
+  const registers = [register('March', { isHeld: true }), closed];
+  const writing = { by: '', today, at: 0 as Instant, newId: () => 'new', open, isOver: false, registers };
+  expect(routeChange(toStatus(present(actionEntries([closed])[0]), 'done'), writing).storedIn).toBe('Pay');
+});
+
 test('the people to choose from are those of the series and of its recent meetings, each once', () => {
   const seriesId = 'Leads' as MeetingId;
   const series = [register('Leads', { seriesId, kind: 'series', people: [person('dana', 'Dana')] })];
