@@ -3,7 +3,6 @@
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { versionsOf } from '../../shared/domain/versions/versions.ts';
 import { inEnglish, message } from '../../shared/i18n/message.ts';
-import type { OldLines } from '../../shared/publish/versions/old-lines.ts';
 import {
   type OpenVersion,
   openVersion,
@@ -30,9 +29,7 @@ export function chosenVersion(
   return opened.value;
 }
 
-export function warnOfOldLines(lines: OldLines, warn: (message: string) => void): void {
-  for (const kind of ['withheld', 'printed'] as const) {
-    const list = lines[kind].map((line) => JSON.stringify(line)).join(', ');
-    if (list) warn(`${inEnglish(message(`publish.oldLines.${kind}`))} ${list}`);
-  }
+export function warnOfOldLines(lines: readonly string[], warn: (message: string) => void): void {
+  const list = lines.map((line) => JSON.stringify(line)).join(', ');
+  if (list) warn(`${inEnglish(message('publish.oldLines.printed'))} ${list}`);
 }

@@ -3,15 +3,11 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { hasClosedSession } from '../../shared/domain/closed/closed-title.ts';
 import { disputedTitles } from '../../shared/domain/disputes.ts';
+import type { DoubtKind } from '../../shared/domain/doubts/answers.ts';
 import type { BundleHistory } from '../../shared/domain/files/bundle-history.ts';
-import {
-  confidentialQuotes,
-  type DisclosureTest,
-  disclosureTest,
-} from '../../shared/domain/files/confidential-quotes.ts';
+import { type DisclosureTest, disclosureTest } from '../../shared/domain/files/confidential-quotes.ts';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import { agendaItems } from '../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { readSensitiveCues } from '../../shared/import/read-transcript.ts';
 import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
@@ -56,7 +52,7 @@ export async function renderOutput(
   if (!isRedacted(format)) {
     const record = inLanguage(completeRecord(meeting.record, !command.deletedText));
     warnOfDisputes(record, warn);
-    await warnOfWithheld(meeting, warn);
+    await warnOfLateLines(meeting, warn);
     const secrets = privateParts(record).join(', ');
     const except = hasClosedSession(record) ? ' except its closed sessions' : '';
     if (secrets) warn(`A .${format} file holds the whole meeting${except}, including: ${secrets}.`);
@@ -72,12 +68,15 @@ export async function renderOutput(
     const version = chosenVersion(meeting.record, command);
     const record = inLanguage(version?.record ?? meeting.record);
     warnOfDisputes(record, warn);
-    if (!version) await warnOfWithheld(meeting, warn);
+    if (!version) await warnOfLateLines(meeting, warn);
     const asked = await publishOptions(record, command, now);
     const given = Object.entries(asked).filter(([name]) => command.given?.includes(name));
     const options = version ? { ...version.options, ...Object.fromEntries(given) } : asked;
     warnOfOldLines(oldLinesOf(version?.record ?? meeting.record, meeting.record, options), warn);
-    const discloses = options.confidential || command.quotes ? null : await findQuotes(meeting, record, warn);
+    const discloses = options.confidential || command.quotes ? null : await readQuoteTest(meeting);
+    const { doubtsIn } = await import('../../shared/publish/redact.ts');
+    for (const { kind, line, print } of doubtsIn(record, { ...options, discloses }))
+      if (print === null) warn(`${DOUBTS[kind]}: ${JSON.stringify(line)}`);
     const { bytes, warnings } = await exportCopy(
       format,
       record,
@@ -92,23 +91,21 @@ export async function renderOutput(
   }
 }
 
-/** Warns of each line that repeats confidential talk, and returns the test by which the export withholds those lines. */
-async function findQuotes(
-  { record, attachments }: OpenedMeeting,
-  printed: MeetingRecord,
-  warn: (message: string) => void,
-): Promise<DisclosureTest | null> {
+/** What `convert` says of an open doubt. Nobody can be asked here, so its words are left out. */
+const DOUBTS: Readonly<Record<DoubtKind, string>> = {
+  code: 'A code or number that may be secret is left out (--dial-in prints it)',
+  reason: 'What may be a reason for absence is left out (--absence-reasons prints it)',
+  quote: 'A line that may repeat confidential talk is left out (--quotes prints it)',
+  title: 'An item whose title calls it confidential is left out (--confidential prints it)',
+  late: 'A line that may belong to a confidential item counts as part of that item (answer in Publish to print it)',
+  moved: 'A line that may have moved into a confidential item is left out (answer in Publish to print it)',
+};
+
+async function readQuoteTest({ record, attachments }: OpenedMeeting): Promise<DisclosureTest | null> {
   const cues = await readSensitiveCues(record, async (sha256) => {
     const bytes = attachments.get(sha256);
     return bytes ? new Blob([new Uint8Array(bytes)]) : null;
   });
-  const quotes = confidentialQuotes(record, printed.days, cues).map(({ title, text }) =>
-    JSON.stringify(`${title} · ${text}`),
-  );
-  if (quotes.length > 0)
-    warn(
-      `These lines may repeat confidential talk, and are left out (--quotes prints them): ${quotes.join(', ')}`,
-    );
   return disclosureTest(record, cues);
 }
 
@@ -120,17 +117,11 @@ function warnOfDisputes(record: MeetingRecord, warn: (message: string) => void):
     );
 }
 
-async function warnOfWithheld(
-  { record, history }: OpenedMeeting,
-  warn: (message: string) => void,
-): Promise<void> {
+async function warnOfLateLines({ history }: OpenedMeeting, warn: (message: string) => void): Promise<void> {
   if (!history) return;
-  const { withWithheldLines } = await import('../../shared/doc/conflicts.ts');
-  const titles = withWithheldLines(history.state, agendaItems(record.days)).map(({ title }) => `'${title}'`);
-  if (titles.length > 0)
-    warn(
-      `Conflicting edits are unresolved in ${titles.join(', ')}. What was written among lines that moved to a confidential item, or unaware that one had begun, counts as part of that item.`,
-    );
+  const { lateDoubtsIn } = await import('../../shared/doc/late-doubts.ts');
+  for (const { line, print } of lateDoubtsIn(history.state))
+    if (print === null) warn(`${DOUBTS.late}: ${JSON.stringify(line)}`);
 }
 
 function privateParts(record: MeetingRecord): readonly string[] {

@@ -51,7 +51,7 @@ const STORED_AS: Readonly<Record<FieldType, string>> = {
 /** The `typeof` of each field's stored value, by field name. Unlisted fields hold strings. */
 const TYPES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(ALL_FIELDS.map(([name, { type }]) => [name, STORED_AS[type]])),
-  ...{ at: 'number', number: 'number', withheld: 'object', approval: 'object' },
+  ...{ at: 'number', number: 'number', withheld: 'object', answers: 'object', approval: 'object' },
 };
 
 export function checkDocument(doc: Y.Doc): readonly DocProblem[] {

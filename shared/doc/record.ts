@@ -8,6 +8,7 @@ import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } 
 import { asOverview } from '../domain/overview.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
+import { readAnswers, writeAnswers } from './answers.ts';
 import { closedItems } from './closed/closed-items.ts';
 import { recordComments } from './comments/read-threads.ts';
 import { writeComment } from './comments/write-comment.ts';
@@ -75,7 +76,7 @@ export function readRecordToMove(doc: Y.Doc, items: readonly ItemId[]): MeetingR
       ...readFollowUp(doc, meeting),
     }),
   );
-  return withSettledVersions(doc, markLeftovers(doc, record));
+  return withSettledVersions(doc, markLeftovers(doc, { ...record, ...readAnswers(doc, record) }));
 }
 
 /**
@@ -110,6 +111,12 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
     copyNoteMarks(doc, record);
     runOf(doc).push(record.run.map((event) => ({ ...event })));
   }, IMPORTED);
+}
+
+/** For a meeting from a file. Another meeting that is made from a record asks its doubts anew. */
+export function writeWithAnswers(doc: Y.Doc, record: MeetingRecord): void {
+  writeRecord(doc, record);
+  if (record.answers) doc.transact(() => writeAnswers(doc, record.answers ?? []), IMPORTED);
 }
 
 function writeDays(doc: Y.Doc, { days }: MeetingRecord): void {

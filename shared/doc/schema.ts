@@ -67,7 +67,7 @@ export const VALUE_FIELDS = fieldNames((field) => !isSet(field), {
     ...['proposal', 'by', 'at', 'text', 'author', 'mentions'],
     ...['parent', 'action', 'seen', 'replacement', 'anchor', 'quote'],
   ],
-  publications: ['at', 'by', 'seal', 'number', 'frozen', 'withheld', 'approval'],
+  publications: ['at', 'by', 'seal', 'number', 'frozen', 'withheld', 'answers', 'approval'],
 });
 
 /** Made false with the entity; set to a removal mark (removal.ts) when the entity is removed. */

@@ -4,6 +4,7 @@
 
 import type { RichDoc } from '../text/rich-text.ts';
 import type { Comment } from './comments/comment.ts';
+import type { Answer } from './doubts/answers.ts';
 import type { StoredFollowUp } from './follow-up/updates.ts';
 import type {
   AttachmentId,
@@ -48,6 +49,8 @@ export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, From
   readonly overview?: RichDoc;
   /** Absent until a number has left the app. */
   readonly numbers?: readonly SentNumber[];
+  /** The answers to doubts about its lines, and about those that it reviews. Absent while there are none. */
+  readonly answers?: readonly Answer[];
   /** It is a published version as it was stored (publish/versions/open-version.ts). No document or file has this. */
   readonly asVersion?: AsVersion<MeetingRecord>;
 }

@@ -2,10 +2,10 @@
 // say so only of the whole copy, and then all of it is confidential.
 
 import { wallTime } from '../domain/calendar/zones.ts';
+import { secretTitles } from '../domain/doubts/titles.ts';
 import type { NewId } from '../domain/ids.ts';
 import type { JoinWay, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
 import { marked } from '../domain/plan/confidential.ts';
-import { agendaItems } from '../domain/plan/find-item.ts';
 import type { TimeZone } from '../domain/time.ts';
 import { mapItems } from '../domain/versions/said.ts';
 import type { RichBlock } from '../text/rich-text.ts';
@@ -67,17 +67,10 @@ export function splitMarkedRows(page: Page): readonly [open: Page, secret: Page]
     : null;
 }
 
-const SECRET = `${WORD}(?:le|e?[rs]?)|in camera|(?:closed|private|executive) session|nicht ?öffentlich(?:er Teil)?|(?:à )?huis clos|a puerta cerrada`;
-/** "Staffing (confidential)", "Confidential: Staffing" or "Closed session", but not "Confidential waste contract". */
-const SECRET_TITLE = new RegExp(`(?:^|[(\\[]|[-–—:,] )(?:${SECRET})(?:$|[)\\]]| ?:| [-–—(])`, 'iu');
-
 /** Marks the items whose titles say that they are confidential. `null` if there are none. */
 export function withSecretTitles(record: MeetingRecord): MeetingRecord | null {
-  const isSecret = ({ title }: { readonly title: string }): boolean => SECRET_TITLE.test(title);
-  const blocks = record.days.flatMap((day) => day.blocks).filter(isSecret);
-  const below = new Set(blocks.flatMap(({ items }) => items.map(({ id }) => id)));
-  if (below.size === 0 && !agendaItems(record.days).some(isSecret)) return null;
-  return mapItems(record, (item) => marked(item, isSecret(item) || below.has(item.id)));
+  const secret = new Set(secretTitles(record.days).flatMap(({ items }) => items));
+  return secret.size === 0 ? null : mapItems(record, (item) => marked(item, secret.has(item.id)));
 }
 
 /** Marks all that can be marked. Text that was kept in the meeting's details cannot, and moves into an item. */

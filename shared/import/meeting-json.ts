@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../base/result.ts';
+import { asAnswers, unplaceAnswers } from '../domain/doubts/answers.ts';
 import { MEETING_JSON_VERSION } from '../domain/files/format-numbers.ts';
 import { withAgreedValues } from '../domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
@@ -29,9 +30,14 @@ export function readMeetingJson(text: string): Result<MeetingRecord, ImportProbl
   if (version > MEETING_JSON_VERSION)
     return refuse('newer-version', 'import.error.newerVersion', { version, supported: MEETING_JSON_VERSION });
   const checked = v.safeParse(meetingSchema, file, { abortEarly: true });
-  // The schema is the types field by field; brands exist for the compiler only.
-  if (checked.success)
-    return ok(withoutDangling(withAgreedValues(checked.output as unknown as MeetingRecord)));
+  if (checked.success) {
+    const { answers, ...fields } = checked.output;
+    // The schema is the types field by field; brands exist for the compiler only.
+    const record = fields as unknown as MeetingRecord;
+    return ok(
+      withoutDangling(withAgreedValues({ ...record, ...asAnswers(unplaceAnswers(record, answers)) })),
+    );
+  }
   const [issue] = checked.issues;
   return damaged(v.getDotPath(issue) ?? '$', issue.message);
 }

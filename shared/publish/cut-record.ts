@@ -15,6 +15,8 @@ export interface Cut {
   readonly record: MeetingRecord;
   /** What the switches removed, in words: "preparation notes". */
   readonly leftOut: readonly string[];
+  /** How many stored reasons for absence were removed. */
+  readonly reasons: number;
 }
 
 export function cutRecord(
@@ -39,7 +41,6 @@ export function cutRecord(
     !options.preparation &&
       items.some(({ prep }) => !isEmptyText(withoutHints(prep))) &&
       t('omitPreparation'),
-    told !== record && t('omitAbsenceReasons'),
     !options.attachments && attachments.length > 0 && t('omitAttachments'),
     !options.proposals && minutes && record.proposals.length > 0 && t('omitProposals'),
     options.proposals && !options.comments && comments.length > 0 && t('omitComments'),
@@ -61,6 +62,9 @@ export function cutRecord(
         : [],
     },
     leftOut: leftOut.filter((words) => words !== false),
+    reasons:
+      told.people.filter((person, i) => person !== record.people[i]).length +
+      told.attendance.filter((span, i) => span !== record.attendance[i]).length,
   };
 }
 

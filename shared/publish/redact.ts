@@ -2,6 +2,8 @@
 
 import type { Region } from '../domain/calendar/region.ts';
 import { labelDisputes } from '../domain/disputes.ts';
+import type { Doubt } from '../domain/doubts/answers.ts';
+import { isLinkTarget, linesIn, type TextLine } from '../domain/doubts/lines.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
 import { withCurrentValues, withoutFollowUp } from '../domain/follow-up/current-values.ts';
 import { withoutLaterNotes } from '../domain/follow-up/old-notes.ts';
@@ -23,9 +25,11 @@ import { scheduleOf } from '../domain/series/series-schedule.ts';
 import { parseTracker, type Tracker } from '../domain/tickets/tracker.ts';
 import type { CalendarDate, TimeZone } from '../domain/time.ts';
 import { type ApprovedVersion, approvedVersions } from '../domain/versions/versions.ts';
+import { sameValue } from '../text/flatten.ts';
 import { LINE_KINDS } from '../text/line-kinds.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
+import { screenMeeting, titleDoubts, withDoubtedTitles } from './doubts/screen-meeting.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
 import { type Placeholder, placeholdersOf } from './placeholders.ts';
@@ -35,12 +39,9 @@ import { redactSeries } from './redact-series.ts';
 import { LATEST_REVISION, predates } from './revisions.ts';
 import { listsWhoCame } from './roll-call.ts';
 import { statedDays } from './stated-days.ts';
-import { withoutAccess } from './without-access.ts';
 import { withoutBlankLines } from './without-blank-lines.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
-import { cutQuotes } from './without-quotes.ts';
-import { withoutTypedReasons } from './without-typed-reasons.ts';
 
 /** A line of approved minutes that reads differently now. '' where it is new, or gone. */
 export interface Amendment {
@@ -65,8 +66,10 @@ export interface Copy {
   readonly isConfidential: boolean;
   /** "Draft minutes", "Minutes, version 2", "Agenda". */
   readonly status: string;
-  /** What the options removed, in words. Confidential items are not mentioned; confidential tasks of the review are counted. */
+  /** The parts that the options removed, in words, and how many passages and confidential tasks are missing. */
   readonly leftOut: readonly string[];
+  /** How many passages were taken out of what it prints. */
+  readonly passagesLeftOut: number;
   readonly approved: Pick<ApprovedVersion, 'name' | 'approval'> | null;
   /** Added by versions/amendments.ts. */
   readonly amendments: readonly Amendment[];
@@ -122,21 +125,12 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const locale =
     language === 'en' && options.region?.dateOrder === 'month-first' ? 'en-US' : LOCALES[language];
   const t = translator(language, locale);
-  const isMinutes = options.what === 'minutes';
-  const {
-    asVersion: _,
-    withheldTasks: __,
-    seriesCalls,
-    ...own
-  } = withoutFollowUp(withoutLaterNotes(isMinutes ? meeting : withCurrentValues(meeting), isMinutes));
-  const publications = own.publications.map(({ frozen: _, withheld: __, approval: ___, ...each }) => each);
-  const disputed = labelDisputes({ ...own, publications }, language);
+  const own = printedPart(meeting, options);
+  const screened = screenMeeting(own, options);
+  const whole = labelDisputes(withoutWorkings(screened.value), language);
   const approved = hasMinutes(options.what) ? approvedVersions(meeting.publications).at(-1) : undefined;
-  const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status = options.status ?? statusWords(meeting, options.what, t);
-  const told = options.absenceReasons ? labelled : withoutTypedReasons(labelled);
-  const whole = options.dialIn ? told : withoutAccess(told, seriesCalls);
   const derive = predates('skippedItems', meeting.asVersion) ? deriveRunWithPausedSkips : deriveRun;
   const run = derive(hasMinutes(options.what) ? meeting.run : []);
   const plan: typeof statedPlan = predates('statedFacts', meeting.asVersion)
@@ -144,11 +138,21 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     : (day, zone) => statedPlan(hasMinutes(options.what) ? dayAsPlanned(day, run, meeting, zone) : day, zone);
   const open = options.confidential ? whole : withoutConfidential(whole, plan);
   // A proposal or a guest outlasts the day of the item that made it confidential.
-  const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
+  const {
+    record: cut,
+    leftOut,
+    reasons,
+  } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
   const allowed = redactSeries(cut, whole, options, meeting.publications.at(-1));
   const withheld = allowed.review ? (whole.review?.tasks.length ?? 0) - allowed.review.tasks.length : 0;
-  const unquoted = cutQuotes(allowed, options, t);
-  const record = withoutBlankLines(unquoted.record);
+  const record = withoutBlankLines(allowed);
+  const passagesLeftOut =
+    reasons +
+    own.logistics.filter((way) => !whole.logistics.some((each) => sameValue(each, way))).length +
+    (screened.losses.size > 0 ? linesOfCopy(own, options) : [])
+      .filter((line) => line.root !== 'logistics' && !isLinkTarget(line))
+      .reduce((sum, { text }) => sum + (screened.losses.get(text) ?? 0), 0) +
+    Number(withoutInvites(typed) !== typed);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, string>([
@@ -181,12 +185,13 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     isConfidential,
     status: isConfidential ? `${t('confidential')} · ${status}` : status,
     leftOut: [
-      ...new Set([...leftOut, ...(told === labelled ? [] : [t('omitAbsenceReasons')])]),
-      ...unquoted.leftOut,
+      ...leftOut,
       ...(withheld > 0 ? [t('omitReviewed', withheld)] : []),
-      ...(whole === told ? [] : [t('omitDialIn')]),
-      ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
+      ...(passagesLeftOut > 0
+        ? [t(passagesLeftOut === 1 ? 'omitPassage' : 'omitPassages', passagesLeftOut)]
+        : []),
     ],
+    passagesLeftOut,
     approved: approved ? { name: approved.name, approval: approved.approval } : null,
     amendments: [],
     versionNotes: lossesOf(meeting, options).map((label) => t(label)),
@@ -219,6 +224,50 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     lineNumber: (line) => lineNumbers.get(line) ?? '0',
     decisionNumber: (id) => decisionNumbers.get(id) ?? null,
   };
+}
+
+/** The doubts about what a copy with these options prints, answered ones too. Late lines are not in a record: see doc/late-doubts.ts. */
+export function doubtsIn(meeting: MeetingRecord, options: PublishOptions): readonly Doubt[] {
+  const own = printedPart(meeting, options);
+  const { doubts } = screenMeeting(own, options);
+  const printed = new Map(
+    (doubts.length > 0 ? linesOfCopy(own, options) : []).toReversed().map(({ text, owner }) => [text, owner]),
+  );
+  const days = meeting.days.filter(({ id }) => options.days?.includes(id) ?? true);
+  return [
+    ...(options.confidential ? [] : titleDoubts({ ...meeting, days })),
+    // The same words may stand in a confidential item first.
+    ...doubts.flatMap((doubt) => {
+      const owner = printed.get(doubt.line);
+      return owner === undefined ? [] : { ...doubt, owner };
+    }),
+    ...(meeting.asVersion?.moved ?? []),
+  ];
+}
+
+/** What any copy of this kind can print of a meeting, with all its words. */
+function printedPart(meeting: MeetingRecord, { what, confidential }: PublishOptions): MeetingRecord {
+  const isMinutes = what === 'minutes';
+  const own = withoutFollowUp(withoutLaterNotes(isMinutes ? meeting : withCurrentValues(meeting), isMinutes));
+  return confidential ? own : withDoubtedTitles(own);
+}
+
+/** Without what only decides what is printed. Some of it has words of the whole meeting. */
+function withoutWorkings(record: MeetingRecord): MeetingRecord {
+  const { asVersion: _v, withheldTasks: _t, seriesCalls: _c, answers: _a, publications, ...rest } = record;
+  return {
+    ...rest,
+    publications: publications.map(
+      ({ frozen: _f, withheld: _w, approval: _p, answers: _n, ...each }) => each,
+    ),
+  };
+}
+
+/** The lines that a copy has, as they read before they are screened. */
+function linesOfCopy(own: MeetingRecord, options: PublishOptions): readonly TextLine[] {
+  const whole = withoutWorkings(own);
+  const { record } = cutRecord(options.confidential ? whole : withoutConfidential(whole), options);
+  return linesIn(redactSeries(record, whole, options, undefined));
 }
 
 export function lossesOf(

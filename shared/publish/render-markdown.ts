@@ -132,7 +132,7 @@ function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
     ['Time zone', meta.timeZone ?? ''],
     ['Language', meta.language ?? ''],
     ['Tracker', fieldText(meta.tracker ?? '')],
-    ['Left out', context.leftOut.includes(context.t('omitAbsenceReasons')) ? 'reasons for absence' : ''],
+    ['Left out', context.passagesLeftOut > 0 ? (context.leftOut.at(-1) ?? '') : ''],
   ]);
 }
 

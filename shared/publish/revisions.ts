@@ -40,6 +40,8 @@ const CHANGES = {
   decisionLists: 9,
   /** An item whose title was typed with a number goes by that number. */
   typedNumbers: 9,
+  /** A title that says "confidential" and whatever follows somebody's apologies are doubts, and withheld words show as […]. */
+  doubts: 9,
 } as const;
 
 /** What this release publishes with. No change has a higher number. */

@@ -1,6 +1,7 @@
 // A whole meeting as JSON, in the form of docs/formats.md. The same meeting gives the same bytes: fields are written in
 // the order of their table, or of their list below.
 
+import { placeAnswers } from '../domain/doubts/answers.ts';
 import { type AnyTable, pick, valueIn } from '../domain/fields/field.ts';
 import { TABLES } from '../domain/fields/tables.ts';
 import { MEETING_JSON_VERSION } from '../domain/files/format-numbers.ts';
@@ -55,7 +56,8 @@ export function writeMeetingJson(meeting: MeetingRecord): string {
     seenUpdates: record.seenUpdates,
     followUp: record.followUp,
   };
-  return `${JSON.stringify(file, null, 2)}\n`;
+  const answers = placeAnswers(record, record.answers);
+  return `${JSON.stringify({ ...file, ...(answers.length > 0 && { answers }) }, null, 2)}\n`;
 }
 
 function dayFields(day: Day<RecordItem>, run: RunState, zone: TimeZone | null): object {
@@ -148,5 +150,6 @@ const PUBLICATION: FieldOrder<Publication> = {
   number: 1,
   approval: 1,
   withheld: 1,
+  answers: 1,
   frozen: 1,
 };

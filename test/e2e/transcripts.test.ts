@@ -103,7 +103,7 @@ test('asks for the day of a Teams document, and before its words leave a meeting
   const saved: string[] = [];
   page.on('download', (file) => saved.push(file.suggestedFilename()));
   await page.keyboard.press('ControlOrMeta+p');
-  await page.getByText('Nets · Ada Voss | Acme: He earns too much.').waitFor();
+  await page.locator('[data-doubts]').getByText('Ada Voss | Acme: He earns too much.').waitFor();
   // Once the preview is there, a save would be under way or done.
   await page
     .getByText(/^Page 1 of/)

@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import { removeAttachment } from '../../../shared/doc/commands/attachments.ts';
 import { placesOfPictures } from '../../../shared/doc/pasted-files.ts';
+import { sensitiveTranscripts } from '../../../shared/domain/files/confidential-quotes.ts';
 import { mediaType, opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import { fileName } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
@@ -15,6 +16,7 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
+import { transcriptToRemove } from './transcript/removal.ts';
 
 export interface FileActs {
   /** In the program that the system has for it; `null` where there is none to ask, or it must not be asked. */
@@ -69,6 +71,8 @@ export function useFileActs(): FileActs {
         if (place && isLocked(doc)) toasts.show({ text: t('app.edit.locked'), subject: 'meeting' });
         else if (place)
           toasts.show({ text: t('attachments.shownInText', { name: file.name, title: title ?? '' }) });
+        else if (sensitiveTranscripts(now).some(({ id }) => id === file.id))
+          transcriptToRemove.setState(file, true);
         else if (removeAttachment(doc, file.id)) undoable(t('attachments.removed', { name: file.name }));
       },
     };

@@ -1,5 +1,5 @@
 import { writeCarriedUpdates } from '../../../shared/doc/follow-up/review.ts';
-import { writeRecord } from '../../../shared/doc/record.ts';
+import { writeWithAnswers } from '../../../shared/doc/record.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
 import { importSource, sourceType } from '../../../shared/domain/files/import-source.ts';
@@ -45,7 +45,7 @@ export async function makeMeeting(
   };
   return library.create(
     (doc) => {
-      if (!history) return writeRecord(doc, record);
+      if (!history) return writeWithAnswers(doc, record);
       applyHistory(doc, history.state);
       writeCarriedUpdates(doc, record);
     },

@@ -16,6 +16,7 @@ import { MeetingProvider, useOpenMeeting } from '../../session/meeting/meeting-c
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { DoubtList } from '../../ui/display/doubt-list.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { optionsOf } from './choices.ts';
@@ -28,6 +29,7 @@ import styles from './publish-view.module.css';
 import { readerOptions } from './reader-options.ts';
 import { SyncWarning } from './sync-warning.tsx';
 import { useChoices } from './use-choices.ts';
+import { useDoubts } from './use-doubts.ts';
 import { useSave } from './use-save.ts';
 import { useShownVersion } from './use-shown-version.ts';
 import { VersionPicker } from './version-picker.tsx';
@@ -109,7 +111,11 @@ function Pages(
     return { ...version, options: { ...(working.partOf && { partOf: working.partOf }), ...version.options } };
   }, [versions, working]);
   const saving = useSave(null);
-  const save = (): void => void saving.save('pdf', shown.options);
+  const doubts = useDoubts(
+    useMemo(() => (shown.problem ? [] : [shown]), [shown]),
+    props.itemPath,
+  );
+  const save = (): void => void (doubts.mayLeave() && saving.save('pdf', shown.options));
   const answer = useEffectEvent((): void => {
     props.onPdfAnswered();
     save();
@@ -137,6 +143,7 @@ function Pages(
           </Strip>
         </div>
         <div className={styles.scroll}>
+          <DoubtList {...doubts.list} />
           {passedOver > 0 && (
             <p className={styles.changes}>{t('closed.publish.passedOver', { count: passedOver })}</p>
           )}

@@ -6,6 +6,7 @@ import { participantsOf } from '../../../shared/doc/closed/participants.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { closedReview } from '../../../shared/domain/closed/closed-review.ts';
 import { type Session, type Signed, sessionsIn } from '../../../shared/domain/closed/entries.ts';
+import { asAnswers } from '../../../shared/domain/doubts/answers.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -16,6 +17,7 @@ import { useRegisters } from '../../session/library/use-registers.ts';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Outgoing } from './outgoing.ts';
+import { passingAnswersOf, withPassingAnswers } from './passing-answers.ts';
 
 /** What this device has of all meetings and their closed sessions. */
 export interface Known {
@@ -55,5 +57,7 @@ export function closedOutgoing(
   const stored = closedMinutes(words, { ...around.meeting, outside }, participants);
   const own = readRegister(id, doc, words);
   const { record, origins, passedOver } = closedReview(stored, own, all, sessions);
-  return { record, stored, series: null, numbered: [own, ...origins], passedOver };
+  const answers = [own, ...origins].flatMap((register) => register.answers ?? []);
+  const answered = withPassingAnswers({ ...record, ...asAnswers(answers) }, passingAnswersOf(doc).getState());
+  return { record: answered, stored, series: null, numbered: [own, ...origins], passedOver };
 }

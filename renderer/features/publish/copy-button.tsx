@@ -19,7 +19,11 @@ import { createExportHost } from './export-host.ts';
 import { useHandOut } from './outgoing.ts';
 import type { Shown } from './use-shown-version.ts';
 
-export function CopyButton(props: { readonly shown: Shown; readonly onCopied: () => void }): ReactNode {
+export function CopyButton(props: {
+  readonly shown: Shown;
+  readonly mayLeave: () => boolean;
+  readonly onCopied: () => void;
+}): ReactNode {
   const { outgoing, options, problem } = props.shown;
   const what = options.what === 'pack' ? 'agenda' : options.what;
   const handOut = useHandOut();
@@ -27,6 +31,7 @@ export function CopyButton(props: { readonly shown: Shown; readonly onCopied: ()
   const imagesOf = usePictures(outgoing.record);
 
   const copyNow = async (): Promise<void> => {
+    if (!props.mayLeave()) return;
     const { record } = handOut(outgoing.series, options.version);
     const images = imagesOf(record);
     const copy = redactWithAmendments(record, { ...options, what, images });

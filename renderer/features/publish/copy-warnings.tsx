@@ -2,7 +2,6 @@
 
 import type { ReactNode } from 'react';
 import { hasClosedSession } from '../../../shared/domain/closed/closed-title.ts';
-import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -18,7 +17,6 @@ import { ConflictWarning } from './conflict-warning.tsx';
 import { OldLines } from './old-lines.tsx';
 import type { CopyOptions, Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
-import { QuoteWarning } from './quote-warning.tsx';
 import { unendedItem } from './record-items.ts';
 import { SyncWarning } from './sync-warning.tsx';
 
@@ -65,10 +63,6 @@ export function CopyWarnings(props: {
         </Warning>
       )}
       {isRedacted(format) && <OldLines outgoing={outgoing} options={options} />}
-      {/* Copying and the PDF shortcut work whichever format is chosen. */}
-      {!(isRedacted(format) && options.confidential) && outgoing.stored.attachments.some(isTranscript) && (
-        <QuoteWarning outgoing={outgoing} itemPath={itemPath} />
-      )}
       {unended !== null && (
         <Warning>
           {itemPath ? <a href={itemPath(unended)}>{t('publish.missing.end')}</a> : t('publish.missing.end')}

@@ -1,7 +1,7 @@
 // Whether the minutes are a draft, a version that people can refer to, or were changed since; and the step to the next
 // version, which is asked for once: everybody who has the meeting sees it.
 
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
@@ -14,6 +14,7 @@ import { latestPublished, type Published } from '../../../shared/publish/publish
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../session/meeting/use-time-format.ts';
 import { Button } from '../../ui/controls/button.tsx';
+import { DoubtList } from '../../ui/display/doubt-list.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { rich } from '../../ui/rich-message.ts';
@@ -23,6 +24,7 @@ import { byline } from './byline.ts';
 import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
 import { SyncWarning } from './sync-warning.tsx';
+import { useDoubts } from './use-doubts.ts';
 import { isUnpublished, usePublish } from './use-publish.ts';
 import { WithdrawVersion } from './withdraw-version.tsx';
 
@@ -97,7 +99,18 @@ function PublishDialog(props: {
   readonly itemPath: (item: ItemId) => string;
   readonly onClose: () => void;
 }) {
-  const { record, version, onClose } = props;
+  const { record, series, options, version, onClose } = props;
+  // A version is of all days, and is mostly sent without its confidential items. A closed session has no others.
+  const copies = useMemo(
+    () => [
+      {
+        outgoing: { record, series },
+        options: { ...options, days: null, confidential: record.meta.kind === 'closed' },
+      },
+    ],
+    [record, series, options],
+  );
+  const doubts = useDoubts(copies);
   const { busy, problem, submit } = useSubmit();
   const store = usePublish(props.series, props.options);
   const publish = (): Promise<void> => store().then(() => onClose());
@@ -107,7 +120,11 @@ function PublishDialog(props: {
       role="alertdialog"
       size="md"
       onClose={onClose}
-      action={{ label: t('publish.confirm.button'), autoFocus: true, onPress: () => busy || submit(publish) }}
+      action={{
+        label: t('publish.confirm.button'),
+        autoFocus: true,
+        onPress: () => busy || (doubts.mayLeave() && submit(publish)),
+      }}
     >
       <div className={styles.meaning}>
         {problem && (
@@ -115,6 +132,7 @@ function PublishDialog(props: {
             {problem}
           </Strip>
         )}
+        <DoubtList {...doubts.list} />
         <SyncWarning />
         <QuestionList
           record={record}

@@ -15,19 +15,18 @@ export function OldLines(props: {
     options,
   } = props;
   const lines = useMemo(() => oldLinesOf(record, today, options, series), [record, today, options, series]);
-  return (['printed', 'withheld'] as const).map(
-    (kind) =>
-      lines[kind].length > 0 && (
-        <Strip key={kind} tone="warn" boxed className={styles.lines}>
-          {t(`publish.oldLines.${kind}`)}
-          <ul translate="no">
-            {[...new Set(lines[kind])].map((line) => (
-              <li key={line} dir="auto">
-                {line}
-              </li>
-            ))}
-          </ul>
-        </Strip>
-      ),
+  return (
+    lines.length > 0 && (
+      <Strip tone="warn" boxed className={styles.lines}>
+        {t('publish.oldLines.printed')}
+        <ul translate="no">
+          {lines.map((line) => (
+            <li key={line} dir="auto">
+              {line}
+            </li>
+          ))}
+        </ul>
+      </Strip>
+    )
   );
 }

@@ -20,6 +20,7 @@ import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
+import { passingAnswersOf, withPassingAnswers } from './passing-answers.ts';
 
 export interface Outgoing {
   /** With what it takes from its series. */
@@ -43,9 +44,10 @@ export function outgoingOf(
   stored: MeetingRecord,
   series: Series | null,
   today: CalendarDate,
+  passing = passingAnswersOf(doc).getState(),
 ): Outgoing {
   const own = readRegister(id, doc, stored);
-  const record = withSeries(stored, own, series, today);
+  const record = withPassingAnswers(withSeries(stored, own, series, today), passing);
   const origins = series && record.review ? reviewOf(own, series).tasks.map(({ origin }) => origin.of) : [];
   return { record, stored, series, numbered: [own, ...new Set(origins)] };
 }

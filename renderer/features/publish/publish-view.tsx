@@ -2,8 +2,9 @@
 
 import { FileDown, Send } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
-import type { CuesByFile } from '../../../shared/domain/files/confidential-quotes.ts';
+import { type CuesByFile, disclosureTest } from '../../../shared/domain/files/confidential-quotes.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { isLanguage } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -17,6 +18,7 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { DoubtList } from '../../ui/display/doubt-list.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { changedOptions } from './changed-options.ts';
@@ -28,6 +30,7 @@ import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
 import { MinutesState } from './minutes-state.tsx';
 import { type CopyOptions, outgoingOf } from './outgoing.ts';
+import { passingAnswersOf } from './passing-answers.ts';
 import { Preview } from './preview.tsx';
 import { PrintSheet } from './print-sheet.ts';
 import { PublishOptionsForm } from './publish-options-form.tsx';
@@ -35,7 +38,7 @@ import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
 import { SendDialog } from './send-dialog.tsx';
 import { type Choose, useChoices } from './use-choices.ts';
-import { QuotesContext, useQuotes } from './use-quotes.ts';
+import { useDoubts } from './use-doubts.ts';
 import { keptRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
 import { type Shown, useShownVersion } from './use-shown-version.ts';
@@ -106,8 +109,12 @@ function Publish(
   const [open, services] = [useOpenMeeting(), useServices()];
   const { now, ownZone } = services;
   const today = todayIn(services, stored.meta.timeZone);
+  const passing = useStore(passingAnswersOf(open.doc));
   // Not in the view's first render, which has to end before the typesetter can start.
-  const outgoing = useMemo(() => outgoingOf(open, stored, series, today), [open, stored, series, today]);
+  const outgoing = useMemo(
+    () => outgoingOf(open, stored, series, today, passing),
+    [open, stored, series, today, passing],
+  );
   const { record } = outgoing;
   // Asked for anew on each visit: the next file may be for somebody else.
   const [omitDeleted, setOmitDeleted] = useState(OMITS_DELETED);
@@ -141,24 +148,35 @@ function Publish(
   }, [choices, format, record, series, now, ownZone, paper, clock, dateOrder, language]);
 
   const versions = useShownVersion(outgoing);
-  const quotes = useQuotes(record, props.cues);
-  const { discloses } = quotes;
+  const discloses = useMemo(() => disclosureTest(record, props.cues), [record, props.cues]);
   const [shown, pdf, minutes] = useMemo((): readonly [Shown, Shown, Shown] => {
     const show = (chosen: CopyOptions): Shown => {
       const version = versions.show(chosen);
       return { ...version, options: { ...version.options, discloses } };
     };
+    const asPdf = show(working.pdfOptions);
+    const whole = { outgoing, options: { ...working.options, discloses }, problem: '' };
     return [
-      isRedacted(format)
-        ? show(working.options)
-        : { outgoing, options: { ...working.options, discloses }, problem: '' },
-      show(working.pdfOptions),
+      format === 'pdf' ? asPdf : isRedacted(format) ? show(working.options) : whole,
+      asPdf,
       show(working.minutesOptions),
     ];
   }, [versions, working, outgoing, format, discloses]);
   const { options, problem } = shown;
   const sent = sending === 'minutes' ? minutes : pdf;
-  const versionOptions = working.pdfOptions.what === 'minutes' ? working.pdfOptions : working.minutesOptions;
+  const versionOptions = useMemo(
+    () => ({
+      ...(working.pdfOptions.what === 'minutes' ? working.pdfOptions : working.minutesOptions),
+      discloses,
+    }),
+    [working, discloses],
+  );
+  // Copying and the PDF shortcut work whichever format is chosen.
+  const copies = useMemo(
+    () => [...new Set(isRedacted(format) ? [shown, pdf] : [pdf])].filter((copy) => copy.problem === ''),
+    [format, shown, pdf],
+  );
+  const doubts = useDoubts(copies, props.itemPath);
   const printed = pdf.problem ? { ...working.pdfOptions, discloses } : pdf.options;
 
   const changes =
@@ -166,7 +184,7 @@ function Publish(
       ? [t('publish.changed.with', { parts: t('publish.option.deleted') })]
       : changedOptions(shown.outgoing.record, format, options, paper);
 
-  useWishedPdf(pdfWished, pdf, props.onPdfAnswered, () => save('pdf', pdf.options));
+  useWishedPdf(pdfWished, props.onPdfAnswered, async () => doubts.mayLeave(pdf) && save('pdf', pdf.options));
 
   return (
     <div className={styles.view}>
@@ -180,7 +198,7 @@ function Publish(
               size="lg"
               icon={<FileDown />}
               isDisabled={problem !== ''}
-              onPress={() => void save(format, options)}
+              onPress={() => doubts.mayLeave(shown) && void save(format, options)}
             >
               {t(`publish.save.${format}`)}
             </Button>
@@ -192,22 +210,21 @@ function Publish(
             >
               {t('publish.send.open')}
             </Button>
-            <CopyButton shown={pdf} onCopied={withdrawConfidential} />
+            <CopyButton shown={pdf} mayLeave={() => doubts.mayLeave(pdf)} onCopied={withdrawConfidential} />
           </div>
           {isRedacted(format) && options.what === 'minutes' && (
             <VersionPicker publications={record.publications} shown={versions} />
           )}
           <SaveStatus saving={saving} />
-          <QuotesContext value={quotes}>
-            <CopyWarnings
-              outgoing={shown.outgoing}
-              format={format}
-              options={options}
-              itemPath={props.itemPath}
-            />
-          </QuotesContext>
+          <CopyWarnings
+            outgoing={shown.outgoing}
+            format={format}
+            options={options}
+            itemPath={props.itemPath}
+          />
         </div>
         <div className={styles.scroll}>
+          {!sending && <DoubtList {...doubts.list} />}
           <details className={styles.choice}>
             <summary>{t('publish.showOptions')}</summary>
             <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
@@ -246,19 +263,17 @@ function Publish(
         <Preview format={format} record={shown.outgoing.record} options={options} />
       )}
       {sending && (
-        <QuotesContext value={quotes}>
-          <SendDialog
-            outgoing={sent.outgoing}
-            options={sent.options}
-            versionOptions={sending === 'minutes' ? working.minutesOptions : versionOptions}
-            itemPath={props.itemPath}
-            onClose={(madeCopy) => {
-              setSending(null);
-              if (sending === 'minutes') props.onSendClosed();
-              if (madeCopy) withdrawConfidential();
-            }}
-          />
-        </QuotesContext>
+        <SendDialog
+          outgoing={sent.outgoing}
+          options={sent.options}
+          versionOptions={sending === 'minutes' ? working.minutesOptions : versionOptions}
+          itemPath={props.itemPath}
+          onClose={(madeCopy) => {
+            setSending(null);
+            if (sending === 'minutes') props.onSendClosed();
+            if (madeCopy) withdrawConfidential();
+          }}
+        />
       )}
     </div>
   );

@@ -24,6 +24,7 @@ import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
+import { DoubtList } from '../../ui/display/doubt-list.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { MenuButton } from '../../ui/overlays/menu.tsx';
@@ -35,6 +36,7 @@ import type { CopyOptions, Outgoing } from './outgoing.ts';
 import { usePublishFirst } from './publish-first.tsx';
 import styles from './publish-view.module.css';
 import { QuestionList } from './questions/question-list.tsx';
+import { useDoubts } from './use-doubts.ts';
 import { useMailEdits } from './use-mail-edits.ts';
 import { keptRecipients, useKeepRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
@@ -119,7 +121,7 @@ export function SendDialog(props: {
     pdf: savePdf,
   };
   // Publishing can change the summary that was edited, too.
-  const { offer, send } = usePublishFirst(
+  const { offer, send: sendNow } = usePublishFirst(
     outgoing,
     options,
     props.versionOptions,
@@ -127,6 +129,8 @@ export function SendDialog(props: {
       if (way === 'pdf' || !isOutdated) void ways[way]();
     },
   );
+  const doubts = useDoubts(useMemo(() => [{ outgoing, options }], [outgoing, options]));
+  const send = (way: keyof typeof ways): void => void (doubts.mayLeave() && sendNow(way));
   const mail = (way: 'saveDraft' | 'openDraft' | 'withoutPdf'): void =>
     invalid.length > 0 ? toField.current?.focus() : send(way);
   const toHint = (): string | undefined => {
@@ -176,6 +180,7 @@ export function SendDialog(props: {
       }
     >
       <div className={styles.meaning}>
+        <DoubtList {...doubts.list} />
         <CopyWarnings outgoing={outgoing} format="pdf" options={options} />
         {!options.version && <QuestionList record={record} scope={options} itemPath={props.itemPath} />}
         {offer}

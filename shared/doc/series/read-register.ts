@@ -95,6 +95,7 @@ export function readRegister(
     venue: venueOf(record),
     ...readLeftRoom(id, doc, record),
     ...(calls.links.length + calls.lines.length > 0 && { callSecrets: calls }),
+    ...(record.answers && { answers: record.answers }),
     ...(isClosed(record) && { isClosed: true }),
     ...(secretTalk.length > 0 && { secretTalk }),
     ownSeries: record.meta.series,

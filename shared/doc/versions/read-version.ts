@@ -1,3 +1,4 @@
+import { readPlacedAnswers } from '../../domain/doubts/answers-schema.ts';
 import type { MeetingId } from '../../domain/ids.ts';
 import type { Publication } from '../../domain/meeting.ts';
 import type { Approval } from '../../domain/versions/version-facts.ts';
@@ -10,11 +11,13 @@ const isId = (value: unknown): value is string => typeof value === 'string' && i
 export function readVersionFields(get: (field: string) => unknown): Partial<Publication> {
   const [number, frozen, listed] = [read.whole(get('number')), get('frozen'), get('withheld')];
   const approval = readApproval(get('approval'));
+  const answers = readPlacedAnswers(get('answers'));
   const withheld = Array.isArray(listed) ? listed.filter((entry) => typeof entry === 'string') : [];
   return {
     ...(number ? { number } : {}),
     ...(typeof frozen === 'string' && { frozen }),
     ...(withheld.length > 0 && { withheld }),
+    ...(answers.length > 0 && { answers }),
     ...(approval && { approval }),
   };
 }

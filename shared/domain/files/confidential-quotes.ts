@@ -33,15 +33,6 @@ export function isSecret(text: string, isQuoted: boolean, discloses: DisclosureT
   return partsOf(text).some((part) => part !== '' && discloses(part, isQuoted));
 }
 
-/** Lets the paragraphs pass that the user has released. */
-export function exceptReleased(
-  test: DisclosureTest | null,
-  released: readonly string[],
-): DisclosureTest | null {
-  const open = new Set(released.flatMap(partsOf));
-  return test && ((line, isQuoted) => !open.has(line) && test(line, isQuoted));
-}
-
 export function sensitiveTranscripts({
   days,
   attachments,
@@ -91,13 +82,18 @@ export function confidentialQuotes(
     );
 }
 
-/** Marks the lines that repeat confidential talk as confidential. */
+/** Marks the lines that repeat confidential talk as confidential, unless the answer was Print. */
 export function withSecretTalkMarked(register: MeetingRegister, cues: CuesByFile | null): MeetingRegister {
   if (!register.secretTalk || !cues?.size) return register;
   const tests = register.secretTalk.map(({ sha256, stretches }) => lineTest(cues.get(sha256), stretches));
+  const printed = register.answers?.flatMap(({ kind, line, print }) =>
+    kind === 'quote' && print ? line : [],
+  );
   const mark = <L extends Pick<DecisionLine, 'text' | 'points'>>(lines: readonly L[]): L[] =>
     lines.map((line) =>
-      [line, ...(line.points ?? [])].some(({ text }) => tests.some((test) => test(text, false)))
+      [line, ...(line.points ?? [])].some(
+        ({ text }) => !printed?.includes(text) && tests.some((test) => test(text, false)),
+      )
         ? { ...line, confidential: true as const }
         : line,
     );

@@ -23,7 +23,7 @@ const BETWEEN = String.raw`(?: \([^()\n]{1,25}\))?(?:[\s,;.(/|·–—-]|\b(?:an
 const DIGITS = String.raw`\d(?:[ \u00a0-]?\d){3,15}(?![\w/]|[.:]\d)#?`;
 const CODE = String.raw`${CODE_WORD}(?: is| ist)?[ \u00a0]?[:#]? ?${DIGITS}`;
 /** A number and the codes to enter after it, as in "+44 20 7946 0958, code 552 901 77". A "sort code" or an "order ID" is none. */
-const NUMBER_WITH_CODE: RegExp = new RegExp(
+export const NUMBER_WITH_CODE: RegExp = new RegExp(
   String.raw`${PHONE}(?:${BETWEEN}(?:or |oder |ou |o )?${PHONE}){0,4}(?:${BETWEEN}(?:${CODE}|\d(?: ?\d){3,15} ?#)){1,3}`,
   'giu',
 );

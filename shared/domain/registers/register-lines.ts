@@ -6,6 +6,7 @@ import type { ActionItemNode, DecisionNode, MotionNode, RichInline } from '../..
 import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, roomOfDecision } from '../attendance/room-words.ts';
 import type { CommentLine } from '../comments/notifications.ts';
+import type { Answer } from '../doubts/answers.ts';
 import type { Stretches } from '../files/quote-transcript.ts';
 import type { LaterNote, ReviewFacts } from '../follow-up/updates.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
@@ -120,6 +121,8 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts, ReviewFacts
   readonly leftRoom?: readonly LeftRoom[];
   /** What exports of lists remove, since they do not have the meeting's texts. */
   readonly callSecrets?: CallSecrets;
+  /** The answers to doubts about its lines, which lists and later reviews honour. */
+  readonly answers?: readonly Answer[];
   /** All of its agenda is confidential. */
   readonly isClosed?: true;
   /** The transcripts with confidential talk that its lines have yet to be compared with. */

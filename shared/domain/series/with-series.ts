@@ -1,6 +1,8 @@
 // The one step between a stored meeting and every export: it resolves what the meeting takes from its series.
 
 import { addDays } from '../calendar/zones.ts';
+import { type Answer, asAnswers } from '../doubts/answers.ts';
+import { linesIn } from '../doubts/lines.ts';
 import { exportedFollowUp, exportedReview } from '../follow-up/exported.ts';
 import { notesWrittenLater } from '../follow-up/old-notes.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
@@ -52,12 +54,22 @@ export function withSeries(
     },
     ...(item && review.tasks.length + missing > 0 && { review: { item, ...review } }),
     ...(own.leftRoom && { leftRoom: own.leftRoom }),
+    ...asAnswers([...(record.answers ?? []), ...seriesAnswers(own, series, [review, followUp])]),
     ...(followUp && { followUp }),
     ...(laterNotes.length > 0 && { laterNotes }),
     ...(calls && { seriesCalls: calls }),
     ...(schedule && { schedule }),
     ...(withheld.length > 0 && { withheldTasks: withheld }),
   };
+}
+
+/** The answers that other meetings store for the words that `own` takes from them. */
+export function seriesAnswers(own: MeetingRegister, series: Series, taken: unknown): readonly Answer[] {
+  const given = series.all.flatMap(({ meeting, answers = [] }) => (meeting === own.meeting ? [] : answers));
+  const lines = new Set(
+    given.length > 0 ? linesIn(taken).flatMap(({ text }) => [text, ...text.split('\n')]) : [],
+  );
+  return given.filter(({ line }) => lines.has(line));
 }
 
 /** The latest rule that has this date. A series that has ended gives none, or an import would start it again. */

@@ -25,6 +25,8 @@ export interface Frozen {
   readonly hasDayEnds?: boolean;
   readonly hasTidyRecord?: boolean;
   readonly logo?: Attachment;
+  /** The answers that it was published with (doubts/answers-schema.ts). */
+  readonly answers?: unknown;
   /** The item in which each reviewed task stood, in its own meeting. */
   readonly taskItems?: Readonly<Record<string, string>>;
   /** Erasures that the publisher knew of. They do not apply to this version. */

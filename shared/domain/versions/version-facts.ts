@@ -1,3 +1,4 @@
+import type { Doubt, PlacedAnswer } from '../doubts/answers.ts';
 import type { MeetingId, PublicationId } from '../ids.ts';
 import type { CalendarDate, Instant } from '../time.ts';
 
@@ -20,8 +21,8 @@ export interface AsVersion<R> {
   readonly isMarked: boolean;
   /** Passages of it may have been moved into confidential items since, and are gone from it. */
   readonly isWithheld: boolean;
-  /** Their words or file names, where the stored version still has them. */
-  readonly withheld: readonly string[];
+  /** The lines or pictures that may have moved, with their answers, where the stored version still has them. */
+  readonly moved: readonly Doubt[];
   /** The approved version that it amends. */
   readonly amends?: R;
 }
@@ -44,5 +45,7 @@ export interface Publication {
   readonly frozen?: string;
   /** What it has of confidential text that is deleted by now: ids, and places of passages. */
   readonly withheld?: readonly string[];
+  /** The answers that were given about it after it was published. */
+  readonly answers?: readonly PlacedAnswer[];
   readonly approval?: Approval;
 }

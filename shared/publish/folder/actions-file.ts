@@ -7,6 +7,7 @@ import { confidentialItems } from '../../domain/plan/confidential.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { isClosed, rosterOf, type Task } from '../../domain/registers/tasks.ts';
 import { folderSection } from '../gate/copies.ts';
+import { hasDoubtedTitle } from '../gate/rows.ts';
 import { translator } from '../labels/labels.ts';
 import { bold, inBrackets, joined, paragraph, spans, words } from '../layout/blocks.ts';
 import type { Block } from '../layout/model.ts';
@@ -38,8 +39,8 @@ export function writeActions(
   const all = tasks
     .filter((task) => !isClosed(task))
     .map((task) => ({ ...task, who: names(task, task.assignees), helping: names(task, task.helpers) }))
-    .map(({ item, confidential, text, who, helping, due, status }) => ({
-      confidential: confidential || hidden.has(item),
+    .map(({ item, itemTitle, confidential, text, who, helping, due, status }) => ({
+      confidential: confidential || hidden.has(item) || hasDoubtedTitle({ itemTitle, of }),
       who,
       text,
       notes: words(
@@ -50,7 +51,7 @@ export function writeActions(
       ),
     }));
   const heading = of.kind ? of.series || t('actions') : words(' ', of.firstDay ?? '', of.title);
-  const { title, lines } = folderSection(heading, all, record);
+  const { title, lines } = folderSection(heading, all, { ...record, people: of.people, answers: of.answers });
   const items = lines.map(
     ({ who, text, notes }): Block => ({
       type: 'box',

@@ -6,6 +6,7 @@ import { reviewOf } from '../../domain/series/review.ts';
 import { seriesCalls } from '../../domain/series/series-calls.ts';
 import { inOrder, quotable, type Series } from '../../domain/series/series-registers.ts';
 import { dateAfter, scheduleOfSeries } from '../../domain/series/series-schedule.ts';
+import { seriesAnswers } from '../../domain/series/with-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 
 /**
@@ -40,6 +41,7 @@ export function seriesInputs(series: Series, today: CalendarDate): (own: Meeting
       lateMarks(own, series, today),
       notesWrittenLater(own, series),
       [review?.tasks, review?.missing, approved, earlier],
+      seriesAnswers(own, series, review),
       seriesCalls(own, series),
     ];
   };

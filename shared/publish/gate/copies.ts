@@ -2,26 +2,23 @@
 
 import type { DisclosureTest } from '../../domain/files/confidential-quotes.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
+import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
+import { createReasonFinder } from '../doubts/find-reasons.ts';
 import type { PublishOptions } from '../publish-options.ts';
 import type { Copy } from '../redact.ts';
 import { redactWithAmendments } from '../versions/amendments.ts';
-import { withoutCodes } from '../without-access.ts';
-import { withoutInvites } from '../without-invites.ts';
-import { withoutQuotes } from '../without-quotes.ts';
+import { type WordsSource, withoutCodes } from '../without-access.ts';
 import { asPublic, type Public } from './public.ts';
-import { redactLines } from './rows.ts';
 
 const NEVER_IN_FOLDER = { dialIn: false, absenceReasons: false, comments: false } as const;
 
-/** Has neither confidential items nor quotes of confidential talk. */
+/** Has neither confidential items nor the words of an open doubt. */
 export function unaskedCopy(
   record: MeetingRecord,
   options: PublishOptions,
   discloses: DisclosureTest | null,
 ): Public<Copy> {
-  return asPublic(
-    withoutQuotes(redactWithAmendments(record, { ...options, confidential: false }), discloses),
-  );
+  return asPublic(redactWithAmendments(record, { ...options, confidential: false, discloses }));
 }
 
 export function folderCopy(
@@ -36,9 +33,8 @@ export function folderCopy(
 export function folderSection<T extends { readonly confidential?: boolean }>(
   title: string,
   lines: readonly T[],
-  record: MeetingRecord | null,
+  source: WordsSource & Pick<MeetingRegister, 'people'>,
 ): Public<{ readonly title: string; readonly lines: readonly T[] }> {
-  const said = withoutCodes(withoutInvites({ title, lines }), record ?? {});
-  // Without the other meetings, the notes that were typed in their reviews are left out.
-  return asPublic({ ...said, lines: redactLines(said.lines, []) });
+  const open = { title, lines: lines.filter(({ confidential }) => !confidential) };
+  return asPublic(withoutCodes(open, { ...source, reason: createReasonFinder({ people: source.people }) }));
 }

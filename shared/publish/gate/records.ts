@@ -12,12 +12,10 @@ import { withoutLaterNotes } from '../../domain/follow-up/old-notes.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { callSecrets, mergeCallSecrets } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, marked, withOwnMarks } from '../../domain/plan/confidential.ts';
-import { translator } from '../labels/labels.ts';
-import { meetingLanguage } from '../labels/meeting-language.ts';
-import { withoutAccess, withoutCodes } from '../without-access.ts';
+import { createReasonFinder } from '../doubts/find-reasons.ts';
+import { screenMeeting, withDoubtedTitles } from '../doubts/screen-meeting.ts';
+import { withoutCodes } from '../without-access.ts';
 import { countConfidential, withoutConfidential } from '../without-confidential.ts';
-import { withoutInvites } from '../without-invites.ts';
-import { recordWithoutQuotes } from '../without-quotes.ts';
 import { asPublic, type Public } from './public.ts';
 
 /** A meeting's texts and review notes. `record` includes what it takes from its series. */
@@ -53,6 +51,7 @@ export function printedRecord(
   });
   const withMarks = {
     ...record,
+    answers: [record, ...others].flatMap(({ answers = [] }) => answers),
     seriesCalls: mergeCallSecrets(others.flatMap((each) => [each.seriesCalls, callSecrets(each)])),
     days: record.days.map((day) => ({
       ...day,
@@ -80,10 +79,15 @@ export function printedComparison<T extends Compared>(
   const all = [now, ...compared.states];
   const isOpen =
     deleted.length === 0 &&
-    !all.some((state) => countConfidential(state) > 0 || state.laterNotes || state.reviewNotes);
+    // Changes quote parts of lines, to which no answer applies.
+    !now.answers?.some(({ print }) => !print) &&
+    !all.some(
+      (state) => countConfidential(withDoubtedTitles(state)) > 0 || state.laterNotes || state.reviewNotes,
+    );
   const changes = all.reduce(
-    (rest, state) => withoutCodes(rest, state),
-    isOpen ? withoutInvites(compared.changes) : null,
+    (rest, state) =>
+      withoutCodes(rest, { ...state, answers: now.answers, reason: createReasonFinder(state) }),
+    isOpen ? compared.changes : null,
   );
   const record = printedRecord(compared.record, all, disclosureTest(now, cues), deleted);
   return asPublic({ ...compared, record, states: [], changes });
@@ -91,15 +95,17 @@ export function printedComparison<T extends Compared>(
 
 /** The files for an archive. Until the series has been read, any file that covers the whole meeting may be confidential. */
 export function archivedRecord(record: MeetingRecord, isSeriesRead: boolean): Public<MeetingRecord> {
-  const open = withoutConfidential(record);
+  const open = withoutConfidential(withDoubtedTitles(record));
   const attachments = open.attachments.filter((file) => isSeriesRead || !coversMeeting(file));
   return asPublic({ ...open, attachments });
 }
 
-function openPart(
-  { seriesCalls, ...record }: MeetingRecord,
-  discloses: DisclosureTest | null,
-): MeetingRecord {
-  const open = withoutConfidential(withoutAccess(withoutInvites(record), seriesCalls));
-  return recordWithoutQuotes(open, discloses, translator(meetingLanguage(record)));
+function openPart(record: MeetingRecord, discloses: DisclosureTest | null): MeetingRecord {
+  const { value } = screenMeeting(withDoubtedTitles(record), {
+    dialIn: false,
+    confidential: false,
+    discloses,
+  });
+  const { seriesCalls: _, answers: __, ...open } = withoutConfidential(value);
+  return open;
 }

@@ -1,18 +1,29 @@
 // The rows of tables and lists, for files, the clipboard and paper. They may come from many meetings.
 
+import { isSecretTitle } from '../../domain/doubts/titles.ts';
 import { publicNotes } from '../../domain/follow-up/old-notes.ts';
-import type { CallSource } from '../../domain/plan/call-secrets.ts';
+import { mergeCallSecrets } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, isClosedSession } from '../../domain/plan/confidential.ts';
 import { statedPlan } from '../../domain/plan/stated-plan.ts';
 import type { ActionLine, MeetingRegister } from '../../domain/registers/register-lines.ts';
 import type { ReportDay, ReportLine } from '../../domain/run/run-report.ts';
-import { codeRemover, withoutCodes } from '../without-access.ts';
+import { createReasonFinder } from '../doubts/find-reasons.ts';
+import { type WordsSource, withoutCodes } from '../without-access.ts';
 import { withoutInvites } from '../without-invites.ts';
 import { asPublic, type Public } from './public.ts';
 
 interface Line {
   readonly confidential?: boolean;
+  readonly itemTitle?: string;
   readonly of?: MeetingRegister;
+}
+
+/** Whether the title of a row's item says that it is confidential, and nobody has answered Print. */
+export function hasDoubtedTitle({ itemTitle = '', of }: Line): boolean {
+  const isPrinted = of?.answers?.some(
+    ({ kind, line, print }) => kind === 'title' && line === itemTitle && print,
+  );
+  return !isPrinted && of?.kind !== 'closed' && isSecretTitle(itemTitle);
 }
 
 /** The fields of a row that hold typed words. */
@@ -26,12 +37,20 @@ export function redactLines<T extends Line>(
   return asPublic(openLines(lines, meetings, removerFor(lines, meetings)));
 }
 
-type Remover = ReturnType<typeof codeRemover>;
+type Remover = <T>(words: T, of?: MeetingRegister) => T;
 
 /** A row may repeat the passcode of another meeting, as a later note on an action item does. */
 function removerFor(lines: readonly Line[], meetings: readonly MeetingRegister[]): Remover {
-  const all = new Set([...meetings, ...lines.map(({ of }) => of)]);
-  return codeRemover([...all].flatMap((meeting) => meeting?.callSecrets ?? []));
+  const all = [...new Set([...meetings, ...lines.map(({ of }) => of)])];
+  const seriesCalls = mergeCallSecrets(all.map((meeting) => meeting?.callSecrets));
+  const answers = all.flatMap((meeting) => meeting?.answers ?? []);
+  return (words, of) =>
+    withoutCodes(words, {
+      seriesCalls,
+      answers,
+      callLink: of?.venue?.link,
+      reason: createReasonFinder({ people: of?.people ?? [] }),
+    });
 }
 
 function openLines<T extends Line>(
@@ -40,11 +59,11 @@ function openLines<T extends Line>(
   removeCodes: Remover,
 ): T[] {
   return lines
-    .filter(({ confidential }) => !confidential)
+    .filter((line) => !line.confidential && !hasDoubtedTitle(line))
     .map((line) => {
       const open = isAction(line) ? withPublicNotes(line, meetings) : line;
       const words = Object.fromEntries(Object.entries(open).filter(([field]) => WORDS.includes(field)));
-      return withoutInvites({ ...open, ...removeCodes(words, line.of?.venue?.link) });
+      return withoutInvites({ ...open, ...removeCodes(words, line.of) });
     });
 }
 
@@ -71,9 +90,7 @@ export function redactGroups<T extends { readonly title: string; readonly action
   return asPublic(
     groups.flatMap((group) => {
       const actions = openLines(group.actions, meetings, removeCodes);
-      return actions.length === 0
-        ? []
-        : { ...group, title: removeCodes(withoutInvites(group.title)), actions };
+      return actions.length === 0 ? [] : { ...group, title: removeCodes(group.title), actions };
     }),
   );
 }
@@ -81,11 +98,11 @@ export function redactGroups<T extends { readonly title: string; readonly action
 /** Planned vs. actual times without confidential items. The totals stay those of the whole day. */
 export function redactReport(
   report: readonly ReportDay[],
-  meeting?: CallSource,
+  meeting?: WordsSource,
 ): Public<readonly ReportDay[]> {
   const hidden = confidentialItems(report.map(({ day }) => day));
   return asPublic(
-    withoutCodes(withoutInvites(report), meeting).map((day) => {
+    withoutCodes(report, meeting).map((day) => {
       const { slots } = statedPlan(day.day, null);
       const stated = (line: ReportLine): ReportLine =>
         slots.get(line.item)?.start === null ? { ...line, plannedStart: null } : line;

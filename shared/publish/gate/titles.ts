@@ -1,5 +1,6 @@
 // Titles for timers, notifications and the tray, which the room or a shared screen may show. `label` stands for a confidential one.
 
+import { isSecretTitle } from '../../domain/doubts/titles.ts';
 import type { AgendaItem, Day } from '../../domain/meeting.ts';
 import { confidentialItems } from '../../domain/plan/confidential.ts';
 import { withoutCodes } from '../without-access.ts';
@@ -26,7 +27,7 @@ export function publicAgenda(
     slots: each.slots.map(item),
     ...(hidden.has(each.id)
       ? { title: label, presenters: [], presenterNote: '', tickets: [], cancelled: each.cancelled && '' }
-      : { title: publicTitle(each.title) }),
+      : { title: publicTitle(each.title, label) }),
   });
   return asPublic(
     days.map((day) => ({
@@ -56,11 +57,11 @@ export function publicSummaries<T extends Summary>(
     meetings.map(({ live, ...meeting }) => ({
       ...meeting,
       title: withoutInvites(meeting.title),
-      live: live && { ...live, item: live.confidential ? label : publicTitle(live.item) },
+      live: live && { ...live, item: live.confidential ? label : publicTitle(live.item, label) },
     })) as readonly Summary[] as readonly T[],
   );
 }
 
-function publicTitle(title: string): string {
-  return withoutCodes(withoutInvites(title));
+function publicTitle(title: string, label: string): string {
+  return isSecretTitle(title) ? label : withoutCodes(title);
 }

@@ -68,14 +68,8 @@ export const TRANSLATIONS = {
     'L’heure de fin reste ouverte, car certains points n’ont pas de durée.',
     'La hora de fin queda abierta: no todos los puntos tienen duración.',
   ],
-  omitDialIn: ['dial-in details', 'Einwahldaten', 'codes d’accès', 'datos de acceso'],
-  omitAbsenceReasons: [
-    'reasons for absence',
-    'Gründe für Abwesenheit',
-    'motifs d’absence',
-    'motivos de ausencia',
-  ],
-  omitInvites: ['invite links', 'Einladungslinks', 'liens d’invitation', 'enlaces de invitación'],
+  omitPassage: ['{0} passage', '{0} Textstelle', '{0} passage', '{0} pasaje'],
+  omitPassages: ['{0} passages', '{0} Textstellen', '{0} passages', '{0} pasajes'],
   omitReviewed: [
     'confidential action items in the review ({0})',
     'besprochene vertrauliche Aufgaben ({0})',

@@ -2,10 +2,12 @@
 // list is in the copy's language and holds nothing that the copy leaves out.
 
 import { alignLines } from '../../domain/compare/compare-lines.ts';
+import { overlay } from '../../domain/doubts/answers.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
 import { canonical, mapItems, withoutTaskWork, withSaidOf } from '../../domain/versions/said.ts';
 import { labelStruck, struckIn } from '../../text/struck.ts';
+import { withDoubtedTitles } from '../doubts/screen-meeting.ts';
 import { childrenOf, textOf, textOfSpans, words } from '../layout/blocks.ts';
 import { createContext } from '../layout/context.ts';
 import { minutesOfDay } from '../layout/days.ts';
@@ -53,7 +55,11 @@ function amendmentsOf(
   const before = opened?.ok ? opened.value.record : meeting.asVersion?.amends;
   const unlisted = [{ place: '', before: '', after: t('otherAmendments') }];
   if (!before) return unlisted;
-  const secret = new Set([before, meeting].flatMap(({ days }) => [...confidentialItems(days)]));
+  const secret = new Set(
+    [before, meeting].flatMap((state) => [...confidentialItems(withDoubtedTitles(state).days)]),
+  );
+  // Both states are screened alike, so that an answer is no amendment.
+  const answers = overlay(meeting.answers, before.answers);
   // Without its series, a meeting does not know what it approved.
   const stated =
     meeting.asVersion || meeting.approved ? meeting : { ...meeting, approved: before.approved ?? [] };
@@ -75,6 +81,7 @@ function amendmentsOf(
         review: { ...review, missing: 0, tasks: review.tasks.filter(isAmended) },
       }),
       ...(!(before.leftRoom && meeting.leftRoom) && { leftRoom: [] }),
+      answers,
       meta: { ...withSaidOf(state.meta, meeting.meta), language },
       attachments: state.attachments.map((file) => ({ ...file, item: null })),
       // Both states follow the copy's rules, so that a changed rule is no amendment.

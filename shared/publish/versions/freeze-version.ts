@@ -1,5 +1,6 @@
 // Makes the next version of a meeting: the record as it leaves the app, with all that its exports depend on.
 
+import { placeAnswers } from '../../domain/doubts/answers.ts';
 import { withoutLaterNotes } from '../../domain/follow-up/old-notes.ts';
 import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
 import { impliedNextDate } from '../../domain/series/series-schedule.ts';
@@ -31,6 +32,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     withheldTasks: __,
     followUp: ___,
     seriesCalls,
+    answers,
     updates = [],
     ...own
   } = withoutOthersSecrets(withoutLaterNotes(record, true));
@@ -41,6 +43,7 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
     revision: LATEST_REVISION,
     ...rest,
     ...(logo && { logo }),
+    ...(answers && { answers: placeAnswers(own, answers) }),
     layout: layoutOptions(options),
     record: {
       ...own,
@@ -51,7 +54,10 @@ export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publ
       ...(own.review && seriesCalls && { review: withoutKnownCodes(own.review, seriesCalls) }),
       ...(reviewed.length > 0 && { updates: reviewed }),
       next: dates ? [{ id: BY_RULE, title: '', dates, mode: '', note: '' }] : own.next,
-      publications: own.publications.map(({ frozen: _, withheld: __, ...each }) => ({ ...each, seal: '' })),
+      publications: own.publications.map(({ frozen: _, withheld: __, answers: ___, ...each }) => ({
+        ...each,
+        seal: '',
+      })),
     },
   });
   if (frozen.length > MAX_FROZEN) throw new ExportError(message('publish.error.versionTooLarge'));

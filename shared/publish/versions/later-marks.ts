@@ -13,7 +13,9 @@ import { countConfidential, withoutConfidential } from '../without-confidential.
 export interface Marked {
   readonly record: MeetingRecord;
   readonly isMarked: boolean;
-  /** The passages of its public items that may have gone into confidential ones. */
+  /** The passages of its public items that may have gone into confidential ones, each with its answer: `true` is Print. */
+  readonly doubted: ReadonlyMap<string, boolean | null>;
+  /** Those of them that are left out. */
   readonly moved: ReadonlySet<string>;
 }
 
@@ -56,14 +58,33 @@ export function withLaterMarks(
   const shown = new Set<string>(agendaItems(today.days).map(({ id }) => id));
   // An item may have become a confidential proposal, or a part of another item. Its place stays, with gaps for all it had.
   const isSuspect = ({ id, title }: RecordItem): boolean => !shown.has(id) && moved.has(title);
+  const answers = movedAnswers(publication);
   const rest = wordsOf(mapItems(byId, (item) => marked(item, isSuspect(item)))).open;
+  const doubted = [...then.open].filter(
+    (words) => moved.has(words) || !(rest.has(words) || now.open.has(words)) || answers.get(words) === false,
+  );
   return {
-    record: mapItems(byId, (item) => (isSuspect(item) ? { ...item, presenters: [] } : item)),
-    isMarked: countConfidential(withOwnMarks(byId)) > countConfidential(withOwnMarks(version)),
-    moved: new Set(
-      [...then.open].filter((words) => moved.has(words) || !(rest.has(words) || now.open.has(words))),
+    record: mapItems(byId, (item) =>
+      isSuspect(item) && !answers.get(item.title) ? { ...item, presenters: [] } : item,
     ),
+    isMarked: countConfidential(withOwnMarks(byId)) > countConfidential(withOwnMarks(version)),
+    doubted: new Map(doubted.map((words) => [words, answers.get(words) ?? null])),
+    moved: new Set(doubted.filter((words) => !answers.get(words))),
   };
+}
+
+/** By the words of a passage. */
+function movedAnswers(publication: Publication): ReadonlyMap<string, boolean> {
+  const given = new Map(
+    publication.answers?.flatMap(({ kind, place, print }) => (kind === 'moved' ? [[place, print]] : [])),
+  );
+  const frozen = given.size > 0 ? thaw(publication) : null;
+  return new Map(
+    (frozen ? placesOf(frozen) : []).flatMap(([place, words]) => {
+      const print = given.get(place);
+      return print === undefined ? [] : [[words, print]];
+    }),
+  );
 }
 
 export function withoutMoved({ record, moved }: Marked): MeetingRecord {

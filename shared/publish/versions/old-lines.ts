@@ -11,13 +11,6 @@ import { type Copy, redact } from '../redact.ts';
 import { countConfidential } from '../without-confidential.ts';
 import { redactWithAmendments } from './amendments.ts';
 
-export interface OldLines {
-  /** Left out of the copy on suspicion. */
-  readonly withheld: readonly string[];
-  /** Printed in the copy, although the public minutes no longer have them. */
-  readonly printed: readonly string[];
-}
-
 function passagesOf({ record, pictures }: Copy): ReadonlyMap<string, Passage> {
   return passagesIn({ ...record, next: record.next.filter(({ id }) => id !== BY_RULE) }, pictures);
 }
@@ -41,21 +34,20 @@ function keptElsewhere(
 }
 
 /**
- * Lists the old lines in a copy of `source`, which is `today` or a version of it. Without `series`, as on the command line,
- * an action item from an unshared meeting counts as deleted.
+ * Lists what a copy of `source`, which is `today` or a version of it, prints although the public minutes no longer have it.
+ * Without `series`, as on the command line, an action item from an unshared meeting counts as deleted.
  */
 export function oldLinesOf(
   source: MeetingRecord,
   today: MeetingRecord,
   options: PublishOptions,
   series?: Series | null,
-): OldLines {
-  const withheld = source.asVersion?.withheld ?? [];
+): readonly string[] {
   const hasSecrets =
     [source, today].some((each) => countConfidential(each) > 0) ||
     today.publications.some((each) => each.withheld);
   const mayBeOld = source.asVersion || today.publications.some(({ approval }) => approval);
-  if (!hasSecrets || !mayBeOld) return { withheld, printed: [] };
+  if (!hasSecrets || !mayBeOld) return [];
   const open = { ...options, confidential: false };
   const copy = redactWithAmendments(source, open);
   const kept = passagesOf(source === today ? copy : redact(today, open));
@@ -64,5 +56,7 @@ export function oldLinesOf(
     .filter(({ words }) => !kept.has(words) && !elsewhere?.has(words))
     .map(({ words, picture }) => picture || words);
   const amended = copy.amendments.map(({ before }) => before).filter((line) => line !== '' && line !== GAP);
-  return { withheld, printed: [...new Set([...lost, ...amended])] };
+  // Somebody has read those that may have moved, and chose to print them.
+  const answered = source.asVersion?.moved.map(({ line }) => line) ?? [];
+  return [...new Set([...lost, ...amended])].filter((line) => !answered.includes(line));
 }

@@ -2,8 +2,18 @@
 
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../../base/result.ts';
+import {
+  answersTo,
+  asAnswers,
+  type Doubt,
+  overlay,
+  type PlacedAnswer,
+  placeAnswers,
+  unplaceAnswers,
+} from '../../domain/doubts/answers.ts';
+import { readPlacedAnswers } from '../../domain/doubts/answers-schema.ts';
 import type { MeetingRecord, Publication } from '../../domain/meeting.ts';
-import { FROZEN_FORMAT, keptFiles, thaw } from '../../domain/versions/frozen.ts';
+import { FROZEN_FORMAT, keptFiles, passagesOf, placesOf, thaw } from '../../domain/versions/frozen.ts';
 import { passagesIn } from '../../domain/versions/passages.ts';
 import { withOthersSecrets } from '../../domain/versions/reviewed-tasks.ts';
 import { approvedVersions, type NamedVersion, versionsOf } from '../../domain/versions/versions.ts';
@@ -45,6 +55,15 @@ export function openVersion(
   }
   const marks = withLaterMarks(original, publication, today);
   const record = withEarlierCodes(withoutMoved(marks), today);
+  const whole = withEarlierCodes(withOthersSecrets(original, today, format), today);
+  const answers = overlay(
+    overlay(
+      unplaceAnswers(whole, publication.answers),
+      unplaceAnswers(whole, readPlacedAnswers(frozen.answers)),
+    ),
+    // A quotation that became secret later stays out once its transcript is gone.
+    today.answers?.filter(({ kind }) => kind === 'quote'),
+  );
   const approved = !publication.approval && approvedVersions(original.publications).at(-1)?.publication.id;
   const all = versionsOf(today.publications);
   const upTo = all.slice(
@@ -54,7 +73,7 @@ export function openVersion(
   const amended = upTo.find((each) => each.publication.id === approved && each.publication.approval);
   const amends = amended && openVersion(today, amended);
   const emails = new Map(today.people.map(({ id, email }) => [id, email]));
-  const { frozen: _, withheld: __, ...own } = publication;
+  const { frozen: _, withheld: __, answers: ___, ...own } = publication;
   // Those that were published apart under its number give it its name.
   const namesakes = upTo.filter((each) => each.publication.number === publication.number);
   const logoFile = keptFiles({ attachments: [], publications: [publication] }).find(
@@ -64,6 +83,7 @@ export function openVersion(
     original: withOthersSecrets(original, today, format),
     record: {
       ...record,
+      ...asAnswers(answers),
       people: record.people.map((person) => ({ ...person, email: emails.get(person.id) ?? '' })),
       publications: [
         ...original.publications.map(({ approval, ...each }) =>
@@ -77,8 +97,13 @@ export function openVersion(
         isErased: frozen.isErased === true,
         isMarked: marks.isMarked,
         isWithheld: frozen.isWithheld === true || marks.moved.size > 0,
-        withheld: [...passagesIn(original, original.attachments).values()].flatMap(({ words, picture }) =>
-          marks.moved.has(words) ? picture || words : [],
+        moved: [...passagesIn(original, original.attachments).values()].flatMap(
+          ({ words, picture }): Doubt[] => {
+            const [print, line] = [marks.doubted.get(words), picture || words];
+            return print === undefined
+              ? []
+              : [{ kind: 'moved', line, ranges: [[0, line.length]], owner: '', print }];
+          },
         ),
         ...(amends?.ok && { amends: amends.value.record }),
       },
@@ -93,6 +118,31 @@ export function openVersion(
       ...(logoFile && { logoFile }),
     },
   });
+}
+
+/** The later answers of a version, with one more. An answer about a version holds for that version only. */
+export function withAnswer(
+  today: MeetingRecord,
+  publication: Publication,
+  doubt: Doubt,
+  print: boolean,
+): readonly PlacedAnswer[] {
+  const [frozen, original, given] = [thaw(publication), validRecord(publication), publication.answers ?? []];
+  if (!frozen || !original) return given;
+  const passages = passagesOf(frozen);
+  const added =
+    doubt.kind === 'moved'
+      ? placesOf(frozen).flatMap(([place, words]) =>
+          (passages.get(words)?.picture || words) === doubt.line
+            ? { kind: doubt.kind, place, length: 0, print }
+            : [],
+        )
+      : placeAnswers(
+          withEarlierCodes(withOthersSecrets(original, today, frozen.format), today),
+          answersTo(doubt, print),
+        );
+  const keyOf = ({ kind, place, range }: PlacedAnswer): string => `${kind} ${place} ${range}`;
+  return [...new Map([...given, ...added].map((each) => [keyOf(each), each])).values()];
 }
 
 const bare = ({ approval: _, ...publication }: Publication): Publication => publication;

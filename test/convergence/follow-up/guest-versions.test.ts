@@ -78,14 +78,15 @@ test('the guest’s public copy equals a member’s, and none of its lines count
   expect(printed(guest)).toContain('Sent by post');
   expect(printed(guest)).toBe(printed(ann));
   const today = guest.exported(2);
-  expect(oldLinesOf(versionOf(today), today, MINUTES, guest.series())).toEqual({ printed: [], withheld: [] });
+  expect(oldLinesOf(versionOf(today), today, MINUTES, guest.series())).toEqual([]);
+  expect(versionOf(today).asVersion?.moved).toEqual([]);
 });
 
 test('a member is told that the version prints an action item that was deleted since', () => {
   const { ann } = published();
   removeAction(ann.doc(1), MONEY, 'call' as never);
   const today = ann.exported(2);
-  expect(oldLinesOf(versionOf(today), today, MINUTES, ann.series()).printed).toEqual(['Task call']);
+  expect(oldLinesOf(versionOf(today), today, MINUTES, ann.series())).toEqual(['Task call']);
 });
 
 test('a note that moves into a confidential item leaves the guest’s copy too', () => {

@@ -1,11 +1,12 @@
 // Ben writes minutes offline while Ana moves the meeting on to a confidential item.
 
 import { expect, test } from 'vitest';
-import { findQuestions } from '../../../renderer/features/publish/questions/find-questions.ts';
 import { readFacts } from '../../../renderer/features/publish/questions/read-facts.ts';
 import { noteLineStarts } from '../../../renderer/session/meeting/text/note-line-starts.ts';
+import { answerDoubt } from '../../../shared/doc/commands/answer-doubt.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { countConflicts } from '../../../shared/doc/conflicts.ts';
+import { lateDoubts } from '../../../shared/doc/late-doubts.ts';
 import { keepLineHere } from '../../../shared/doc/moved-lines.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -47,14 +48,23 @@ test('lines begun offline while a confidential item was live are withheld, on bo
   meet(ana.doc, ben.doc);
   purgeDeletedText(ana.doc);
   for (const each of [ana, ben])
-    expect([printed(each), countConflicts(each.doc, A)]).toEqual([['Rota', 'weekly', 'Fete'], 2]);
+    expect([printed(each), lateDoubts(each.doc).length]).toEqual([['Rota', 'weekly', 'Fete'], 2]);
+  expect(countConflicts(ana.doc, A)).toBe(0);
   expect(JSON.stringify(readRecord(ana.doc))).toMatch(/Fete.*Bonus 900.*Payroll/);
 });
 
-test('Publish says that late lines are left out, and points to their item', () => {
-  const { doc, services } = meeting(true).ana;
-  const [first] = findQuestions(readRecord(doc), { what: 'minutes' }, readFacts(doc, services.me));
-  expect(first).toMatchObject({ places: [{ item: A }], text: expect.stringMatching(/^Lines are left out/) });
+test('late lines are doubts and no conflicts, and each is printed or left out by its answer', () => {
+  const { ana } = meeting(true);
+  const { doc, services } = ana;
+  expect(readFacts(doc, services.me).conflicts).toEqual([]);
+  const doubts = lateDoubts(doc);
+  expect(doubts).toMatchObject([
+    { owner: A, line: 'Bonus', print: null },
+    { owner: A, line: 'Payroll', print: null },
+  ]);
+  for (const doubt of doubts) answerDoubt(doc, doubt, doubt.line === 'Bonus');
+  expect(lateDoubts(doc)).toMatchObject([{ line: 'Payroll', print: false }]);
+  expect(printed(ana)).toEqual(['Rota', 'weekly', 'Bonus', 'Fete']);
 });
 
 test('one press releases a late line, and Undo withholds it again', () => {
@@ -69,7 +79,7 @@ test('a line is not withheld if its writer knew of the move, or once the item is
   const { ana } = meeting(true);
   editItem(ana.doc, B, { confidential: false });
   for (const each of [ana, meeting(false).ana])
-    expect([printed(each).length, countConflicts(each.doc, A)]).toEqual([5, 0]);
+    expect([printed(each).length, lateDoubts(each.doc).length]).toEqual([5, 0]);
 });
 
 /** Ben has written one line in A, and then the meeting moves on to B. */
@@ -103,7 +113,7 @@ test.each([true, false])(
     meet(ana.doc, ben.doc);
     splice(ana.text(A), 0, 'Rota agred. it is weekly. '.length, 1, 'B');
     purgeDeletedText(ana.doc);
-    expect([printed(ana), countConflicts(ana.doc, A)]).toEqual([[], 1]);
+    expect([printed(ana), lateDoubts(ana.doc).length]).toEqual([[], 1]);
     keepLineHere(ana.text(A), 0);
     expect(printed(ana)).toEqual(['Rota', 'weekly', 'Bonus']);
   },

@@ -5,8 +5,8 @@ import type { ActionEntry } from '../../../renderer/features/actions/model/actio
 import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
 import { changesBetween } from '../../../shared/doc/changes-between.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
-import { countConflicts } from '../../../shared/doc/conflicts.ts';
 import { copyText } from '../../../shared/doc/copy-text.ts';
+import { lateDoubts } from '../../../shared/doc/late-doubts.ts';
 import { keepLineHere } from '../../../shared/doc/moved-lines.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
@@ -40,14 +40,14 @@ const printed = (ana: Writer): string[] =>
 
 test('lines added below the moved ones are in the record, but print only once each is kept', () => {
   const ana = repairedDuring(addLines);
-  expect([printed(ana), countConflicts(ana.doc, A)]).toEqual([['Rota'], 2]);
+  expect([printed(ana), lateDoubts(ana.doc).length]).toEqual([['Rota'], 2]);
   expect(JSON.stringify(readRecord(ana.doc))).toMatch(/Raise by.*Bonus.*Payroll/);
   keepLineHere(ana.text(A), 1);
   expect(printed(ana)).toEqual(['Rota', 'Bonus']);
   ana.undo.undo();
   expect(printed(ana)).toEqual(['Rota']);
   ana.split('Bonus', B);
-  expect([ana.words(A), countConflicts(ana.doc, A)]).toEqual([['Rota'], 0]);
+  expect([ana.words(A), lateDoubts(ana.doc).length]).toEqual([['Rota'], 0]);
 });
 
 test('a moved line that was edited meanwhile prints neither before nor after its conflict is resolved', () => {
@@ -121,6 +121,7 @@ test('the command line warns of withheld lines in a file with its history', asyn
   const warnings: string[] = [];
   await renderOutput(meeting, command, minute(60), (warning) => warnings.push(warning));
   expect(warnings).toEqual([
-    expect.stringMatching(/^Conflicting edits are unresolved in '[^']+'\. .*confidential/),
+    expect.stringMatching(/^A line that may belong to a confidential item.*"Bonus"$/),
+    expect.stringMatching(/^A line that may belong to a confidential item.*Payroll"$/),
   ]);
 });

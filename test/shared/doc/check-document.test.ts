@@ -79,8 +79,15 @@ describe('checking a document', () => {
       if (root === 'items') (doc.getMap(root).get(id) as Y.Map<unknown>).set('addedAfter', 1);
       if (root === 'items') (doc.getMap(root).get(id) as Y.Map<unknown>).set('readers', 'everybody');
       const approval = { at: 1, date: '2027-03-03' };
+      const answers = [{ kind: 'moved', place: 'y', length: 0, print: true }];
       if (root === 'publications')
-        for (const [name, value] of Object.entries({ number: 1, frozen: '', withheld: ['y'], approval }))
+        for (const [name, value] of Object.entries({
+          number: 1,
+          frozen: '',
+          withheld: ['y'],
+          answers,
+          approval,
+        }))
           (doc.getMap(root).get(id) as Y.Map<unknown>).set(name, value);
       const row = present(readRow(doc, root, id));
       const { value, order: _, removed: __, id: ___, ...place } = row;

@@ -132,37 +132,37 @@ test.each([
   ['https://join.example.org/oak?pw=ZZ&accessCode=77&lang=en', 'https://join.example.org/oak?lang=en'],
   ['Use teams.live.com/meet/123?p=ZZ!', `Use ${NAMED}!`],
   [safe('https://example.org/room?pwd=ZZ'), 'https://example.org/room'],
-  [`${MEET}\nID: 123 456 789\nKod: 789`, '[Google Meet]\nID: …\nKod: …'],
-  ['Enter the passcode if asked: 482913', 'Enter the passcode if asked: …'],
-  ['Senha: ab1cd2EF', 'Senha: …'],
+  [`${MEET}\nID: 123 456 789\nKod: 789`, '[Google Meet]\nID: […]\nKod: […]'],
+  ['Enter the passcode if asked: 482913', 'Enter the passcode if asked: […]'],
+  ['Senha: ab1cd2EF', 'Senha: […]'],
   ['https://signal.link/call/#key=ZZ-a', '[Signal]'],
   ['https://video.example.org/Oak#a=0&e2eekey=ZZ', '[video.example.org]'],
   ...['Zugangscode: ', 'Access code: ', 'Host key: ', 'Clave de organizador: ', 'Code d’accès : '].map(
-    (label) => [`${label}482913`, `${label}…`],
+    (label) => [`${label}482913`, `${label}[…]`],
   ),
-  ['Das Passwort lautet 482913.', 'Das Passwort lautet ….'],
-  ['The password is oak42 today', 'The password is … today'],
+  ['Das Passwort lautet 482913.', 'Das Passwort lautet […].'],
+  ['The password is oak42 today', 'The password is […] today'],
   ...[
     ...['Senha: ', 'Senha da reunião: ', 'Meeting password: ', 'Mot de passe : ', 'Wachtwoordcode: '],
     ...['Kod dostępu: ', 'Lösenord: ', 'Код доступа: ', 'パスコード：', '会议密码：', '암호: '],
-  ].map((label) => [`We met on ${MEET}.\n${label}banana`, `We met on [Google Meet].\n${label}…`]),
-  ['Meeting password: banana', 'Meeting password: …'],
+  ].map((label) => [`We met on ${MEET}.\n${label}banana`, `We met on [Google Meet].\n${label}[…]`]),
+  ['Meeting password: banana', 'Meeting password: […]'],
   ...['ab#9Xk27q', 'Tiger#2027', 'sun4.Flower9', 'grün&42?', 'a(b)c/D'].flatMap((code) =>
     ['Password: ', 'Passcode: ', 'The wifi is back. Password: ', `${MEET}\nPasscode: `].map((label) => [
       label + code,
-      `${label.replace(MEET, '[Google Meet]')}…`,
+      `${label.replace(MEET, '[Google Meet]')}[…]`,
     ]),
   ),
-  ['Passcode: 123 456#', 'Passcode: …'],
-  ['PIN: 1234-5678', 'PIN: …'],
-  ['The passcode is Xy7?pq2.', 'The passcode is ….'],
-  ['Password: banana', 'Password: …'],
-  ['Password: xKqZZw', 'Password: …'],
-  ['Reunião do Microsoft Teams\nSenha: banana', 'Reunião do Microsoft Teams\nSenha: …'],
-  ['Use a senha: ab1cd2EF, por favor', 'Use a senha: …, por favor'],
-  ['Wachtwoord: oak-tree (1277345 vanaf telefoons)', 'Wachtwoord: … (… vanaf telefoons)'],
-  [`${TEAMS} (Hasło: 482913)\nAnn typed 482913 twice.`, `${NAMED} (Hasło: …)\nAnn typed … twice.`],
-  [`${TEAMS}\nPassword: oak-tree\nThe oak-tree stays.`, `${NAMED}\nPassword: …\nThe oak-tree stays.`],
+  ['Passcode: 123 456#', 'Passcode: […]'],
+  ['PIN: 1234-5678', 'PIN: […]'],
+  ['The passcode is Xy7?pq2.', 'The passcode is […].'],
+  ['Password: banana', 'Password: […]'],
+  ['Password: xKqZZw', 'Password: […]'],
+  ['Reunião do Microsoft Teams\nSenha: banana', 'Reunião do Microsoft Teams\nSenha: […]'],
+  ['Use a senha: ab1cd2EF, por favor', 'Use a senha: […], por favor'],
+  ['Wachtwoord: oak-tree (1277345 vanaf telefoons)', 'Wachtwoord: […] ([…] vanaf telefoons)'],
+  [`${TEAMS} (Hasło: 482913)\nAnn typed 482913 twice.`, `${NAMED} (Hasło: […])\nAnn typed […] twice.`],
+  [`${TEAMS}\nPassword: oak-tree\nThe oak-tree stays.`, `${NAMED}\nPassword: […]\nThe oak-tree stays.`],
 ])('%j is exported as %j', (text, expected) => {
   expect(printed(text)).toBe(expected);
 });
@@ -174,7 +174,7 @@ test('a secret is found in a link’s target and across styles', () => {
     [...words('Tunnuskoodi: '), bold('127734')],
     [...words(`Or ${BARE}?p=`), bold('ZZ'), ...words(' today')],
   );
-  expect(plainText(minutes)).toBe(`Liity\nTunnuskoodi: …\nOr ${NAMED} today`);
+  expect(plainText(minutes)).toBe(`Liity\nTunnuskoodi: […]\nOr ${NAMED} today`);
   expect(JSON.stringify(minutes)).not.toMatch(SECRET);
 });
 
@@ -199,10 +199,10 @@ test.each([
 test.each([
   [
     'Dial-in numbers:\n• +1 408 555 0177\n+1 888 555 0177 (toll free)\nThe plumber is on +44 20 5550 1234',
-    'Dial-in numbers:\n• …\n… (toll free)\nThe plumber is on +44 20 5550 1234',
+    'Dial-in numbers:\n• […]\n[…] (toll free)\nThe plumber is on +44 20 5550 1234',
   ],
-  ['Dial in: +1 (408) 555-0177 or +44 20 5550 1277', 'Dial in: … or …'],
-  ['Einwahlnummern:\nBerlin: +49 30 5550 177', 'Einwahlnummern:\nBerlin: …'],
+  ['Dial in: +1 (408) 555-0177 or +44 20 5550 1277', 'Dial in: […] or […]'],
+  ['Einwahlnummern:\nBerlin: +49 30 5550 177', 'Einwahlnummern:\nBerlin: […]'],
   ['Dial-in: broken today\nAnn: +44 20 5550 1234', 'Dial-in: broken today\nAnn: +44 20 5550 1234'],
 ])('numbers that are labelled for dialling in are cut without an invitation: %j', (text, expected) => {
   expect(printed(text)).toBe(expected);

@@ -61,25 +61,25 @@ test('a link of an unknown service goes where the meeting is held under it, and 
 });
 
 test.each([
-  ['+44 20 7946 0958, code 552 901 77', '…, code …'],
-  ['Dial-in: +44 20 7946 0958, code 552 901 77', 'Dial-in: …, code …'],
-  ['Dial in 020 7946 0958 code 55290177', 'Dial in … code …'],
-  ['Ann rang 020 7946 0958 (UK), then PIN 4711# and waited.', 'Ann rang … (UK), then PIN … and waited.'],
-  ['+1 (408) 555-0177 or 888-555-0177 / access code: 552-901-77', '… or … / access code: …'],
+  ['+44 20 7946 0958, code 552 901 77', '[…], code […]'],
+  ['Dial-in: +44 20 7946 0958, code 552 901 77', 'Dial-in: […], code […]'],
+  ['Dial in 020 7946 0958 code 55290177', 'Dial in […] code […]'],
+  ['Ann rang 020 7946 0958 (UK), then PIN 4711# and waited.', 'Ann rang […] (UK), then PIN […] and waited.'],
+  ['+1 (408) 555-0177 or 888-555-0177 / access code: 552-901-77', '[…] or […] / access code: […]'],
   [
     'Tel. +49 30 5550 177\nKonferenz-ID 55290177\nAnn typed 55290177 twice.',
-    'Tel. …\nKonferenz-ID …\nAnn typed … twice.',
+    'Tel. […]\nKonferenz-ID […]\nAnn typed […] twice.',
   ],
-  ['01 99 00 12 34, code d’accès : 552 901', '…, code d’accès : …'],
-  ['+34 910 55 01 77 con el código 552901', '… con el código …'],
-  ['+44 20 7946 0958, 55290177#', '…, …'],
-  ['Dial 020 7946 0123 and enter 4455667#', 'Dial … and enter …'],
-  ['Next call: Zoom 812 3456 7890, pw tulip777', 'Next call: Zoom …, pw …'],
-  ['Teams 812 3456 7890 (passcode 771234)', 'Teams … (passcode …)'],
-  ['Dial in on 020 7946 0958.', 'Dial in on ….'],
-  ['Conference code 552 901 77', 'Conference code …'],
-  ['Zoom 811 1222 3334, or Google Meet: abc-defg-hij', 'Zoom …, or Google Meet: …'],
-  ['Use 81112223334@zoomcrc.com or sip:board@example.org.', 'Use … or sip:….'],
+  ['01 99 00 12 34, code d’accès : 552 901', '[…], code d’accès : […]'],
+  ['+34 910 55 01 77 con el código 552901', '[…] con el código […]'],
+  ['+44 20 7946 0958, 55290177#', '[…], […]'],
+  ['Dial 020 7946 0123 and enter 4455667#', 'Dial […] and enter […]'],
+  ['Next call: Zoom 812 3456 7890, pw tulip777', 'Next call: Zoom […], pw […]'],
+  ['Teams 812 3456 7890 (passcode 771234)', 'Teams […] (passcode […])'],
+  ['Dial in on 020 7946 0958.', 'Dial in on […].'],
+  ['Conference code 552 901 77', 'Conference code […]'],
+  ['Zoom 811 1222 3334, or Google Meet: abc-defg-hij', 'Zoom […], or Google Meet: […]'],
+  ['Use 81112223334@zoomcrc.com or sip:board@example.org.', 'Use […] or sip:[…].'],
 ])('the way into the call %j is printed as %j, also in the details', (words, expected) => {
   expect(printed(typed(words))).toBe(expected);
   const logistics = [way('place', words), way('other', 'Backup', { details: words })];

@@ -56,7 +56,7 @@ const INVITE = `https://quorum.example.org/#/join/v2.A${'b3x_'.repeat(15)}`;
 test.each(['footer', 'status'])('an invite in the %s is left out, and the copy says so', (field) => {
   const page = renderWebPage(emptyRecord(), { ...minutes, [field]: `Live: ${INVITE}` });
   expect(page).toContain('Live: https://quorum.example.org/#/join/…');
-  expect(page).toContain('invite links');
+  expect(page).toMatch(/Left out of this copy: [^<]*1 passage\./);
   expect(page).not.toContain('b3x_');
 });
 

@@ -193,7 +193,7 @@ describe('a decision', () => {
     const { decisions } = registerLines(
       ended(decision('d', 'We meet here:'), bullets(point('Passcode: 447109'))),
     );
-    expect(redactLines(decisions, [])[0]?.points?.[0]?.text).toBe('Passcode: …');
+    expect(redactLines(decisions, [])[0]?.points?.[0]?.text).toBe('Passcode: […]');
   });
 
   test('with its list is not reported as cut short by an import', async () => {

@@ -11,7 +11,7 @@ export const SOURCES = {
     approval approvedOn signature listedAfter listAfter onPage vote.labelled`),
   /** These describe the export, or say that something was not entered. */
   copy: list(`draft fileDraft untitledMeeting untitledItem untitledProposal somebody noZone openEnd none leftOut someDays
-    omitPreparation omitDialIn omitAbsenceReasons omitInvites omitAttachments omitProposals omitComments
+    omitPreparation omitPassage omitPassages omitAttachments omitProposals omitComments
     omitReviewed deletedTask unlistedTasks rewordedOn disputedDetails`),
   version:
     list(`version amended workingCopy uncheckedVersion fileUnchecked fileWorkingCopy fileAmended versionMarked

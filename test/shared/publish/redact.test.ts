@@ -79,7 +79,7 @@ describe('a passcode that only an invitation elsewhere identifies', () => {
   const record = minuted(...invitation.map((line) => para(text(line))));
   const of = readRegister('m' as MeetingId, docOf(record));
   const row = { text: 'Text x7Qp2k to Ola about AB1234', itemTitle: 'Retire x7Qp2k', confidential: false };
-  const without = { text: 'Text … to Ola about AB1234', itemTitle: 'Retire …' };
+  const without = { text: 'Text […] to Ola about AB1234', itemTitle: 'Retire […]' };
 
   test('is left out of the rows of its meeting, and of other meetings', () => {
     expect(redactLines([{ ...row, of }], [])).toMatchObject([without]);

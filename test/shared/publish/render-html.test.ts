@@ -132,7 +132,7 @@ describe('minutes', () => {
     ['who presents for those who asked', 'by request of the sitespresented by Jonas Lindqvist'],
     ['merged proposals by what covers them, and where that stands', 'Merged into “Holiday calendars” (1.2)'],
     ['parts of a proposal', 'Part of “Bicycle racks”'],
-    ['what is left out', 'Left out of this copy: comments on proposals, dial-in details.'],
+    ['what is left out', 'Left out of this copy: comments on proposals, 3 passages.'],
   ])('%s', (_what, expected) => {
     expect(words).toContain(expected);
   });
@@ -221,7 +221,7 @@ describe('minutes', () => {
     ]) {
       expect(html).not.toContain(secret);
     }
-    expect(wordsOf(html)).toContain('preparation notes, attachments, proposals, dial-in details');
+    expect(wordsOf(html)).toMatch(/preparation notes, attachments, proposals, \d passages/);
   });
 });
 

@@ -45,7 +45,7 @@ test("an earlier meeting's passcode is left out of the next draft, version and p
     JSON.stringify(printedNotes(member, new Map())),
     JSON.stringify(printedRecord(guest, [member], null, [])),
   ]) {
-    expect(output).toContain('Retire …');
+    expect(output).toContain('Retire […]');
     expect(output).not.toContain(CODE);
   }
   for (const record of [member, versionIn(member)])

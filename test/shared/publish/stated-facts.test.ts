@@ -183,7 +183,7 @@ test.each(['html', 'md', 'csv'] as const)(
     for (const word of ['ZZSURGERY', 'ZZSUSPENDED', 'ZZDENTIST', 'ZZILL']) expect(asked).toContain(word);
     const without = await exportedText(format, record);
     expect(without).toContain('by phone');
-    if (format !== 'csv') expect(without).toMatch(/Left out.*reasons for absence/);
+    if (format !== 'csv') expect(without).toMatch(/Left out.*\d passages/);
     expect(without).not.toContain('ZZ');
     expect(without).toMatch(/apologies[\s\S]*Ann Away|Ann Away.*apolog/i);
     expect(without).toContain('Ben Gone');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readOutputArguments } from '../../../electron/cli/output-arguments.ts';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
-import { disclosureTest, exceptReleased } from '../../../shared/domain/files/confidential-quotes.ts';
+import { disclosureTest } from '../../../shared/domain/files/confidential-quotes.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -39,17 +39,21 @@ test('convert leaves out a public line that repeats confidential talk, and says 
   const { page, warnings } = await convert({});
   expect(page).not.toContain('contract');
   expect(page).toContain('Two nets are torn.');
-  expect(page).toMatch(/Left out[^<]*quotations that may be confidential/);
+  expect(page).toMatch(/Left out[^<]*1 passage\./);
   expect(warnings).toContain(PAY);
   for (const flags of [{ quotes: true }, { confidential: true }])
     expect((await convert(flags)).page).toContain(PAY);
 });
 
-test('a released line is printed, while another match stays out', () => {
+test('a line whose answer is Print is printed, while another match stays out', () => {
   const cues = new Map([[FILE.sha256, [PAY, MOTTO].map((text) => ({ start: 0, speaker: '', text }))]]);
   const printed = (released: readonly string[]): boolean[] => {
-    const discloses = exceptReleased(disclosureTest(record, cues), released);
-    const text = renderMarkdown(record, { ...defaultPublishOptions('minutes', NOW), discloses });
+    const discloses = disclosureTest(record, cues);
+    const answers = released.map((line) => ({ kind: 'quote' as const, line, print: true }));
+    const text = renderMarkdown(
+      { ...record, answers },
+      { ...defaultPublishOptions('minutes', NOW), discloses },
+    );
     return [PAY, MOTTO].map((line) => text.includes(line));
   };
   expect([printed([]), printed([MOTTO])]).toEqual([

@@ -370,12 +370,12 @@ describe('a published version', () => {
       return warnings.join('\n');
     };
     expect(await told()).toMatch(/no longer have.*The lamp is new.*The fence was mended/s);
-    expect(await told()).not.toMatch(/Smithers|52,000|precaution/);
+    expect(await told()).not.toMatch(/Smithers|52,000|may have moved/);
     expect(await told('--minutes-version working')).toBe('');
     write(doc, SECOND, OWED, TOLD, 'Something wholly new was said here.');
-    expect(await told()).toMatch(/precaution.*The lamp is new.*The fence was mended/s);
+    expect(await told()).toMatch(/may have moved.*The lamp is new.*The fence was mended/s);
     editItem(doc, SECOND.id, { confidential: false });
-    expect(await told()).not.toContain('precaution');
+    expect(await told()).not.toContain('may have moved');
   });
 
   test('loses what two people erased apart, and so does one that arrives later', () => {

@@ -17,6 +17,6 @@ export function renderWebPage(record: MeetingRecord, options: PublishOptions): s
 
 /** The meeting as a version that was published with this revision (shared/publish/revisions.ts). */
 export function ofRevision(record: MeetingRecord, revision: number): MeetingRecord {
-  const intact = { isErased: false, isMarked: false, isWithheld: false, withheld: [] };
+  const intact = { isErased: false, isMarked: false, isWithheld: false, moved: [] };
   return { ...record, asVersion: { revision, ...intact } };
 }

@@ -1,4 +1,5 @@
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { confidentialQuotes } from '../../../../shared/domain/files/confidential-quotes.ts';
 import { isTranscript, transcriptSpans } from '../../../../shared/domain/files/transcript.ts';
@@ -7,9 +8,11 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { useTranscriptCues } from '../../../session/meeting/files/use-transcript-cues.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { transcriptToRemove } from './removal.ts';
+import { RemovalQuestions } from './removal-questions.tsx';
 
-/** Says when a confidential mark or a corrected time makes a quote in a public item confidential. */
-export function QuoteAlert(): null {
+/** Says when a confidential mark or a corrected time makes a quote in a public item confidential, and asks about quotes before their transcript goes. */
+export function QuoteAlert(): ReactNode {
   const { doc } = useOpenMeeting();
   const { show } = useToasts();
   const cues = useTranscriptCues();
@@ -38,5 +41,8 @@ export function QuoteAlert(): null {
       show({ text: t('attachments.transcript.nowConfidential', { title: fresh.title }), tone: 'warn' });
     last.current = { basis, known: new Set(quotes.map(({ text }) => text)) };
   }, [doc, cues, basis, show]);
-  return null;
+  const removed = useStore(transcriptToRemove, (file) => attachments.find(({ id }) => id === file?.id));
+  const close = (): void => transcriptToRemove.setState(null, true);
+  useEffect(() => () => transcriptToRemove.setState(null, true), []);
+  return removed && cues && <RemovalQuestions key={removed.id} file={removed} cues={cues} onClose={close} />;
 }

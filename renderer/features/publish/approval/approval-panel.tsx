@@ -34,11 +34,12 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { closedOutgoing, type Known, useKnown } from '../closed-outgoing.ts';
 import { ConflictWarning } from '../conflict-warning.tsx';
+import { outgoingOf } from '../outgoing.ts';
 import { readerOptions } from '../reader-options.ts';
 import { withLogoFile } from '../store-version.ts';
 import styles from './approval-panel.module.css';
 import { approvalWords, withdrawLabel } from './approval-state.tsx';
-import { type EarlierMinutes, publishAndApprove } from './earlier-minutes.ts';
+import { countOpenDoubts, type EarlierMinutes, publishAndApprove } from './earlier-minutes.ts';
 import { OpenQuestions } from './open-questions.tsx';
 import { Suggestions } from './suggestions.tsx';
 import { useEarlierMinutes } from './use-earlier-minutes.ts';
@@ -159,6 +160,14 @@ function Minutes(
   const stored = minutes?.options ? published : null;
   const needsVersion = isOpen && (!stored || stored.isAmended);
   const version = published?.name ?? '';
+  const doubts = useMemo(() => {
+    if (!minutes || !needsVersion) return 0;
+    const of = { id, doc: minutes.doc };
+    return countOpenDoubts(
+      minutes,
+      complete?.(of, minutes.record) ?? outgoingOf(of, minutes.record, series, today),
+    );
+  }, [id, minutes, complete, needsVersion, series, today]);
   const date = earlier.firstDay && listed(earlier.meeting, earlier.firstDay).date('long');
   const title = date ? t('publish.approval.of', { date }) : t('common.minutes');
   const number = session && around && itemNumbers(around.record).get(session.item);
@@ -190,6 +199,13 @@ function Minutes(
       {minutes && needsVersion && !session && (
         <OpenQuestions meeting={id} minutes={minutes} series={series} href={props.minutesHref(id)} />
       )}
+      {doubts > 0 && (
+        <Strip tone="warn" boxed>
+          <a href={props.minutesHref(earlier.meeting)}>
+            {t('publish.doubts.beforeVersion', { count: doubts })}
+          </a>
+        </Strip>
+      )}
       {problem && (
         <Strip tone="warn" role="alert" boxed>
           {problem}
@@ -200,7 +216,7 @@ function Minutes(
           {needsVersion && (
             <Button
               size="sm"
-              isDisabled={isBusy}
+              isDisabled={isBusy || doubts > 0}
               onPress={() => void publish().catch((error: unknown) => setProblem(errorText(error)))}
             >
               {t('publish.approval.publishAndMark', { version: nextVersion(minutes.record) })}

@@ -2,6 +2,7 @@
 
 import { approveMinutes } from '../../../../shared/doc/commands/publish.ts';
 import { openSuggestions } from '../../../../shared/doc/comments/read-threads.ts';
+import { lateDoubts } from '../../../../shared/doc/late-doubts.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { PlacedThread } from '../../../../shared/domain/comments/threads.ts';
@@ -9,7 +10,8 @@ import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import type { Series } from '../../../../shared/domain/series/series-registers.ts';
 import type { Approval } from '../../../../shared/domain/versions/version-facts.ts';
 import { versionsOf } from '../../../../shared/domain/versions/versions.ts';
-import type { PublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { defaultPublishOptions, type PublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { doubtsIn } from '../../../../shared/publish/redact.ts';
 import { openVersion } from '../../../../shared/publish/versions/open-version.ts';
 import { wordsIn } from '../../../../shared/text/crdt/passages.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
@@ -56,6 +58,13 @@ function wordsAround(doc: OpenMeeting['doc'], { passage }: PlacedThread): Sugges
     start?.segment.slice(0, first[1] - start.index) ?? '',
     end?.segment.slice(last[2] - end.index) ?? '',
   ];
+}
+
+/** Its transcripts are not read here, so a quotation is asked about when its version is exported. */
+export function countOpenDoubts({ doc, options }: EarlierMinutes, { record }: Outgoing): number {
+  const usual = options ?? defaultPublishOptions('minutes', record.meta.createdAt);
+  const chosen = { ...usual, confidential: record.meta.kind === 'closed' };
+  return [...doubtsIn(record, chosen), ...lateDoubts(doc)].filter(({ print }) => print === null).length;
 }
 
 /** For minutes that were corrected in the meeting that approves them, or never published. */

@@ -33,8 +33,7 @@ export function OpenQuestions(props: {
     const scope = { what: 'minutes', confidential: options?.confidential ?? false, isVersion: true } as const;
     const facts = readFacts(doc, me);
     // The panel has a warning of its own for conflicting edits.
-    const conflicts = facts.withheld ?? [];
-    return findQuestions(record, scope, { ...facts, conflicts, left, suggests, dayName, timeName });
+    return findQuestions(record, scope, { ...facts, conflicts: [], left, suggests, dayName, timeName });
   }, [id, minutes, series, today, me, left, suggests, times]);
   if (questions.length === 0) return null;
   return (

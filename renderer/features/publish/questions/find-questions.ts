@@ -39,7 +39,7 @@ export function findQuestions(record: MeetingRecord, scope: Scope, facts: Facts 
       return question.places?.some(({ item }) => secret.has(item)) ? pointer : question;
     });
   }
-  const { conflicts = [], withheld = [], left = [] } = facts;
+  const { conflicts = [], left = [] } = facts;
   const omitted = new Set([
     ...(scope.confidential ? [] : confidentialItems(record.days)),
     ...agendaItems(record.days.filter(({ id }) => scope.days && !scope.days.includes(id))).map(
@@ -50,15 +50,9 @@ export function findQuestions(record: MeetingRecord, scope: Scope, facts: Facts 
   const isShown = ({ item }: Place): boolean => !omitted.has(item);
   const same = sameQuestions(record.people).filter(({ key }) => !left.includes(key));
   const unsure = same.flatMap(({ offer }) => (offer?.kind === 'same' ? [offer.person, ...offer.others] : []));
-  const undecided = (key: MessageKey, isWithheld: boolean): readonly Question[] => {
-    const places = conflicts
-      .flatMap((item) => (withheld.includes(item) === isWithheld ? { item, part: 'conflicts' } : []))
-      .filter(isShown);
-    return places.length > 0 ? [{ ...pointTo(t(key), places), stays: true }] : [];
-  };
+  const disputed = conflicts.map((item): Place => ({ item, part: 'conflicts' })).filter(isShown);
   const all: readonly Question[] = [
-    ...undecided('publish.conflicts', false),
-    ...undecided('questions.withheld', true),
+    ...(disputed.length > 0 ? [{ ...pointTo(t('publish.conflicts'), disputed), stays: true }] : []),
     ...nameQuestions(record, facts),
     ...same,
     ...(hasMinutes(scope.what) ? ofMinutes(record, items, facts, isShown) : []),

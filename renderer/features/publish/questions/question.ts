@@ -87,8 +87,6 @@ export interface Facts {
   /** The Yjs client that last set each person's kind. */
   readonly kindWriters?: ReadonlyMap<PersonId, number | undefined>;
   readonly conflicts?: readonly ItemId[];
-  /** The items among `conflicts` with lines that count as part of a confidential item. */
-  readonly withheld?: readonly ItemId[];
   /** The hashes of the files that this device lacks. */
   readonly lacking?: readonly string[];
   /** The keys of the questions that the user has left as they are. */

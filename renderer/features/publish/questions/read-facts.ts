@@ -1,5 +1,4 @@
 import { idOfType } from '../../../../shared/crdt/internals.ts';
-import { withheldLines } from '../../../../shared/doc/moved-lines.ts';
 import { listedUser } from '../../../../shared/doc/people/implied-presence.ts';
 import { readClaims } from '../../../../shared/doc/people/read-claims.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
@@ -56,9 +55,5 @@ export function readFacts(doc: OpenMeeting['doc'], me: User): Facts {
       });
     }),
     conflicts: lastingConflicts(doc, items),
-    withheld: items.filter((item) => {
-      const text = itemText(doc, item, 'minutes');
-      return text && withheldLines(text).size > 0;
-    }),
   };
 }

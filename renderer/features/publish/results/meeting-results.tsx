@@ -5,12 +5,14 @@ import { type ReactNode, use, useMemo, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
+import { disclosureTest } from '../../../../shared/domain/files/confidential-quotes.ts';
 import type { ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type ResultLine, resultsOf } from '../../../../shared/publish/layout/results.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
 import { latestPublished, type Published } from '../../../../shared/publish/published.ts';
 import { redact } from '../../../../shared/publish/redact.ts';
+import { useTranscriptCues } from '../../../session/meeting/files/use-transcript-cues.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useTimeFormat } from '../../../session/meeting/use-time-format.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -34,11 +36,13 @@ export function MeetingResults(props: ResultsProps): ReactNode {
   const { now, ownZone } = useServices();
   const box = useRef<HTMLDivElement>(null);
   const record = useRecordInSight(box);
+  const cues = useTranscriptCues();
   const read = useMemo(() => {
-    if (!record) return null;
-    const copy = redact(record, { ...defaultPublishOptions('minutes', now()), ...readerOptions(ownZone) });
+    if (!record || !cues) return null;
+    const options = { ...defaultPublishOptions('minutes', now()), ...readerOptions(ownZone) };
+    const copy = redact(record, { ...options, discloses: disclosureTest(record, cues) });
     return { ...resultsOf(copy), language: copy.language, published: latestPublished(record) };
-  }, [record, now, ownZone]);
+  }, [record, cues, now, ownZone]);
   const savePdf = (): void => {
     props.onSavePdf();
     leaveAfterSave();

@@ -72,6 +72,7 @@ export async function canAdopt(
         withheldTasks: _w,
         laterNotes: _l,
         followUp: _f,
+        answers: _n,
         isReviewWritten: _r,
         ...own
       } = one;

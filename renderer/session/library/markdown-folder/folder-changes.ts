@@ -9,6 +9,7 @@ import { tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { readSensitiveCues } from '../../../../shared/import/read-transcript.ts';
 import type { FolderChoice, FolderEntry, FolderUpdate } from '../../../../shared/ipc/markdown-folder.ts';
+import { withDoubtedTitles } from '../../../../shared/publish/doubts/screen-meeting.ts';
 import { writeActions, writeActionsFile } from '../../../../shared/publish/folder/actions-file.ts';
 import { fingerprint, writeMeetingFile } from '../../../../shared/publish/folder/meeting-file.ts';
 import { countConfidential } from '../../../../shared/publish/without-confidential.ts';
@@ -102,7 +103,10 @@ export async function writeChanges(
     );
     const name = freeName(file.stem, key, entries);
     const withheld =
-      countConfidential(record) + confidentialQuotes(record, record.days, cues).length + source.erasures(own);
+      countConfidential(withDoubtedTitles(record)) +
+      confidentialQuotes(record, record.days, cues).length +
+      (record.answers ?? []).filter(({ print }) => !print).length +
+      source.erasures(own);
     const entry = { key, stamp, library, name, withheld, isListedAsIs: actions === listed };
     entries.set(key, entry);
     return { ...entry, files: [{ path: name, bytes: utf8ToBytes(file.text) }, ...file.pictures] };

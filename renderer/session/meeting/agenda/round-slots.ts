@@ -3,6 +3,7 @@
 import type * as Y from 'yjs';
 import type { MovedLine, NewSlot } from '../../../../shared/doc/commands/make-round.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
+import { lateDoubts } from '../../../../shared/doc/late-doubts.ts';
 import { ITEM_TEXTS, type TextName } from '../../../../shared/doc/slot-sources.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
@@ -63,9 +64,9 @@ export function looksLikeRound(choices: readonly SlotChoice[]): boolean {
   return choices.filter(({ isSuggested, presenters }) => isSuggested && presenters.length > 0).length >= 3;
 }
 
-/** Moving disputed text would decide for the version that is shown. */
+/** Moving disputed text would decide for the version that is shown, and moving a withheld line would print it. */
 export function hasDispute(doc: Y.Doc, item: ItemId): boolean {
-  return countConflicts(doc, item) > 0;
+  return countConflicts(doc, item) > 0 || lateDoubts(doc).some(({ owner }) => owner === item);
 }
 
 /** Each with the ids of its lines. None of a text that a newer version wrote in: a copy would drop what is unknown. */

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.ts';
+import { answersSchema } from '../../../domain/doubts/answers-schema.ts';
 import { TABLES } from '../../../domain/fields/tables.ts';
 import { asOverview } from '../../../domain/overview.ts';
 import { storedPlanSchema } from '../../../domain/plan/plan-schema.ts';
@@ -166,6 +167,7 @@ const publication = v.object({
   number: v.exactOptional(v.pipe(whole, v.minValue(1))),
   frozen: v.exactOptional(v.pipe(v.string(), v.maxLength(MAX_FROZEN))),
   withheld: v.exactOptional(v.array(text)),
+  answers: v.exactOptional(answersSchema),
   approval: v.exactOptional(v.object({ at: instant, by: text, date, meeting: v.nullable(id) })),
 });
 const number = v.pipe(v.string(), v.regex(NUMBER_TEXT, 'invalid line number'));
@@ -194,5 +196,6 @@ export const meetingSchema = v.object({
   reviewNotes: v.exactOptional(
     v.pipe(v.array(v.object({ task: id, item: id, text: richDoc })), v.maxLength(MOST_ENTRIES)),
   ),
+  answers: v.exactOptional(answersSchema),
   ...seriesFields,
 });

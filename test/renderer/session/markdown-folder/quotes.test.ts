@@ -31,7 +31,7 @@ test('the folder withholds talk that has become confidential, and says so', asyn
   expect(await written()).not.toContain('Ada:');
   await folder.library.shelf(id).put(VTT, 'text/vtt');
   expect(await written()).not.toContain('contract');
-  expect(await written()).toMatch(/Nets are torn.*may be confidential.*From a letter/s);
+  expect(await written()).toMatch(/2 passages.*Nets are torn.*….*From a letter/s);
 });
 
 test('a later review withholds an action item that repeats confidential talk', async () => {

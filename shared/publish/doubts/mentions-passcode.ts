@@ -1,6 +1,6 @@
 // Finds passcodes by their labels. In doubt a way to join gives one: only a "Pin" that is part of a name is let through.
 
-import { PASSCODE_LABEL } from '../domain/plan/dial-in.ts';
+import { PASSCODE_LABEL } from '../../domain/plan/dial-in.ts';
 
 /** The words that call services put before a passcode. */
 const WORDS = [

@@ -1,0 +1,73 @@
+// Late and stray lines (moved-lines.ts) as doubts. They keep their own mechanism: a record has them under the confidential item
+// until Print keeps them where they were written. Leave out only ends the question.
+
+import * as Y from 'yjs';
+import type { Doubt } from '../domain/doubts/answers.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import type { SharedText } from '../text/crdt/model.ts';
+import { layoutOf } from '../text/crdt/read/text-index.ts';
+import { textOf } from '../text/runs.ts';
+import { readLateAnswers } from './answers.ts';
+import { command } from './entity.ts';
+import { closedLines, keepLineHere, withheldLines } from './moved-lines.ts';
+import { readMeeting } from './read-meeting.ts';
+import { itemText } from './texts.ts';
+
+interface LateLine {
+  readonly owner: string;
+  readonly text: SharedText;
+  readonly at: number;
+  /** A picture goes by its file's name. */
+  readonly words: string;
+}
+
+/** Nobody is asked about a line that a closed session takes. */
+function lateLinesIn(doc: Y.Doc): readonly LateLine[] {
+  const { days, attachments } = readMeeting(doc);
+  return agendaItems(days).flatMap(({ id: owner }) =>
+    [itemText(doc, owner, 'prep'), itemText(doc, owner, 'minutes')].flatMap((text) => {
+      const withheld = text ? [...withheldLines(text).keys()] : [];
+      if (!text || withheld.length === 0) return [];
+      const [closed, { lines }] = [closedLines(text), layoutOf(text)];
+      return withheld
+        .filter((at) => !closed.has(at))
+        .sort((a, b) => a - b)
+        .map((at) => {
+          const file = attachments.find(({ id }) => id === lines[at]?.fields.file);
+          return { owner, text, at, words: textOf(lines[at]?.spans ?? []) || (file?.name ?? '―') };
+        });
+    }),
+  );
+}
+
+export function lateDoubts(doc: Y.Doc): readonly Doubt[] {
+  const lines = lateLinesIn(doc);
+  const answered = new Set(lines.length > 0 ? readLateAnswers(doc).map(({ line }) => line) : []);
+  const doubts = lines.map(
+    ({ owner, words }): Doubt => ({
+      ...{ kind: 'late', line: words, ranges: [[0, words.length]], owner },
+      print: answered.has(words) ? false : null,
+    }),
+  );
+  return [...new Map(doubts.map((doubt) => [`${doubt.owner} ${doubt.line}`, doubt])).values()];
+}
+
+/** The same for an encoded document. A damaged one gives none. */
+export function lateDoubtsIn(state: Uint8Array): readonly Doubt[] {
+  const doc = new Y.Doc();
+  try {
+    Y.applyUpdate(doc, state);
+    return lateDoubts(doc);
+  } catch {
+    return [];
+  } finally {
+    doc.destroy();
+  }
+}
+
+export function printLateLine(doc: Y.Doc, { owner, line }: Doubt): void {
+  command(doc, () => {
+    for (const each of lateLinesIn(doc))
+      if (each.owner === owner && each.words === line) keepLineHere(each.text, each.at);
+  });
+}
