@@ -21,6 +21,29 @@ export const TRAILING_PARTICLES: RegExp = /(?: (?:v[ao]n|de[nr]?|te[nr]?|op|['�
 export const countAddresses = (text: string): number =>
   text.includes('@') ? (text.match(ADDRESSES)?.length ?? 0) : 0;
 
+/** Outlook shows an address again as the name, or after it: `'ann@x.org' <ann@x.org>`, `Ann Lee (ann@x.org) <ann@x.org>`. */
+const SHOWN_ADDRESS = new RegExp(
+  `(?:(?<=^|[\\s,;:])['"‘“]{1,2}${ADDRESS}['"’”]{1,2}| ?\\(${ADDRESS}\\))(?=['"’”]? ?<(?:mailto:)?${ADDRESS}>)`,
+  'gu',
+);
+/** A group of RFC 5322, such as `Team: ann@x.org, bo@x.org;`. Its semicolon is often left out. */
+const GROUP = /(?<=^|[,;])([^,;:<>@()\t|]{1,80})(?<!mailto):((?:mailto:|[^:;\t|])*)(;|$)/gi;
+
+export function withoutShownAddresses(line: string): string {
+  return line.replace(SHOWN_ADDRESS, '');
+}
+
+/** Takes the names of groups out of a line of recipients. In "Ann Lee: ann@x.org", the label is a person and stays. */
+export function withoutGroupNames(line: string): string {
+  return line.replace(GROUP, (group, label: string, members: string, end: string) => {
+    const count = countAddresses(withoutShownAddresses(members));
+    if (members.trim() === '') return end ? '' : group;
+    const isBody = BODY.test(label);
+    const isPerson = !isBody && (count === 1 || spells(takeAddress(members).email, label));
+    return count === 0 || isPerson || (count === 1 && !end) ? group : members + end;
+  });
+}
+
 /** The first address of an entry, and the `words` that are left without it. */
 export function takeAddress(entry: string): { readonly words: string; readonly email: string } {
   const [found, email] = (entry.includes('@') && WRAPPED.exec(entry)) || [];

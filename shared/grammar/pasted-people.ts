@@ -12,6 +12,7 @@ import {
   nameFromAddress,
   spells,
   takeAddress,
+  withoutGroupNames,
 } from './mailbox.ts';
 import { HONORIFIC, isPersonal, nameKey, ORGANISATION, shortNameAmong } from './names.ts';
 import { listsSurnamesFirst, splitPeople } from './people-line.ts';
@@ -209,7 +210,7 @@ function readList(text: string, context: Context, attending?: Attending): readon
         !TEAMS_TAG.test(line.trim()) &&
         !(HEADING.test(line) && all.slice(at + 1).some((next) => /[^:\s]\s*$/.test(next))),
     )
-    .map((line) => line.replace(OFFICER, '$2 ($1)'));
+    .map((line) => withoutGroupNames(line.replace(OFFICER, '$2 ($1)')));
   const isList = lines.length === 1 || (attending !== undefined && /^ *\S/.test(text));
   const pairs = lines.filter((line) => givenNameFirst(line.trim()) !== line.trim());
   // In a column of other forms, one "Yael, Archive" is a name and an organisation.

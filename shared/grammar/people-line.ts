@@ -9,6 +9,7 @@ import {
   spells,
   TRAILING_PARTICLES,
   takeAddress,
+  withoutShownAddresses,
 } from './mailbox.ts';
 import { CODE, looksLikeName, ORGANISATION, ROLE } from './names.ts';
 
@@ -34,7 +35,7 @@ export interface LineReading {
 /** One entry for each person, with the given name first, and with their address and whatever else stands beside the name. */
 export function splitPeople(line: string, reading: LineReading): string[] {
   if (countAddresses(line) === 0) return splitGroups(line, reading);
-  const parts = oneLine(line).replace(REPEATED, '$1').split(QUOTED_MAILBOX);
+  const parts = withoutShownAddresses(oneLine(line)).replace(REPEATED, '$1').split(QUOTED_MAILBOX);
   if (parts.length === 1) return splitGroups(parts.join(''), reading);
   return parts.flatMap((part, at) => {
     if (at % 4 === 1) return plainMailbox(part, parts[at + 1] ?? '') + parts[at + 2];

@@ -2,7 +2,13 @@
 
 import type { Person } from '../../domain/meeting.ts';
 import type { Named } from '../../grammar/known-name.ts';
-import { countAddresses, givenNameFirst, MAIL_LABEL, takeAddress } from '../../grammar/mailbox.ts';
+import {
+  countAddresses,
+  givenNameFirst,
+  MAIL_LABEL,
+  takeAddress,
+  withoutGroupNames,
+} from '../../grammar/mailbox.ts';
 import { looksLikeName, nameKey } from '../../grammar/names.ts';
 import { listedAs, parsePastedPeople } from '../../grammar/pasted-people.ts';
 import { splitPeople } from '../../grammar/people-line.ts';
@@ -40,7 +46,7 @@ export interface AddressList {
 function addressIn(entry: string): string {
   if (headerAddress(entry)) return entry;
   const { words, email } = takeAddress(entry);
-  const isWhole = !entry.includes(` ${email}`) || looksLikeName(words.split(/,| ?\(| [–—-]/, 1)[0] ?? '');
+  const isWhole = !entry.includes(` ${email}`) || looksLikeName(words.split(/[,:]| ?\(| [–—-]/, 1)[0] ?? '');
   return email !== '' && isWhole && !words.includes('@') ? email : entry;
 }
 
@@ -49,7 +55,7 @@ export function readAddresses(text: string): AddressList {
   const valid = new Map<string | null, string>();
   const invalid: string[] = [];
   const reading = { isRow: false, namesSomebody: () => true };
-  const lines = text.split(/[\r\n]+/).map((line) => line.replace(MAIL_LABEL, '').trim());
+  const lines = text.split(/[\r\n]+/).map((line) => withoutGroupNames(line.replace(MAIL_LABEL, '')).trim());
   for (const entry of lines.flatMap((line) => splitPeople(line, reading))) {
     const address = addressIn(entry);
     const key = headerAddress(address)?.toLowerCase();

@@ -247,3 +247,35 @@ test.each([
   const text = before + separated(before, 'Nina Park <nina@example.org>', after) + after;
   expect(readAddresses(text).valid.toSorted()).toEqual(['felix@example.org', 'nina@example.org']);
 });
+
+test.each([
+  ["'ann@x.org' <ann@x.org>", 'Ann'],
+  [`"'ann@x.org'" <ann@x.org>`, 'Ann'],
+  ["'Ann@X.org' <ann@x.org>", 'Ann'],
+  ['Ann Lee (ann@x.org) <ann@x.org>', 'Ann Lee'],
+  ['"Ann Lee (ann@x.org)" <ann@x.org>', 'Ann Lee'],
+  ["'Ann Lee (ann@x.org)' <ann@x.org>", 'Ann Lee'],
+  ['Lee, Ann (ann@x.org) <ann@x.org>', 'Ann Lee'],
+  ['Ann Lee (old@y.org) <ann@x.org>', 'Ann Lee'],
+  ['Team: ann@x.org;', 'Ann'],
+  ['Ann Lee: ann@x.org', 'Ann Lee'],
+])('Send and People read %s as one person, alone and in a list', (entry, name) => {
+  const [ann, bo] = [`${name} <ann@x.org>`, 'Bo Ek <bo@x.org>'];
+  expect(matchPastedPeople(entry, [])).toEqual([{ name, email: 'ann@x.org', organisation: '', role: '' }]);
+  expect(readAddresses(entry)).toEqual({ valid: ['ann@x.org'], invalid: [] });
+  expect(pasted(`${entry}; ${bo}`)).toEqual([ann, bo]);
+  expect(pasted(`${bo}; ${entry}`)).toEqual([bo, ann]);
+  expect(readAddresses(`${bo}; ${entry}`)).toEqual({ valid: ['bo@x.org', 'ann@x.org'], invalid: [] });
+});
+
+test.each([
+  'Team: ann@x.org, bo@x.org;',
+  'To: Roofers: ann@x.org, bo@x.org',
+  'Garden friends: Ann <ann@x.org>, Bo <bo@x.org>;',
+  'ann@x.org, Board: bo@x.org;',
+  'undisclosed-recipients:; ann@x.org; bo@x.org',
+  'Ann: ann@x.org; Bo: bo@x.org;',
+])('the name of a group is nobody’s in %s', (list) => {
+  expect(pasted(list)).toEqual(['Ann <ann@x.org>', 'Bo <bo@x.org>']);
+  expect(readAddresses(list).valid).toEqual(['ann@x.org', 'bo@x.org']);
+});
