@@ -32,7 +32,7 @@ import {
   amend,
   type Motion,
   motionsOf,
-  recordResult,
+  recordByHand,
   type VotingHost,
   wordingOf,
   wordsOf,
@@ -75,7 +75,7 @@ export function MotionDetails({
   };
   const change = (patch: ResultChange): void => {
     const now = find();
-    if (now) editor.view.dispatch(recordResult(editor.state.tr, now.motion.pos, patch, floor()));
+    if (now) editor.view.dispatch(recordByHand(editor.state.tr, now.motion.pos, patch, floor()));
   };
   const close = (): void => {
     onClose();

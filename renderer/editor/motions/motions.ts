@@ -5,11 +5,17 @@ import { TextSelection, type Transaction } from '@tiptap/pm/state';
 import { ReplaceStep } from '@tiptap/pm/transform';
 import { withoutAnyLabels } from '../../../shared/domain/disputes.ts';
 import { lineText } from '../../../shared/domain/registers/registers.ts';
-import { type Standing, standingsOf } from '../../../shared/domain/voting/motions.ts';
+import { asVoted, type Standing, standingsOf } from '../../../shared/domain/voting/motions.ts';
 import type { Floor } from '../../../shared/domain/voting/quorum.ts';
-import { changeResult, conditionsFor, type ResultChange } from '../../../shared/domain/voting/record-vote.ts';
-import { isVote } from '../../../shared/domain/voting/result.ts';
+import {
+  changeResult,
+  conditionsFor,
+  parseCount,
+  type ResultChange,
+} from '../../../shared/domain/voting/record-vote.ts';
+import { figuresOf, isVote } from '../../../shared/domain/voting/result.ts';
 import { shownLanguage } from '../../../shared/i18n/translate.ts';
+import { sameValue } from '../../../shared/text/flatten.ts';
 import type { MotionNode } from '../../../shared/text/rich-text.ts';
 import { isInline } from '../binding/writer.ts';
 
@@ -80,6 +86,27 @@ export function recordResult(tr: Transaction, pos: number, change: ResultChange,
   );
   if (isVote(result) && !isVote(attrs.result)) tr.setMeta(RECORDS_VOTE, attrs.id);
   return tr.setNodeAttribute(pos, 'result', result);
+}
+
+/** Figures at the end of a wording, with the punctuation around them. */
+const LAST_FIGURES = /(?<=[^\s,;:–—-])[\s,;:–—-]*\s\(?(\d{1,6}(?: ?[-–:] ?\d{1,6}){1,2})\)?\.?\s*$/;
+
+/** Records what the user has entered. If the wording ends in the same count, as in "Repair the roof 3-2", that goes from it. */
+export function recordByHand(tr: Transaction, pos: number, change: ResultChange, floor: Floor): Transaction {
+  const before = motionAt(tr.doc, pos);
+  if (!before) return tr;
+  const { node, attrs } = before.motion;
+  const found = LAST_FIGURES.exec(node.textBetween(0, node.content.size, ' ', ' '));
+  const written = found && parseCount(found[1] ?? '');
+  if (written && change.count && sameValue(figuresOf(written), figuresOf(change.count))) {
+    tr.delete(pos + 1 + found.index, pos + 1 + node.content.size);
+    // Otherwise a corrected vote would seem to have been on another wording.
+    if (attrs.result?.wording === asVoted(wordingOf(before))) {
+      const wording = asVoted(wordingOf(motionAt(tr.doc, pos) ?? before));
+      tr.setNodeAttribute(pos, 'result', { ...attrs.result, wording });
+    }
+  }
+  return recordResult(tr, pos, change, floor);
 }
 
 /** Adds an amendment after the motion's others. It starts as the motion now reads, with the caret at its end. */

@@ -39,7 +39,15 @@ import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { markConverted } from '../line-guard.ts';
 import type { Command } from '../typed/choice.ts';
 import { wordsOf } from '../typed/read-lines.ts';
-import { amend, type Motion, motionAt, motionsOf, recordResult, type VotingHost } from './motions.ts';
+import {
+  amend,
+  type Motion,
+  motionAt,
+  motionsOf,
+  recordByHand,
+  recordResult,
+  type VotingHost,
+} from './motions.ts';
 
 type Host = VotingHost & { readonly newId: NewId };
 
@@ -180,7 +188,7 @@ export function motionCommands(host: Host, pos: number, typed: string): readonly
   });
   const counted = (id: string, label: MessageKey, count: ReturnType<typeof parseCount>): Command =>
     command(id, label, (tr) =>
-      recordResult(
+      recordByHand(
         tr,
         pos,
         withCount(motionAt(tr.doc, pos)?.motion.attrs.result ?? null, count),

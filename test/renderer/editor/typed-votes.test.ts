@@ -2,10 +2,11 @@
 // What ends a motion is read as its result only where it cannot be mistaken.
 
 import { expect, test } from 'vitest';
-import { motionsOf, recordResult } from '../../../renderer/editor/motions/motions.ts';
+import { motionsOf, recordByHand, recordResult } from '../../../renderer/editor/motions/motions.ts';
 import { applyVote } from '../../../renderer/editor/motions/typed-votes.ts';
 import { motionWords } from '../../../shared/domain/voting/motion-words.ts';
 import { UNKNOWN_FLOOR } from '../../../shared/domain/voting/quorum.ts';
+import { parseCount } from '../../../shared/domain/voting/record-vote.ts';
 import { writingOn } from '../../../shared/grammar/writing.ts';
 import { Peer, startWith } from './merge/peer.ts';
 
@@ -123,4 +124,22 @@ test.each([
   expect(warnings()).toContain(`“${words}”`);
   view.dispatch(view.state.tr.insertText('lost', peer.find(words), peer.find(words) + words.length));
   expect(warnings()).not.toContain('disagrees');
+});
+
+test.each([
+  ['Repair the roof 3-2', ['3-2'], 'Repair the roof'],
+  ['Repair the roof, 3:2.', ['3-2-0'], 'Repair the roof'],
+  ['Repair the roof (3–2–1)', ['3-2-1'], 'Repair the roof'],
+  ['Repair the roof 3-2', ['4-1', '3-2'], 'Repair the roof'],
+  ['Repair the roof 3-2', ['4-1'], 'Repair the roof 3-2'],
+  ['Repair roof 13-2', ['3-2'], 'Repair roof 13-2'],
+  ['Adopt rule A3-2', ['3-2'], 'Adopt rule A3-2'],
+  ['Split it 3-2 with Ann', ['3-2'], 'Split it 3-2 with Ann'],
+])('"%s" with the count %j entered by hand reads "%s"', (line, counts, wording) => {
+  const peer = new Peer(startWith([`M ${line}`]), 1);
+  const { editor } = peer;
+  for (const count of counts)
+    editor.view.dispatch(recordByHand(editor.state.tr, 0, { count: parseCount(count) }, UNKNOWN_FLOOR));
+  expect(peer.outline[0]).toBe(`M ${wording}`);
+  expect(motionsOf(editor.state.doc)[0]?.motion.attrs.result?.wording).toBe(wording);
 });
