@@ -3,29 +3,38 @@ import { type ReactNode, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { mayRemindOf } from '../../../../shared/domain/registers/due-actions.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useRegisters } from '../../../session/library/use-registers.ts';
+import { type AllRegisters, useRegisters } from '../../../session/library/use-registers.ts';
 import { useToday } from '../../../session/series/use-today.ts';
-import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
 import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { MenuButton } from '../../../ui/overlays/menu.tsx';
-import { type ActionEntry, isOverdue, meetingTitle, namesOf } from '../model/action-entry.ts';
-import { isPrivateList } from '../model/mine.ts';
+import { type ActionEntry, isOverdue, meetingTitle } from '../model/action-entry.ts';
+import { isMine, isPrivateList } from '../model/mine.ts';
+import { useSelf } from '../use-self.ts';
 
 const DIALOG = lazyCode(async () => (await import('./remind-dialog.tsx')).RemindDialog);
 
 /** Shown while somebody else has an overdue action item among `entries`. Each series or single meeting gets its own email. */
 export function RemindButton({ entries }: { readonly entries: readonly ActionEntry[] }): ReactNode {
-  const [today, all, { me }] = [useToday(), useRegisters(), useServices()];
-  const [chosen, choose] = useState<MeetingId | null>(null);
+  const [today, all] = [useToday(), useRegisters()];
   // A meeting that is still being read may mark some of them confidential.
-  if (!all || all.missing > 0) return null;
+  if (!all || all.missing > 0 || !entries.some((entry) => isOverdue(entry, today))) return null;
+  return <TeamReminders entries={entries} all={all} />;
+}
+
+function TeamReminders(props: {
+  readonly entries: readonly ActionEntry[];
+  readonly all: AllRegisters;
+}): ReactNode {
+  const { entries, all } = props;
+  const [today, self] = [useToday(), useSelf(all)];
+  const [chosen, choose] = useState<MeetingId | null>(null);
   const overdue = entries.filter(
     (entry) => isOverdue(entry, today) && mayRemindOf(entry) && !isPrivateList(entry.of),
   );
   const teams = [...Map.groupBy(overdue, ({ of }) => of.seriesId ?? of.meeting)].flatMap(([id, tasks]) => {
-    const first = tasks.find((task) => namesOf(task, task.assignees).some((name) => name !== me.name));
+    const first = tasks.find((task) => task.assignees.some((id) => !isMine(task, [id], self)));
     if (!first) return [];
     const series = all.series.find(({ meeting }) => meeting === id)?.series;
     const unassigned = entries.filter(
@@ -52,7 +61,7 @@ export function RemindButton({ entries }: { readonly entries: readonly ActionEnt
           {t('actions.remind.open')}
         </Button>
       )}
-      {team && <LazyDialog code={DIALOG} props={{ ...team, all, onClose: () => choose(null) }} />}
+      {team && <LazyDialog code={DIALOG} props={{ ...team, all, self, onClose: () => choose(null) }} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 // Hands a reminder of overdue action items to the mail app.
 
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { displayLanguage } from '../../../../shared/domain/calendar/region.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { LANGUAGES } from '../../../../shared/domain/language.ts';
@@ -10,7 +10,7 @@ import { errorText, formatList, t } from '../../../../shared/i18n/translate.ts';
 import { readAddresses, stillUnreachable, withAddresses } from '../../../../shared/publish/mail/addresses.ts';
 import { emlOf, fitsMailto, MAX_SUBJECT, mailtoOf } from '../../../../shared/publish/mail/draft.ts';
 import { editedLines, writeBody } from '../../../../shared/publish/mail/mail-body.ts';
-import { writeReminder } from '../../../../shared/publish/mail/reminder.ts';
+import { editsAfterChoice, type Reminder, writeReminder } from '../../../../shared/publish/mail/reminder.ts';
 import type { MailEdits } from '../../../../shared/publish/publish-options.ts';
 import { copyRichText } from '../../../platform/copy-text.ts';
 import { ownPage } from '../../../platform/invite-address.ts';
@@ -19,9 +19,11 @@ import { linkBack } from '../../../session/access/link-back.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { useUnsubmitted } from '../../../ui/editing/use-draft.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { isMine, type Self } from '../model/mine.ts';
 import styles from './task-list.module.css';
 
 export function RemindDialog(props: {
@@ -32,12 +34,14 @@ export function RemindDialog(props: {
   /** How many more are overdue, but have nobody to remind. */
   readonly unassigned: number;
   readonly all: Registers;
+  readonly self: Self;
   readonly onClose: () => void;
 }): ReactNode {
-  const { id, name, tasks, all } = props;
+  const { id, name, tasks, all, self } = props;
   const { host, now } = useServices();
   const sharingOf = useSharingStates();
   const [edits, setEdits] = useState<MailEdits>({});
+  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
   const [status, setStatus] = useState('');
   useUnsubmitted(status === '' && Object.keys(edits).length > 0);
   const toField = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
@@ -45,11 +49,27 @@ export function RemindDialog(props: {
   const series = useMemo(() => seriesIn(all, id), [all, id]);
   const [only, other] = new Set(tasks.map(({ of }) => of.meeting));
   const link = linkBack(other ? null : (only ?? null), series, sharingOf, ownPage());
-  const reminder = useMemo(() => {
-    // The team's list has the best addresses, and then the latest meeting.
-    const team = [...(series.document ? [series.document] : []), ...series.all.toReversed()];
-    return writeReminder(tasks, team, { name, language, link });
-  }, [tasks, series, name, language, link]);
+  const write = useCallback(
+    (leftOut: readonly string[]): Reminder => {
+      // The team's list has the best addresses, and then the latest meeting.
+      const team = [...(series.document ? [series.document] : []), ...series.all.toReversed()];
+      return writeReminder(tasks, team, {
+        name,
+        language,
+        link,
+        leftOut,
+        isSender: (task, id) => isMine(task, [id], self),
+      });
+    },
+    [tasks, series, name, language, link, self],
+  );
+  const reminder = useMemo(() => write(leftOut), [write, leftOut]);
+  const choose = (key: string, isChosen: boolean): void => {
+    const next = isChosen ? leftOut.filter((each) => each !== key) : [...leftOut, key];
+    setLeftOut(next);
+    setEdits(editsAfterChoice(edits, reminder, write(next), language));
+  };
+  const isForNobody = leftOut.length > 0 && reminder.people.every(({ key }) => leftOut.includes(key));
   const original = writeBody(reminder.lines, language, null).text;
   const { to = reminder.to.join(', '), subject = reminder.subject, text = original } = edits;
   const { valid, invalid } = readAddresses(
@@ -88,9 +108,12 @@ export function RemindDialog(props: {
           <p role="status" className={styles.sent}>
             {status}
           </p>
-          <Button onPress={() => void copy()}>{t('actions.remind.copy')}</Button>
+          <Button isDisabled={isForNobody} onPress={() => void copy()}>
+            {t('actions.remind.copy')}
+          </Button>
           <Button
             variant="primary"
+            isDisabled={isForNobody}
             autoFocus={to !== ''}
             onPress={() => void send().catch((error: unknown) => setStatus(errorText(error)))}
           >
@@ -100,6 +123,19 @@ export function RemindDialog(props: {
       }
     >
       <div className={styles.form}>
+        {(reminder.people.length > 1 || isForNobody) && (
+          <fieldset className={styles.reminded}>
+            <legend>{t('actions.remind.whom')}</legend>
+            {reminder.people.map(({ key, name }) => (
+              <Checkbox
+                key={key}
+                label={name}
+                checked={!leftOut.includes(key)}
+                onChange={(isChosen) => choose(key, isChosen)}
+              />
+            ))}
+          </fieldset>
+        )}
         {reminder.removed.length > 0 && (
           <p>{t('actions.remind.removed', { names: formatList(reminder.removed) })}</p>
         )}

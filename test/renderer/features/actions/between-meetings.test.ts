@@ -13,7 +13,7 @@ import { tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { meetingAfter } from '../../../../shared/domain/series/meeting-after.ts';
 import { emlOf, mailtoOf } from '../../../../shared/publish/mail/draft.ts';
 import { writeBody } from '../../../../shared/publish/mail/mail-body.ts';
-import { writeReminder } from '../../../../shared/publish/mail/reminder.ts';
+import { editsAfterChoice, writeReminder } from '../../../../shared/publish/mail/reminder.ts';
 import { summarize } from '../../../../shared/publish/mail/summary.ts';
 import { writeEml } from '../../../../shared/publish/mail/write-mail.ts';
 import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
@@ -95,7 +95,8 @@ describe('a reminder', () => {
   const how = { name: 'Weekly', language: 'en', link: LINK } as const;
 
   test('lists the action items by person, and neither names nor goes to the assignee of a confidential one', async () => {
-    const { lines, ...head } = writeReminder(tasksOf(all), all, how);
+    const { lines, people, ...head } = writeReminder(tasksOf(all), all, how);
+    expect(people.map(({ name }) => name)).toEqual(['Ana Lind', 'Marco Rossi', 'Sam']);
     expect(head).toEqual({
       to: ['ana@example.org', 'marco@example.org'],
       unreachable: ['Sam'],
@@ -112,6 +113,26 @@ describe('a reminder', () => {
     ]);
     const mail = await PostalMime.parse(emlOf({ ...body, ...head, language: 'en' }, NOW));
     expect([mail.subject, mail.to?.length, mail.attachments]).toEqual([head.subject, 2, []]);
+  });
+
+  test('leaves out its sender, also where an action item is shared', () => {
+    const ana = all.flatMap(({ people }) => people).find(({ name }) => name === 'Ana Lind');
+    const reminder = writeReminder(tasksOf(all), all, { ...how, isSender: (_, id) => id === ana?.id });
+    expect(reminder.to).toEqual(['marco@example.org']);
+    expect(reminder.people.map(({ name }) => name)).toEqual(['Marco Rossi', 'Sam']);
+    expect(writeBody(reminder.lines, 'en', null).text).not.toContain('Ana');
+  });
+
+  test('goes only to those who are chosen, and keeps what the sender has typed when the choice changes', () => {
+    const full = writeReminder(tasksOf(all), all, how);
+    const some = writeReminder(tasksOf(all), all, { ...how, leftOut: [present(full.people[1]).key] });
+    expect([some.to, some.people]).toEqual([['ana@example.org'], full.people]);
+    const textOf = ({ lines }: typeof full) => `Dear all\n\n${writeBody(lines, 'en', null).text}\n\nThanks`;
+    const edits = { to: 'cy@example.org, ana@example.org, marco@example.org', text: textOf(full) };
+    const fewer = editsAfterChoice(edits, full, some, 'en');
+    expect(fewer).toEqual({ to: 'cy@example.org, ana@example.org', text: textOf(some) });
+    expect(fewer.text).not.toMatch(/Marco|bank/);
+    expect(editsAfterChoice(fewer, some, full, 'en')).toEqual(edits);
   });
 
   test('has nothing from a closed session', () => {
