@@ -37,6 +37,8 @@ interface Line {
   /** The label as it is seen, where that is more than its words. */
   readonly marked?: ReactNode;
   readonly detail?: string | undefined;
+  /** Stands at the end, where a long label cannot cut it off. */
+  readonly date?: string | undefined;
   readonly keys?: string | undefined;
   readonly icon: ReactNode;
   readonly run: () => void;
@@ -143,6 +145,7 @@ export function CommandPalette(props: CommandPaletteProps) {
                       {line.marked ?? line.label}{' '}
                       {line.detail && <span className={styles.detail}>{line.detail}</span>}
                     </span>
+                    {line.date && <span className={styles.date}>{line.date}</span>}
                     {line.keys && <Kbd keys={line.keys} />}
                   </MenuItem>
                 ))}

@@ -10,7 +10,9 @@ export function hitPath({
   isInList,
   action,
 }: Pick<SearchHit, 'meeting' | 'item' | 'proposal' | 'line' | 'isInList' | 'action'>) {
-  if (isInList) return action ? `${REPORT}/${action}` : REPORT;
+  // A progress note has no item if it was written outside the meeting of its action item.
+  if (action && (isInList || !item)) return `${REPORT}/${action}`;
+  if (isInList) return REPORT;
   // A scheduled proposal has an item as well; it is the proposal that was found.
   if (proposal) return `/m/${meeting}/plan/${proposal}`;
   if (!item) return meetingPath(meeting, 'plan');

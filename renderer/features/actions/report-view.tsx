@@ -1,7 +1,7 @@
 // The task report: the action items and decisions of all meetings of this computer. They are edited here as in their
 // meeting, which need not be open.
 
-import { useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
+import { useLayoutEffect, useMemo, useState } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
@@ -9,6 +9,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useListedDays } from '../../session/library/use-listed-days.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
+import { useListen } from '../../stores/listen.ts';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { cx } from '../../ui/cx.ts';
 import { PanelBoundary } from '../../ui/error-boundaries.tsx';
@@ -34,7 +35,7 @@ const GROUPS: readonly GroupBy[] = ['week', 'person', 'meeting', 'series', 'stat
 
 export interface ReportViewProps {
   readonly lineHref: (meeting: MeetingId, item: ItemId, line: string) => string;
-  /** The id of an action item in a list, which is to be shown whatever the filters were. */
+  /** The id of an action item that is to be shown whatever the filters were. */
   readonly target?: string;
 }
 
@@ -60,15 +61,18 @@ function Report({ lineHref, target, all }: ReportViewProps & { readonly all: All
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');
   const state = useActions({ registers, write, look, people, me, ownId, ownName, today });
   const { entries, edit, found, chosen } = state;
-  const wanted = target ? entries.find(({ id, of }) => id === target && isTaskList(of)) : undefined;
-  const reveal = useEffectEvent(() => {
+  const named = target ? entries.filter(({ id }) => id === target) : [];
+  const wanted = named.find(({ of }) => isTaskList(of)) ?? named[0];
+  const reveal = (): void => {
     if (!wanted) return;
     setShown('actions');
     setLook({ ...NO_FILTER, show: 'all', text: taskReference(wanted) });
     state.choose(wanted.key);
-  });
+  };
   // biome-ignore lint/correctness/useExhaustiveDependencies: each further target is revealed once
   useLayoutEffect(() => reveal(), [wanted?.key]);
+  // Choosing the same hit again leads to the same address, and the filters may have changed since.
+  useListen(window, { hashchange: () => location.hash.endsWith(`/${target}`) && reveal() });
   const decisions = useMemo(() => collectDecisions(registers), [registers]);
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
   const listed = useListedDays();
