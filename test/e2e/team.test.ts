@@ -155,7 +155,11 @@ describe('a distributed team', () => {
     await toggleOffline(ben);
     await write(ben, ' Written on the train.');
     await go(ben, '#/');
-    await ben.getByText('Not synced').waitFor();
+    await ben.getByText('Not synced', { exact: true }).waitFor();
+    await ben
+      .locator('[data-unsent-status]')
+      .getByText(/changes? not synced/)
+      .waitFor();
     const warning = ben.waitForEvent('dialog');
     await ben.close({ runBeforeUnload: true });
     expect((await warning).type()).toBe('beforeunload');

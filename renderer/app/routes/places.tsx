@@ -46,6 +46,7 @@ import {
   seriesPath,
 } from './paths.ts';
 import { PlaceNav } from './place-nav.tsx';
+import { UnsentStatus } from './unsent-status.tsx';
 import type { GivenInvite } from './use-given-invite.ts';
 import { usePageTitle } from './use-page-title.ts';
 
@@ -229,6 +230,7 @@ function LibraryPlaces(props: PlacesProps) {
           meetingHref={(meeting, view) => `#${openingPath(meeting.id, view)}`}
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
+          status={<UnsentStatus documents={kept.all} />}
           offer={arriving || restore.offer || setup}
           notices={
             place.kind === 'home' ? (

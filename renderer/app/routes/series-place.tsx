@@ -18,6 +18,7 @@ import { PromotionNotice } from '../notices/access-notices.tsx';
 import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
 import { SeriesArrival } from './series-arrival.tsx';
 import { SeriesTeam, SeriesWelcome, type TeamDialog } from './series-team.tsx';
+import { UnsentStatus } from './unsent-status.tsx';
 
 const ERASE = lazyCode(async () => (await import('../../features/erase/erase-dialog.tsx')).EraseListDialog);
 
@@ -57,7 +58,14 @@ export function SeriesPlace({
           links={links}
           renderTasks={renderTasks}
           sharing={sharing}
-          team={<SeriesTeam {...{ listed, all, preferences, shown }} onShow={setShown} />}
+          team={
+            <>
+              <UnsentStatus
+                documents={all.filter(({ id, seriesId }) => id === listed.key || seriesId === listed.key)}
+              />
+              <SeriesTeam {...{ listed, all, preferences, shown }} onShow={setShown} />
+            </>
+          }
           welcome={
             <>
               <PromotionNotice series={listed.key} all={all} />

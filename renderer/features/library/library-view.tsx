@@ -50,6 +50,8 @@ export interface LibraryViewProps {
   readonly deletedHref: string;
   /** Shown while the library is empty. */
   readonly offer?: ReactNode;
+  /** Shown beside the heading. */
+  readonly status?: ReactNode;
   /** Shown above the lists. */
   readonly notices?: ReactNode;
   /** Shown above the upcoming meetings. With it, Home is not empty. */
@@ -83,6 +85,7 @@ export function LibraryView(props: LibraryViewProps) {
       <div className={styles.column}>
         <div className={styles.head}>
           <h1>{titleOf(place, today)}</h1>
+          {props.status}
           <div className={styles.actions}>
             <Button icon={<Link2 />} onPress={acts.join}>
               {t('library.join')}

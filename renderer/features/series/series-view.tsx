@@ -37,7 +37,7 @@ export interface SeriesViewProps {
   readonly renderTasks: (isPartial: boolean) => ReactNode;
   /** Offers to share past meetings. */
   readonly sharing?: ReactNode;
-  /** The buttons People and Share. */
+  /** The sync status, and the buttons People and Share. */
   readonly team?: ReactNode;
   /** Tells of a new role, and asks a newcomer who they are. */
   readonly welcome?: ReactNode;
