@@ -32,6 +32,26 @@ export function sliceRuns(runs: readonly Run[], from: number, to: number): Run[]
   });
 }
 
+/** `words` in the formatting of the `old` runs that they replace. Letters that stay at either end keep theirs, as in "CO₂". */
+export function reworded(old: readonly Run[], words: string): Run[] {
+  const before = old.flatMap(({ text, formats }) => Array.from(text, (sign) => ({ sign, formats })));
+  const after = [...words];
+  const most = Math.min(before.length, after.length);
+  let [head, tail] = [0, 0];
+  while (head < most && before[head]?.sign === after[head]) head += 1;
+  while (head + tail < most && before.at(-1 - tail)?.sign === after.at(-1 - tail)) tail += 1;
+  const changed = head + tail < before.length ? head : Math.max(0, head - 1);
+  const runs: Run[] = [];
+  for (const [i, sign] of after.entries()) {
+    const isKept = i < head || before.length === after.length;
+    const source = isKept ? i : i >= after.length - tail ? i - after.length : changed;
+    const [last, formats] = [runs.at(-1), before.at(source)?.formats ?? NO_FORMATS];
+    if (last?.formats === formats) runs[runs.length - 1] = { text: last.text + sign, formats };
+    else runs.push({ text: sign, formats });
+  }
+  return runs;
+}
+
 /** The formats of a text node that says `text`. */
 export function withLiteral(formats: Formats, text: string, isCode: boolean): Formats {
   return !isCode && text.includes('\n') ? { ...formats, [LITERAL]: {} } : formats;

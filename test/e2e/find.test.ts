@@ -52,13 +52,14 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await press(shortcut('replace'));
   await bar().getByRole('textbox', { name: 'Replace with' }).fill('horse');
   await bar()
-    .getByRole('button', { name: /^Replace all 3/ })
+    .getByRole('button', { name: /^Replace all 2/ })
     .click();
+  await page.locator('[data-toasts]').getByText('2 replaced. 1 skipped in longer words').waitFor();
   await press('Escape');
   await bar().waitFor({ state: 'detached' });
   // The caret is where it was, behind "Zebr".
   await page.keyboard.type('a');
-  await minutes().getByText('One horse, two horses, three horses. Zebra').waitFor();
+  await minutes().getByText('One horse, two Zébras, three horses. Zebra').waitFor();
   await press('ControlOrMeta+z', 'ControlOrMeta+z');
   await minutes().getByText('One zebra, two Zébras, three zebras. Zebr').waitFor();
 
@@ -68,8 +69,7 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await bar()
     .getByRole('button', { name: /^In \d+ items$/ })
     .waitFor();
-  const before = page.url();
-  for (let step = 0; page.url() === before && step < 200; step += 1) await press('Enter');
+  for (let step = 0; new URL(page.url()).hash === hash && step < 200; step += 1) await press('Enter');
   expect(new URL(page.url()).hash).not.toBe(hash);
   await expect.poll(count).toMatch(/^[1-9]\d* of [1-9]/);
   await press('Escape');
@@ -128,5 +128,45 @@ test('Find stays on the page, and one count runs through the whole meeting', asy
   await expect.poll(count).toBe('0 of 4');
   await bar().getByRole('button', { name: 'Replace everywhere' }).click();
   await expect.poll(count).toBe('0 of 0');
+  expect(app.problems).toEqual([]);
+});
+
+test('typing leads to the first match but opens no confidential item, and Enter replaces one match after the other', async () => {
+  await page.goto('about:blank');
+  await page.goto(app.url);
+  await page.getByRole('button', { name: /^Start now/ }).click();
+  await minutes().and(page.locator(':focus')).waitFor();
+  await page.getByLabel('New agenda item').pressSequentially('Pay\nRoof\n');
+  const open = async (title: string) => {
+    await page.locator('nav li[data-files-of]').getByText(title).click();
+    await page.getByRole('textbox', { name: `Minutes of ${title}` }).click();
+  };
+  await open('Pay');
+  await page.keyboard.type('quux');
+  await press('ControlOrMeta+k');
+  await page.keyboard.type('Mark this item as confidential');
+  await page.getByRole('menuitem', { name: 'Mark this item as confidential' }).first().click();
+  await open('Roof');
+  await page.keyboard.type('Anne met Ann, ANN and Ann at www.example.org now');
+  await press(...Array<string>(7).fill('ArrowLeft'), 'ControlOrMeta+k');
+  expect(await page.getByRole('textbox', { name: 'Address' }).inputValue()).toContain('www.example.org');
+  await press('Escape');
+  await open('Discussion');
+
+  await press(shortcut('replace'));
+  const field = bar().getByRole('textbox', { name: 'Find' });
+  await field.pressSequentially('quux');
+  await expect.poll(count).toBe('0 of 1');
+  expect(await page.locator('[data-all-notes]').textContent()).not.toContain('quux');
+  await press('Enter');
+  await expect.poll(count).toBe('1 of 1');
+
+  await field.fill('Ann');
+  await expect.poll(count).toBe('1 of 4');
+  await bar().getByRole('textbox', { name: 'Replace with' }).fill('Anne');
+  await press('Enter', 'Enter');
+  await expect.poll(count).toBe('3 of 4');
+  await press('Enter', 'Enter', 'Enter', 'Enter');
+  expect(await minutes().textContent()).toBe('Anne met Anne, ANNE and Anne at www.example.org now');
   expect(app.problems).toEqual([]);
 });

@@ -78,8 +78,6 @@ test.for([
   await ann.keyboard.press('ControlOrMeta+f');
   await ann.getByRole('search').getByRole('textbox').fill(words);
   const status = () => ann.getByRole('search').getByRole('status').textContent();
-  await expect.poll(status).toBe(count.replace('1', '0'));
-  await ann.keyboard.press('Enter');
   await expect.poll(status).toBe(count);
   await expect
     .poll(() => ann.evaluate(() => [...(CSS.highlights.get('found-current') ?? [])].map(String)))

@@ -13,6 +13,7 @@ import {
   useState,
 } from 'react';
 import { flushSync } from 'react-dom';
+import { createFinder, type Finder, type FindQuery } from '../../../shared/domain/search/find-words.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -21,9 +22,9 @@ import { KEYS } from '../../ui/keyboard/shortcuts.ts';
 import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { MenuButton } from '../../ui/overlays/menu.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './find-bar.module.css';
-import { createFinder, type Finder, type FindQuery } from './find-words.ts';
-import { editorOf, replaceHits } from './replace-hits.ts';
+import { countReplaceable, replacedWords, replaceHit, replaceHits } from './replace-hits.ts';
 import { useHits } from './use-hits.ts';
 import { type FoundItem, useSteps } from './use-steps.ts';
 import { useWayBack } from './use-way-back.ts';
@@ -62,7 +63,7 @@ export function FindBar(props: FindBarProps) {
   const wayBack = useWayBack(scroller, bar, item);
   const setQuery = props.onQuery;
   const find = useMemo(() => createFinder(query), [query]);
-  const { hits, onScreen } = useHits(scroller, find, item);
+  const { hits, onScreen, lookNow } = useHits(scroller, find, item);
   const [replacements, setReplacements] = useState(0);
   // The whole meeting is counted once the field has shown what was typed, and again when the texts here have changed.
   const counted = useDeferredValue(find);
@@ -71,10 +72,21 @@ export function FindBar(props: FindBarProps) {
     () => (counted ? count(counted) : []),
     [counted, count, onScreen.length, replacements],
   );
-  const items = known.map((each) => (each.id === item ? { ...each, count: hits.length } : each));
+  const items = known.map((each) =>
+    each.id === item && !each.isFolded ? { ...each, count: hits.length } : each,
+  );
   const place = items.findIndex(({ id }) => id === item);
   const countNow = () => (find ? count(find) : []);
-  const { at, step, goTo } = useSteps({ scroller, bar, hits, onScreen, query, item, count: countNow, show });
+  const { at, step, goTo, goOn } = useSteps({
+    scroller,
+    bar,
+    hits,
+    onScreen,
+    query,
+    item,
+    count: countNow,
+    show,
+  });
   const mayTakeFocus = useMayTakeFocus();
   const current = hits[at];
   const part = current ? sum(items.slice(0, place)) + at + 1 : 0;
@@ -152,9 +164,10 @@ export function FindBar(props: FindBarProps) {
         </div>
         {replacing && (
           <ReplaceRow
+            find={find}
             hits={hits}
             current={current}
-            onNext={() => step(1)}
+            onNext={(after) => (after ? goOn(after, lookNow()) : step(1))}
             onEverywhere={
               replaceEverywhere &&
               ((words) => {
@@ -229,23 +242,33 @@ function Elsewhere(props: { readonly found: readonly FoundItem[]; readonly goTo:
 }
 
 function ReplaceRow(props: {
+  readonly find: Finder | null;
   readonly hits: readonly Range[];
   readonly current: Range | undefined;
-  readonly onNext: () => void;
+  /** `after` is the place behind the words that were put in, if any. */
+  readonly onNext: (after: Range | null) => void;
   readonly onEverywhere: ((words: string) => void) | null;
 }) {
-  const { hits, current, onNext, onEverywhere } = props;
+  const { find, hits, current, onNext, onEverywhere } = props;
   const [words, setWords] = useState('');
-  const replace = (which: readonly Range[]) => {
-    const replaced = replaceHits(which, words);
-    announce(
-      replaced === 0 ? t('editor.find.nothingToReplace') : t('editor.find.replaced', { count: replaced }),
-    );
-    // What cannot be changed here is passed over.
-    if (replaced === 0) onNext();
+  const toasts = useToasts();
+  const one = (): void => {
+    const after = find && current ? replaceHit(current, find, words) : null;
+    announce(after ? t('editor.find.replaced', { count: 1 }) : t('editor.find.nothingToReplace'));
+    onNext(after);
   };
-  const one = () => replace(current ? [current] : []);
-  const count = hits.filter((hit) => editorOf(hit) !== null).length;
+  const all = (): void => {
+    if (!find) return;
+    const counts = replaceHits(hits, find, words);
+    const { replaced, ...skipped } = counts;
+    if (Object.values(skipped).some(Boolean)) toasts.show({ text: replacedWords(counts) });
+    else if (replaced > 0) announce(replacedWords(counts));
+    else {
+      announce(t('editor.find.nothingToReplace'));
+      onNext(null);
+    }
+  };
+  const count = find ? countReplaceable(hits, find, words) : 0;
   return (
     <div className={cx(styles.row, styles.indent)}>
       <div className={styles.field}>
@@ -265,7 +288,7 @@ function ReplaceRow(props: {
       <Button size="sm" onPress={one}>
         {t('editor.find.replace')}
       </Button>
-      <Button size="sm" onPress={() => replace(hits)}>
+      <Button size="sm" onPress={all}>
         {count > 1 ? t('editor.find.replaceCount', { count }) : t('editor.find.replaceAll')}
       </Button>
       {onEverywhere && (

@@ -1,7 +1,7 @@
 // Finds words in what is on the screen, in an editor as in a text that is only read: what is marked `data-findable`. Works on
 // the page's own text, so that nothing has to be wrapped or drawn anew to show what was found.
 
-import type { Finder } from './find-words.ts';
+import type { Finder } from '../../../shared/domain/search/find-words.ts';
 
 // i18n-ignore: a selector for what is beside the text and no part of it
 const ASIDE = 'button, svg, [aria-hidden="true"], [hidden], [data-disputed-label]';

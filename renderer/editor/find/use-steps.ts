@@ -9,6 +9,8 @@ export interface FoundItem {
   readonly id: string;
   readonly title: string;
   readonly count: number;
+  /** Showing it would open a confidential item, which takes a step by the user. */
+  readonly isFolded: boolean;
 }
 
 export interface Steps {
@@ -16,6 +18,8 @@ export interface Steps {
   readonly at: number;
   readonly step: (by: 1 | -1) => void;
   readonly goTo: (item: string) => void;
+  /** Goes to the first hit after `place`. `hits` are those of the item as it is now. */
+  readonly goOn: (place: Range, hits: readonly Range[]) => void;
 }
 
 export function useSteps(props: {
@@ -44,29 +48,40 @@ export function useSteps(props: {
     setCurrent(next);
     showHit(next, scroller.current, bar.current?.offsetHeight ?? 0);
   };
-  const goTo = (id: string, end: 1 | -1 = 1) => {
-    if (id === item) {
-      see(hits.at(end > 0 ? 0 : -1));
+  const goTo = (id: string, end: 1 | -1 = 1, own = hits) => {
+    if (id === item && own.length > 0) {
+      see(own.at(end > 0 ? 0 : -1));
       return;
     }
     coming.current = end;
     show(id);
     announce(count().find((each) => each.id === id)?.title ?? '');
   };
+  /** The items that have matches, in the order in which steps reach them. The selected one is the last. */
+  const ahead = (by: 1 | -1): readonly FoundItem[] => {
+    const items = by > 0 ? count() : count().toReversed();
+    const next = items.findIndex(({ id }) => id === item) + 1;
+    return [...items.slice(next), ...items.slice(0, next)].filter(({ count }) => count > 0);
+  };
   const step = (by: 1 | -1) => {
     coming.current = null;
     const next = at < 0 ? undefined : hits[at + by];
-    if (next) {
-      see(next);
-      return;
-    }
-    const items = count();
-    const here = items.findIndex(({ id }) => id === item);
-    const onwards = [...items.slice(here + 1), ...items.slice(0, here + 1)];
-    const other = (by > 0 ? onwards : [...items.slice(here), ...items.slice(0, here)].toReversed()).find(
-      ({ count }) => count > 0,
-    );
+    const [other] = next ? [] : ahead(by);
     if (other) goTo(other.id, by);
+    else see(next);
+  };
+  const goOn = (place: Range, own: readonly Range[]) => {
+    coming.current = null;
+    const next = own.find((each) => each.compareBoundaryPoints(Range.START_TO_START, place) >= 0);
+    const other = next ? undefined : ahead(1).find(({ isFolded }) => !isFolded);
+    if (other) goTo(other.id, 1, own);
+    else see(next);
+  };
+  const goToFirst = () => {
+    const open = ahead(1).filter(({ isFolded }) => !isFolded);
+    // The selected item's texts may still be loading.
+    if (open.at(-1)?.id === item) coming.current = 1;
+    else if (open[0]) goTo(open[0].id);
   };
 
   useEffect(() => {
@@ -76,14 +91,19 @@ export function useSteps(props: {
   // A passive effect could run after the next Enter, and take its step back.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts of the next item come one after the other
   useLayoutEffect(() => {
-    if (shownQuery.current !== query && hit) see(hit);
+    const isNewQuery = shownQuery.current !== query;
     shownQuery.current = query;
+    if (isNewQuery) {
+      coming.current = null;
+      if (hit) see(hit);
+      else goToFirst();
+    }
     const end = coming.current;
     if (end === null || hits.length === 0) return;
     if (hits.length >= (count().find(({ id }) => id === item)?.count ?? 0)) coming.current = null;
     see(hits.at(end > 0 ? 0 : -1));
   }, [hits]);
-  return { at, step, goTo };
+  return { at, step, goTo, goOn };
 }
 
 /** The hit where the current one was, or the next one after it: the text may have changed. */

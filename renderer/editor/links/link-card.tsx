@@ -107,7 +107,7 @@ export function LinkCard(props: {
           <IconButton
             size="sm"
             label={t('editor.link.edit')}
-            shortcut="Ctrl Shift K"
+            shortcut="Ctrl K"
             icon={<Pencil size={14} />}
             onPress={() => {
               atLink().run();
@@ -130,10 +130,14 @@ export function LinkCard(props: {
   );
 }
 
-/** Without selected words, Ctrl K is the app's search. */
+/** Without selected words and outside a link, Ctrl K is the app's search. */
 function asksForLink({ state: { doc, selection } }: Editor, event: KeyboardEvent): boolean {
   if (shortcutKey(event) !== 'k' || !(IS_MAC ? event.metaKey : event.ctrlKey) || event.altKey) return false;
-  return event.shiftKey || doc.textBetween(selection.from, selection.to) !== '';
+  const { nodeBefore, nodeAfter } = selection.$from;
+  const isInLink = nodeBefore?.marks.some(
+    (mark) => mark.type.name === 'link' && mark.isInSet(nodeAfter?.marks ?? []),
+  );
+  return event.shiftKey || isInLink || doc.textBetween(selection.from, selection.to) !== '';
 }
 
 /** "example.org" and "/plans/2026": the host is what says whether to trust it. */

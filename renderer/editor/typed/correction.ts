@@ -1,7 +1,10 @@
 // "s/wrong/right/" and Enter corrects the line above, as the scribes of W3C write it. The caret stays where it is.
 
 import { Extension } from '@tiptap/core';
+import type { Node } from '@tiptap/pm/model';
 import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state';
+import { correctionIn } from '../../../shared/domain/search/replace-words.ts';
+import { reword, runsOf } from '../find/replace-hits.ts';
 import { asOneStep } from '../undo.ts';
 
 const CORRECTION = /^s\/([^/]+)\/([^/]*)\/?$/;
@@ -29,24 +32,21 @@ function correct({ selection, tr }: EditorState): Transaction | null {
   const line = $from.parent;
   const [, wrong, right = ''] = (empty && CORRECTION.exec(line.textContent)) || [];
   if (wrong === undefined || line.type.spec.code) return null;
-  const at = findAbove(tr, $from.before(), wrong);
-  if (at === null) return null;
-  const marks = tr.doc.resolve(at + 1).marks();
+  const above = lineAbove(tr.doc, $from.before());
+  const match = above && correctionIn(runsOf(above.line), wrong, right);
+  if (!match) return null;
   const start = $from.start();
   tr.delete(start, start + line.content.size);
-  if (right === '') tr.delete(at, at + wrong.length);
-  else tr.replaceWith(at, at + wrong.length, tr.doc.type.schema.text(right, marks));
+  reword(tr, { from: above.start + match.from, to: above.start + match.to }, match.words ?? '');
   return tr.setSelection(TextSelection.near(tr.doc.resolve(tr.mapping.map(start))));
 }
 
-/** The last place of `words` in the nearest line with text above `before`. */
-function findAbove({ doc }: Transaction, before: number, words: string): number | null {
-  let found: number | null = null;
-  doc.nodesBetween(0, before, (node, pos) => {
-    if (!node.isTextblock || node.textContent === '' || pos >= before) return true;
-    // A line break counts as one letter, so that places in the text are places in the document.
-    const index = node.textBetween(0, node.content.size, '\n', '\n').lastIndexOf(words);
-    found = index < 0 ? null : pos + 1 + index;
+/** The nearest line with text above `before`, and where its text starts. */
+function lineAbove(doc: Node, before: number): { readonly line: Node; readonly start: number } | null {
+  let found: ReturnType<typeof lineAbove> = null;
+  doc.nodesBetween(0, before, (line, pos) => {
+    if (!line.isTextblock || line.textContent === '' || pos >= before) return true;
+    found = { line, start: pos + 1 };
     return false;
   });
   return found;

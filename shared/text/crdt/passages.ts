@@ -3,7 +3,7 @@
 
 import * as Y from 'yjs';
 import { bisect } from '../../base/sorted.ts';
-import { sliceRuns, textOf } from '../runs.ts';
+import { reworded, sliceRuns, textOf } from '../runs.ts';
 import { type CharId, type IdRange, toRanges } from './char-ids.ts';
 import { isInWord } from './merge/words.ts';
 import { charsOf, type Layout, type Line, type SharedText, type Span } from './model.ts';
@@ -124,8 +124,8 @@ export function replaceRange(text: SharedText, [at, from, to]: LineRange, words:
   const [head, tail] = commonEnds(old, words);
   const [start, end] = [from + head, to - tail];
   const added = words.slice(head, words.length - tail);
-  const runs = sliceRuns(line.spans, start, start + 1).map(({ formats }) => ({ text: added, formats }));
-  replaceInLine(index, line, [start, end], added === '' ? [] : runs, () => false);
+  const runs = reworded(sliceRuns(line.spans, start, Math.max(end, start + 1)), added);
+  replaceInLine(index, line, [start, end], runs, () => false);
 }
 
 function commonEnds(old: string, next: string): readonly [head: number, tail: number] {

@@ -20,6 +20,7 @@ import { upgrade } from '../../../shared/doc/upgrade.ts';
 import { encodeWithoutDeleted } from '../../../shared/doc/without-deleted.ts';
 import { asOverview } from '../../../shared/domain/overview.ts';
 import { linesIn } from '../../../shared/domain/registers/registers.ts';
+import { EMPTY_QUERY, finderOf } from '../../../shared/domain/search/find-words.ts';
 import { passagesOf } from '../../../shared/domain/search/passages.ts';
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { whatIsSaid } from '../../../shared/domain/versions/said.ts';
@@ -102,7 +103,7 @@ describe('the overview in a document', () => {
 
   test('search finds it, and Replace all changes it', () => {
     const doc = meeting('Mend the gutter');
-    replaceEverywhere(doc, (line) => (line.startsWith('Mend') ? [{ from: 0, to: 4 }] : []), 'Clear', []);
+    replaceEverywhere(doc, finderOf({ ...EMPTY_QUERY, words: 'Mend' }), 'Clear', []);
     expect(passagesOf(readRecord(doc))[0]).toMatchObject({ kind: 'overview', text: 'Clear the gutter' });
   });
 

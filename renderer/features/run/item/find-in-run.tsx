@@ -2,8 +2,8 @@
 
 import { type ReactNode, type RefObject, useEffect, useState } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { EMPTY_QUERY } from '../../../../shared/domain/search/find-words.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import type { FindQuery } from '../../../editor/find/find-words.ts';
 import { IsFinding } from '../../../editor/find/is-finding.ts';
 import { whenIdle } from '../../../session/when-idle.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
@@ -27,12 +27,7 @@ export function FindInRun(props: {
   const [finding, setFinding] = useState<{ readonly asked: number; readonly replacing: boolean } | null>(
     null,
   );
-  const [query, setQuery] = useState<FindQuery>({
-    words: '',
-    matchCase: false,
-    wholeWord: false,
-    matchAccents: false,
-  });
+  const [query, setQuery] = useState(EMPTY_QUERY);
 
   useEffect(() => whenIdle(BAR.preload), []);
   useEffect(() => {

@@ -4,8 +4,8 @@ import { overviewOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { idsOf } from '../../../../shared/domain/people/aliases.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import type { Finder } from '../../../../shared/domain/search/find-words.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import type { Finder } from '../../../editor/find/find-words.ts';
 import { knownLines } from '../../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../../editor/find/use-steps.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
@@ -45,7 +45,8 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
           ...texts.flatMap((text) => (text ? known.read(text) : [])),
         ];
         const count = lines.reduce((sum, line) => sum + find(line).length, 0);
-        return { id: item.id, title: folded.has(item.id) ? t('common.confidentialItem') : title, count };
+        const isFolded = folded.has(item.id);
+        return { id: item.id, title: isFolded ? t('common.confidentialItem') : title, count, isFolded };
       }),
     [open, days, known, review, folded],
   );

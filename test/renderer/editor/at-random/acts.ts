@@ -1,7 +1,6 @@
 // What people do to a text, each with what may be gone after it: whatever else goes is a fault.
 
 import type { Editor } from '@tiptap/core';
-import { createFinder } from '../../../../renderer/editor/find/find-words.ts';
 import { findHits } from '../../../../renderer/editor/find/hits.ts';
 import { replaceHits } from '../../../../renderer/editor/find/replace-hits.ts';
 import { deleteLines, duplicateLines } from '../../../../renderer/editor/move/line-acts.ts';
@@ -13,6 +12,7 @@ import { TABLE_ACTS } from '../../../../renderer/editor/table/tables.ts';
 import { LINE_FORMS } from '../../../../renderer/editor/typed/line-forms.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import type { ActionId, PersonId } from '../../../../shared/domain/ids.ts';
+import { createFinder } from '../../../../shared/domain/search/find-words.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { type Aim, type Pick, press, send, type } from './hands.ts';
 import type { Person } from './person.ts';
@@ -192,5 +192,5 @@ function replace({ view }: Editor, pick: Pick): void {
   const words = of(WORDS, pick).trim();
   const find = createFinder({ words, matchCase: false, wholeWord: pick(2) === 0, matchAccents: false });
   const hits = find && view.dom.parentElement ? findHits(view.dom.parentElement, find) : [];
-  replaceHits(hits.slice(0, 1 + pick(4)), ['', 'car', 'Zürich'][pick(3)] ?? '');
+  if (find) replaceHits(hits.slice(0, 1 + pick(4)), find, ['', 'car', 'Zürich'][pick(3)] ?? '');
 }

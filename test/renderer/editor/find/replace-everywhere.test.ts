@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createFinder } from '../../../../renderer/editor/find/find-words.ts';
 import { openUndo } from '../../../../renderer/session/meeting/undo.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { replaceEverywhere } from '../../../../shared/doc/commands/replace-everywhere.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { createFinder } from '../../../../shared/domain/search/find-words.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { fromOutline } from '../../../shared/text/outline.ts';
 import { comment, wordsOf } from '../comments/steps.ts';
@@ -75,12 +75,13 @@ test('a colleague’s other correction of the name is a conflict, whose line is 
 
 test('title, preparation notes and minutes are one step to undo, and a withheld item is only counted', () => {
   const me = open('Jon');
-  editItem(me.doc, me.item, { title: 'Jon and jon' });
+  editItem(me.doc, me.item, { title: 'Jon and JON' });
   writeRichText(present(itemText(me.doc, me.item, 'prep')), fromOutline(['by Jon']));
   const [undo, before] = [openUndo(me.doc, () => true), readRecord(me.doc)];
   expect(replace(me, 'Johan', [me.item])).toMatchObject({ replaced: 0, withheld: 4 });
   expect(replace(me).replaced).toBe(4);
-  expect(JSON.stringify(readRecord(me.doc)).match(/Johan/g)).toHaveLength(4);
+  expect(JSON.stringify(readRecord(me.doc)).match(/Johan/g)).toHaveLength(3);
+  expect(JSON.stringify(readRecord(me.doc))).toContain('Johan and JOHAN');
   undo.undo();
   expect(readRecord(me.doc)).toEqual(before);
 });

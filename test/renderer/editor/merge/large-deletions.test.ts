@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
-import { createFinder } from '../../../../renderer/editor/find/find-words.ts';
 import { findHits } from '../../../../renderer/editor/find/hits.ts';
 import { replaceHits } from '../../../../renderer/editor/find/replace-hits.ts';
 import { motionsOf, recordResult } from '../../../../renderer/editor/motions/motions.ts';
@@ -18,6 +17,7 @@ import { largeDeletionsOf } from '../../../../shared/doc/schema.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { BlockId } from '../../../../shared/domain/ids.ts';
+import { createFinder } from '../../../../shared/domain/search/find-words.ts';
 import { UNKNOWN_FLOOR } from '../../../../shared/domain/voting/quorum.ts';
 import { linesWithId, setLineAttrs } from '../../../../shared/text/crdt/lines.ts';
 import type { SharedText } from '../../../../shared/text/crdt/model.ts';
@@ -109,7 +109,7 @@ describe('D170: a large deletion', () => {
   );
   const replaceAll = ({ editor }: Peer, words: string, by: string) => {
     const find = present(createFinder({ words, matchCase: true, wholeWord: false, matchAccents: false }));
-    return replaceHits(findHits(present(editor.view.dom.parentElement), find), by);
+    return replaceHits(findHits(present(editor.view.dom.parentElement), find), find, by).replaced;
   };
 
   test('is not reported when pasted lines become action items', () => {

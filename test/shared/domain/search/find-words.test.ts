@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createFinder, type FindQuery } from '../../../../renderer/editor/find/find-words.ts';
+import { createFinder, type FindQuery } from '../../../../shared/domain/search/find-words.ts';
 
 const ANY = { matchCase: false, wholeWord: false, matchAccents: false };
 
@@ -34,6 +34,16 @@ describe('finding words', () => {
   test('a space is any space; nothing is found for nothing', () => {
     expect(found('10\u00a0min', '10 min')).toEqual(['10\u00a0min']);
     expect(createFinder({ ...ANY, words: '  ' })).toBeNull();
+  });
+
+  test('a typed apostrophe, quotation mark or hyphen finds the typographic one, unless it is all that is looked for', () => {
+    expect(found('O’Dea said “no” to 9–5…', `o'dea said "no" to 9-5...`)).toHaveLength(1);
+    expect(found('a-b – c', '–')).toEqual(['–']);
+  });
+
+  test('a whole word is no part of a number, and an accent is the same however it is stored', () => {
+    expect(found('15, 1.15, 15,000, 15 000', '15', { wholeWord: true })).toEqual(['15']);
+    expect(found('Zu\u0308rich', 'Zürich', { matchAccents: true })).toEqual(['Zu\u0308rich']);
   });
 
   test('what was cut from a line is found in it', () => {
