@@ -46,7 +46,10 @@ export interface AddressList {
 function addressIn(entry: string): string {
   if (headerAddress(entry)) return entry;
   const { words, email } = takeAddress(entry);
-  const isWhole = !entry.includes(` ${email}`) || looksLikeName(words.split(/[,:]| ?\(| [–—-]/, 1)[0] ?? '');
+  const isWhole =
+    !entry.includes(` ${email}`) ||
+    entry.includes(`: ${email}`) ||
+    looksLikeName(words.split(/,| ?\(| [–—-]/, 1)[0] ?? '');
   return email !== '' && isWhole && !words.includes('@') ? email : entry;
 }
 
