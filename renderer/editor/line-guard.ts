@@ -56,20 +56,27 @@ function breaksLine(tr: Transaction, selection: Selection): boolean {
   const change = !isInline(tr) && findChange(tr.before.content, tr.doc.content);
   if (!change) return false;
   const now = linesBetween(tr.doc, change.from - 1, change.to + 1);
-  const ids = new Set([...now.values()].map(({ attrs }) => attrs.id));
+  const byId = new Map([...now.values()].map((line) => [line.attrs.id, line]));
   const passed = new Set(convertedBy(tr).map(({ attrs }) => attrs.id));
   const unchanged = new Set(now.values());
   return [...linesBetween(tr.before, change.from, change.oldTo)].some(([pos, line]) => {
     const { id } = line.attrs;
     const start = pos + (line.isTextblock ? 1 : 2);
-    const end = start + (line.isTextblock ? line : line.child(0)).content.size;
+    const end = start + sizeOfWords(line);
     if (start === end || unchanged.has(line) || passed.has(id)) return false;
     const kept = [start, end - 1].map((at) => tr.mapping.mapResult(at)).find((char) => !char.deletedAfter);
     if (kept) return lineAt(tr.doc.resolve(kept.pos))?.node.attrs.id !== id;
     // Some commands, and the browser, take words out and put them back. That deletes no line.
     const isSelected = selection.from <= start && end <= selection.to;
-    return !ids.has(id) && !isSelected && insertsWords(tr);
+    const left = byId.get(id);
+    const isGone = !left || (!selection.empty && sizeOfWords(left) === 0);
+    return isGone && !isSelected && insertsWords(tr);
   });
+}
+
+/** Progress notes do not count. */
+function sizeOfWords(line: Node): number {
+  return (line.isTextblock ? line : line.child(0)).content.size;
 }
 
 /** The lines with a kind, by their positions. */

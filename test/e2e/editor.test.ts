@@ -72,6 +72,23 @@ describe('writing', () => {
       );
   });
 
+  test.each(['key', 'dictation', 'composition'])(
+    'an action item outlasts Delete above it, and a %s over a selection that ends inside it',
+    async (method) => {
+      await type('one\na: call them by Friday\n');
+      const [head] = /<actionitem [^>]*due=[^>]*>/.exec(await stored()) ?? [];
+      await press('ControlOrMeta+Home', 'End', 'Delete', 'ArrowLeft');
+      await press(...Array.from({ length: 7 }, () => 'Shift+ArrowRight'));
+      await nextFrame();
+      if (method === 'composition') {
+        const client = await page.context().newCDPSession(page);
+        await client.send('Input.imeSetComposition', { text: 'か', selectionStart: 1, selectionEnd: 1 });
+      }
+      await (method === 'key' ? type('xy') : page.keyboard.insertText('xy'));
+      await expect.poll(stored).toContain(`<paragraph>onxy</paragraph>${head}<paragraph>them</paragraph>`);
+    },
+  );
+
   test('Markdown habits', async () => {
     await type('# Head');
     await press('Enter');

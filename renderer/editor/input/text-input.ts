@@ -83,7 +83,10 @@ export function followInput(view: EditorView, composition: Composition): Dispose
         const lines = inputType === 'insertParagraph' ? '\n' : inputType === 'insertText' ? data : null;
         const isKey = isEnterKey && lines === '\n';
         if (isKey) isEnterKey = false;
-        if (isKey || !event.cancelable || !lines?.includes('\n') || lines.length > LONGEST_TYPED) return;
+        if (isKey || !event.cancelable || !lines || lines.length > LONGEST_TYPED) return;
+        // Over several lines, the browser would move words from one into another by itself.
+        const { $from, $to } = view.state.selection;
+        if (!lines.includes('\n') && $from.sameParent($to)) return;
         event.preventDefault();
         confirm();
         typeText(view, lines);

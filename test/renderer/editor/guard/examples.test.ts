@@ -65,10 +65,12 @@ describe('an action item keeps its details', () => {
     expectShown(peer);
   });
 
-  test('when the browser replaces both lines to type over a selection', () => {
+  test.each([0, 1])('when the browser joins both lines, and leaves %i empty action items', (count) => {
     const peer = between(open(['one two'], TASK), 'two', 'them');
     const { schema, tr } = peer.editor.state;
-    tr.replaceWith(0, tr.doc.content.size, schema.node('paragraph', null, schema.text('one xthem')));
+    const empty = schema.node('actionItem', TASK.attrs, schema.node('paragraph'));
+    const joined = schema.node('paragraph', null, schema.text('one xthem'));
+    tr.replaceWith(0, tr.doc.content.size, [joined, empty].slice(0, 1 + count));
     peer.editor.view.dispatch(tr.setSelection(TextSelection.create(tr.doc, 6)));
     expect([shown(peer), attrsAt(peer, 'them')]).toEqual(['one x¶@ them', TASK.attrs]);
   });
