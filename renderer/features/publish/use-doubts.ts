@@ -86,7 +86,7 @@ export function useDoubts(copies: readonly PlannedCopy[], itemPath?: (item: Item
     mayLeave: (copy = copies[0]) => {
       if (readOnly || !found.some((each) => each.copy === copy && each.doubt.print === null)) return true;
       leadToDoubts(box.current);
-      show({ text: t('publish.doubts.first'), tone: 'warn' });
+      show({ text: t('publish.doubts.first'), tone: 'warn', subject: 'doubts' });
       return false;
     },
   };
