@@ -3,11 +3,11 @@
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { gzipSync } from 'fflate';
 import { withoutHeifMetadata } from './heif-metadata.ts';
-import { stripMetadata } from './strip-metadata.ts';
+import { type StripOptions, stripMetadata } from './strip-metadata.ts';
 
 /** `null` for what is no JPEG, PNG, WebP, GIF, HEIC or AVIF. The pixels are not compressed again. */
-export function withoutCameraData(file: Uint8Array): Uint8Array | null {
-  const stripped = stripMetadata(file);
+export function withoutCameraData(file: Uint8Array, options?: StripOptions): Uint8Array | null {
+  const stripped = stripMetadata(file, options);
   if (!stripped) return withoutHeifMetadata(file);
   const { bytes, orientation } = stripped;
   if (orientation === 1) return bytes;

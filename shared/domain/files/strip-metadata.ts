@@ -17,16 +17,21 @@ const ascii = (bytes: Uint8Array, at: number, length: number): string =>
   String.fromCharCode(...bytes.subarray(at, at + length));
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 
+export interface StripOptions {
+  /** Keeps the editable source that a diagram editor puts into a PNG. It may have pages and layers that the picture does not show. */
+  readonly keepsDiagram?: boolean;
+}
+
 /** `null` for what is no JPEG, PNG, WebP or GIF. */
-export function stripMetadata(bytes: Uint8Array): Stripped | null {
+export function stripMetadata(bytes: Uint8Array, options: StripOptions = {}): Stripped | null {
   const head = ascii(bytes, 0, 12);
   const split = SPLITTERS.find(([signature]) => signature.test(head))?.[1];
   if (!split || bytes.length < 30) return null;
-  const { kept, exif } = split(bytes);
+  const { kept, exif } = split(bytes, options);
   return { bytes: concatBytes(...kept), orientation: exif ? orientationOf(exif) : 1 };
 }
 
-const SPLITTERS: readonly (readonly [RegExp, (bytes: Uint8Array) => Parts])[] = [
+const SPLITTERS: readonly (readonly [RegExp, (bytes: Uint8Array, options: StripOptions) => Parts])[] = [
   [/^\xff\xd8\xff/, splitJpeg],
   [/^\x89PNG/, splitPng],
   [/^RIFF.{4}WEBP/s, splitWebp],
@@ -55,15 +60,18 @@ function splitJpeg(bytes: Uint8Array): Parts {
 }
 
 const PNG_KEPT = /^(?:IHDR|PLTE|IDAT|IEND|tRNS|gAMA|cHRM|sRGB|iCCP|cICP|sBIT|pHYs|acTL|fcTL|fdAT)$/;
+/** The type and keyword of the text chunks that draw.io, Excalidraw and PlantUML write. */
+const PNG_DIAGRAM =
+  /^(?:tEXt|zTXt|iTXt)(?:mxfile|mxGraphModel|application\/vnd\.excalidraw\+json|plantuml)\0/;
 
-function splitPng(bytes: Uint8Array): Parts {
+function splitPng(bytes: Uint8Array, { keepsDiagram }: StripOptions): Parts {
   const kept = [bytes.subarray(0, 8)];
   let exif: Uint8Array | undefined;
   for (let at = 8, type = ''; at + 12 <= bytes.length && type !== 'IEND'; ) {
     const chunk = bytes.subarray(at, at + 12 + viewOf(bytes).getUint32(at));
     type = ascii(chunk, 4, 4);
     if (type === 'eXIf') exif ??= chunk.subarray(8);
-    if (PNG_KEPT.test(type)) kept.push(chunk);
+    if (PNG_KEPT.test(type) || (keepsDiagram && PNG_DIAGRAM.test(ascii(chunk, 4, 40)))) kept.push(chunk);
     at += chunk.length;
   }
   return { kept, exif };

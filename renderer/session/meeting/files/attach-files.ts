@@ -177,7 +177,7 @@ async function withCameraData(files: readonly File[], before: number): Promise<r
 async function cleanPhoto(file: File): Promise<Blob | null> {
   if (!PHOTO.test(String.fromCharCode(...new Uint8Array(await file.slice(0, 12).arrayBuffer())))) return null;
   const { withoutCameraData } = await import('../../../../shared/domain/files/camera-data.ts');
-  const bytes = withoutCameraData(new Uint8Array(await file.arrayBuffer()));
+  const bytes = withoutCameraData(new Uint8Array(await file.arrayBuffer()), { keepsDiagram: true });
   return bytes && new Blob([new Uint8Array(bytes)]);
 }
 

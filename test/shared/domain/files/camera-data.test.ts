@@ -76,6 +76,19 @@ test.each(Object.entries(PHOTOS))(
   },
 );
 
+test.each([
+  ['tEXt', 'mxfile'],
+  ['zTXt', 'mxGraphModel'],
+  ['tEXt', 'application/vnd.excalidraw+json'],
+  ['iTXt', 'plantuml'],
+])('an attached PNG keeps the diagram in its %s chunk %s, and an exported one does not', (type, keyword) => {
+  const withChunks = (...chunks: Buffer[]) => bytesOf(png.subarray(0, 33), ...chunks, png.subarray(33));
+  const diagram = pngChunk(type, `${keyword}\0DIAGRAM`);
+  const file = withChunks(diagram, pngChunk('iTXt', XMP), pngChunk('tEXt', `${keyword}s\0ZZ`));
+  expect(bytesOf(withoutCameraData(file, { keepsDiagram: true }) ?? '')).toEqual(withChunks(diagram));
+  expect(bytesOf(stripMetadata(file)?.bytes ?? '')).toEqual(withChunks());
+});
+
 test('the orientation in a PNG has a valid checksum', () => {
   const chunk = bytesOf(withoutCameraData(PHOTOS.png) ?? '').subarray(33, 71);
   expect(chunk).toEqual(pngChunk('eXIf', chunk.toString('latin1', 8, 34)));
