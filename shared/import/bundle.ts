@@ -9,11 +9,10 @@ import { type BundleHistory, HISTORY_ENTRY, historyEntry } from '../domain/files
 import type { MeetingId } from '../domain/ids.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { keptFiles } from '../domain/versions/frozen.ts';
-import { message } from '../i18n/message.ts';
 import { totalSize, type ZipEntry, zipDirectory } from './formats/unzip.ts';
-import { type ImportProblem, importProblem, refuse } from './import-problem.ts';
+import { type ImportProblem, refuse } from './import-problem.ts';
 import { readMeetingJson } from './meeting-json.ts';
-import { isTooComplex } from './tree/html-tree.ts';
+import { limitPassed } from './tree/html-tree.ts';
 
 export interface Bundle {
   readonly record: MeetingRecord;
@@ -24,27 +23,27 @@ export interface Bundle {
 
 const MEETING = 'meeting.json';
 const ATTACHMENT = /^attachments\/([0-9a-f]{64})$/;
-const MAX_BUNDLE_BYTES = 1024 * 1024 * 1024;
-const MAX_MEETING_BYTES = 100 * 1024 * 1024;
-const TOO_LARGE = importProblem('too-large', message('import.error.bundleTooLarge'));
+const MB = 1024 * 1024;
+const MAX_BUNDLE_MB = 1024;
+const MAX_MEETING_MB = 100;
 
 export function readBundle(bytes: Uint8Array): Result<Bundle, ImportProblem> {
   try {
     return readEntries(zipDirectory(bytes));
   } catch (error) {
+    const limit = limitPassed(error);
     // The errors are about offsets in the archive; to the user all of them mean the same.
-    return isTooComplex(error) ? fail(TOO_LARGE) : refuse('damaged', 'import.error.bundleDamaged');
+    return limit ? fail(limit) : refuse('damaged', 'import.error.bundleDamaged');
   }
 }
 
 function readEntries(entries: ReadonlyMap<string, ZipEntry>): Result<Bundle, ImportProblem> {
   const meeting = [...entries].filter(([name]) => name === MEETING || HISTORY_ENTRY.test(name));
   const files = [...entries].filter(([name]) => ATTACHMENT.test(name));
-  if (
-    meeting.some(([, { size }]) => size > MAX_MEETING_BYTES) ||
-    totalSize([...meeting, ...files]) > MAX_BUNDLE_BYTES
-  )
-    return fail(TOO_LARGE);
+  if (meeting.some(([, { size }]) => size > MAX_MEETING_MB * MB))
+    return refuse('too-large', 'import.error.tooMuchText', { limit: MAX_MEETING_MB });
+  if (totalSize([...meeting, ...files]) > MAX_BUNDLE_MB * MB)
+    return refuse('too-large', 'import.error.bundleTooLarge', { limit: MAX_BUNDLE_MB });
   const json = entries.get(MEETING)?.read();
   if (json === undefined) return refuse('no-meeting', 'import.error.bundleEmpty');
   const record = readMeetingJson(strFromU8(json));

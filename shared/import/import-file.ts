@@ -10,10 +10,10 @@ import { withPictures } from './formats/pictures.ts';
 import { zipDirectory } from './formats/unzip.ts';
 import { type ImportFormat, importAdvice, importFormatOf } from './import-formats.ts';
 import { importPages } from './import-page.ts';
-import { type ImportProblem, importProblem, Refusal, refuse, TOO_COMPLEX } from './import-problem.ts';
+import { type ImportProblem, importProblem, Refusal, refuse } from './import-problem.ts';
 import { isZip, MAX_PAGE_BYTES, type OpenedFile, openFile, tooLarge } from './open-file.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
-import { isTooComplex } from './tree/html-tree.ts';
+import { limitPassed } from './tree/html-tree.ts';
 import type { Page } from './tree/page.ts';
 
 interface Reader {
@@ -53,7 +53,8 @@ export async function importFile(
     if (options.cache) options.cache.pages = pages;
   } catch (error) {
     if (error instanceof Refusal) return fail(importProblem(error.code, error.reason));
-    if (isTooComplex(error)) return fail(TOO_COMPLEX);
+    const limit = limitPassed(error);
+    if (limit) return fail(limit);
     // The libraries' own messages are about offsets and tags.
     return refuse('damaged', 'import.error.damaged', { format });
   }

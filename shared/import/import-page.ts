@@ -14,11 +14,11 @@ import { isOwnMarkdown, withPlainActions } from './formats/quorum/own-markdown.t
 import { readCsvPage } from './formats/sheet-page.ts';
 import { isProse, sniffText, type TextFormat } from './formats/sniff-text.ts';
 import { hasExtension, importFormatOf } from './import-formats.ts';
-import { type ImportProblem, NO_MEETING, refuse, TOO_COMPLEX } from './import-problem.ts';
+import { type ImportProblem, NO_MEETING, overLimit, refuse } from './import-problem.ts';
 import { finish, type ImportedMeeting, readMeetings } from './read-meetings.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
 import { draftReport } from './report/fidelity-report.ts';
-import { isTooComplex, MAX_NODES } from './tree/html-tree.ts';
+import { limitPassed, MAX_NODES } from './tree/html-tree.ts';
 import type { Page } from './tree/page.ts';
 import { partText } from './tree/sections.ts';
 import { unwrapLines } from './tree/unwrap.ts';
@@ -71,7 +71,8 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
 /** Runs the recognisers on what a format reader made. */
 export function importPages(pages: readonly Page[], name: string, options: ImportOptions): Imported {
   return withinLimits(() => {
-    if (pages.some(({ parts }) => parts.length > MOST_PARTS)) return fail(TOO_COMPLEX);
+    if (pages.some(({ parts }) => parts.length > MOST_PARTS))
+      return fail(overLimit('paragraphs', MOST_PARTS));
     const filled = pages
       .map(unwrapLines)
       .filter(({ title, parts }) => title !== '' || parts.some((part) => partText(part).trim() !== ''));
@@ -87,7 +88,8 @@ function withinLimits(read: () => Imported): Imported {
   try {
     return read();
   } catch (error) {
-    if (isTooComplex(error)) return fail(TOO_COMPLEX);
+    const limit = limitPassed(error);
+    if (limit) return fail(limit);
     throw error;
   }
 }

@@ -32,7 +32,31 @@ export function refuse(
   return fail(importProblem(code, message(...reason)));
 }
 
-export const TOO_COMPLEX: ImportProblem = importProblem('too-complex', message('import.error.tooComplex'));
+/** What a limit counts. `field` and `text` are the characters in one of them. */
+export type LimitUnit =
+  | 'attributes'
+  | 'cells'
+  | 'characters'
+  | 'columns'
+  | 'days'
+  | 'elements'
+  | 'entries'
+  | 'field'
+  | 'files'
+  | 'items'
+  | 'levels'
+  | 'lines'
+  | 'marks'
+  | 'meetings'
+  | 'paragraphs'
+  | 'people'
+  | 'tags'
+  | 'text'
+  | 'values';
+
+export function overLimit(unit: LimitUnit, limit: number): ImportProblem {
+  return importProblem('too-complex', message('import.error.overLimit', { unit, limit }));
+}
 
 export const NO_MEETING: ImportProblem = importProblem('no-meeting', message('import.error.noText'));
 

@@ -9,7 +9,7 @@ import { withAgreedValues } from '../domain/follow-up/current-values.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { meetingSchema } from './formats/quorum/meeting-schema.ts';
 import { withoutDangling } from './formats/quorum/without-dangling.ts';
-import { type ImportProblem, refuse, TOO_COMPLEX } from './import-problem.ts';
+import { type ImportProblem, overLimit, refuse } from './import-problem.ts';
 
 /** Opens the block of data in a web page that Quorum wrote. */
 export const MEETING_IN_PAGE = '<script type="application/json" id="quorum-meeting">';
@@ -43,7 +43,7 @@ export function readMeetingJson(text: string): Result<MeetingRecord, ImportProbl
 }
 
 function parseJson(text: string): Result<unknown, ImportProblem> {
-  if (countValues(text) > MOST_VALUES) return fail(TOO_COMPLEX);
+  if (countValues(text) > MOST_VALUES) return fail(overLimit('values', MOST_VALUES));
   try {
     return ok(JSON.parse(text));
   } catch (error) {

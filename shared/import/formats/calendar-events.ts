@@ -18,7 +18,7 @@ export function readEvents(bytes: Uint8Array): ICAL.Component[] {
   const written = calendarText(bytes).split(/[\r\n]+/, MOST_LINES + 1);
   if (written.filter((line) => /^BEGIN:VEVENT/i.test(line)).length > MOST_EVENTS)
     throw new Refusal('too-large', message('import.error.tooManyEvents', { limit: MOST_EVENTS }));
-  if (written.length > MOST_LINES) throw new TooComplex('too many lines');
+  if (written.length > MOST_LINES) throw new TooComplex('lines', MOST_LINES);
   const calendars = parseLines(written);
   if (calendars.length === 0) throw new Error('No calendar');
   return calendars.flatMap((one) => one.getAllSubcomponents('vevent'));

@@ -73,29 +73,38 @@ const startTags = (xml: string, tag: string): string[] =>
   elements(xml, tag).map((one) => one.split('<', 1)[0] ?? '');
 const isCollapsed = (tag: string): boolean => /\s(?:hidden=["'](?:1|true)|(?:ht|width)=["']0["'])/.test(tag);
 
-/** By the names of the sheets. */
-export function readViews(parts: ReadonlyMap<string, Uint8Array>): Map<string, SheetView> {
-  const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-  const unread = new Map([...parts].map(([path, xml]) => [baseOf(path), xml]));
+/** The path of a relationship's target, which starts at the package's root or in the folder of `source`. */
+function resolvePath(source: string, target: string): string {
+  const steps = target.startsWith('/') ? [] : source.split('/').slice(0, -1);
+  for (const step of target.split('/'))
+    if (step === '..') steps.pop();
+    else if (step !== '' && step !== '.') steps.push(step);
+  return steps.join('/');
+}
+
+/** In the order of the sheets; `null` for one without cells, such as a chart. */
+export function readViews(parts: ReadonlyMap<string, Uint8Array>): (SheetView | null)[] {
+  const unread = new Map(parts);
   // Each part is read once, however many sheets refer to it.
-  const take = (name = ''): string => {
-    const xml = strFromU8(unread.get(name) ?? new Uint8Array());
-    unread.delete(name);
+  const take = (path: string): string => {
+    const xml = strFromU8(unread.get(path) ?? new Uint8Array());
+    unread.delete(path);
     return xml;
   };
-  const targets = (name = '') =>
+  const targets = (source: string, type: RegExp) =>
     new Map(
-      startTags(take(`${name}.rels`), 'Relationship').map((tag) => [
-        attribute(tag, 'Id'),
-        baseOf(attribute(tag, 'Target')),
-      ]),
+      startTags(take(source.replace(/[^/]*$/, '_rels/$&.rels')), 'Relationship')
+        .filter((tag) => type.test(attribute(tag, 'Type')))
+        .map((tag) => [attribute(tag, 'Id'), resolvePath(source, attribute(tag, 'Target'))]),
     );
-  const files = targets('workbook.xml');
-  const styles = cellStyles(take('styles.xml'));
-  return new Map(
-    startTags(take('workbook.xml'), 'sheet').map((sheet) => {
+  const files = targets('xl/workbook.xml', /\/worksheet$/);
+  const styles = cellStyles(take('xl/styles.xml'));
+  return startTags(take('xl/workbook.xml'), 'sheet')
+    .filter((sheet) => attribute(sheet, 'name'))
+    .map((sheet) => {
       const file = files.get(attribute(sheet, 'id'));
-      const own = [...targets(file).values()].flatMap((name) => elements(take(name), 'comment'));
+      if (file === undefined) return null;
+      const own = [...targets(file, /^/).values()].flatMap((path) => elements(take(path), 'comment'));
       const comments = own.map((xml) => {
         const [, letters = '', row = '1'] = /^([A-Z]{1,3})(\d{1,7})$/.exec(attribute(xml, 'ref')) ?? [];
         return {
@@ -105,9 +114,8 @@ export function readViews(parts: ReadonlyMap<string, Uint8Array>): Map<string, S
         };
       });
       const isHidden = /hidden/i.test(attribute(sheet, 'state'));
-      return [decodeXML(attribute(sheet, 'name')), { isHidden, comments, ...readGrid(take(file), styles) }];
-    }),
-  );
+      return { isHidden, comments, ...readGrid(take(file), styles) };
+    });
 }
 
 /** `isBlank`: the number format ";;;" shows nothing of a cell. */

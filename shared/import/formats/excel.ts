@@ -23,14 +23,16 @@ const LARGEST_GRID = 2_000_000;
 export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const parts = unpackXml(bytes);
   const cells = [...parts.values()].reduce((sum, xml) => sum + gridSize(strFromU8(xml)), 0);
-  if (cells > LARGEST_GRID) throw new TooComplex('too many cells');
+  if (cells > LARGEST_GRID) throw new TooComplex('cells', LARGEST_GRID);
   const withUnits = showUnits(strFromU8(parts.get('xl/styles.xml') ?? new Uint8Array()));
   for (const [name, xml] of parts)
     if (/\/worksheets\/|sharedStrings/.test(name))
       parts.set(name, strToU8(withSigns(withUnits(strFromU8(xml)))));
   const views = readViews(parts);
-  const all = (await readWorkbook(packXml(parts))).map(({ sheet, data }) => {
-    const { rows, unseen } = asShown(sheet, data, views.get(sheet));
+  const all = (await readWorkbook(packXml(parts))).flatMap(({ sheet, data }, index) => {
+    const view = views[index];
+    if (!view) return [];
+    const { rows, unseen } = asShown(sheet, data, view);
     const own = sheetParts(rows);
     const head = own
       .filter(({ kind }) => kind === 'text')
@@ -80,12 +82,12 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
 function asShown(
   sheet: string,
   data: readonly unknown[][],
-  view?: SheetView,
+  view: SheetView,
 ): { rows: Row[]; unseen: Unseen[] } {
   const written = data.map((row, y) =>
-    row.map((cell, x) => inFont(cellText(cell), (cell ? view?.fontOf(y + 1, x + 1) : '') ?? '')),
+    row.map((cell, x) => inFont(cellText(cell), cell ? view.fontOf(y + 1, x + 1) : '')),
   );
-  const unseen = (view?.comments ?? []).map(({ row, column, text }): Unseen => {
+  const unseen = view.comments.map(({ row, column, text }): Unseen => {
     const cells = (written[row - 1] ?? []).map((cell) => cell.replace(/(?<=^.{40}).+/su, '…'));
     const about = [...new Set([cells.find(Boolean), cells[column - 1]])].filter(Boolean).join(' › ');
     return { kind: 'comment', line: row, text: about ? `${about}: ${text}` : text };
@@ -94,9 +96,9 @@ function asShown(
     const text = cells.filter(Boolean).join(' | ');
     if (text !== '') unseen.push({ kind: 'hidden', line, text: `${sheet}: ${text}` });
   };
-  if (view?.isHidden) hide(null, written.flat());
-  const rows = (view?.isHidden ? [] : written).map((cells, y) => {
-    const isHidden = (cell: string, x: number): boolean => cell !== '' && view?.hides(y + 1, x + 1) === true;
+  if (view.isHidden) hide(null, written.flat());
+  const rows = (view.isHidden ? [] : written).map((cells, y) => {
+    const isHidden = (cell: string, x: number): boolean => cell !== '' && view.hides(y + 1, x + 1);
     hide(y + 1, cells.filter(isHidden));
     return { line: y + 1, cells: cells.map((cell, x) => (isHidden(cell, x) ? '' : cell)) };
   });

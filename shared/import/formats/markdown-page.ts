@@ -116,8 +116,8 @@ function doubtfulJoins(lines: readonly string[], isFull: readonly boolean[]): Fi
 /** markdown-it makes all its tokens before anything can count them. */
 export function checkMarkdownSize(text: string): void {
   const exceeds = (pattern: RegExp, most: number): boolean => text.split(pattern, most + 1).length > most;
-  if (exceeds(/\r\n?|\n/, MOST_LINES) || exceeds(/[*_~`[<&\\]/, MOST_MARKS))
-    throw new TooComplex('too much Markdown');
+  if (exceeds(/\r\n?|\n/, MOST_LINES)) throw new TooComplex('lines', MOST_LINES);
+  if (exceeds(/[*_~`[<&\\]/, MOST_MARKS)) throw new TooComplex('marks', MOST_MARKS);
 }
 
 /** Repairs what people type and Markdown does not read. */

@@ -11,6 +11,8 @@ const MAX_XML_MB = 20;
 /** A parsed tag or attribute takes up to a kilobyte. */
 const MOST_MARKUP = 400_000;
 const MOST_PARAGRAPHS = 30_000;
+/** The libraries recurse into each element. */
+const DEEPEST = 1000;
 /** A sheet stores every cell that has a border or a colour. One that states its place is not needed to count the others. */
 const EMPTY_CELL = /<c r="\w+"[^<>]*(?:\/>|><\/c>)(?!<c(?! r=)[ >])/g;
 const EMPTY_ROW = /<row r="\d+"[^<>]*(?:\/>|>\s*<\/row>)(?!<row(?! r=)[ >])/g;
@@ -31,11 +33,25 @@ export function unpackXml(bytes: Uint8Array, names: RegExp = /\.(?:xml|rels)$/):
   for (const [name, xml] of parts)
     if (name.includes('/worksheets/'))
       parts.set(name, strToU8(strFromU8(xml).replace(EMPTY_CELL, '').replace(EMPTY_ROW, '')));
-  let markup = 0;
-  for (const part of parts.values()) for (const byte of part) if (byte === 0x3c || byte === 0x3d) markup += 1;
-  if (markup > MOST_MARKUP) throw new TooComplex('too much markup');
+  checkMarkup(parts.values());
   const body = strFromU8(parts.get('word/document.xml') ?? parts.get('content.xml') ?? new Uint8Array());
   if (body.split(/<(?:w|text):p[\s/>]/, MOST_PARAGRAPHS + 1).length > MOST_PARAGRAPHS)
-    throw new TooComplex('too many paragraphs');
+    throw new TooComplex('paragraphs', MOST_PARAGRAPHS);
   return parts;
+}
+
+const [OPEN, CLOSE, SLASH, EQUALS, FIRST_LETTER] = [0x3c, 0x3e, 0x2f, 0x3d, 0x41];
+
+function checkMarkup(parts: Iterable<Uint8Array>): void {
+  let markup = 0;
+  for (const xml of parts)
+    for (let at = 0, depth = 0; at < xml.length; at += 1) {
+      const byte = xml[at];
+const next = xml[at + 1] ?? 0;
+      if (byte === OPEN || byte === EQUALS) markup += 1;
+      if (byte === OPEN && next >= FIRST_LETTER) depth += 1;
+      else if ((byte === OPEN && next === SLASH) || (byte === SLASH && next === CLOSE)) depth -= 1;
+      if (markup > MOST_MARKUP) throw new TooComplex('tags', MOST_MARKUP);
+      if (depth > DEEPEST) throw new TooComplex('levels', DEEPEST);
+    }
 }

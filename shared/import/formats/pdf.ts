@@ -98,7 +98,7 @@ async function readLines(
       if (characters > MOST_CHARACTERS) {
         // pdf.js does not end while a stream waits for its reader.
         await reader.cancel(new Error('Too much text'));
-        throw new TooComplex('too much text');
+        throw new TooComplex('characters', MOST_CHARACTERS);
       }
       items.push(...chunk.value.items);
     }

@@ -36,7 +36,7 @@ export function readCsvPage(written: string): Page {
   };
   const separator = SEPARATORS.reduce((best, other) => (score(other) > score(best) ? other : best));
   if (text.split(/\n/, MAX_NODES).length + text.split(separator, MAX_NODES).length > MAX_NODES)
-    throw new TooComplex('too many cells');
+    throw new TooComplex('cells', MAX_NODES);
   return { title: '', parts: sheetParts(readCells(text, separator)) };
 }
 

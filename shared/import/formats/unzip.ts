@@ -26,7 +26,7 @@ export function zipDirectory(bytes: Uint8Array): ReadonlyMap<string, ZipEntry> {
   while (u32(end) !== 0x06054b50) end = end > bytes.length - 66_000 ? end - 1 : -1;
   const end64 = end >= 20 && u32(end - 20) === 0x07064b50 ? u32(end - 12) : null;
   const count = end64 === null ? u16(end + 10) : u32(end64 + 32);
-  if (count > MOST_ENTRIES) throw new TooComplex('too many entries');
+  if (count > MOST_ENTRIES) throw new TooComplex('files', MOST_ENTRIES);
   const entries = new Map<string, ZipEntry>();
   for (let index = 0, at = u32(end64 === null ? end + 16 : end64 + 48); index < count; index += 1) {
     if (u32(at) !== 0x02014b50) throw new Error('No entry');

@@ -3,8 +3,8 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { message } from '../../i18n/message.ts';
 import { importAdvice, importFormatOf } from '../import-formats.ts';
-import { type ImportProblem, importProblem, refuse, TOO_COMPLEX } from '../import-problem.ts';
-import { isTooComplex } from '../tree/html-tree.ts';
+import { type ImportProblem, importProblem, refuse } from '../import-problem.ts';
+import { limitPassed } from '../tree/html-tree.ts';
 import { totalSize, type ZipEntry, zipDirectory } from './unzip.ts';
 
 const MAX_UNPACKED_MB = 100;
@@ -32,7 +32,8 @@ export function unpackDocuments(file: PackedDocument): Result<Unpacked, ImportPr
       return itself;
     return unpack([...entries].filter(([path]) => !NO_FILE.test(path)));
   } catch (error) {
-    return isTooComplex(error) ? fail(TOO_COMPLEX) : refuse('damaged', 'import.error.archiveDamaged');
+    const limit = limitPassed(error);
+    return limit ? fail(limit) : refuse('damaged', 'import.error.archiveDamaged');
   }
 }
 

@@ -99,7 +99,7 @@ export function readOutline(pasted: string): readonly Point[] {
     const point = { ...each, nodes, text: words, isPlanned: time !== null || duration !== '', children: [] };
     open.length = open.findLastIndex((above) => isUnder(point, above)) + 1;
     (open.at(-1)?.children ?? roots).push(point);
-    if (open.push(point) > DEEPEST) throw new TooComplex('too deep');
+    if (open.push(point) > DEEPEST) throw new TooComplex('levels', DEEPEST);
   }
   return roots;
 }
@@ -121,7 +121,7 @@ function isUnder(point: Point, above: Point): boolean {
 
 function sourceLines(text: string): readonly SourceLine[] {
   const given = text.split('\n');
-  if (given.length > MOST_LINES) throw new TooComplex('too many lines');
+  if (given.length > MOST_LINES) throw new TooComplex('lines', MOST_LINES);
   const written = withNumberDots(given);
   // A mail may quote the whole agenda.
   const isQuoted = written.every((line) => /^(?:>|\s*$)/.test(line));

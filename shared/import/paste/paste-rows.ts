@@ -58,8 +58,7 @@ function pipeRows(text: string): readonly Row[] | null {
 export const MOST_COLUMNS = 200;
 
 export function tableOf(rows: readonly Row[], readCell: ReadCell = cellNodes): PageTable {
-  if (rows.some(({ cells }) => cells.length > MOST_COLUMNS))
-    throw new TooComplex('more columns than any table has');
+  if (rows.some(({ cells }) => cells.length > MOST_COLUMNS)) throw new TooComplex('columns', MOST_COLUMNS);
   return {
     kind: 'table',
     line: rows[0]?.line ?? 1,

@@ -9,13 +9,13 @@ const MAX_ENTRIES = 20_000;
 
 /** Throws `TooComplex` for a meeting that could be imported, but then neither shared nor reopened. */
 export function checkSize(value: unknown): void {
-  if (typeof value === 'string' && value.length > MAX_FIELD) throw new TooComplex('too long a field');
+  if (typeof value === 'string' && value.length > MAX_FIELD) throw new TooComplex('field', MAX_FIELD);
   if (typeof value !== 'object' || value === null) return;
   if ('type' in value && value.type === 'doc') {
-    if (plainText(value as RichDoc).length > MAX_TEXT) throw new TooComplex('too long a text');
+    if (plainText(value as RichDoc).length > MAX_TEXT) throw new TooComplex('text', MAX_TEXT);
     return;
   }
   const entries = Object.values(value);
-  if (entries.length > MAX_ENTRIES) throw new TooComplex('too many entries');
+  if (entries.length > MAX_ENTRIES) throw new TooComplex('entries', MAX_ENTRIES);
   entries.forEach(checkSize);
 }

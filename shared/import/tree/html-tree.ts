@@ -7,6 +7,7 @@ import { LIST_LABEL, listLabels } from '../../text/list-numbers.ts';
 import { scriptText } from '../../text/scripts.ts';
 import { readStyles, type StyleOf } from '../../text/style-sheets.ts';
 import { trackedChange } from '../../text/unseen-html.ts';
+import { type ImportProblem, importProblem, type LimitUnit, overLimit } from '../import-problem.ts';
 import type { Corrected } from './corrected.ts';
 import { attributesOf, NO_TEXT, removeUnseen, type Unseen } from './unseen-nodes.ts';
 
@@ -31,14 +32,20 @@ export interface HtmlElement {
 }
 
 /** Raised while parsing, caught where a page is imported (import-page.ts, meeting-markdown.ts). */
-export class TooComplex extends Error {}
+export class TooComplex extends Error {
+  readonly problem: ImportProblem;
 
-/** Also true for the engine's own limit on nesting and on the length of an argument list. */
-export function isTooComplex(error: unknown): boolean {
-  return (
-    error instanceof TooComplex ||
-    (error instanceof RangeError && /call stack|too many.*arguments/i.test(error.message))
-  );
+  constructor(unit: LimitUnit, limit: number) {
+    super(`More than ${limit} ${unit}`);
+    this.problem = overLimit(unit, limit);
+  }
+}
+
+/** The refusal for a limit of ours, or for the engine's own on nesting and arguments; `null` for any other error. */
+export function limitPassed(error: unknown): ImportProblem | null {
+  if (error instanceof TooComplex) return error.problem;
+  const isOverflow = error instanceof RangeError && /call stack|too many.*arguments/i.test(error.message);
+  return isOverflow ? importProblem('too-complex', { key: 'import.error.tooComplex' }) : null;
 }
 
 /** Elements that may still be made; shared by all cells of one page. */
@@ -90,12 +97,13 @@ function limited(budget: TreeBudget): typeof defaultTreeAdapter {
         (cells, { name, value }) => cells * (SPAN.test(name) ? spanOf(value) : 1),
         1,
       );
-      if (budget.nodes < 0 || attrs.length > MAX_ATTRIBUTES) throw new TooComplex('too many nodes');
+      if (budget.nodes < 0) throw new TooComplex('elements', MAX_NODES);
+      if (attrs.length > MAX_ATTRIBUTES) throw new TooComplex('attributes', MAX_ATTRIBUTES);
       return defaultTreeAdapter.createElement(tag, namespace, attrs);
     },
     onItemPush() {
       depth += 1;
-      if (depth > MAX_DEPTH) throw new TooComplex('too deep');
+      if (depth > MAX_DEPTH) throw new TooComplex('levels', MAX_DEPTH);
     },
     onItemPop() {
       depth -= 1;
@@ -105,7 +113,7 @@ function limited(budget: TreeBudget): typeof defaultTreeAdapter {
 
 function convert(parent: DefaultTreeAdapterTypes.ParentNode, line: number, depth = 0): HtmlNode[] {
   // Misnested tags are moved after parsing and may end up deeper than they were opened.
-  if (depth > MAX_DEPTH) throw new TooComplex('too deep');
+  if (depth > MAX_DEPTH) throw new TooComplex('levels', MAX_DEPTH);
   const nodes: HtmlNode[] = [];
   for (const child of parent.childNodes) {
     if (defaultTreeAdapter.isTextNode(child)) {

@@ -60,7 +60,7 @@ export function createAgendaBuilder(report: ReportDraft): AgendaBuilder {
       last.label = both ? { ...both, read: label?.read ?? '' } : label;
       return last;
     }
-    if (days.length >= MOST_ITEMS) throw new TooComplex('more days than any agenda has');
+    if (days.length >= MOST_ITEMS) throw new TooComplex('days', MOST_ITEMS);
     const day: DayDraft = { line, label, blocks: [] };
     days.push(day);
     return day;
@@ -98,7 +98,7 @@ export function createAgendaBuilder(report: ReportDraft): AgendaBuilder {
 
   function addItem(item: ItemDraft, moderators: readonly string[] = []): void {
     items += 1;
-    if (items > MOST_ITEMS) throw new TooComplex('more items than any agenda has');
+    if (items > MOST_ITEMS) throw new TooComplex('items', MOST_ITEMS);
     const fits = (last: BlockDraft): boolean =>
       moderators.length === 0 || last.moderators.join() === moderators.join() || isUnused(last);
     const block = blockAt(item.line, fits);

@@ -53,7 +53,7 @@ export function splitSeries(
   const forms = new Set(starts.map(({ part }) => titleKey(withoutDates(partText(part))).replace(/\d/g, '')));
   const leadWithDate = starts.every(({ part }) => readDayLabel(partText(part)));
   if (forms.size * 2 > starts.length + 1 && !leadWithDate) return null;
-  if (starts.length > MOST_MEETINGS) throw new TooComplex('more meetings than any series has');
+  if (starts.length > MOST_MEETINGS) throw new TooComplex('meetings', MOST_MEETINGS);
 
   const titled = findTitle({ ...page, parts: head }, '');
   report.assign('title', titled.titleIds ?? []);

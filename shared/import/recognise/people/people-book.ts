@@ -109,7 +109,7 @@ export function createPeopleBook(
   };
 
   const add = (name: string, kind: PersonKind): Person => {
-    if (people.size >= MOST_PEOPLE) throw new TooComplex('more people than any meeting has');
+    if (people.size >= MOST_PEOPLE) throw new TooComplex('people', MOST_PEOPLE);
     const person: Person = { id: newId() as PersonId, kind, name, ...BLANK_PERSON };
     people.set(nameKey(name), person);
     return person;
