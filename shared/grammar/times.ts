@@ -16,8 +16,8 @@ export interface WrittenTime {
 }
 
 const HALF = '(?:\\s?[ap]\\.?m\\b\\.?)';
-// "1.10" numbers a section; with a dot the hour has two digits.
-const CLOCK = `(?:(?:[01]?\\d|2[0-4])(?:[:h][0-5]\\d(?:${HALF})?|${HALF})|(?:[01]\\d|2[0-4])\\.[0-5]\\d(?:${HALF})?)`;
+// "1.10" numbers a section; with a dot the hour has two digits, or "am" or "pm" follows.
+const CLOCK = `(?:(?:[01]?\\d|2[0-4])(?:[:h][0-5]\\d(?:${HALF})?|${HALF})|(?:[01]\\d|2[0-4])\\.[0-5]\\d(?:${HALF})?|[1-9]\\.[0-5]\\d${HALF})`;
 const HOUR = `(?:[01]?\\d|2[0-4])(?:[:.h][0-5]\\d)?(?:${HALF})?`;
 const TO = '\\s*(?:-|–|—|−|→|\\bto\\b|\\buntil\\b|\\btill\\b|\\bbis\\b|à)\\s*';
 // Either side of a range may be a bare hour ("9-10:30"), never both. "10:00 - 15 min" is a start and a length.

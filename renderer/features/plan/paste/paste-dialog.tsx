@@ -61,8 +61,8 @@ function AgendaForm({ copied, place, day, onDay, onAdded, onClose }: PasteDialog
   const date = target?.date ?? wallTime(now(), ownZone).date;
   const pasted = useDeferredValue(text ?? '');
   const result = useMemo(
-    () => readPaste(pasted, { newId, people: list, date, aliases }),
-    [pasted, newId, list, date, aliases],
+    () => readPaste(pasted, { newId, people: list, days, date, aliases }),
+    [pasted, newId, list, days, date, aliases],
   );
   const agenda = result.ok ? result.value : null;
   const placed = useMemo(

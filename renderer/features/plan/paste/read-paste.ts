@@ -17,11 +17,12 @@ import {
 } from '../../../../shared/import/paste-agenda.ts';
 import { type PastedProposals, readPastedProposals } from '../../../../shared/import/paste-proposals.ts';
 import type { KnownItem } from '../../../../shared/import/recognise/agenda/finish-proposal.ts';
-import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
+import { newPresenters, parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
 
 export interface PasteContext {
   readonly newId: NewId;
   readonly people: readonly Person[];
+  readonly days?: readonly Day[];
   /** Names that were said to be those of others, as they are written in the text. */
   readonly aliases: ReadonlyMap<string, string>;
 }
@@ -40,14 +41,15 @@ export function readProposalPaste(
   return readPastedProposals(text, { ...optionsOf(context), items: context.items });
 }
 
-function optionsOf({ newId, people, aliases }: PasteContext): PasteOptions {
+function optionsOf({ newId, people, days = [], aliases }: PasteContext): PasteOptions {
+  const isNew = newPresenters({ people, days });
   const nameOf = new Map(people.map(({ id, name }) => [id, name]));
   return {
     newId,
     people,
     meant: (name) => aliases.get(name) ?? findByName(people, name)?.name ?? name,
     readLine: (line, accepts, list) => {
-      const entry = parseQuickEntry(line, people, accepts, list);
+      const entry = parseQuickEntry(line, people, (...name) => accepts?.(...name) || isNew(...name), list);
       const named = entry.presenters.flatMap((id) => nameOf.get(id) ?? []);
       const unclear = entry.unclear.filter(({ typed }) => !aliases.has(typed));
       const chosen = entry.unclear.flatMap(({ typed }) => aliases.get(typed) ?? []);

@@ -21,7 +21,7 @@ import { dayPlan, plannedDay } from './day-plan.ts';
 import { firstStart } from './first-start.ts';
 import { followOn } from './follow-on.ts';
 import { indexByTime } from './index-by-time.ts';
-import { HALF_DAY, parseQuickEntry, type QuickEntry } from './quick-entry.ts';
+import { HALF_DAY, newPresenters, parseQuickEntry, type QuickEntry } from './quick-entry.ts';
 import { moveDay, type TypedStart, typedStart } from './typed-start.ts';
 
 /** Plan's fields belong to a section or a round. Run's belongs to the day, and leaves out time that has passed. */
@@ -113,7 +113,7 @@ export function addEntry(
   line: string,
 ): Result<ItemId | null, string> {
   const meeting = readMeeting(doc);
-  const entry = parseQuickEntry(line, meeting.people);
+  const entry = parseQuickEntry(line, meeting.people, newPresenters(meeting));
   const {
     newPeople,
     unclear: [doubt],

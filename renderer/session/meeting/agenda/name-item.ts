@@ -12,7 +12,7 @@ import type { User } from '../../../../shared/domain/people/known-people.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { addTyped } from '../people/add-typed.ts';
 import { followOn } from './follow-on.ts';
-import { parseQuickEntry, splitLength } from './quick-entry.ts';
+import { newPresenters, parseQuickEntry, splitLength } from './quick-entry.ts';
 import { moveDay, typedStart } from './typed-start.ts';
 
 /**
@@ -36,7 +36,7 @@ export function nameItem(
   }
   const meeting = readMeeting(doc);
   const { people, days, meta } = meeting;
-  const entry = parseQuickEntry(line, people);
+  const entry = parseQuickEntry(line, people, newPresenters(meeting));
   if (entry.unclear.length > 0) {
     // The names stay in the title, where they can be seen and corrected.
     const { title, duration } = splitLength(line);

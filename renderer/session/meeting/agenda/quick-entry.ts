@@ -2,7 +2,8 @@
 // nothing: who is not yet in the meeting is returned by name.
 
 import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
-import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
+import type { AgendaItem, Meeting, Person } from '../../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
 import { type AcceptsName, readAgendaLine } from '../../../../shared/grammar/agenda-line.ts';
 import { personNamed } from '../../../../shared/grammar/known-name.ts';
@@ -19,11 +20,23 @@ export const HALF_DAY: number = 12 * 60;
 /** On a 12-hour clock, an earlier time without "am" is in the afternoon. */
 const EARLIEST = 7 * 60;
 
+/**
+ * A timed line may introduce its presenter until the meeting lists somebody who presents nothing. So lines that are typed one
+ * by one give the presenters that they give when pasted together.
+ */
+export function newPresenters({ people, days }: Pick<Meeting, 'people' | 'days'>): AcceptsName {
+  return (name, isTimed) => {
+    if (!isTimed || !isFullName(name)) return false;
+    const presenters = new Set(agendaItems(days).flatMap((item) => item.presenters));
+    return people.every(({ id }) => presenters.has(id));
+  };
+}
+
 /** A paste has its own `accepts`, which knows the names in its other lines. */
 export function parseQuickEntry(
   line: string,
   people: readonly Person[],
-  accepts?: AcceptsName,
+  accepts: AcceptsName = newPresenters({ people, days: [] }),
   list?: List,
 ): QuickEntry {
   let mentions: Mentions = { people: [], newPeople: [], unclear: [], rest: '' };
@@ -33,9 +46,7 @@ export function parseQuickEntry(
       mentions = readMentions(text, people);
       return mentions.rest;
     },
-    accepts: (name, isTimed) =>
-      personNamed(name, people) !== undefined ||
-      (accepts?.(name, isTimed) ?? (isTimed && people.length === 0 && isFullName(name))),
+    accepts: (name, isTimed) => personNamed(name, people) !== undefined || accepts(name, isTimed),
   });
   const { kind, title } = read;
   const listed = read.presenters.flatMap((name) => personNamed(name, people)?.id ?? []);

@@ -28,7 +28,11 @@ import {
 } from '../../../../session/meeting/agenda/add-entry.ts';
 import { addSlots } from '../../../../session/meeting/agenda/add-slots.ts';
 import { PasteAgendaContext, takeAgenda } from '../../../../session/meeting/agenda/copied.ts';
-import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
+import {
+  newPresenters,
+  parseQuickEntry,
+  type QuickEntry,
+} from '../../../../session/meeting/agenda/quick-entry.ts';
 import { insertField } from '../../../../session/meeting/agenda/submit-entries.ts';
 import type { TypedStart } from '../../../../session/meeting/agenda/typed-start.ts';
 import { useKeptEntry } from '../../../../session/meeting/saving/use-kept-entry.ts';
@@ -90,7 +94,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
   const label = t(isInserted ? 'plan.entry.insert' : isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
   const placeholder = props.isFirst ? t('plan.entry.firstItem') : focused ? hint : label;
-  const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
+  const entry = text.trim() === '' ? null : parseQuickEntry(text, list, newPresenters(read()));
   const { times } = props.format;
   // A slot follows the one before it, whatever start is typed.
   const shownDay = read().days.find(({ id }) => id === day);

@@ -2,7 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { readPaste } from '../../../../../renderer/features/plan/paste/read-paste.ts';
-import { parseQuickEntry } from '../../../../../renderer/session/meeting/agenda/quick-entry.ts';
+import {
+  newPresenters,
+  parseQuickEntry,
+} from '../../../../../renderer/session/meeting/agenda/quick-entry.ts';
 import type { AgendaItem, Person } from '../../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
 import { agendaItems } from '../../../../../shared/domain/plan/find-item.ts';
@@ -87,6 +90,7 @@ test.each([
   ['Item 4: Roof', 'Roof'],
   ['9.30 Roof', '9:30|Roof'],
   ['9.00-9.30 Roof', '9:00|30|Roof'],
+  ['7.30pm Roof', '19:30|Roof'],
   ['9.30am Roof', '9:30|Roof'],
   ['10:00 - 15 min - Roof', '10:00|15|Roof'],
   ['Roof 10m', '10|Roof'],
@@ -150,6 +154,24 @@ test('a typed line has no siblings, and yet a Roman number is one and a date is 
     'Other business',
     '15.03. Sommerfest',
   ]);
+});
+
+test('a new presenter is read alike typed and pasted, until the meeting lists somebody who presents nothing', () => {
+  const context = { newId, people: [], aliases: new Map(), date: '2026-05-06' as CalendarDate };
+  const first = readPaste('Welcome (Sam Roth) 5 min', context);
+  if (!first.ok) throw new Error(first.error);
+  const { days, people: presenters } = first.value;
+  const line = 'Budget (Dana Lee) 20 min';
+  const newIn = (people: readonly Person[]) => {
+    const pasted = readPaste(line, { ...context, people, days });
+    return [
+      parseQuickEntry(line, people, newPresenters({ people, days })).newPeople,
+      pasted.ok && pasted.value.people.map(({ name }) => name),
+    ];
+  };
+  expect(newIn([])).toEqual([['Dana Lee'], ['Dana Lee']]);
+  expect(newIn(presenters)).toEqual([['Dana Lee'], ['Dana Lee']]);
+  expect(newIn([...presenters, ...PEOPLE])).toEqual([[], []]);
 });
 
 test('a title loses one number, not two', () => {
