@@ -110,7 +110,7 @@ export function listEvents(bytes: Uint8Array, { zone, today, only, continued = {
 
 function textOf(bytes: Uint8Array): string {
   try {
-    return calendarText(bytes);
+    return calendarText(bytes).text;
   } catch {
     return '';
   }

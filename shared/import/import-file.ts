@@ -58,11 +58,17 @@ export async function importFile(
     // The libraries' own messages are about offsets and tags.
     return refuse('damaged', 'import.error.damaged', { format });
   }
+  const encoding = pages[0]?.encoding;
   const imported = importPages(pages, name, options);
   const pictures = pages.flatMap((page) => page.pictures ?? []);
   if (!imported.ok) return imported;
   const cleaned = pages[0]?.cleaned;
-  return ok({ ...withPictures(imported.value, pictures), kind: 'page', ...(cleaned && { cleaned }) });
+  return ok({
+    ...withPictures(imported.value, pictures),
+    kind: 'page',
+    ...(encoding && { encoding }),
+    ...(cleaned && { cleaned }),
+  });
 }
 
 function refusalOf(name: string, head: string): ImportProblem | null {

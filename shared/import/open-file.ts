@@ -27,6 +27,8 @@ export interface OpenedFile extends ImportResult {
   /** The document without its comments, to attach in place of the original. */
   readonly cleaned?: Uint8Array;
   readonly history?: BundleHistory;
+  /** What a text file that is not valid Unicode was read as. */
+  readonly encoding?: string;
 }
 
 export const MAX_PAGE_BYTES = 10 * 1024 * 1024;
@@ -53,9 +55,9 @@ export function openFile(
   const limit = isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES;
   if (bytes.length > limit) return fail(tooLarge(bytes.length, limit));
   if (/\.quorum$/i.test(name) && bytes.length > 0) return refuse('damaged', 'import.error.bundleDamaged');
-  const decoded = decodeText(bytes);
+  const decoded = decodeText(bytes, options.encoding);
   if (!decoded.ok) return decoded;
-  const { text, sure } = decoded.value;
+  const { text, sure, encoding } = decoded.value;
   if (isJson) {
     const record = readMeetingJson(inPage ? meetingIn(text) : text);
     if (!record.ok) return record;
@@ -69,7 +71,13 @@ export function openFile(
   if (!page.ok) return page;
   const { report } = page.value;
   const findings = sure ? report.findings : [ENCODING, ...report.findings];
-  return ok({ ...page.value, kind: 'page', report: { ...report, findings }, attachments: NO_FILES });
+  return ok({
+    ...page.value,
+    kind: 'page',
+    report: { ...report, findings },
+    attachments: NO_FILES,
+    ...(encoding && { encoding }),
+  });
 }
 
 const ENCODING: Finding = createFinding('encoding', null, '', message('import.finding.encoding'));

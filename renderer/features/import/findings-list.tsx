@@ -18,6 +18,7 @@ import { describeWarnings, namedOnly } from '../../../shared/publish/exported.ts
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { excerpt, suggestionLabel } from './correction-words.ts';
 import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
+import { EncodingQuestion } from './encoding-question.tsx';
 import styles from './import-view.module.css';
 import { SkippedFiles } from './skipped-files.tsx';
 import { sameMessage, sortFindings } from './sort-findings.ts';
@@ -42,6 +43,8 @@ export interface FindingsListProps {
   /** The attachments that the file names and does not hold, as a JSON file does all. */
   readonly absent?: readonly Attachment[];
   readonly asking: Asking;
+  /** Given for a text file that is not valid Unicode. */
+  readonly encoding?: string | undefined;
   readonly zone?: TimeZone | null | undefined;
   /** Given where the time zone is to be asked for. */
   readonly onZone?: ((zone: TimeZone | null) => void) | undefined;
@@ -65,6 +68,14 @@ export function FindingsList(props: FindingsListProps) {
       <h2>
         {t('import.needsReview')} <span>{open + (asksZone && zone === null ? 1 : 0)}</span>
       </h2>
+      {props.encoding && (
+        <EncodingQuestion
+          asking={asking}
+          source={props.file}
+          encoding={props.encoding}
+          isGuess={findings.some(({ kind }) => kind === 'encoding')}
+        />
+      )}
       <DateQuestion asking={asking} source={props.file} findings={findings} />
       <DateOrderQuestion asking={asking} findings={findings} />
       <SkippedFiles files={props.files ?? []} />

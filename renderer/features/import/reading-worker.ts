@@ -13,7 +13,8 @@ import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { newId } from '../../platform/ids.ts';
 import { loadPdfJs, startPdf } from '../../ui/pdf/start-pdf.ts';
 
-export interface ReadingJob extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder' | 'titles'> {
+export interface ReadingJob
+  extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder' | 'encoding' | 'titles'> {
   /** The same each time that a file is read. */
   readonly key: number;
   readonly source: OpenedFile;
@@ -35,7 +36,8 @@ async function read({ key, source, base, corrections, ...rest }: ReadingJob): Pr
   const documents = unpackDocuments(source);
   if (!documents.ok) return documents;
   if (documents.value.documents[0] !== source) return documents.value;
-  const cache = unpacked.get(key) ?? {};
+  // Only text files have a choice of encodings, and they are quick to read again.
+  const cache = (!rest.encoding && unpacked.get(key)) || {};
   if (!unpacked.has(key) && unpacked.size >= MOST_UNPACKED)
     unpacked.delete([...unpacked.keys()].at(-1) ?? key);
   unpacked.set(key, cache);

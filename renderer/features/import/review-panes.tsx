@@ -216,6 +216,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
         <FindingsList
           {...props}
           file={source}
+          encoding={opened.encoding}
           record={record}
           reviewed={opened.isEmbedded || props.others ? 0 : (record.review?.tasks.length ?? 0)}
           absent={record.attachments.filter(({ sha256 }) => sha256 && !opened.attachments.has(sha256))}

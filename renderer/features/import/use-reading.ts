@@ -35,6 +35,7 @@ export interface MadeCorrection {
 export interface Answers {
   readonly order?: DateOrder;
   readonly dates: ReadonlyMap<OpenedFile, CalendarDate>;
+  readonly encodings?: ReadonlyMap<OpenedFile, string> | undefined;
   readonly corrections: readonly MadeCorrection[];
   /** Choices in the list of several meetings. No file is read again for them. */
   readonly list?: {
@@ -64,10 +65,13 @@ export interface Reading {
 type ReadOne = (file: OpenedFile, answers: Answers) => Promise<ReadingAnswer>;
 
 /** Reads a file and those that came with it in a worker, which ends when the view is left. */
-export function useReading(source: FileSelection, { order, dates, corrections }: Answers): Reading {
+export function useReading(
+  source: FileSelection,
+  { order, dates, encodings, corrections }: Answers,
+): Reading {
   const answers = useMemo(
-    (): Answers => ({ ...(order && { order }), dates, corrections }),
-    [order, dates, corrections],
+    (): Answers => ({ ...(order && { order }), dates, encodings, corrections }),
+    [order, dates, encodings, corrections],
   );
   const { now } = useServices();
   const [readOne, setReadOne] = useState<ReadOne>();
@@ -97,7 +101,11 @@ export function useReading(source: FileSelection, { order, dates, corrections }:
         );
       const queue = [source, ...(source.others ?? [])];
       const files: ReadFile[] = [];
-      const answered = [...answers.dates.keys(), ...answers.corrections.map((made) => made.source)];
+      const answered = [
+        ...answers.dates.keys(),
+        ...(answers.encodings?.keys() ?? []),
+        ...answers.corrections.map((made) => made.source),
+      ];
       for (const [done, queued] of queue.entries()) {
         if (!isCurrent) return;
         // In a review that is taken up again, the answers refer to an earlier copy of the file.
@@ -131,7 +139,12 @@ function createReader(worker: Worker, now: Services['now']): ReadOne {
   let last: Promise<unknown> = Promise.resolve();
   return async (file, answers) => {
     const corrections = correctionsOf(answers, file).map(({ correction }) => correction);
-    const options = { date: answers.dates.get(file), dateOrder: answers.order, corrections };
+    const options = {
+      date: answers.dates.get(file),
+      dateOrder: answers.order,
+      encoding: answers.encodings?.get(file),
+      corrections,
+    };
     const asked = JSON.stringify(options);
     const before = known.get(file);
     if (before && (before.asked === asked || 'documents' in (await before.answer))) return before.answer;

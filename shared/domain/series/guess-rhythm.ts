@@ -20,7 +20,7 @@ const LEAST_HITS = 3;
 /** A meeting off the rule speaks against it more than a skipped one does. */
 const MOVE_COST = 2.5;
 /** A meeting further ahead of a regular date is an extra one. */
-const MOST_DAYS_EARLY = 10;
+export const MOST_DAYS_EARLY = 10;
 
 interface Fit {
   /** The rule is anchored on the last regular date on which a meeting was held. */

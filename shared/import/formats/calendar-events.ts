@@ -5,7 +5,7 @@ import { message } from '../../i18n/message.ts';
 import { isCalendarDate } from '../../text/rich-text-attrs.ts';
 import { Refusal } from '../import-problem.ts';
 import { TooComplex } from '../tree/html-tree.ts';
-import { decodeText } from './decode-text.ts';
+import { type DecodedText, decodeText } from './decode-text.ts';
 
 /** The property that holds a line which could not be read. */
 export const INVALID_LINE = 'x-quorum-invalid';
@@ -14,8 +14,8 @@ const MOST_EVENTS = 2000;
 const MOST_LINES = 150_000;
 const DATED = /^(?:DTSTART|DTEND|EXDATE|RDATE|RECURRENCE-ID)[;:]/i;
 
-export function readEvents(bytes: Uint8Array): ICAL.Component[] {
-  const written = calendarText(bytes).split(/[\r\n]+/, MOST_LINES + 1);
+export function readEvents(text: string): ICAL.Component[] {
+  const written = text.split(/[\r\n]+/, MOST_LINES + 1);
   if (written.filter((line) => /^BEGIN:VEVENT/i.test(line)).length > MOST_EVENTS)
     throw new Refusal('too-large', message('import.error.tooManyEvents', { limit: MOST_EVENTS }));
   if (written.length > MOST_LINES) throw new TooComplex('lines', MOST_LINES);
@@ -29,10 +29,10 @@ export function textIn(event: ICAL.Component | null, name: string): string {
 }
 
 /** With one property on each line. */
-export function calendarText(bytes: Uint8Array): string {
-  const decoded = decodeText(unfolded(bytes));
+export function calendarText(bytes: Uint8Array, encoding?: string): DecodedText {
+  const decoded = decodeText(unfolded(bytes), encoding);
   if (!decoded.ok) throw new Refusal(decoded.error.code, decoded.error.reason);
-  return decoded.value.text.trim();
+  return { ...decoded.value, text: decoded.value.text.trim() };
 }
 
 /** The outermost components. */

@@ -19,7 +19,7 @@ import { MAX_NODES, type TreeBudget } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
 import { bodyLines, headingPart, textPart } from '../tree/sections.ts';
 import { clockOf } from './calendar-clock.ts';
-import { INVALID_LINE, readEvents, textIn as text } from './calendar-events.ts';
+import { calendarText, INVALID_LINE, readEvents, textIn as text } from './calendar-events.ts';
 import { datesOf, type EventDates, toMinute } from './calendar-rule.ts';
 import { ianaZone } from './calendar-zone.ts';
 import { readHtmlPage } from './html-page.ts';
@@ -36,7 +36,8 @@ const TYPED =
 const LINKS = ['url', 'conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl'];
 
 export async function readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> {
-  const events = readEvents(bytes);
+  const { text: written, encoding } = calendarText(bytes, options.encoding);
+  const events = readEvents(written);
   if (events.length === 0) throw new Refusal('no-meeting', message('import.error.noEvents'));
   const budget = { nodes: MAX_NODES, steps: MOST_STEPS };
   const changes = Map.groupBy(
@@ -88,7 +89,7 @@ export async function readPages(bytes: Uint8Array, options: ImportOptions): Prom
     .map((event) =>
       createFinding('date', null, text(event, 'summary'), message('import.finding.eventSkipped')),
     );
-  return first ? [{ ...first, findings: [...(first.findings ?? []), ...skipped] }, ...others] : [];
+  return first ? [{ ...first, encoding, findings: [...(first.findings ?? []), ...skipped] }, ...others] : [];
 }
 
 /** Only a meeting that `isAlone` in its file gets the event's rule. */

@@ -1,15 +1,18 @@
-// Turns the bytes of a file into text. Valid UTF-8 is taken as that; for anything else jschardet names the encoding.
+// Turns the bytes of a file into text. Valid UTF-8 is taken as that; for anything else the user or jschardet names the encoding.
 
 // In Node this is a decoder of its own: Node's misreads Windows-1252 in some versions, and part of Korean.
 import { legacyHookDecode, normalizeEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 import { chardet } from 'jschardet';
 import { ok, orNull, type Result } from '../../base/result.ts';
 import { type ImportProblem, refuse } from '../import-problem.ts';
+import { DOS } from './encodings.ts';
 
 export interface DecodedText {
   readonly text: string;
   /** False when the encoding is a guess. */
   readonly sure: boolean;
+  /** What it was read as. Omitted for valid Unicode. */
+  readonly encoding?: string;
 }
 
 const ESCAPE = '\x1b';
@@ -25,7 +28,6 @@ const LABELS: Readonly<Record<string, string>> = {
   'utf-16-be': 'utf-16be',
   'utf-16-le': 'utf-16le',
 };
-const DOS = 'cp850';
 /** The Western DOS code pages, which no `TextDecoder` knows. They agree on the common accented letters. */
 const WESTERN_DOS = /^cp(?:437|850|858)$/i;
 /** The characters of code page 850 from byte 0x80 on. */
@@ -33,8 +35,10 @@ const DOS_UPPER_HALF =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
   '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0';
 
-export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem> {
-  const decoded = decodeBytes(bytes);
+/** `chosen` is the user's encoding, which counts only for bytes that are not valid Unicode. */
+export function decodeText(bytes: Uint8Array, chosen?: string): Result<DecodedText, ImportProblem> {
+  const detected = decodeBytes(bytes);
+  const decoded = chosen && detected.encoding ? decodeAs(bytes, chosen, true) : detected;
   if (decoded.text.trim() === '') return refuse('empty', 'import.error.empty');
   return isBinary(decoded.text) ? refuse('binary', 'import.error.binary') : ok(decoded);
 }
@@ -50,8 +54,12 @@ export function decodeBytes(bytes: Uint8Array, charset = ''): DecodedText {
     return { text: utf8, sure: true };
   const { encoding, confidence } = detectEncoding(bytes);
   const sure = confidence >= chardet.DETERMINISTIC_CONFIDENCE;
-  if (!sure && isMostlyUtf8(bytes)) return { text: legacyHookDecode(bytes, 'utf-8'), sure };
-  return { text: encoding === DOS ? decodeDos(bytes) : legacyHookDecode(bytes, encoding), sure };
+  if (sure && encoding.startsWith('utf-16')) return { text: legacyHookDecode(bytes, encoding), sure };
+  return decodeAs(bytes, !sure && isMostlyUtf8(bytes) ? 'utf-8' : encoding, sure);
+}
+
+function decodeAs(bytes: Uint8Array, encoding: string, sure: boolean): DecodedText {
+  return { text: encoding === DOS ? decodeDos(bytes) : legacyHookDecode(bytes, encoding), sure, encoding };
 }
 
 function decodeDos(bytes: Uint8Array): string {

@@ -1,7 +1,8 @@
 // The fields above a Markdown or HTML page become labelled lines like any other. Each is parsed by itself: people write
 // "title: Board: March", and one such field would spoil the others. The strings and arrays of TOML are valid YAML too.
 
-import { parse } from 'yaml';
+import { Lexer, parse } from 'yaml';
+import { orNull } from '../../base/result.ts';
 import { isCallLink } from '../../domain/plan/call-links.ts';
 import { message } from '../../i18n/message.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
@@ -9,6 +10,7 @@ import { zoneOf } from '../recognise/vocabulary.ts';
 import { createFinding } from '../report/fidelity-report.ts';
 import { element, type HtmlNode } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
+import { unseenFindings } from './margins.ts';
 
 type Value = string | null | Value[] | { [key: string]: Value };
 
@@ -19,6 +21,18 @@ const TABLE = /^\[[\w.]+\]\s*$/;
 /** A site generator writes a date as a timestamp. */
 const MIDNIGHT = /(?<=\d{4}-\d\d-\d\d)T00:00:00(?:\.0+)?(?:Z|[+-][\d:]{4,5})?/;
 const LONGEST_FIELD = 10_000;
+/** A comment's sign stands alone, and not before a number: "bug #123" and "Room # 2" are words. */
+const COMMENT = /(?<=\s)#+(?=\s|$)(?! \d+(?![\w./:-])).*/g;
+/** The place before a sign that is part of a value's words. */
+const WORD_SIGN = /(?=#(?:[^\s#]| \d+(?![\w./:-])))(?<=\S[ \t]+)|(?=!(?!!))(?<=[-:,[] )/g;
+/** A noncharacter, which makes YAML read the sign behind it as text. */
+const SHIELD = '\ufdd0';
+const NULL = /^(?:~|null|Null|NULL)$/;
+const YAML_OPTIONS: Parameters<typeof parse>[2] = {
+  schema: 'failsafe',
+  customTags: ['null'],
+  logLevel: 'error',
+};
 /** What site generators and note apps keep for themselves. */
 const SETTING =
   /^(?:layout|template|theme|tags|categor(?:y|ies)|keywords|alias(?:es)?|slug|permalink|url|id|weight|menu|(?:grand )?parent|editor|lang(?:uage)?|robots|css ?class(?:es)?|date (?:created|modified)|lastmod|(?:nav|sidebar|redirect|toc)\b.*)$/i;
@@ -40,12 +54,15 @@ export function withFrontMatter(written: string, read: (text: string) => Page): 
   for (const field of fields) {
     const [, key = '', rest = field] = FIELD.exec(field) ?? [];
     const label = key.replace(/_|(?<=\p{Ll})(?=\p{Lu})/gu, ' ').trim();
-    const value = parseValue(rest.replace(MIDNIGHT, ''));
+    const { value, comments } = parseValue(rest.replace(MIDNIGHT, ''));
+    findings.push(...unseenFindings(comments.map((text) => ({ kind: 'comment', line, text }))));
     const isSwitch = /^(?:true|false)$/.test(wordsOf(value)) && !/quor|approved|confidential/i.test(label);
     const isSetting = SETTING.test(label) && !isCallLink(wordsOf(value));
     if (/^title$/i.test(label)) title = wordsOf(value) || title;
     else if (isSetting || isSwitch || field.startsWith('#') || TABLE.test(field))
       findings.push(createFinding('furniture', line, field.trim(), message('import.finding.setting')));
+    else if (value === null)
+      findings.push(createFinding('furniture', line, field.trim(), message('import.finding.emptyField')));
     else
       for (const nodes of linesOf(label, value, line))
         parts.push({ kind: 'text', line, isMetadata: true, nodes });
@@ -54,19 +71,24 @@ export function withFrontMatter(written: string, read: (text: string) => Page): 
   return { ...page, title, findings, parts: [...parts, ...page.parts] };
 }
 
-/** Plain words stay as they are: in "Room #2", YAML would see a comment. */
-function parseValue(written: string): Value {
-  try {
-    if (written.length <= LONGEST_FIELD && /^\s*["'[{|>]|^\s*\n/.test(written))
-      return parse(`value: ${written.replace(/^(?=[\]}])/gm, ' ')}`, {
-        schema: 'failsafe',
-        logLevel: 'error',
-      }).value;
-  } catch {
-    // What is no YAML is text.
-  }
-  return written;
+/** Words stay as they are, also where YAML would see a comment or a tag: "Room #2", "!important". */
+function parseValue(written: string): { readonly value: Value; readonly comments: readonly string[] } {
+  if (written.length > LONGEST_FIELD) return { value: written, comments: [] };
+  if (/^\s*["'[{|>]|^\s*(?:#.*)?\n/.test(written))
+    for (const text of [written.replace(WORD_SIGN, SHIELD), written]) {
+      const yaml = `value: ${text.replace(/^(?=[\]}])/gm, ' ')}`;
+      // What is no YAML is text.
+      const parsed = orNull(() => parse(yaml, unshield, YAML_OPTIONS));
+      if (!parsed) continue;
+      const comments = [...new Lexer().lex(yaml)].filter((token) => token.startsWith('#'));
+      return { value: parsed.value, comments: comments.map((one) => one.replaceAll(SHIELD, '')) };
+    }
+  const plain = written.replace(COMMENT, '');
+  return { value: NULL.test(plain.trim()) ? null : plain, comments: written.match(COMMENT) ?? [] };
 }
+
+const unshield = (_key: unknown, value: unknown): unknown =>
+  typeof value === 'string' ? value.replaceAll(SHIELD, '') : value;
 
 /** An entry such as `{name: Ann Lee, role: Chair}` is "Ann Lee (Chair)". */
 function wordsOf(value: Value): string {

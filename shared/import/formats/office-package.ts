@@ -47,7 +47,7 @@ function checkMarkup(parts: Iterable<Uint8Array>): void {
   for (const xml of parts)
     for (let at = 0, depth = 0; at < xml.length; at += 1) {
       const byte = xml[at];
-const next = xml[at + 1] ?? 0;
+      const next = xml[at + 1] ?? 0;
       if (byte === OPEN || byte === EQUALS) markup += 1;
       if (byte === OPEN && next >= FIRST_LETTER) depth += 1;
       else if ((byte === OPEN && next === SLASH) || (byte === SLASH && next === CLOSE)) depth -= 1;

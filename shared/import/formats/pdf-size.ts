@@ -29,7 +29,8 @@ export function withinSizeLimit(pdf: Uint8Array): Uint8Array {
     else if (isMeasurable) left -= inflatedSize(data.subarray(2), left);
     else {
       left -= names.reduce((size, name) => size * (GROWTH[name] ?? Infinity), data.length + 1);
-      if (!(left >= 0)) throw new Refusal('too-large', message('import.error.pdfUnmeasured', { limit: LIMIT_MB }));
+      if (!(left >= 0))
+        throw new Refusal('too-large', message('import.error.pdfUnmeasured', { limit: LIMIT_MB }));
     }
     if (left < 0) throw new Refusal('too-large', message('import.error.tooMuchText', { limit: LIMIT_MB }));
   }

@@ -23,7 +23,13 @@ import { withPrintedFacts } from './agenda/printed-facts.ts';
 import { readProposals } from './agenda/read-proposals.ts';
 import { spanAgenda } from './agenda/span-agenda.ts';
 import { findHeader, hasTasksOfTopics, startsWithNumbers } from './columns.ts';
-import { fallbackDate, linesOfDate, reportOtherDates, statedDates } from './dates/date-candidates.ts';
+import {
+  fallbackDate,
+  linesOfDate,
+  reportOtherDates,
+  statedDates,
+  statedStart,
+} from './dates/date-candidates.ts';
 import type { DateOrder } from './dates/date-order.ts';
 import { printedZone } from './dates/printed-zone.ts';
 import { datesOf, linesOfZone, readPageDates, readTimeZone } from './dates/read-dates.ts';
@@ -50,6 +56,8 @@ export interface ImportOptions {
   readonly date?: CalendarDate | undefined;
   /** How to read 3/9/2027. */
   readonly dateOrder?: DateOrder | undefined;
+  /** How to read a text file that is not valid Unicode; one of `ENCODINGS`. */
+  readonly encoding?: string | undefined;
   /** Makes no note of when a calendar event ends. */
   readonly omitsEnd?: boolean;
   /** English unless given. */
@@ -120,7 +128,11 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     firstDay,
     isAmbiguous,
     today,
-    opening: dates.opening,
+    opening:
+      dates.opening ??
+      (page.isOwn || page.isInvitation
+        ? null
+        : statedStart(guess ? [guess, ...stated] : stated, firstDay, report)),
     moderators: ofMeeting,
   });
   if (page.isOwn) for (const name of ofMeeting) people.name(name, 1, 'moderator');

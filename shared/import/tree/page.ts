@@ -30,6 +30,8 @@ export interface Page {
   readonly pictures?: readonly Picture[];
   /** The file without its comments, where the format's reader can take them out. */
   readonly cleaned?: Uint8Array;
+  /** What a text file that is not valid Unicode was read as. */
+  readonly encoding?: string | undefined;
   /** What the format's reader has to report. */
   readonly findings?: readonly Finding[];
 }

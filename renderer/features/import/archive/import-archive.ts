@@ -13,6 +13,7 @@ import type { Services } from '../../../session/services.tsx';
 import { makeMeeting } from '../make-meeting.ts';
 import type { Candidate } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
+import { followAnnouncement } from './announced-meeting.ts';
 import { joinSeries } from './join-series.ts';
 import { linkRepeatedTasks } from './link-tasks.ts';
 import { spellingsOf } from './propose-series.ts';
@@ -86,13 +87,15 @@ export async function importArchive(
   const { library } = services;
   const before = new Set((await listMeetings(library)).map(({ id }) => id));
   const made: MeetingId[] = [];
+  const announced: MeetingId[] = [];
   const { joining = [], series, starts } = options;
   const started = starts ? (services.newId() as MeetingId) : null;
   // A series that formed from the meetings has a copy of their people and details.
   const formed = async (): Promise<MeetingId[]> => {
     await adoptMeetings(services);
     return (await listMeetings(library)).flatMap(({ id, plan, seriesId, kind, isUntouched }) => {
-      const isStarted = id === started || (seriesId === started && (kind || isUntouched));
+      const isStarted =
+        id === started || announced.includes(id) || (seriesId === started && (kind || isUntouched));
       return isStarted || (!before.has(id) && made.some((meeting) => plan?.members[meeting])) ? id : [];
     });
   };
@@ -157,6 +160,7 @@ export async function importArchive(
     if (started) await adoptMeetings(services);
     if (started && starts?.closesOldTasks) await closeOldTasks(services, started, made, starts);
     const leave = joining.length > 0 && made[first] ? await joinSeries(services, made[first], joining) : null;
+    if (started && starts) announced.push(...(await followAnnouncement(services, started, starts)));
     const remove = async (): Promise<void> => {
       await leave?.();
       await library.remove(...made, ...(await formed()));

@@ -24,6 +24,7 @@ import { zoneOf } from '../../../../shared/import/recognise/vocabulary.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { type SeriesServices, todayIn } from '../../../session/series/series-services.ts';
 import type { Candidate } from '../use-duplicates.ts';
+import { type AnnouncedMeeting, announcedMeeting } from './announced-meeting.ts';
 import { linkAmong } from './link-tasks.ts';
 
 export interface ProposedPerson extends SpelledPerson {
@@ -38,6 +39,7 @@ export interface SeriesProposal {
   readonly rule: Recurrence | null;
   readonly start: TimeOfDay | null;
   readonly timeZone: TimeZone;
+  readonly announced: AnnouncedMeeting | null;
   readonly people: readonly ProposedPerson[];
   /** The recent meeting that has most of the recurring items, without its other items. */
   readonly usual: MeetingRecord;
@@ -86,6 +88,7 @@ export function proposeSeries(
     ...{ records, dates, timeZone, people, usual, lastHeld },
     rule: guessRhythm(dates, today),
     start: start === null ? null : timeOfDay(start),
+    announced: announcedMeeting(services, records.at(-1), timeZone, start),
     oldTasks: [...lastLines.values()].filter(Boolean).length,
   };
 }

@@ -15,6 +15,8 @@ import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { type RuleField, useRuleField } from '../../../ui/controls/rule-field.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { ZoneBox } from '../../../ui/controls/zone-box.tsx';
+import { Notice } from '../import-page.tsx';
+import { leavesRhythm } from './announced-meeting.ts';
 import { CardPeople, hasBadAddress, type PeopleEdits, withEdit } from './card-people.tsx';
 import type { ArchiveEntry } from './import-archive.ts';
 import { proposeSeries } from './propose-series.ts';
@@ -46,6 +48,7 @@ export function useSeriesCard(members: readonly ArchiveEntry[], isNew: boolean):
   const [typedTime, setTime] = useState<string>();
   const [edits, setEdits] = useState<PeopleEdits>(new Map());
   const [closesOldTasks, setCloses] = useState(false);
+  const [followsMinutes, setFollows] = useState(true);
   if (!proposal || !isNew) {
     const fields = (
       <ZoneBox label={t('import.defaultZone')} value={timeZone} at={services.now()} onZone={setZone} />
@@ -63,6 +66,8 @@ export function useSeriesCard(members: readonly ArchiveEntry[], isNew: boolean):
   const rule = wanted.rule && wanted.date !== date ? movedRule(wanted.rule, date) : wanted.rule;
   const time = typedTime ?? (proposal.start === null ? '' : formatClock(proposal.start));
   const start = parseClock(time);
+  const { announced } = proposal;
+  const differs = leavesRhythm({ rule: rule ?? null, start, announced });
   const fields = (
     <>
       <Rhythm
@@ -74,7 +79,7 @@ export function useSeriesCard(members: readonly ArchiveEntry[], isNew: boolean):
       <div className={styles.pair}>
         {rule !== null && (
           <TextField
-            label={t('import.default.nextMeeting')}
+            label={t(differs && followsMinutes ? 'import.card.regularDate' : 'import.default.nextMeeting')}
             type="date"
             value={text}
             onChange={setDate}
@@ -83,6 +88,21 @@ export function useSeriesCard(members: readonly ArchiveEntry[], isNew: boolean):
         )}
         <TextField label={t('import.card.time')} type="time" value={time} onChange={setTime} />
       </div>
+      {announced?.date && differs && (
+        <Checkbox
+          label={t('import.card.announced', {
+            when: [
+              formatDate(announced.date, 'long'),
+              announced.start === null ? [] : formatClock(announced.start),
+            ]
+              .flat()
+              .join(', '),
+          })}
+          checked={followsMinutes}
+          onChange={setFollows}
+        />
+      )}
+      {announced?.date === null && <Notice>{t('import.card.notFollowed', { text: announced.text })}</Notice>}
       <ZoneBox label={t('import.meetingZone')} value={zone} at={services.now()} onZone={setZone} />
       <CardPeople
         people={proposal.people}
@@ -105,7 +125,15 @@ export function useSeriesCard(members: readonly ArchiveEntry[], isNew: boolean):
   const people = proposal.people.map((each) => withEdit(each, edits));
   return {
     fields,
-    series: { ...proposal, rule: rule ?? null, start, timeZone: zone, people, closesOldTasks },
+    series: {
+      ...proposal,
+      rule: rule ?? null,
+      start,
+      timeZone: zone,
+      people,
+      closesOldTasks,
+      announced: followsMinutes ? announced : null,
+    },
     isValid:
       (rule === null || (rule !== undefined && isDate)) &&
       !proposal.people.some(({ person }) => hasBadAddress(edits.get(person.name))),

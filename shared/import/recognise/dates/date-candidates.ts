@@ -1,6 +1,6 @@
 // The dates that a page gives for its meeting without a label: in its title, its opening lines or its file name.
 
-import type { CalendarDate } from '../../../domain/time.ts';
+import type { CalendarDate, TimeOfDay } from '../../../domain/time.ts';
 import { calendarDate, findDates, type ResolveDate, withoutDates } from '../../../grammar/dates.ts';
 import { markerOf } from '../../../grammar/markers.ts';
 import { type MessageKey, message } from '../../../i18n/message.ts';
@@ -8,9 +8,10 @@ import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { idsOf } from '../../tree/line-ids.ts';
 import type { PagePart } from '../../tree/page.ts';
 import { numberedLines, partText } from '../../tree/sections.ts';
+import { withAfternoons } from '../agenda/afternoon.ts';
 import { findHeader } from '../columns.ts';
 import type { Placed, PlacedPage } from '../placed-part.ts';
-import { datesOf, isDateLine, linesOfZone } from './read-dates.ts';
+import { datesOf, isDateLine, linesOfZone, startIn } from './read-dates.ts';
 
 interface Candidate {
   readonly date: CalendarDate;
@@ -122,6 +123,31 @@ export function fallbackDate(stated: readonly Candidate[], placed: PlacedPage): 
   const { page, fileName, resolve } = placed;
   const named = () => [...inName(page.title, resolve), ...inName(fileName, resolve)];
   return stated[0] ?? inHead(placed)[0] ?? named()[0] ?? inOpening(placed, resolve)[0];
+}
+
+/** The full stop in "31. Mai" ends none. */
+export function sentencesOf(line: string): string[] {
+  const dates = findDates(line);
+  const isInDate = (at: number): boolean =>
+    dates.some(({ index, length }) => at > index && at < index + length - 1);
+  return line
+    .replace(/(?<=\d|\p{L}{3}|[ap]\.?m)[.;!] (?=\p{Lu})/gu, (end, at: number) => (isInDate(at) ? end : '\n'))
+    .split('\n');
+}
+
+/** The time in the title or sentence that gives the meeting's date. */
+export function statedStart(
+  candidates: readonly Candidate[],
+  firstDay: CalendarDate | null,
+  report: ReportDraft,
+): TimeOfDay | null {
+  const times = candidates.flatMap(({ date, line, text, doubt }) => {
+    if (date !== firstDay || line === null || doubt) return [];
+    const sentences = sentencesOf(text.slice(0, 400));
+    const time = startIn(sentences.find((one) => findDates(one).length > 0) ?? '');
+    return time ? { ...time, line, title: text } : [];
+  });
+  return withAfternoons(times.slice(0, 1), null, report)[0]?.start ?? null;
 }
 
 /** Reports a guess that no second source confirms, and each candidate that is none of the meeting's days. */

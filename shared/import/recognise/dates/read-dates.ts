@@ -39,7 +39,7 @@ const REGION =
 const MENTION = new RegExp(`${ABBREVIATION.source}|${REGION.source}`, 'u');
 
 /** The first zone that a line mentions, which is that of its first time. */
-function zoneMentionedIn(text: string): string {
+export function zoneMentionedIn(text: string): string {
   return MENTION.exec(text)?.[0].replace(/[a-z]$/, '$& Time') ?? '';
 }
 
@@ -59,7 +59,9 @@ export function readPageDates(
 ): PageDates {
   let dates: PageDates = { first: null, last: null, opening: null, line: titleLine, zone: null };
   for (const { text: written, line } of linesOfZone(parts, 'date')) {
-    const text = written.length > LONGEST_LINE || /^\D*https?:/.test(written) ? '' : written;
+    const { text, remark } = splitRemark(
+      written.length > LONGEST_LINE || /^\D*https?:/.test(written) ? '' : written,
+    );
     const found = datesOf(text, resolve);
     const named = ZONE.exec(text)?.[0] ?? '';
     // Beside another zone, UTC may not be that of the first time.
@@ -91,11 +93,26 @@ export function readPageDates(
     };
     const rest = withoutOuterFiller(opening.rest);
     report.read(line, text, 'date');
+    if (remark !== '') report.find('leftover', line, remark, message('import.finding.besideDate'));
     if (rest === '') continue;
     const reason = message(MENTION.test(rest) ? 'import.finding.unknownZone' : 'import.finding.besideDate');
     report.find('leftover', line, rest, reason);
   }
   return dates.first === null ? { ...dates, ...datesOf(title, resolve) } : dates;
+}
+
+const REMARK =
+  /\([^()]*\)|#.*|\b(?:(?:moved|postponed|rescheduled|changed|adjourned|brought forward) from|originally|instead of|verschoben vom|ursprünglich|anstatt|statt (?=de|am|\d)|au lieu d|initialement|en lugar de).*/gi;
+
+/** Sets apart what follows a date and speaks of another: "5 January 2027 (moved from 4 January)". */
+export function splitRemark(line: string): { readonly text: string; readonly remark: string } {
+  for (const { 0: remark, index } of line.matchAll(REMARK)) {
+    const [before, other] = [findDates(line.slice(0, index)), findDates(remark)];
+    const keepsYear = before.some(({ year }) => year) || other.every(({ year }) => !year);
+    if (before.length > 0 && other.length > 0 && keepsYear)
+      return { text: oneLine(line.slice(0, index) + line.slice(index + remark.length)), remark };
+  }
+  return { text: line, remark: '' };
 }
 
 function withoutOuterFiller(text: string): string {
@@ -123,19 +140,34 @@ export function datesOf(text: string, resolve: ResolveDate = UNRESOLVED): Pick<P
   return { first: sorted[0] ?? null, last: sorted.at(-1) ?? null };
 }
 
-function openingOf(text: string): { time: WrittenTime | null; rest: string } {
+const AT = /(?:\b(?:at|from|um|von|ab|a las)|à|@) ?$/i;
+const ENDING = /\b(?:clos|end|adjourn|finish|until|till\b|by\b|bis\b|jusqu|hasta)/i;
+
+/** The start that a title or a sentence gives with its date: "held on 6 May in the Hall at 7.30pm". */
+export function startIn(sentence: string): WrittenTime | null {
+  // "2h" is a length.
+  const { time, before } = openingOf(sentence.replace(/\b[1-6] ?h\b/g, ''), '\n');
+  if (!time || ENDING.test(before)) return null;
+  // "Release 10.15, 6 May" and "Screens 16:10, 6 May" give none.
+  const isBeside = /(?:^|\n)[\s,(|–—-]*$/.test(before);
+  return AT.test(before) || isBeside || (before.includes('\n') && /[:m]/i.test(time.text)) ? time : null;
+}
+
+/** The first time of a text, and the text without it and with `gap` for each date. */
+function openingOf(text: string, gap = ' '): { time: WrittenTime | null; before: string; rest: string } {
   let rest = text.replace(
     /(?<![\d:.])(\d\d?) ?(?:h|uhr)\b(?: (\d\d)\b)?/gi,
     (_, hour, minute = '00') => `${hour.padStart(2, '0')}:${minute}`,
   );
   for (const date of findDates(rest).toReversed()) {
-    rest = `${rest.slice(0, date.index)} ${rest.slice(date.index + date.length)}`;
+    rest = rest.slice(0, date.index) + gap + rest.slice(date.index + date.length);
   }
   for (const match of rest.matchAll(/(?<![\d:.])\d{1,2}/g)) {
     const time = readTime(rest.slice(match.index));
-    if (time) return { time, rest: `${rest.slice(0, match.index)} ${time.rest}` };
+    const before = rest.slice(0, match.index);
+    if (time) return { time, before, rest: `${before} ${time.rest}` };
   }
-  return { time: null, rest };
+  return { time: null, before: rest, rest };
 }
 
 /** Only an exact zone name counts as stated; anything else is left to the user, with what the page says of it. */

@@ -12,6 +12,7 @@ import {
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { prepareOccurrence } from '../../../../renderer/session/series/occurrences.ts';
 import type { Services } from '../../../../renderer/session/services.tsx';
+import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -19,6 +20,7 @@ import { collectRegisters, plainText } from '../../../../shared/domain/registers
 import { withOwnAgenda } from '../../../../shared/domain/series/own-agenda.ts';
 import { planAgain } from '../../../../shared/domain/series/plan-again.ts';
 import { UNPLACED_LABELS } from '../../../../shared/domain/series/unplaced-details.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import de from '../../../../shared/i18n/messages/de/import.json' with { type: 'json' };
 import en from '../../../../shared/i18n/messages/en/import.json' with { type: 'json' };
 import es from '../../../../shared/i18n/messages/es/import.json' with { type: 'json' };
@@ -139,6 +141,48 @@ test('the next review lists neither the old action items that the card closed, n
   start(meeting);
   end(meeting);
   expect(await listed()).toEqual(['fix the gate', 'renew the lease']);
+});
+
+const announcing = (text: string) =>
+  BOARD.map(([name, notes], at) => [name, at === 4 ? `${notes}\n\n${text}` : notes] as const);
+
+test.each([
+  ['Next meeting: 13 April, 10:00', '2027-04-13 600', '2027-05-04'],
+  ['Next meeting: 6 April at 7:30', '2027-04-06 1170', '2027-05-04'],
+  ['## Next meeting\n\n1 April 2027\n\nAt 7.30pm in the hall', '2027-04-01 1170', '2027-05-04'],
+  ['We rest. The next meeting will be on 4 May.', '2027-05-04 1110', '2027-06-01'],
+  ['Nächste Sitzung: 31. Mai, 9 Uhr', '2027-05-31 540', '2027-07-06'],
+  ['Next meeting: 27 March (instead of 20 March)', '2027-03-27 1110', '2027-04-06'],
+])('after %j the next meeting is %s, and the rhythm goes on with %s', async (text, expected, following) => {
+  const { importing, kept, next, services, library } = await moveIn(false, undefined, announcing(text));
+  const { remove } = await importing;
+  const series = (await kept()).find(({ plan }) => plan)?.id as MeetingId;
+  const nextFrom = async (today: string): Promise<string> => {
+    const id = (await next(series, today))?.id as MeetingId;
+    await prepareOccurrence(services, id);
+    const { days } = await library.read(id);
+    return `${days[0]?.date} ${agendaItems(days)[0]?.start}`;
+  };
+  expect(await nextFrom(TODAY)).toBe(expected);
+  expect(await nextFrom(addDays(expected.slice(0, 10) as CalendarDate, 1))).toBe(`${following} 1110`);
+  await remove();
+  expect(await kept()).toEqual([]);
+});
+
+test.each([
+  'Next meeting: 9 March',
+  'Next meeting: in three weeks',
+  'Next meeting: 04/05/2027',
+  'Next meeting: 13 April or 15 April',
+  'Next meeting: 13 April, 10:00 JST',
+  'The next meeting on 6 April is cancelled.',
+  'The next meeting needs the figures by 1 April.',
+])('a series does not follow %j, and quotes it', async (text) => {
+  const proposal = proposeSeries(
+    { now: () => Date.parse(TODAY) as typeof NOW, ownZone: ZONE },
+    await entriesOf(announcing(text).map(([name, notes]) => [name, notes.replace('18:30', '18:30 UTC')])),
+  );
+  expect(proposal?.announced).toMatchObject({ text, date: null });
 });
 
 const listing = (date: string, names: string, ...tasks: string[]) =>
