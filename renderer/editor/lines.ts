@@ -3,7 +3,14 @@
 
 import { Extension } from '@tiptap/core';
 import type { Attrs, Node, ResolvedPos } from '@tiptap/pm/model';
-import { type EditorState, Plugin, PluginKey, TextSelection, type Transaction } from '@tiptap/pm/state';
+import {
+  type EditorState,
+  Plugin,
+  PluginKey,
+  Selection,
+  TextSelection,
+  type Transaction,
+} from '@tiptap/pm/state';
 import { hasLine } from '../../shared/doc/line-ids.ts';
 import type { NewId } from '../../shared/domain/ids.ts';
 import { formerDetails } from '../../shared/text/crdt/former-details.ts';
@@ -12,7 +19,7 @@ import { toPlace } from './binding/shown.ts';
 import { isFromDocument, sharedTextOf } from './binding/sync-state.ts';
 import { isList, takeOut } from './keyboard/take-out.ts';
 import { markConverted } from './line-guard.ts';
-import { buildLine, kindOf, type LineKind, lineAt } from './line-nodes.ts';
+import { buildLine, kindOf, type Line, type LineKind, lineAt } from './line-nodes.ts';
 import { changeLines, replaceLine, selectedLines } from './selected-lines.ts';
 
 declare module '@tiptap/core' {
@@ -24,7 +31,7 @@ declare module '@tiptap/core' {
       makeLine: (kind: LineKind) => ReturnType;
       /** Goes on below such a line: with the list that it stands in, or as plain text. */
       leaveLine: () => ReturnType;
-      /** At the start of such a line: makes it plain text. */
+      /** Backspace at the start of such a line. It removes an empty line above, or else makes a line without details plain text. */
       unmakeLine: () => ReturnType;
     };
   }
@@ -76,10 +83,11 @@ export const Lines = Extension.create<{ readonly newId: NewId }>({
           leave(state, tr, dispatch !== undefined),
       unmakeLine:
         () =>
-        ({ state, commands }) => {
+        ({ state, tr, commands }) => {
           const { $from, empty } = state.selection;
           const line = lineAt($from);
-          return empty && line?.start === $from.pos && commands.convertLine(line.kind);
+          if (!empty || line?.start !== $from.pos) return false;
+          return (line.node.textContent !== '' && stepBack(tr, line)) || commands.convertLine(line.kind);
         },
     };
   },
@@ -112,18 +120,40 @@ export const Lines = Extension.create<{ readonly newId: NewId }>({
   ],
 });
 
+/** Removes the empty line above `line`, or leaves a line with assignees, a due date or a vote for the one above. False if neither applies. */
+function stepBack(tr: Transaction, { node, pos }: Line): boolean {
+  const $line = tr.doc.resolve(pos);
+  const above = Selection.findFrom($line, -1, true);
+  const gap = above?.$from;
+  if (
+    gap?.parent.content.size === 0 &&
+    !lineAt(gap) &&
+    $line.nodeBefore === gap.parent &&
+    $line.parent.canReplace($line.index() - 1, $line.index())
+  ) {
+    tr.delete(gap.before(), gap.after()).scrollIntoView();
+    return true;
+  }
+  const { assignees = [], due, result } = node.attrs;
+  if (assignees.length === 0 && !due && !result) return false;
+  if (above) tr.setSelection(above).scrollIntoView();
+  return true;
+}
+
 /**
- * Makes the selected lines a `kind`, or plain lines if all are one already. Among several, empty lines and code stay as they are.
- * `attrsFor` gives the attributes of a new line.
+ * Makes the selected lines a `kind`, or plain lines if all are one already. Among several, empty lines and code stay as they are,
+ * and so do lines of other kinds, unless nothing else is selected. `attrsFor` gives the attributes of a new line.
  */
 export function convert(
   tr: Transaction,
   kind: LineKind | 'paragraph',
   attrsFor: ($at: ResolvedPos) => Attrs = () => ({}),
 ): void {
-  const lines = selectedLines(tr.selection).filter(
+  const selected = selectedLines(tr.selection).filter(
     ({ parent }, _, { length }) => length === 1 || (parent.content.size > 0 && !parent.type.spec.code),
   );
+  const meant = selected.filter(($at) => kind === 'paragraph' || (lineAt($at)?.kind ?? kind) === kind);
+  const lines = meant.length > 0 ? meant : selected;
   const others = lines.filter(($at) => lineAt($at)?.kind !== kind);
   const target = others.length > 0 ? kind : 'paragraph';
   const attrs = new Map(others.map(($at) => [$at.pos, attrsFor($at)]));

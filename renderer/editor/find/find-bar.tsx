@@ -14,6 +14,7 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { createFinder, type Finder, type FindQuery } from '../../../shared/domain/search/find-words.ts';
+import { exactFinder } from '../../../shared/domain/search/replace-words.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -62,7 +63,12 @@ export function FindBar(props: FindBarProps) {
   const bar = useRef<HTMLDivElement>(null);
   const wayBack = useWayBack(scroller, bar, item);
   const setQuery = props.onQuery;
-  const find = useMemo(() => createFinder(query), [query]);
+  const findAny = useMemo(() => createFinder(query), [query]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: chosen once, or replacing the last "Ann" would lead on to "announce"
+  const find = useMemo(() => {
+    const exact = findAny && replacing ? exactFinder(findAny) : null;
+    return exact && sum(count(exact)) > 0 ? exact : findAny;
+  }, [findAny, replacing]);
   const { hits, onScreen, lookNow } = useHits(scroller, find, item);
   const [replacements, setReplacements] = useState(0);
   // The whole meeting is counted once the field has shown what was typed, and again when the texts here have changed.
@@ -171,7 +177,9 @@ export function FindBar(props: FindBarProps) {
             onEverywhere={
               replaceEverywhere &&
               ((words) => {
-                if (find) replaceEverywhere(find, words);
+                // Similar words are counted as skipped while exact ones are left.
+                const counted = sum(countNow()) > 0 ? findAny : find;
+                if (counted) replaceEverywhere(counted, words);
                 setReplacements(replacements + 1);
               })
             }

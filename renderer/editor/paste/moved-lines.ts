@@ -2,12 +2,12 @@
 // another text of the meeting; each further paste, and every copy, makes new ones.
 
 import { Fragment, type Node, type ResolvedPos, Slice } from '@tiptap/pm/model';
-import { TextSelection } from '@tiptap/pm/state';
+import { type Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
 import { hasLine } from '../../../shared/doc/line-ids.ts';
 import { sharedTextOf } from '../binding/sync-state.ts';
-import { lineAt } from '../line-nodes.ts';
+import { buildLine, lineAt } from '../line-nodes.ts';
 import { CellSelection } from '../table/cell-selection.ts';
 
 const cut = new WeakMap<Y.Doc, ReadonlyMap<string, Node>>();
@@ -43,6 +43,30 @@ export function wholeLines(slice: Slice, { state }: EditorView): Slice {
   if ($from.sameParent($to) && content.size > taken.content.size)
     return new Slice(Fragment.from($from.parent.cut($from.parentOffset, $to.parentOffset)), 1, 1);
   return isWhole || content.size > taken.content.size ? new Slice(content, 0, taken.openEnd) : taken;
+}
+
+/** Where a selection of several lines starts or ends within a line with a kind, that part is only words. A paste would repeat its vote or assignees. */
+export function withPartsAsWords(slice: Slice, { $from, $to }: Selection): Slice {
+  if ($from.sameParent($to)) return slice;
+  const [first, last] = [$from, $to].map(($at) => {
+    const line = lineAt($at);
+    const isWithin = line?.start === $at.start() && $at.parentOffset > 0 && $at.pos < $at.end();
+    return isWithin ? line.node.attrs.id : undefined;
+  });
+  let { openStart, openEnd } = slice;
+  const plain = (node: Node): readonly Node[] => {
+    const { id } = node.attrs;
+    // An action item keeps its progress notes, which may not be part of these minutes.
+    if (!id || (id !== first && id !== last) || (!node.isTextblock && node.childCount > 1))
+      return [
+        node.inlineContent || node.isLeaf ? node : node.copy(Fragment.from(node.children.flatMap(plain))),
+      ];
+    if (!node.isTextblock && id === first) openStart -= 1;
+    if (!node.isTextblock && id === last) openEnd -= 1;
+    return buildLine(node, 'paragraph');
+  };
+  const content = Fragment.from(slice.content.content.flatMap(plain));
+  return new Slice(content, openStart, openEnd);
 }
 
 const isAtEnd = ($pos: ResolvedPos, depth: number): boolean =>

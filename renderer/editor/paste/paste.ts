@@ -26,7 +26,7 @@ import type { PeopleHost } from '../typed/people-choices.ts';
 import { fresh } from './fresh.ts';
 import { asItems, complete, pasteIntoList, pasteOverEmptyItem } from './into-list.ts';
 import { pastedAsTyped, pastedPlain } from './markdown-parser.ts';
-import { movedLine, noteCut, removedLines, wholeLines } from './moved-lines.ts';
+import { movedLine, noteCut, removedLines, wholeLines, withPartsAsWords } from './moved-lines.ts';
 import { storeThenPaste, warnOfMissing } from './paste-pictures.ts';
 import { type PlainHtml, plainHtml } from './plain-html.ts';
 import { textBlocks } from './text-blocks.ts';
@@ -118,7 +118,7 @@ export const PasteAsText = Extension.create<PasteHost>({
           },
           transformCopied: (selected, view) => {
             const { content, openStart, openEnd } = withShownNumbers(
-              wholeLines(selected, view),
+              withPartsAsWords(wholeLines(selected, view), view.state.selection),
               view.state.selection.$from,
             );
             reviewNotes = reviewNoteSigns(view.state);

@@ -1,6 +1,6 @@
 // Decides which matches a replacement changes, and to what. The rule: it changes what the user would point at.
 //
-// Find shows every match. Each has a *doubt*, a reason why it may not be meant. Replacing many changes only the least doubtful
+// Find shows every match until Replace is open. Each has a *doubt*, a reason why it may not be meant. Replacing many changes only the least doubtful
 // ones, so "Ann" leaves "Annual" alone, while "isation" changes the words that end in it. Replacing one changes the one on show.
 
 import { showsAddress } from '../../text/link-address.ts';
@@ -59,7 +59,7 @@ export function matchesIn(runs: readonly Run[], isCode: boolean, find: Finder, w
     const doubts: Record<Doubt, boolean> = {
       none: true,
       spelling: !isSpelledAs(old, query.words),
-      part: !isWhole(line, found) && !isPlural(line, found),
+      part: isPart(line, found),
       code: isCode || own.some(({ formats }) => 'code' in formats),
       address:
         breaksLink(runs, own) ||
@@ -74,6 +74,16 @@ export function matchesIn(runs: readonly Run[], isCode: boolean, find: Finder, w
       words: isDone ? null : next,
     };
   });
+}
+
+/** Finds only those matches of `find` that are whole words, spelled as they were looked for. */
+export function exactFinder(find: Finder): Finder {
+  const { query } = find;
+  const exact = (line: string): readonly Found[] =>
+    find(line).filter(
+      (found) => isSpelledAs(line.slice(found.from, found.to), query.words) && !isPart(line, found),
+    );
+  return Object.assign(exact, { query });
 }
 
 /** Returns what replacing all of `matches` does with each one. */
@@ -113,18 +123,26 @@ const BEFORE_PLURAL = /(?<=\p{L}{4})s(?![\p{L}\p{N}])/iuy;
 const isEdge = (line: string, place: number): boolean =>
   !isWithinWord(line, place) && !holdsAt(IN_COMPOUND, line, place);
 const isWhole = (line: string, { from, to }: Found): boolean => isEdge(line, from) && isEdge(line, to);
-/** "harbors" is a form of "harbor". Shorter words become others, as "new" does. */
+/** "harbors" is a form of "harbor". Shorter words become others, as "new" does, and so do names: "Andreas". */
 const isPlural = (line: string, { from, to }: Found): boolean =>
-  holdsAt(BEFORE_PLURAL, line, to) && isWhole(line, { from, to: to + 1 });
+  !hasCapital(line.slice(from, to)) &&
+  holdsAt(BEFORE_PLURAL, line, to) &&
+  isWhole(line, { from, to: to + 1 });
+const isPart = (line: string, found: Found): boolean => !isWhole(line, found) && !isPlural(line, found);
 
 const isSame = (a: string, b: string): boolean =>
   foldText(a, { matchCase: false, matchAccents: true }) ===
   foldText(b, { matchCase: false, matchAccents: true });
 const hasCapital = (text: string): boolean => text !== text.toLowerCase();
+const isCapitals = (text: string): boolean => /\p{Lu}.*\p{Lu}/u.test(text) && !/\p{Ll}/u.test(text);
 
-/** "schön" is not "schon", and "will" is not "Will". But "Harbor" is "harbor" at the start of a sentence. */
+/** "schön" is not "schon", "will" is not "Will", and "It" is not "IT". But "Harbor" is "harbor" at the start of a sentence. */
 function isSpelledAs(old: string, sought: string): boolean {
-  return isSame(old, sought) && (hasCapital(old) || !hasCapital(sought));
+  return (
+    isSame(old, sought) &&
+    (hasCapital(old) || !hasCapital(sought)) &&
+    (isCapitals(old) || !isCapitals(sought))
+  );
 }
 
 /** Whether a match, with its `own` runs, is part of an address that a link shows, or lies across the edge of a link. */
@@ -139,7 +157,6 @@ function breaksLink(runs: readonly Run[], own: readonly Run[]): boolean {
 
 /** Gives `words` the capitals that the `old` text has beyond those of the search. "iPhone" keeps its own. */
 function withCase(words: string, old: string, { words: sought }: FindQuery): string {
-  const isCapitals = (text: string): boolean => /\p{Lu}.*\p{Lu}/u.test(text) && !/\p{Ll}/u.test(text);
   if (isCapitals(old) && !isCapitals(sought)) return words.toUpperCase();
   if (!/^\P{L}*\p{Lu}/u.test(old) || /^\P{L}*\p{Lu}/u.test(sought)) return words;
   const isTitle = /\s\p{Lu}/u.test(old) && !/\s\p{Ll}/u.test(old) && !hasCapital(sought);

@@ -7,6 +7,7 @@ import { findHits } from '../../../../renderer/editor/find/hits.ts';
 import { replaceHit, replaceHits } from '../../../../renderer/editor/find/replace-hits.ts';
 import { replaceEverywhere } from '../../../../shared/doc/commands/replace-everywhere.ts';
 import { EMPTY_QUERY, type Finder, finderOf } from '../../../../shared/domain/search/find-words.ts';
+import { exactFinder } from '../../../../shared/domain/search/replace-words.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { closeAll, Peer, startWith } from '../merge/peer.ts';
 
@@ -34,6 +35,8 @@ describe.each(Object.entries(ALL))('%s', (_, replace) => {
     ['harbor dues', 'port fees', 'Harbor Dues, Harbor dues', 'Port Fees, Port fees'],
     ['phone', 'iPhone', 'Phone', 'iPhone'],
     ['quorum', 'Quorum', 'QUORUM, quorum', 'Quorum, Quorum'],
+    ['IS', 'Isaac', 'IS: Is it? It is', 'Isaac: Is it? It is'],
+    ['Andrea', 'Maria', 'Andrea and Andreas', 'Maria and Andreas'],
     ['Will', 'Bill', 'Will will ask', 'Bill will ask'],
     ['Ann', 'Anne', 'Ann, Anne, Annual, Ann’s, Ann-Marie', 'Anne, Anne, Annual, Anne’s, Ann-Marie'],
     ['Ann', 'Anne', 'Anne plans the Annual', 'Anne plans the Annual'],
@@ -102,6 +105,11 @@ test('Replace changes the match on show, also inside a word, and never its own r
   const [peer, find] = [open('Ann and Annika'), finder('Ann')];
   for (const at of [0, 0, 1, 1]) replaceHit(present(hitsOf(peer, find)[at]), find, 'Anne');
   expect(firstLine(peer).textContent).toBe('Anne and Anneika');
+});
+
+test('the matches that Replace steps through are whole words, in the spelling that was looked for', () => {
+  const peer = open('Ann will announce ann, Annika and Ann’s plan');
+  expect(hitsOf(peer, exactFinder(finder('Ann'))).map(({ startOffset }) => startOffset)).toEqual([0, 34]);
 });
 
 test('all ways of replacing change the same whole words, and doing it again changes nothing that is right', () => {

@@ -38,6 +38,8 @@ describe('an action item keeps its details', () => {
       (p) => p.after('one').press('Ctrl-Delete', 'Ctrl-Delete'),
       '@ one^¶@ call them',
     ],
+    ['Backspace at its start', 'one', (p) => p.before('call').press('Backspace'), 'one^¶@ call them'],
+    ['Enter and Backspace', 'one', (p) => p.before('call').press('Enter', 'Backspace'), 'one¶@ ^call them'],
     ['Ctrl Backspace', '- one', (p) => p.before('call').press('Ctrl-Backspace'), '- one¶@ ^call them'],
     ['typing over the line above', 'one', (p) => between(p, 'one', 'call'), '^¶@ call them'],
     ['typing into it', 'one two', (p) => between(p, 'two', 'them').type('x'), 'one x^¶@ them'],
@@ -76,6 +78,16 @@ describe('an action item keeps its details', () => {
   });
 });
 
+test.each([
+  ['ends', 'two', 'a van', 'one ¶M a van¶end¶two¶Buy '],
+  ['starts', 'a van', 'nd', 'one two¶M Buy nd¶a van¶e'],
+])('pasting a cut that %s within a motion makes no second motion', (_, from, to, outline) => {
+  const peer = between(open(['one two'], votedMotion('m', 'Buy a van'), ['end']), from, to);
+  peer.clip('cut');
+  peer.after('nd').press('Enter').clip('paste');
+  expect(shown(peer)).toBe(outline);
+});
+
 test('"# " at the start of a motion stays text', () => {
   expect(shown(open(votedMotion('m', 'of seats')).before('of').type('# '))).toBe('M # of seats');
 });
@@ -98,13 +110,16 @@ describe('converting back', () => {
 
   test('returns a vote', () => {
     const motion = votedMotion('van', 'Buy a van');
-    const peer = open(motion).before('Buy').press('Backspace').type('m: ');
+    const peer = open(motion);
+    convert(peer, 'Buy', 'motion');
+    peer.before('Buy').type('m: ');
     expect(attrsAt(peer, 'Buy')).toEqual(motion.attrs);
   });
 
   test('returns nothing to a line that now says something else', () => {
-    const peer = open(TASK).before('call').press('Backspace').select('call them').type('pay');
-    convert(peer, 'pay', 'actionItem');
+    const peer = open(TASK);
+    convert(peer, 'call', 'actionItem');
+    convert(peer.select('call them').type('pay'), 'pay', 'actionItem');
     expect(attrsAt(peer, 'pay')).toMatchObject({ assignees: [], due: null });
   });
 });
@@ -117,7 +132,7 @@ describe('with several lines selected', () => {
     ['bullets', (p) => all(p).toggleBulletList(), '- a¶- b¶  - c¶  ! d¶@ e¶- f'],
     ['numbers', (p) => all(p).toggleOrderedList(), '1 a¶2 b¶  1 c¶  ! d¶@ e¶3 f'],
     ['bullets twice', (p) => all(p).toggleBulletList() && p.press('Ctrl-Shift-8'), 'a¶b¶c¶! d¶@ e¶f'],
-    ['Action item', (p) => all(p).convertLine('actionItem'), '@ a¶@ b¶@ c¶@ d¶@ e¶@ f'],
+    ['Action item', (p) => all(p).convertLine('actionItem'), '@ a¶@ b¶@ c¶! d¶@ e¶@ f'],
     [
       'Action item for three',
       (p) => between(p, 'a', 'd').editor.commands.convertLine('actionItem'),
