@@ -34,6 +34,7 @@ export function DeleteDialog({
       }
     >
       <p>{t('series.deleteMeeting.text', { count })}</p>
+      {question.hasClosedSession && <p>{t('series.deleteMeeting.closed')}</p>}
     </Dialog>
   );
 }

@@ -16,6 +16,7 @@ export interface DeleteQuestion {
   readonly kind: 'delete';
   readonly title: string;
   readonly count: number;
+  readonly hasClosedSession: boolean;
   readonly answer: (movesTasks: boolean) => void;
 }
 

@@ -111,7 +111,8 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
             async () => deleteNow(id, title, movesTasks ? await tasks.rescueTasks(services, id) : undefined),
             t('library.failed.delete'),
           )();
-        onAsk({ kind: 'delete', title, count, answer });
+        const hasClosedSession = await tasks.hasClosedSession(services, id);
+        onAsk({ kind: 'delete', title, count, hasClosedSession, answer });
       }, t('library.failed.delete'))();
     return {
       startNow: opensField(

@@ -1,6 +1,7 @@
 // Keeps the open and the reviewed tasks of a meeting that is deleted, by moving them to its series, and moves them
 // back when it is restored.
 
+import { closedItems } from '../../../shared/doc/closed/closed-items.ts';
 import { removeCopies } from '../../../shared/doc/series/old-copies.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -25,6 +26,12 @@ export async function countMovableTasks(services: SeriesServices, meeting: Meeti
   const known = new Set(all.registers.find((each) => each.meeting === meeting)?.actions.map(({ id }) => id));
   const fresh = registerLines(record).actions.filter((line) => !known.has(line.id) && !isClosed(line));
   return neededTasksIn(services, all, meeting).length + fresh.length;
+}
+
+/** Whether the meeting has a closed session. Its tasks are never moved, since everyone in the series would see them. */
+export async function hasClosedSession({ library }: SeriesServices, meeting: MeetingId): Promise<boolean> {
+  const record = await library.read(meeting).catch(() => null);
+  return record !== null && closedItems(record).length > 0;
 }
 
 /** Resolves with the way back, for when the meeting has been restored. */

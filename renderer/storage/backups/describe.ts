@@ -14,6 +14,7 @@ import { documentOf, type ReadBackup } from './restore.ts';
 export interface BackupDetails {
   /** The meeting's first day. */
   readonly date: CalendarDate | null;
+  /** Also true for the closed session of a series, from which those of its meetings are made. */
   readonly isTemplate: boolean;
   /** For a closed session, its meeting and the title of its item. */
   readonly closed?: { readonly meeting: MeetingId | undefined; readonly item: string };
@@ -36,5 +37,5 @@ export async function describeBackup(
   const { firstDay } = buildFacts(id, record, time as Instant);
   if (kind !== 'closed') return { date: kind || template ? null : firstDay, isTemplate: !kind && template };
   const closed = { meeting: closedIn, item: agendaItems(record.days)[0]?.title ?? '' };
-  return { date: template ? null : firstDay, isTemplate: false, closed };
+  return { date: template ? null : firstDay, isTemplate: template, closed };
 }

@@ -15,6 +15,11 @@ export type DetailsStore = StoreApi<Readonly<Record<string, BackupDetails>>>;
 export function backupTitle({ label }: BackupEntry, details?: BackupDetails): string {
   if (!label) return t('desktop.restore.unknown');
   const title = label.title || t('common.untitledMeeting');
+  if (details?.closed && details.isTemplate)
+    return t('desktop.restore.closedStanding', {
+      title,
+      item: details.closed.item || t('common.untitledItem'),
+    });
   if (details?.closed?.item) return t('desktop.restore.closedItem', { title, item: details.closed.item });
   if (details?.isTemplate ?? label.template) return t('desktop.restore.kind.template', { title });
   return label.kind ? t(`desktop.restore.kind.${label.kind}`, { title }) : title;
