@@ -1,5 +1,5 @@
 // Late and stray lines (moved-lines.ts) as doubts. They keep their own mechanism: a record has them under the confidential item
-// until Print keeps them where they were written. Leave out only ends the question.
+// until Print keeps them where they were written. Leave out ends the question, and takes back a Print of a late line.
 
 import * as Y from 'yjs';
 import type { Doubt } from '../domain/doubts/answers.ts';
@@ -9,8 +9,9 @@ import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { textOf } from '../text/runs.ts';
 import { readLateAnswers } from './answers.ts';
 import { command } from './entity.ts';
-import { closedLines, keepLineHere, withheldLines } from './moved-lines.ts';
+import { closedLines, keepLineHere, keptLateLines, withheldLines } from './moved-lines.ts';
 import { readMeeting } from './read-meeting.ts';
+import { movedLinesOf } from './schema.ts';
 import { itemText } from './texts.ts';
 
 interface LateLine {
@@ -19,6 +20,7 @@ interface LateLine {
   readonly at: number;
   /** A picture goes by its file's name. */
   readonly words: string;
+  readonly isKept: boolean;
 }
 
 /** Nobody is asked about a line that a closed session takes. */
@@ -26,15 +28,18 @@ function lateLinesIn(doc: Y.Doc): readonly LateLine[] {
   const { days, attachments } = readMeeting(doc);
   return agendaItems(days).flatMap(({ id: owner }) =>
     [itemText(doc, owner, 'prep'), itemText(doc, owner, 'minutes')].flatMap((text) => {
-      const withheld = text ? [...withheldLines(text).keys()] : [];
-      if (!text || withheld.length === 0) return [];
+      if (!text) return [];
+      const kept = keptLateLines(text);
+      const listed = [...withheldLines(text).keys(), ...kept.keys()];
+      if (listed.length === 0) return [];
       const [closed, { lines }] = [closedLines(text), layoutOf(text)];
-      return withheld
+      return listed
         .filter((at) => !closed.has(at))
         .sort((a, b) => a - b)
         .map((at) => {
           const file = attachments.find(({ id }) => id === lines[at]?.fields.file);
-          return { owner, text, at, words: textOf(lines[at]?.spans ?? []) || (file?.name ?? '―') };
+          const words = textOf(lines[at]?.spans ?? []) || (file?.name ?? '―');
+          return { owner, text, at, words, isKept: kept.has(at) };
         });
     }),
   );
@@ -44,12 +49,12 @@ export function lateDoubts(doc: Y.Doc): readonly Doubt[] {
   const lines = lateLinesIn(doc);
   const answered = new Set(lines.length > 0 ? readLateAnswers(doc).map(({ line }) => line) : []);
   const doubts = lines.map(
-    ({ owner, words }): Doubt => ({
+    ({ owner, words, isKept }): Doubt => ({
       ...{ kind: 'late', line: words, ranges: [[0, words.length]], owner },
-      print: answered.has(words) ? false : null,
+      print: isKept || (answered.has(words) ? false : null),
     }),
   );
-  return [...new Map(doubts.map((doubt) => [`${doubt.owner} ${doubt.line}`, doubt])).values()];
+  return [...new Map(doubts.map((doubt) => [`${doubt.owner} ${doubt.print} ${doubt.line}`, doubt])).values()];
 }
 
 /** The same for an encoded document. A damaged one gives none. */
@@ -65,9 +70,13 @@ export function lateDoubtsIn(state: Uint8Array): readonly Doubt[] {
   }
 }
 
-export function printLateLine(doc: Y.Doc, { owner, line }: Doubt): void {
+/** Keeps the doubt's line in its public item, or withholds it again. */
+export function setLateLinePrinted(doc: Y.Doc, doubt: Doubt, print: boolean): void {
   command(doc, () => {
-    for (const each of lateLinesIn(doc))
-      if (each.owner === owner && each.words === line) keepLineHere(each.text, each.at);
+    for (const { owner, words, text, at } of lateLinesIn(doc)) {
+      if (owner !== doubt.owner || words !== doubt.line) continue;
+      if (print) keepLineHere(text, at);
+      else for (const { key } of keptLateLines(text).get(at) ?? []) movedLinesOf(doc).delete(key);
+    }
   });
 }

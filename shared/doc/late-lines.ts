@@ -126,7 +126,8 @@ export function noteLinesBegun(
   }, WRITER);
 }
 
-export function lateLines(text: SharedText): readonly LateLine[] {
+/** With `wereKept`, the late lines that somebody chose to print instead. */
+export function lateLines(text: SharedText, wereKept = false): readonly LateLine[] {
   const { doc } = text;
   if (!doc || lineStartsOf(doc).size === 0) return [];
   const run = readRun(runOf(doc));
@@ -173,7 +174,7 @@ export function lateLines(text: SharedText): readonly LateLine[] {
         const line = lineOf.get(id);
         const isShown = line !== undefined && (!isEmpty || isLeaf(fields));
         return late.flatMap(({ stay, ...rest }) =>
-          isShown && !movedLinesOf(doc).has(rest.key) ? { line, ...stay, ...rest } : [],
+          isShown && movedLinesOf(doc).has(rest.key) === wereKept ? { line, ...stay, ...rest } : [],
         );
       });
     });

@@ -155,6 +155,19 @@ function repairStrays(doc: Y.Doc, text: SharedText): ReadonlyMap<number, ItemId>
   return strays;
 }
 
+/** The late lines for a confidential item that were made public with `keepLineHere`, by their index. */
+export function keptLateLines(text: SharedText): ReadonlyMap<number, readonly LateLine[]> {
+  const { doc } = text;
+  const place = doc && movedLinesOf(doc).size > 0 && placeOfText(text);
+  const kept = place ? lateLines(text, true) : [];
+  if (!doc || !place || kept.length === 0) return new Map();
+  const [{ items }, withheld] = [findSecrets(readRows(doc)), withheldLines(text)];
+  const secret = kept.filter(
+    ({ item, line }) => items.has(item) && !items.has(place.item) && !withheld.has(line),
+  );
+  return Map.groupBy(secret, ({ line }) => line);
+}
+
 /** Makes one withheld line public. Those below it stay withheld. */
 export function keepLineHere(text: SharedText, kept: number): void {
   const { doc } = indexOf(text);

@@ -41,7 +41,7 @@ export function useDoubts(copies: readonly PlannedCopy[], itemPath?: (item: Item
   const passing = useStore(passingAnswersOf(doc));
   const found = useMemo(() => {
     const late = lateDoubts(doc).map((doubt) =>
-      passing.some(({ kind, line }) => kind === 'late' && line === doubt.line)
+      !doubt.print && passing.some(({ kind, line }) => kind === 'late' && line === doubt.line)
         ? { ...doubt, print: false }
         : doubt,
     );

@@ -5,14 +5,17 @@ import { answersTo, type Doubt } from '../../domain/doubts/answers.ts';
 import { secretTitles } from '../../domain/doubts/titles.ts';
 import { writeAnswers } from '../answers.ts';
 import { command } from '../entity.ts';
-import { printLateLine } from '../late-doubts.ts';
+import { setLateLinePrinted } from '../late-doubts.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { editItem } from './items.ts';
 
 /** For a doubt about the draft. False if the document does not hold the words, as with an action item of another meeting. */
 export function answerDoubt(doc: Y.Doc, doubt: Doubt, print: boolean): boolean {
-  if (doubt.kind === 'late' && print) printLateLine(doc, doubt);
-  else if (doubt.kind === 'title' && !print) {
+  if (doubt.kind === 'late') {
+    setLateLinePrinted(doc, doubt, print);
+    if (print) return true;
+  }
+  if (doubt.kind === 'title' && !print) {
     const items = secretTitles(readMeeting(doc).days).find(({ id }) => id === doubt.owner)?.items ?? [];
     command(doc, () => {
       for (const item of items) editItem(doc, item, { confidential: true });

@@ -4,6 +4,7 @@ import type { ItemId } from '../ids.ts';
 import type { Day } from '../meeting.ts';
 import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
+import type { MeetingRegister } from '../registers/register-lines.ts';
 
 const SECRET =
   '(?:Confidential|Vertraulich|Confidentiel|Confidencial)(?:le|e?[rs]?)|in camera|(?:closed|private|executive) session|nicht ?öffentlich(?:er Teil)?|(?:à )?huis clos|a puerta cerrada';
@@ -11,6 +12,19 @@ const SECRET_TITLE = new RegExp(`(?:^|[(\\[]|[-–—:,] )(?:${SECRET})(?:$|[)\\
 
 /** "Staffing (confidential)", "Confidential: Staffing" or "Closed session", but not "Confidential waste contract". */
 export const isSecretTitle = (title: string): boolean => SECRET_TITLE.test(title);
+
+export interface TitledRow {
+  readonly itemTitle?: string;
+  readonly of?: MeetingRegister;
+}
+
+/** Whether the title of a row's item says that it is confidential, and nobody has answered Print. */
+export function hasDoubtedTitle({ itemTitle = '', of }: TitledRow): boolean {
+  const isPrinted = of?.answers?.some(
+    ({ kind, line, print }) => kind === 'title' && line === itemTitle && print,
+  );
+  return !isPrinted && of?.kind !== 'closed' && isSecretTitle(itemTitle);
+}
 
 export interface SecretTitle {
   /** Of the item or section. */

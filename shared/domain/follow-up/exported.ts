@@ -1,5 +1,6 @@
 // What an export of one meeting takes from the updates of its series.
 
+import { hasDoubtedTitle } from '../doubts/titles.ts';
 import type { PersonId } from '../ids.ts';
 import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
@@ -41,7 +42,7 @@ export function exportedTask(task: ReviewedTask, own: MeetingRegister): Exported
   return {
     ...{ id, meeting: of.meeting, ...originOf(task), text },
     ...{ assignees: named(task, left.assignees), helpers: named(task, left.helpers) },
-    ...{ due: left.due, status: left.status, confidential },
+    ...{ due: left.due, status: left.status, confidential: confidential || hasDoubtedTitle(task) },
     ...(reworded && { reworded }),
     ...(closedOn && { closedOn }),
     ...(conflicts.length > 0 && { disputed: true }),

@@ -1,5 +1,6 @@
 // The open action items of a Markdown folder. They have no numbers, because only sending a number fixes it.
 
+import { hasDoubtedTitle } from '../../domain/doubts/titles.ts';
 import type { PersonId } from '../../domain/ids.ts';
 import type { Language, Translations } from '../../domain/language.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
@@ -7,7 +8,6 @@ import { confidentialItems } from '../../domain/plan/confidential.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
 import { isClosed, rosterOf, type Task } from '../../domain/registers/tasks.ts';
 import { folderSection } from '../gate/copies.ts';
-import { hasDoubtedTitle } from '../gate/rows.ts';
 import { translator } from '../labels/labels.ts';
 import { bold, inBrackets, joined, paragraph, spans, words } from '../layout/blocks.ts';
 import type { Block } from '../layout/model.ts';

@@ -1,6 +1,6 @@
 // The rows of tables and lists, for files, the clipboard and paper. They may come from many meetings.
 
-import { isSecretTitle } from '../../domain/doubts/titles.ts';
+import { hasDoubtedTitle, type TitledRow } from '../../domain/doubts/titles.ts';
 import { publicNotes } from '../../domain/follow-up/old-notes.ts';
 import { mergeCallSecrets } from '../../domain/plan/call-secrets.ts';
 import { confidentialItems, isClosedSession } from '../../domain/plan/confidential.ts';
@@ -12,18 +12,8 @@ import { type WordsSource, withoutCodes } from '../without-access.ts';
 import { withoutInvites } from '../without-invites.ts';
 import { asPublic, type Public } from './public.ts';
 
-interface Line {
+interface Line extends TitledRow {
   readonly confidential?: boolean;
-  readonly itemTitle?: string;
-  readonly of?: MeetingRegister;
-}
-
-/** Whether the title of a row's item says that it is confidential, and nobody has answered Print. */
-export function hasDoubtedTitle({ itemTitle = '', of }: Line): boolean {
-  const isPrinted = of?.answers?.some(
-    ({ kind, line, print }) => kind === 'title' && line === itemTitle && print,
-  );
-  return !isPrinted && of?.kind !== 'closed' && isSecretTitle(itemTitle);
 }
 
 /** The fields of a row that hold typed words. */

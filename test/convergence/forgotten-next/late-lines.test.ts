@@ -63,8 +63,11 @@ test('late lines are doubts and no conflicts, and each is printed or left out by
     { owner: A, line: 'Payroll', print: null },
   ]);
   for (const doubt of doubts) answerDoubt(doc, doubt, doubt.line === 'Bonus');
-  expect(lateDoubts(doc)).toMatchObject([{ line: 'Payroll', print: false }]);
+  expect(lateDoubts(doc).map(({ print }) => print)).toEqual([true, false]);
   expect(printed(ana)).toEqual(['Rota', 'weekly', 'Bonus', 'Fete']);
+  for (const doubt of lateDoubts(doc)) answerDoubt(doc, doubt, !doubt.print);
+  expect(lateDoubts(doc).map(({ print }) => print)).toEqual([false, true]);
+  expect(printed(ana)).toEqual(['Rota', 'weekly', 'Payroll', 'Fete']);
 });
 
 test('one press releases a late line, and Undo withholds it again', () => {

@@ -241,6 +241,17 @@ test('a later review and a list honour the answer of the meeting that owns an ac
   expect([wordsOf(series.exported(id)), row()]).toEqual([expect.stringContaining(PLUMBER), PLUMBER]);
 });
 
+test('a later review omits the action items under a title that says "confidential", until the answer is Print', () => {
+  const first = docOf(minuted(action('a', 'Warn Kim')));
+  const series = weeklySeries(first);
+  const [id, next] = series.open('2026-03-17');
+  editItem(next, ONE, { title: 'News' });
+  editItem(first, ONE, { title: 'Staffing (confidential)' });
+  expect(wordsOf(series.exported(id))).not.toMatch(/Kim|Staffing/);
+  answerAll(first, true);
+  expect(wordsOf(series.exported(id))).toContain('Warn Kim');
+});
+
 describe('a published version', () => {
   test('keeps the answers that it was made with, and can be given others of its own', () => {
     const held = docOf(minuted(para(SHED)));

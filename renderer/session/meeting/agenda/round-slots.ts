@@ -66,7 +66,9 @@ export function looksLikeRound(choices: readonly SlotChoice[]): boolean {
 
 /** Moving disputed text would decide for the version that is shown, and moving a withheld line would print it. */
 export function hasDispute(doc: Y.Doc, item: ItemId): boolean {
-  return countConflicts(doc, item) > 0 || lateDoubts(doc).some(({ owner }) => owner === item);
+  return (
+    countConflicts(doc, item) > 0 || lateDoubts(doc).some(({ owner, print }) => owner === item && !print)
+  );
 }
 
 /** Each with the ids of its lines. None of a text that a newer version wrote in: a copy would drop what is unknown. */
