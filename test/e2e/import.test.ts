@@ -40,6 +40,27 @@ async function goHome(): Promise<void> {
   await page.getByRole('heading', { level: 1, name: 'Import', exact: true }).waitFor({ state: 'detached' });
 }
 
+test('reads old minutes in the chosen encoding, and holds the next meeting when they say', async () => {
+  const day = (weeks: number): string => new Date(Date.now() + weeks * 7 * 864e5).toISOString().slice(0, 10);
+  const minutes = (weeks: number, more = ''): Uint8Array =>
+    Buffer.from(
+      `# Board minutes\n\nDate: ${day(weeks)}\n\nTime: 14:00\n\n## Roof\n\nIt leaks.\n\n${more}`,
+      'latin1',
+    );
+  const last = minutes(-1, `Action: \xa3ukasz to fix it\n\nNext meeting: ${day(3)}, 10:00`);
+  await choose({ 'a.md': last, 'b.md': minutes(-2), 'c.md': minutes(-3) });
+  await button(/^Review/).click();
+  await button(/Text encoding/).click();
+  await page.getByRole('option', { name: 'Central European (WINDOWS-1250)' }).click();
+  await page.getByText('Łukasz').first().waitFor();
+  await button('Back to list').click();
+  expect(await page.getByRole('checkbox', { name: /^Hold the next meeting on .*10:00/ }).isChecked()).toBe(
+    true,
+  );
+  await button('Import 3 meetings').click();
+  await page.getByRole('region', { name: 'Next meeting' }).getByText(/10:00/).first().waitFor();
+});
+
 test('asks about an ambiguous date, and before a second import, and opens on the minutes', async () => {
   for (const confirm of ['Import this meeting', 'Import a second copy']) {
     await goHome();
