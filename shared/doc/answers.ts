@@ -4,20 +4,22 @@
 import type * as Y from 'yjs';
 import { entriesOf } from '../crdt/internals.ts';
 import { type Answer, asAnswers, DOUBT_KINDS, type PlacedAnswer } from '../domain/doubts/answers.ts';
-import { linesIn, overlaps, type Range } from '../domain/doubts/lines.ts';
+import { covers, linesIn, overlaps, type Range } from '../domain/doubts/lines.ts';
 import { namesWhere } from '../domain/fields/field.ts';
 import { MEETING } from '../domain/fields/tables.ts';
 import type { PublicationId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { type IdRange, isTuples, keyOf } from '../text/crdt/char-ids.ts';
+import { type CharId, type IdRange, isTuples, keyOf } from '../text/crdt/char-ids.ts';
 import { findIds, idsIn } from '../text/crdt/passages.ts';
 import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { textOf } from '../text/runs.ts';
 import { MAX_ENTRIES } from './check-document.ts';
 import { command } from './entity.ts';
 import { requireEntries } from './limits.ts';
+import { keptLateLines, withheldLines } from './moved-lines.ts';
 import { ENTITY_ROOTS, entityOf, metaOf, rootOf, updatesOf, VALUE_FIELDS } from './schema.ts';
 import { allTexts } from './texts.ts';
+import { unreadEdits, unreadWords } from './unread-edits.ts';
 import { fieldOf, layerOf } from './values.ts';
 
 /**
@@ -32,14 +34,14 @@ interface StoredField {
   /** The whole value, and each of its lines. */
   readonly lines: readonly string[];
   /** It changes whenever the field is written. */
-  readonly write: string;
+  readonly write: CharId;
 }
 
 function storedFields(doc: Y.Doc): readonly StoredField[] {
   const field = (name: string, map: Y.Map<unknown>, key: string, value: unknown): StoredField[] => {
     const id = entriesOf(map).get(key)?.id;
     return typeof value === 'string' && value !== '' && id
-      ? [{ name, lines: [...new Set([value, ...value.split('\n')])], write: keyOf(id) }]
+      ? [{ name, lines: [...new Set([value, ...value.split('\n')])], write: id }]
       : [];
   };
   const fieldsOf = (owner: string, entity: Y.Map<unknown> | null, names: readonly string[]): StoredField[] =>
@@ -77,7 +79,7 @@ function readEntries(doc: Y.Doc): readonly (readonly [key: string, answer: Answe
     if (!kind) return [];
     if (anchor === 'field') {
       const field = fields.get(rest.join(' '));
-      return field && (!print || field.write === value)
+      return field && (!print || keyOf(field.write) === value)
         ? field.lines.map((line) => [key, { kind, line, print }])
         : [];
     }
@@ -100,9 +102,35 @@ function readEntries(doc: Y.Doc): readonly (readonly [key: string, answer: Answe
   });
 }
 
+/** The words and titles that were written during a closed session that their writer could not read, each with its answer. */
+function unreadAnswers(doc: Y.Doc, given: readonly Answer[]): readonly Answer[] {
+  const isUnread = unreadEdits(doc);
+  if (!isUnread) return [];
+  const inTexts = allTexts(doc).flatMap(({ text }) => {
+    if (text.length === 0) return [];
+    // A late line is asked about as a whole.
+    const late = new Set([...withheldLines(text).keys(), ...keptLateLines(text).keys()]);
+    return layoutOf(text).lines.flatMap((line, at) =>
+      (late.has(at) ? [] : unreadWords(line, isUnread)).map((range) => ({ line: textOf(line.spans), range })),
+    );
+  });
+  const inTitles = storedFields(doc).flatMap(({ name, lines: [line = ''], write }) =>
+    name.endsWith(' title') && isUnread(write) ? { line, range: rangeOf({ line }) } : [],
+  );
+  return [...inTexts, ...inTitles].map(({ line, range }): Answer => {
+    const own = given.filter((each) => each.kind === 'unread' && each.line === line);
+    const isLeftOut = own.some((each) => !each.print && overlaps(rangeOf(each), range));
+    const print = !isLeftOut && own.some((each) => covers(rangeOf(each), range));
+    return { kind: 'unread', line, range, print, ...(!isLeftOut && !print && { isOpen: true }) };
+  });
+}
+
+const rangeOf = ({ line, range }: Pick<Answer, 'line' | 'range'>): Range => range ?? [0, line.length];
+
 /** As a part of `record`, and only for the lines that it has. */
 export function readAnswers(doc: Y.Doc, record: MeetingRecord): Pick<MeetingRecord, 'answers'> {
-  const answers = readEntries(doc).map(([, answer]) => answer);
+  const given = readEntries(doc).map(([, answer]) => answer);
+  const answers = [...given, ...unreadAnswers(doc, given)];
   const lines = new Set(
     answers.length > 0 ? linesIn(record).flatMap(({ text }) => [text, ...text.split('\n')]) : [],
   );
@@ -118,7 +146,6 @@ export function readLateAnswers(doc: Y.Doc): readonly Answer[] {
 export function writeAnswers(doc: Y.Doc, answers: readonly Answer[]): boolean {
   const texts = allTexts(doc).filter(({ text }) => text.length > 0);
   const fields = storedFields(doc);
-  const rangeOf = ({ line, range }: Answer): Range => range ?? [0, line.length];
   const added = answers.flatMap((answer): (readonly [string, unknown])[] => {
     const head = `${answer.print ? 'print' : 'omit'} ${answer.kind}`;
     const inTexts = texts.flatMap(({ id, text }) =>
@@ -129,7 +156,7 @@ export function writeAnswers(doc: Y.Doc, answers: readonly Answer[]): boolean {
       }),
     );
     const inFields = fields.filter(({ lines }) => lines.includes(answer.line));
-    return [...inTexts, ...inFields.map(({ name, write }) => [`${head} field ${name}`, write] as const)];
+    return [...inTexts, ...inFields.map(({ name, write }) => [`${head} field ${name}`, keyOf(write)] as const)];
   });
   if (added.length === 0) return false;
   requireEntries(answersOf(doc).size + added.length);

@@ -152,6 +152,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     (screened.losses.size > 0 ? linesOfCopy(own, options) : [])
       .filter((line) => line.root !== 'logistics' && !isLinkTarget(line))
       .reduce((sum, { text }) => sum + (screened.losses.get(text) ?? 0), 0) +
+    countLateLines(own, options) +
     Number(withoutInvites(typed) !== typed);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
@@ -243,6 +244,14 @@ export function doubtsIn(meeting: MeetingRecord, options: PublishOptions): reado
     }),
     ...(meeting.asVersion?.moved ?? []),
   ];
+}
+
+/** The late lines with the answer Leave out. A record has them under a confidential item, so they leave no gap. */
+function countLateLines(own: MeetingRecord, options: PublishOptions): number {
+  const late = new Set(own.answers?.flatMap(({ kind, line, print }) => (kind === 'late' && !print ? line : [])));
+  if (late.size === 0 || options.what !== 'minutes') return 0;
+  for (const { text } of linesOfCopy(own, options)) late.delete(text);
+  return late.size;
 }
 
 /** What any copy of this kind can print of a meeting, with all its words. */

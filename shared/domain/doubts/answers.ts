@@ -2,7 +2,7 @@
 
 import { linesIn, type Range } from './lines.ts';
 
-export const DOUBT_KINDS = ['code', 'reason', 'quote', 'title', 'late', 'moved'] as const;
+export const DOUBT_KINDS = ['code', 'reason', 'quote', 'title', 'late', 'unread', 'moved'] as const;
 export type DoubtKind = (typeof DOUBT_KINDS)[number];
 
 export interface Doubt {
@@ -23,10 +23,12 @@ export interface Answer {
   /** Without it, the answer is for whatever of its kind is found in the line. */
   readonly range?: Range;
   readonly print: boolean;
+  /** Nobody has answered yet, but only the document can find this doubt. A file or a version stores it as Leave out. */
+  readonly isOpen?: true;
 }
 
 /** An answer in a file or a published version. It names its line by its place, and is dropped if that line has another length. */
-export interface PlacedAnswer extends Omit<Answer, 'line'> {
+export interface PlacedAnswer extends Omit<Answer, 'line' | 'isOpen'> {
   readonly place: string;
   readonly length: number;
 }

@@ -35,7 +35,7 @@ export function screenMeeting(
   });
   const ways = dialIn ? record.logistics : record.logistics.flatMap(publicWay);
   const hasSameWays = JSON.stringify(ways) === JSON.stringify(record.logistics);
-  const switches = { code: dialIn, reason: absenceReasons, quote: true };
+  const switches = { code: dialIn, reason: absenceReasons, quote: true, unread: true };
   const { value, doubts, losses } = screen(hasSameWays ? own : { ...own, logistics: ways }, {
     ...(!dialIn && { known }),
     detectors: {

@@ -5,7 +5,8 @@
 //
 // A *detector* only finds ranges that may be secret: a code, a reason for absence, a quotation of confidential talk. The ranges of
 // one kind in one line are a *doubt*. Titles (screen-meeting.ts), lines of a version that may have moved (versions/later-marks.ts)
-// and late lines (doc/late-doubts.ts) are doubts too, and are listed with these.
+// and late lines (doc/late-doubts.ts) are doubts too, and are listed with these. So are the words that somebody wrote during a
+// closed session that they cannot read (doc/unread-edits.ts). A record brings their ranges along with its answers.
 //
 // An *answer* is Print or Leave out. The meeting that owns the words stores it, by the ids of their characters or by entity and
 // field, and a published version stores those that it was made with. Print holds while it covers what the detector finds. Leave
@@ -30,7 +31,7 @@ import { inviteCuts } from '../without-invites.ts';
 
 export type Detector = (line: TextLine) => readonly Range[];
 
-const DETECTED = ['code', 'reason', 'quote'] as const;
+const DETECTED = ['code', 'reason', 'quote', 'unread'] as const;
 export type Detected = (typeof DETECTED)[number];
 
 export interface Rules {
@@ -61,10 +62,12 @@ export function screen<T>(value: T, rules: Rules): Screened<T> {
     const known = withoutOverlaps([...(rules.known?.(line) ?? []), ...inviteCuts(text)]);
     const withheld = DETECTED.flatMap((kind): readonly Cut[] => {
       if (rules.printed?.includes(kind)) return [];
-      const found = mergeRanges(rules.detectors[kind]?.(line) ?? []).filter(
+      const given = answersFor(text, kind);
+      const brought = given.flatMap(({ range, isForFound }) => (kind === 'unread' && !isForFound ? [range] : []));
+      const found = mergeRanges(rules.detectors[kind]?.(line) ?? brought).filter(
         (range) => !known.some((cut) => covers(cut, range)),
       );
-      const judged = judge(found, answersFor(text, kind));
+      const judged = judge(found, given.filter(({ isOpen }) => !isOpen));
       // Nobody sees the target of a link, so it is not asked about: the link goes, and its words stay.
       for (const [print, group] of Map.groupBy(isLinkTarget(line) ? [] : judged, ({ print }) => print)) {
         const key = `${kind} ${print} ${text}`;
@@ -95,6 +98,7 @@ interface Given {
   readonly range: Range;
   readonly print: boolean;
   readonly isForFound: boolean;
+  readonly isOpen: boolean;
 }
 
 /** A field may join several lines, as the text of a reviewed action item does. The answers for each of those count too. */
@@ -108,10 +112,11 @@ function createLookup(answers: readonly Answer[]): (text: string, kind: DoubtKin
     return [[text, 0] as const, ...parts].flatMap(([words, at]) =>
       (byLine.get(words) ?? [])
         .filter((answer) => answer.kind === kind)
-        .map(({ range, print }) => ({
+        .map(({ range, print, isOpen = false }) => ({
           range: [at + (range?.[0] ?? 0), at + (range?.[1] ?? words.length)] as const,
           print,
           isForFound: !range,
+          isOpen,
         })),
     );
   };

@@ -8,6 +8,7 @@ import {
   type Stint,
 } from '../../../../shared/doc/late-lines.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
+import { createEditTimer } from '../../../../shared/doc/unread-edits.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -17,7 +18,7 @@ import { isOwnEdit } from '../../library/rooms/unsent.ts';
 
 /**
  * Records when the user begins a line or a sentence of the minutes, in a meeting that is timed or has a confidential item.
- * `isUnread` says whether an item is a closed session that the user cannot read.
+ * `isUnread` says whether an item is a closed session that the user cannot read. While there is one, the time of every edit is recorded.
  */
 export function noteLineStarts(
   doc: Y.Doc,
@@ -26,6 +27,7 @@ export function noteLineStarts(
   isUnread?: (item: ItemId) => boolean,
 ): Dispose {
   let stint: (Stint & { readonly line: string | undefined }) | undefined;
+  const timeEdit = createEditTimer(doc);
   const onTransaction = ({
     origin,
     local,
@@ -37,11 +39,13 @@ export function noteLineStarts(
     const changed: ReadonlyMap<unknown, unknown> = changedParentTypes;
     const { run, days } = meeting();
     const items = agendaItems(days);
+    const since = beforeState.get(doc.clientID) ?? 0;
+    const unread = items.flatMap(({ id }) => (isUnread?.(id) ? id : []));
+    timeEdit(since, now(), unread);
     if (run.length === 0 && !items.some(({ confidential }) => confidential)) return;
     for (const { id } of items) {
       const text = itemText(doc, id, 'minutes');
       if (!text || !changed.has(text)) continue;
-      const since = beforeState.get(doc.clientID) ?? 0;
       const [begun, after] = [linesBegun(text, since), afterState.get(doc.clientID) ?? 0];
       if (begun.length > 0) noteLinesBegun(text, begun, now(), knownTurns(doc, isUnread));
       for (const line of layoutOf(text).lines) {

@@ -7,13 +7,19 @@ import { eraseMoved } from '../../../../renderer/session/closed/move.ts';
 import { noteLineStarts } from '../../../../renderer/session/meeting/text/note-line-starts.ts';
 import { readSources } from '../../../../shared/doc/closed/copied-lines.ts';
 import { blankWords, copyWords, readWords } from '../../../../shared/doc/closed/move-words.ts';
+import { answerDoubt } from '../../../../shared/doc/commands/answer-doubt.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { writeDerived } from '../../../../shared/doc/derived-writes.ts';
+import { openReviewNote } from '../../../../shared/doc/follow-up/review.ts';
+import { lateDoubts } from '../../../../shared/doc/late-doubts.ts';
 import { closedLines, keepLineHere } from '../../../../shared/doc/moved-lines.ts';
 import { PURGE } from '../../../../shared/doc/origins.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { writeRichText } from '../../../../shared/doc/texts.ts';
 import { noteWriter } from '../../../../shared/doc/writers.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { doubtsIn } from '../../../../shared/publish/redact.ts';
 import type { RichBlock } from '../../../../shared/text/rich-text.ts';
 import { ITEMS, minute, noteTaker } from '../../../convergence/forgotten-next/note-taker.ts';
 import { closeItem } from '../../../shared/doc/close-item.ts';
@@ -79,6 +85,40 @@ test.each([true, false])(
     expect(ana.print()).toMatch(/Keys too.*Fete in May/s);
   },
 );
+
+test.each([true, false])(
+  'words that a non-reader adds to an older line, a review note or a title during the session are doubts (online: %s)',
+  (isOnline) => {
+    const { ana, gus, sync } = board(isOnline);
+    for (const [at, key] of [...' without Kim'].entries()) splice(gus.text(NEWS), 0, 11 + at, 0, key);
+    editItem(gus.doc, NEXT, { title: 'Replacing Lee' });
+    const note = openReviewNote(gus.doc, NEWS, 'task' as never);
+    if (note) writeRichText(note, { type: 'doc', content: [para('Ask the lawyer')] });
+    ana.press({ type: 'next', from: PAY, to: NEXT }, 20);
+    gus.clock.minutes = 21;
+    splice(gus.text(NEWS), 0, 0, 0, 'New ');
+    sync();
+    const found = readRecord(ana.doc).answers?.map(({ line, range = [] }) => line.slice(...range));
+    expect(found?.sort()).toEqual(['Ask the lawyer', 'Replacing Lee', 'without Kim']);
+    expect(ana.print()).toContain('New Rota agreed');
+    const doubts = () => doubtsIn(readRecord(ana.doc), defaultPublishOptions('minutes', NOW));
+    for (const print of [null, true, false]) {
+      if (print !== null) for (const doubt of doubts()) answerDoubt(ana.doc, doubt, print);
+      expect(doubts().map((doubt) => doubt.print)).toEqual([print, print]);
+      expect([/Kim/, /Lee/].map((word) => word.test(ana.print()))).toEqual([!!print, !!print]);
+    }
+  },
+);
+
+test('minutes count the late lines that were left out', () => {
+  const { ana, gus, sync } = board();
+  gus.write(NEWS, para('Fete.'), para('Keys.'));
+  sync();
+  for (const doubt of lateDoubts(ana.doc)) answerDoubt(ana.doc, doubt, false);
+  expect(ana.print()).toContain('2 passages');
+  keepLineHere(ana.text(NEWS), 1);
+  expect(ana.print()).toContain('1 passage');
+});
 
 test('D194: a reader who is online, and a non-reader after the session, write nothing doubtful', () => {
   const { ana, ben, gus, sync } = board(true);
