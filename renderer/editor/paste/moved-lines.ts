@@ -45,14 +45,15 @@ export function wholeLines(slice: Slice, { state }: EditorView): Slice {
   return isWhole || content.size > taken.content.size ? new Slice(content, 0, taken.openEnd) : taken;
 }
 
-/** Where a selection of several lines starts or ends within a line with a kind, that part is only words. A paste would repeat its vote or assignees. */
-export function withPartsAsWords(slice: Slice, { $from, $to }: Selection): Slice {
-  if ($from.sameParent($to)) return slice;
+/** A part of a line with a kind is copied as mere words. A paste would otherwise repeat its vote or assignees. */
+export function withPartsAsWords(slice: Slice, { $from, $to, from, to }: Selection): Slice {
   const [first, last] = [$from, $to].map(($at) => {
     const line = lineAt($at);
-    const isWithin = line?.start === $at.start() && $at.parentOffset > 0 && $at.pos < $at.end();
-    return isWithin ? line.node.attrs.id : undefined;
+    const selected = Math.min(to, $at.end()) - Math.max(from, $at.start());
+    const isPart = line?.start === $at.start() && selected > 0 && selected < $at.parent.content.size;
+    return isPart ? line.node.attrs.id : undefined;
   });
+  if (!first && !last) return slice;
   let { openStart, openEnd } = slice;
   const plain = (node: Node): readonly Node[] => {
     const { id } = node.attrs;

@@ -53,11 +53,11 @@ describe('typing', () => {
   test.each([
     ['Buy a van 5-2-1', 1],
     ['Buy a van', 0],
-  ])('Backspace before "%s" reports %i removed votes', (typed, count) => {
+  ])('making "%s" plain text reports %i removed votes', (typed, count) => {
     const peer = fresh().type(`m: ${typed}`).press('Enter').before('Buy');
     const removed: unknown[] = [];
     peer.editor.on('transaction', ({ transaction }) => removed.push(removesVote(transaction)));
-    peer.press('Backspace');
+    peer.editor.commands.convertLine('motion');
     expect([peer.outline[0], removed.filter(Boolean).length]).toEqual(['Buy a van', count]);
   });
 

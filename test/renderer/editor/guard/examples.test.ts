@@ -80,6 +80,7 @@ describe('an action item keeps its details', () => {
 
 test.each([
   ['ends', 'two', 'a van', 'one ¶M a van¶end¶two¶Buy '],
+  ['lies', 'a van', 'van', 'one two¶M Buy van¶end¶a '],
   ['starts', 'a van', 'nd', 'one two¶M Buy nd¶a van¶e'],
 ])('pasting a cut that %s within a motion makes no second motion', (_, from, to, outline) => {
   const peer = between(open(['one two'], votedMotion('m', 'Buy a van'), ['end']), from, to);
