@@ -98,7 +98,8 @@ const DOUBTS: Readonly<Record<DoubtKind, string>> = {
   quote: 'A line that may repeat confidential talk is left out (--quotes prints it)',
   title: 'An item whose title calls it confidential is left out (--confidential prints it)',
   late: 'A line that may belong to a confidential item counts as part of that item (answer in Publish to print it)',
-  unread: 'Words that somebody outside a closed session wrote while it ran are left out (answer in Publish to print them)',
+  unread:
+    'Words that somebody outside a closed session wrote while it ran are left out (answer in Publish to print them)',
   moved: 'A line that may have moved into a confidential item is left out (answer in Publish to print it)',
 };
 

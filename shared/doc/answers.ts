@@ -156,7 +156,10 @@ export function writeAnswers(doc: Y.Doc, answers: readonly Answer[]): boolean {
       }),
     );
     const inFields = fields.filter(({ lines }) => lines.includes(answer.line));
-    return [...inTexts, ...inFields.map(({ name, write }) => [`${head} field ${name}`, keyOf(write)] as const)];
+    return [
+      ...inTexts,
+      ...inFields.map(({ name, write }) => [`${head} field ${name}`, keyOf(write)] as const),
+    ];
   });
   if (added.length === 0) return false;
   requireEntries(answersOf(doc).size + added.length);

@@ -248,7 +248,9 @@ export function doubtsIn(meeting: MeetingRecord, options: PublishOptions): reado
 
 /** The late lines with the answer Leave out. A record has them under a confidential item, so they leave no gap. */
 function countLateLines(own: MeetingRecord, options: PublishOptions): number {
-  const late = new Set(own.answers?.flatMap(({ kind, line, print }) => (kind === 'late' && !print ? line : [])));
+  const late = new Set(
+    own.answers?.flatMap(({ kind, line, print }) => (kind === 'late' && !print ? line : [])),
+  );
   if (late.size === 0 || options.what !== 'minutes') return 0;
   for (const { text } of linesOfCopy(own, options)) late.delete(text);
   return late.size;

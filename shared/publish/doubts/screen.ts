@@ -63,11 +63,16 @@ export function screen<T>(value: T, rules: Rules): Screened<T> {
     const withheld = DETECTED.flatMap((kind): readonly Cut[] => {
       if (rules.printed?.includes(kind)) return [];
       const given = answersFor(text, kind);
-      const brought = given.flatMap(({ range, isForFound }) => (kind === 'unread' && !isForFound ? [range] : []));
+      const brought = given.flatMap(({ range, isForFound }) =>
+        kind === 'unread' && !isForFound ? [range] : [],
+      );
       const found = mergeRanges(rules.detectors[kind]?.(line) ?? brought).filter(
         (range) => !known.some((cut) => covers(cut, range)),
       );
-      const judged = judge(found, given.filter(({ isOpen }) => !isOpen));
+      const judged = judge(
+        found,
+        given.filter(({ isOpen }) => !isOpen),
+      );
       // Nobody sees the target of a link, so it is not asked about: the link goes, and its words stay.
       for (const [print, group] of Map.groupBy(isLinkTarget(line) ? [] : judged, ({ print }) => print)) {
         const key = `${kind} ${print} ${text}`;
