@@ -14,6 +14,8 @@ export interface ConvertCommand extends OutputArguments, InputArguments {
   /** `null` is standard output. */
   readonly output: string | null;
   readonly zone: TimeZone | null;
+  /** A Quorum file gets the document that it was converted from as an attachment. */
+  readonly original?: true;
 }
 
 export type Command =
@@ -28,6 +30,7 @@ const OPTIONS = {
   schema: { type: 'boolean' },
   to: { type: 'string' },
   zone: { type: 'string' },
+  original: { type: 'boolean' },
   ...INPUT_OPTIONS,
   ...OUTPUT_FLAGS,
 } as const;
@@ -70,6 +73,7 @@ function readConvert(input: string, output: string, values: Values): Result<Comm
   if (zone !== undefined && !isTimeZone(zone)) {
     return fail(`--zone: '${zone}' is no time zone. It takes a name like America/Phoenix.`);
   }
+  if (values.original && format.value !== 'quorum') return fail('--original is only for a .quorum file.');
   const asked = readOutputArguments(format.value, values);
   if (!asked.ok) return asked;
   return ok({
@@ -77,6 +81,7 @@ function readConvert(input: string, output: string, values: Values): Result<Comm
     input,
     output: output === '-' ? null : output,
     zone: zone ?? null,
+    ...(values.original && { original: true }),
     ...reading.value,
     ...asked.value,
   });

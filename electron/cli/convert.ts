@@ -3,10 +3,11 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { importSource } from '../../shared/domain/files/import-source.ts';
+import { importSource, sourceFingerprint } from '../../shared/domain/files/import-source.ts';
 import type { AttachmentId, NewId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { PackedDocument } from '../../shared/import/formats/zip-documents.ts';
+import { isScan, keptSource, whyNoSource } from '../../shared/import/kept-source.ts';
 import type { ConvertCommand } from './arguments.ts';
 import { describeImport } from './describe-import.ts';
 import { checkOutput, readInput, writeOutput } from './files.ts';
@@ -16,6 +17,12 @@ import { terminalLine } from './terminal-line.ts';
 
 const SCAN =
   'This PDF is a scan with no text to read. Run text recognition (OCR) on it, or convert it to .quorum, which keeps it attached.';
+
+const NO_ORIGINAL = {
+  unseen: 'comments or hidden content could be passed on',
+  'too-large': 'it is too large',
+  other: "it holds several meetings, or is one of Quorum's own files",
+};
 
 export interface Converted {
   /** What goes to standard output; `null` when it went to a file. */
@@ -43,17 +50,23 @@ export async function convert(
   if (!opened.ok) return { ok: false, error: `${command.input}: ${opened.error.message}` };
 
   const { record, report, attachments, history, notice = '', source } = opened.value;
-  const keepsSource = source !== undefined && command.format === 'quorum';
-  if (!keepsSource && report.findings.some(({ reason }) => reason.key === 'import.finding.scan'))
-    return fail(`${command.input}: ${SCAN}`);
-  const meeting: OpenedMeeting = {
-    record: command.zone === null ? record : { ...record, meta: { ...record.meta, timeZone: command.zone } },
-    attachments,
-    history,
+  const document = command.format === 'quorum' ? source : undefined;
+  const isWanted = command.original || isScan(opened.value);
+  const kept = document && isWanted && keptSource(opened.value, document.bytes);
+  if (!kept && isScan(opened.value)) return fail(`${command.input}: ${SCAN}`);
+  const meta = {
+    ...record.meta,
+    ...(timeZone !== null && { timeZone }),
+    ...(document && sourceFingerprint(document.bytes)),
   };
+  const meeting: OpenedMeeting = { record: { ...record, meta }, attachments, history };
   const warnings: string[] = [];
+  if (isWanted && !kept) {
+    const reason = document ? (whyNoSource(opened.value, document.bytes) ?? 'too-large') : 'other';
+    warnings.push(`Warning: The original is not attached, because ${NO_ORIGINAL[reason]}.\n`);
+  }
   const rendered = await renderOutput(
-    keepsSource ? withSource(meeting, source, newId) : meeting,
+    kept ? withSource(meeting, { ...document, bytes: kept }, newId) : meeting,
     command,
     now,
     (message) => warnings.push(`Warning: ${terminalLine(message)}\n`),

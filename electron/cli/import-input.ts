@@ -7,14 +7,13 @@ import { inEnglish, message } from '../../shared/i18n/message.ts';
 import { type PackedDocument, unpackDocuments } from '../../shared/import/formats/zip-documents.ts';
 import { importFile } from '../../shared/import/import-file.ts';
 import type { ImportProblem } from '../../shared/import/import-problem.ts';
-import { keptSource } from '../../shared/import/kept-source.ts';
 import type { OpenedFile } from '../../shared/import/open-file.ts';
 import type { ImportOptions } from '../../shared/import/recognise/read-record.ts';
 import { loadPdf } from './load-pdf.ts';
 
 interface Extras {
   readonly notice?: string;
-  /** The document, where it can be kept with the meeting. */
+  /** The document, unless it holds other meetings too or is in Quorum's own format. */
   readonly source?: PackedDocument | undefined;
 }
 
@@ -39,8 +38,7 @@ export async function importInput(
   const opened = await importFile(document.name, document.bytes, options, loadPdf);
   if (!opened.ok) return opened;
   const { earlier = [], ...newest } = opened.value;
-  const kept = earlier.length === 0 && keptSource(newest, document.bytes);
-  const source = kept ? { ...document, bytes: kept } : undefined;
+  const source = earlier.length === 0 && newest.kind === 'page' ? document : undefined;
   const { date } = options;
   const all = [date ? { ...newest, record: withDate(newest.record, date) } : newest, ...earlier];
   const chosen = date ? all.find(({ record }) => record.days.some((day) => day.date === date)) : newest;

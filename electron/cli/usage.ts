@@ -18,6 +18,7 @@ OUT may be - for standard output; then --to says the format.
   --zone NAME          time zone of the meeting, e.g. America/Phoenix; it is never guessed
   --date YYYY-MM-DD    the date, if IN gives none; of several meetings in IN, the one to take
   --date-order dmy|mdy how to read a date like 3/9/2027
+  --original           quorum: attach IN, which everybody invited then gets; a scan is always attached
   --language CODE      of labels and dates: ${LANGUAGES.join(', ')}; otherwise the meeting's
   --help, --version
 

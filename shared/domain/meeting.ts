@@ -77,6 +77,9 @@ export interface MeetingMeta extends Headcount {
   readonly createdAt: Instant;
   /** What the document was that its people were imported from. Releases up to 0.9 did not record it. */
   readonly importedAs?: 'minutes' | 'agenda' | 'invitation';
+  /** The size and SHA-256 of that document, by which a second import of it is recognised. */
+  readonly importedSize?: number;
+  readonly importedHash?: string;
   /** Of labels and dates in exports. Where it is missing, it is detected from the texts. */
   readonly language?: Language;
   /** The language in which its series began. Detection keeps to it unless nearly all lines are in another. */

@@ -67,7 +67,7 @@ export async function importFile(
     ...withPictures(imported.value, pictures),
     kind: 'page',
     ...(encoding && { encoding }),
-    ...(cleaned && { cleaned }),
+    ...(cleaned !== undefined && { cleaned }),
   });
 }
 

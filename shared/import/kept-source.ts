@@ -1,4 +1,4 @@
-// The copy of an imported document that is attached to its meeting, where everybody who is invited can open it.
+// The copy of an imported document that can be attached to its meeting, where everybody who is invited can open it.
 
 import { zipSync } from 'fflate';
 import { equalBytes } from '../base/equal-bytes.ts';
@@ -11,18 +11,27 @@ import { totalSize, zipDirectory } from './formats/unzip.ts';
 import type { OpenedFile } from './open-file.ts';
 import { isUnseen } from './report/fidelity-report.ts';
 
+type Opened = Pick<OpenedFile, 'kind' | 'report' | 'cleaned'>;
+
+/** A scan is all that its meeting has, so it is the only document that is attached unasked. */
+export function isScan({ report }: Pick<Opened, 'report'>): boolean {
+  return report.findings.some(({ reason }) => reason.key === 'import.finding.scan');
+}
+
 /**
- * `null` if none is kept. A file in Quorum's own format is in the meeting completely. Of documents with comments or hidden
- * text only a PDF is cleaned: the others may repeat them anywhere, for example in a formula's cached result.
+ * Why a document cannot be attached; `null` if it can. Only a PDF's comments can be taken out: other formats may repeat what
+ * is unseen anywhere, for example in a formula's cached result.
  */
-export function keptSource(
-  { kind, report, cleaned }: Pick<OpenedFile, 'kind' | 'report' | 'cleaned'>,
-  bytes: Uint8Array,
-): Uint8Array | null {
-  if (cleaned) return canKeepSource(cleaned) ? cleaned : null;
-  return kind === 'page' && canKeepSource(bytes) && !report.findings.some(isUnseen)
-    ? withCleanPhotos(bytes)
-    : null;
+export function whyNoSource({ report, cleaned }: Opened, bytes: Uint8Array): 'too-large' | 'unseen' | null {
+  if (!canKeepSource(cleaned ?? bytes)) return 'too-large';
+  const isUnclean = cleaned === undefined ? report.findings.some(isUnseen) : cleaned === null;
+  return isUnclean ? 'unseen' : null;
+}
+
+/** `null` if none can be kept. A file in Quorum's own format is in the meeting completely. */
+export function keptSource(opened: Opened, bytes: Uint8Array): Uint8Array | null {
+  if (opened.kind !== 'page' || whyNoSource(opened, bytes)) return null;
+  return opened.cleaned ?? withCleanPhotos(bytes);
 }
 
 const MOST_UNPACKED = 4 * MAX_FILE_SIZE;

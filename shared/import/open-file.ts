@@ -24,8 +24,8 @@ export interface OpenedFile extends ImportResult {
   readonly attachments: ReadonlyMap<string, Uint8Array>;
   /** The meeting came out of a PDF or a web page. */
   readonly isEmbedded?: true;
-  /** The document without its comments, to attach in place of the original. */
-  readonly cleaned?: Uint8Array;
+  /** A PDF without its comments, to attach in place of the original; `null` if it could not be cleaned. */
+  readonly cleaned?: Uint8Array | null;
   readonly history?: BundleHistory;
   /** What a text file that is not valid Unicode was read as. */
   readonly encoding?: string;

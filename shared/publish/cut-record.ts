@@ -46,10 +46,13 @@ export function cutRecord(
     options.proposals && !options.comments && comments.length > 0 && t('omitComments'),
   ];
   const { overview = EMPTY_RICH_DOC, ...rest } = record;
+  // The hash would confirm a guess at the imported document.
+  const { importedSize: _, importedHash: __, ...meta } = record.meta;
   const lead = isExtract(options.what) ? EMPTY_RICH_DOC : tidy(overview.content);
   return {
     record: {
       ...rest,
+      meta,
       ...(!isEmptyText(lead) && { overview: lead }),
       people: told.people,
       days: days.map((day) => cutDay(day, options)),

@@ -74,7 +74,8 @@ describe('convert', () => {
     expect(runQuorum(['convert', path, out('a.quorum')]).code).toBe(0);
     const bundle = readBundle(readFileSync(out('a.quorum')));
     expect(bundle.ok && bundle.value.record.attachments.map(isImportSource)).toEqual([true]);
-    expect(bundle.ok && [...bundle.value.attachments.values()]).toEqual([new Uint8Array(scan)]);
+    const [kept = new Uint8Array()] = bundle.ok ? bundle.value.attachments.values() : [];
+    expect(Buffer.from(kept).toString('latin1')).toContain('0 0 612 792 re f');
   });
 
   test('writes each format, and leaves nothing beside it', () => {

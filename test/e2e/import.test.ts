@@ -35,6 +35,8 @@ async function choose(files: Record<string, string | Uint8Array>, opener = /^Imp
   );
 }
 
+const original = () => page.getByRole('checkbox', { name: /^Attach the original/ });
+
 async function goHome(): Promise<void> {
   await page.evaluate(() => location.assign('#/'));
   await page.getByRole('heading', { level: 1, name: 'Import', exact: true }).waitFor({ state: 'detached' });
@@ -72,6 +74,8 @@ test('asks about an ambiguous date, and before a second import, and opens on the
     await button(/Date order/).click();
     await page.getByRole('option', { name: 'Month first' }).click();
     await page.getByRole('heading', { name: /Mar.* 2021/ }).waitFor();
+    expect(await original().isChecked()).toBe(false);
+    if (confirm === 'Import a second copy') await original().press('Space');
     await button(confirm).click();
     await page.locator('[data-results]').waitFor();
     await page.getByText('Two are free.').waitFor();
@@ -91,7 +95,7 @@ test('imports a scan that has a comment, and attaches it without the comment', a
   const note = { Subtype: 'Text', Rect: [0, 0, 9, 9], Contents: PDFString.of('Ask the lawyer') };
   scan.getPage(0).node.addAnnot(scan.context.register(scan.context.obj(note)));
   await choose({ 'Harbour board 2021-03-19.pdf': await scan.save() });
-  await page.getByText(/The original file will be attached/).waitFor();
+  expect(await original().isChecked()).toBe(true);
   await button('Import this meeting').click();
   await page.getByRole('link', { name: 'Plan', exact: true }).click();
   await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));

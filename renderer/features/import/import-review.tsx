@@ -4,14 +4,13 @@
 import { ArrowDownToLine } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { disputedTitles } from '../../../shared/domain/disputes.ts';
-import { canKeepSource } from '../../../shared/domain/files/import-source.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { datesOfMeeting } from '../../../shared/domain/run/held-dates.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
-import { isDateQuestion, isUnseen } from '../../../shared/import/report/fidelity-report.ts';
+import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { isSameDay } from '../../session/library/duplicates.ts';
 import { useServices } from '../../session/services.tsx';
@@ -23,6 +22,7 @@ import { importArchive } from './archive/import-archive.ts';
 import type { Asking } from './date-questions.tsx';
 import { ImportPage, Notice } from './import-page.tsx';
 import { MeetingPreview } from './meeting-preview.tsx';
+import { OriginalChoice } from './original-choice.tsx';
 import { ReviewPanes } from './review-panes.tsx';
 import { sortFindings } from './sort-findings.ts';
 import { useDuplicates } from './use-duplicates.ts';
@@ -66,7 +66,8 @@ export function ImportReview(props: {
         sharesFile: false,
         isRepeat,
       };
-      const options = { series: record.meta.series, timeZone: null, joining: props.siblings };
+      const { attachesOriginals } = asking.answers;
+      const options = { series: record.meta.series, timeZone: null, joining: props.siblings, attachesOriginals };
       for (const id of (await importArchive(services, [entry], options)).made) props.onImported(id);
     });
 
@@ -109,16 +110,9 @@ export function ImportReview(props: {
         {disputedTitles(record).length > 0 && (
           <Notice>{t('import.disputed', { titles: disputedTitles(record).join(', ') })}</Notice>
         )}
+        <OriginalChoice files={[{ source, opened }]} asking={asking} />
         <MeetingPreview record={record} isDated={questions === 0}>
-          {questions > 0 ? t('import.confirmDate') : lines > 0 && t('import.linesToReview', { count: lines })}{' '}
-          {opened.kind === 'page' &&
-            t(
-              opened.report.findings.some(isUnseen) && !opened.cleaned
-                ? 'import.originalUnseen'
-                : canKeepSource(opened.cleaned ?? source.bytes)
-                  ? 'import.originalKept'
-                  : 'import.originalTooLarge',
-            )}
+          {questions > 0 ? t('import.confirmDate') : lines > 0 && t('import.linesToReview', { count: lines })}
         </MeetingPreview>
       </ReviewPanes>
     </ImportPage>

@@ -2,11 +2,11 @@ import { writeCarriedUpdates } from '../../../shared/doc/follow-up/review.ts';
 import { writeWithAnswers } from '../../../shared/doc/record.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
-import { importSource, sourceType } from '../../../shared/domain/files/import-source.ts';
+import { importSource, sourceFingerprint, sourceType } from '../../../shared/domain/files/import-source.ts';
 import type { AttachmentId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Attachment, MeetingMeta, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
-import { keptSource } from '../../../shared/import/kept-source.ts';
+import { isScan, keptSource } from '../../../shared/import/kept-source.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { applyHistory } from '../../session/library/file-sync/apply-history.ts';
@@ -18,12 +18,13 @@ import { withWrittenReview } from './written-review.ts';
 
 type MeetingShelf = ReturnType<Services['library']['shelf']>;
 
-/** Makes the meeting, its files first: it is never there without what it lists. The imported page becomes one of them. */
+/** Makes the meeting, its files first: it is never there without what it lists. The imported page may become one of them. */
 export async function makeMeeting(
   services: Services,
   opened: OpenedMeeting,
   source: OpenedFile | null,
   isSecondCopy = false,
+  attachesOriginal?: boolean,
 ): Promise<MeetingId> {
   const { library, newId } = services;
   // With the file's history and id, this copy can later merge with the one that the file was saved from.
@@ -32,15 +33,19 @@ export async function makeMeeting(
   const id = history?.meeting ?? (newId() as MeetingId);
   const shelf = library.shelf(id);
   await keepAttachments(shelf, opened);
-  const bytes = source && keptSource(opened, source.bytes);
+  const bytes = source && (attachesOriginal ?? isScan(opened)) && keptSource(opened, source.bytes);
   const original = bytes ? await keepOriginal(services, shelf, { ...source, bytes }) : [];
   const from = opened.history?.meeting;
   const isCopy =
     isSecondCopy ||
     (from && (await listMeetings(library)).some((each) => each.id === from && each.deletedAt === null));
+  const reviewed = withWrittenReview(opened, wallTime(services.now(), services.ownZone).date);
   const record: MeetingRecord = {
-    ...withWrittenReview(opened, wallTime(services.now(), services.ownZone).date),
-    ...(isCopy && { meta: withoutSeries(opened.record.meta) }),
+    ...reviewed,
+    meta: {
+      ...(isCopy ? withoutSeries(opened.record.meta) : reviewed.meta),
+      ...(source && opened.kind === 'page' && sourceFingerprint(source.bytes)),
+    },
     attachments: [...opened.record.attachments, ...original],
   };
   return library.create(

@@ -37,6 +37,7 @@ export interface Answers {
   readonly dates: ReadonlyMap<OpenedFile, CalendarDate>;
   readonly encodings?: ReadonlyMap<OpenedFile, string> | undefined;
   readonly corrections: readonly MadeCorrection[];
+  readonly attachesOriginals?: boolean;
   /** Choices in the list of several meetings. No file is read again for them. */
   readonly list?: {
     readonly series?: string;

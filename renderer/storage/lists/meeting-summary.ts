@@ -93,7 +93,10 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
   const items = days.flatMap((day) => day.blocks.flatMap((block) => block.items));
   const run = deriveRun(record.run);
   const nextDay = dayToCome(record, run);
-  const original = record.attachments.find(isImportSource);
+  // Up to 0.10.0, only the attached original tells what a meeting was imported from.
+  const original = meta.importedHash
+    ? { size: meta.importedSize, sha256: meta.importedHash }
+    : record.attachments.find(isImportSource);
   return {
     id,
     title: meta.title,

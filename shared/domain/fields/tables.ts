@@ -25,6 +25,8 @@ export const MEETING: Table<Entity.MeetingMeta> = {
   template: { ...MARK, ...ONCE, default: false },
   createdAt: INSTANT,
   importedAs: { ...OPTIONAL, ...ONCE, type: 'choice', options: ['minutes', 'agenda', 'invitation'] },
+  importedSize: { ...OPTIONAL, ...ONCE, type: 'size' },
+  importedHash: { ...OPTIONAL, ...ONCE, type: 'hash' },
   // A published version stores the detected language, which would show as a change.
   language: { ...OPTIONAL, type: 'choice', options: LANGUAGES },
   repeat: { ...OPTIONAL, ...ONCE, type: 'recurrence' },

@@ -1,7 +1,9 @@
-// The page that a meeting was imported from stays among its files, to look things up in. It is no paper of the meeting: no
+// The page that a meeting was imported from may stay among its files, to look things up in. It is no paper of the meeting: no
 // published copy lists it.
 
-import type { Attachment } from '../meeting.ts';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { Attachment, MeetingMeta } from '../meeting.ts';
 import { mediaType } from './file-kinds.ts';
 import { MAX_FILE_SIZE } from './file-pieces.ts';
 import { isTranscript } from './transcript.ts';
@@ -33,6 +35,11 @@ export function coversMeeting(file: Attachment): boolean {
 /** A larger file could not be shared. */
 export function canKeepSource(bytes: Uint8Array): boolean {
   return bytes.length <= MAX_FILE_SIZE;
+}
+
+/** What a meeting stores about the document that it was imported from, whether or not that is attached. */
+export function sourceFingerprint(bytes: Uint8Array): Pick<MeetingMeta, 'importedSize' | 'importedHash'> {
+  return { importedSize: bytes.length, importedHash: bytesToHex(sha256(bytes)) };
 }
 
 export function sourceType(name: string): string {

@@ -48,15 +48,16 @@ export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOption
         : error;
     })
     .finally(() => task.destroy());
-  const cleaned =
-    comments.length > 0 &&
-    (await import('./pdf-comments.ts').then((module) => module.withoutComments(bytes)).catch(() => null));
+  // Comments that were deleted stay in the file, so every PDF is cleaned.
+  const cleaned = canKeepSource(bytes)
+    ? await import('../../domain/files/pdf-comments.ts')
+        .then(({ cleanPdf }) => cleanPdf(bytes))
+        .catch(() => null)
+    : null;
   const page = pageOf(name, pages, tagged);
-  const kept = comments.length > 0 ? cleaned : bytes;
-  if (pages.every((lines) => lines.length === 0) && !(kept && canKeepSource(kept)))
+  if (pages.every((lines) => lines.length === 0) && !(cleaned && canKeepSource(cleaned)))
     throw new Refusal('no-meeting', message('import.error.noText'));
-  const findings = [...(page.findings ?? []), ...unseenFindings(comments)];
-  return [{ ...page, findings, ...(cleaned && { cleaned }) }];
+  return [{ ...page, findings: [...(page.findings ?? []), ...unseenFindings(comments)], cleaned }];
 }
 
 function pageOf(name: string, pages: PdfLine[][], tagged: TaggedPage[]): Page {

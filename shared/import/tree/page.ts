@@ -28,8 +28,8 @@ export interface Page {
   /** Written by Quorum, so that what looks like text is text. */
   readonly isOwn?: boolean;
   readonly pictures?: readonly Picture[];
-  /** The file without its comments, where the format's reader can take them out. */
-  readonly cleaned?: Uint8Array;
+  /** A PDF without its comments; `null` if it could not be cleaned. */
+  readonly cleaned?: Uint8Array | null;
   /** What a text file that is not valid Unicode was read as. */
   readonly encoding?: string | undefined;
   /** What the format's reader has to report. */

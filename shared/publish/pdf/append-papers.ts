@@ -1,4 +1,4 @@
-// The meeting pack: attached PDFs after the agenda, with their bookmarks and links, and page numbers that run through.
+// The meeting pack: attached PDFs after the agenda, with their bookmarks and links but no comments, and page numbers that run through.
 
 import {
   degrees,
@@ -9,11 +9,12 @@ import {
   type PDFPage,
   StandardFonts,
 } from '@cantoo/pdf-lib';
+import { removeComments } from '../../domain/files/pdf-comments.ts';
+import { stripPhotos } from '../../domain/files/pdf-photos.ts';
 import type { Exported, ExportWarning } from '../exported.ts';
 import type { Translate } from '../labels/labels.ts';
 import { copyPagesWithLayers } from './paper-layers.ts';
 import { attachLinks, type Bookmark, detachLinks, embeddedFileNames } from './paper-links.ts';
-import { stripPhotos } from './paper-photos.ts';
 
 export interface PackPaper {
   /** Of its file. */
@@ -79,6 +80,7 @@ async function openPaper({ title, bytes }: PackPaper): Promise<OpenPaper> {
     page.getCropBox();
     page.getRotation();
   }
+  removeComments(source);
   stripPhotos(source);
   return { title, source, bookmarks: detachLinks(source) };
 }

@@ -15,6 +15,7 @@ import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { type Asking, DateOrderQuestion } from '../date-questions.tsx';
 import { ImportPage, Notice, Progress } from '../import-page.tsx';
 import styles from '../import-view.module.css';
+import { OriginalChoice } from '../original-choice.tsx';
 import { SkippedFiles } from '../skipped-files.tsx';
 import { useDuplicates } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
@@ -104,6 +105,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
         starts: card.series,
         known: entries.filter((_, index) => duplicates?.[index]),
         joining: joinsKnown ? joinable : [],
+        attachesOriginals: answers.attachesOriginals,
         signal,
         onProgress: setDone,
       });
@@ -174,6 +176,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
               {t('import.duplicatesSkipped')}{' '}
               {entries.some(({ sharesFile }) => sharesFile) && t('import.sharedOriginal')}
             </p>
+            <OriginalChoice files={chosen.filter(({ sharesFile }) => !sharesFile)} asking={asking} />
             <EarlierNotice
               series={series.trim()}
               siblings={joinsKnown ? joinable : []}

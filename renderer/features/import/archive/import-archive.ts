@@ -71,6 +71,8 @@ export interface ArchiveOptions {
   readonly joining?: readonly MeetingId[];
   /** Set if the import starts a new series: the settings that the user confirmed for it. */
   readonly starts?: ConfirmedSeries | null;
+  /** Without the user's answer, only scans are attached to their meetings. */
+  readonly attachesOriginals?: boolean | undefined;
   readonly signal?: AbortSignal;
   readonly onProgress?: (done: number) => void;
 }
@@ -88,7 +90,7 @@ export async function importArchive(
   const before = new Set((await listMeetings(library)).map(({ id }) => id));
   const made: MeetingId[] = [];
   const announced: MeetingId[] = [];
-  const { joining = [], series, starts } = options;
+  const { joining = [], series, starts, attachesOriginals } = options;
   const started = starts ? (services.newId() as MeetingId) : null;
   // A series that formed from the meetings has a copy of their people and details.
   const formed = async (): Promise<MeetingId[]> => {
@@ -135,7 +137,8 @@ export async function importArchive(
     // Only the user's choice gives a page the id of a series.
     const chosen = opened.kind === 'page' && !isCopy(entry) && record.meta.seriesId;
     if (chosen) await linkPeople(services, chosen, record);
-    const id = await makeMeeting(services, { ...opened, record }, sharesFile ? null : source, isCopy(entry));
+    const file = sharesFile ? null : source;
+    const id = await makeMeeting(services, { ...opened, record }, file, isCopy(entry), attachesOriginals);
     if (chosen) await editDocument(services, chosen, (doc) => setMembership(doc, [id], true));
     options.onProgress?.(++done);
     return id;

@@ -1,7 +1,7 @@
 // A photo that was put into a PDF still has its EXIF and XMP. Viewers ignore the orientation there.
 
 import { decodePDFRawStream, PDFArray, type PDFDocument, PDFName, PDFRawStream } from '@cantoo/pdf-lib';
-import { stripMetadata } from '../../domain/files/strip-metadata.ts';
+import { stripMetadata } from './strip-metadata.ts';
 
 const [FILTER, PARAMETERS, JPEG] = [PDFName.of('Filter'), PDFName.of('DecodeParms'), PDFName.of('DCTDecode')];
 
