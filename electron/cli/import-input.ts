@@ -10,6 +10,7 @@ import type { ImportProblem } from '../../shared/import/import-problem.ts';
 import type { OpenedFile } from '../../shared/import/open-file.ts';
 import type { ImportOptions } from '../../shared/import/recognise/read-record.ts';
 import { loadPdf } from './load-pdf.ts';
+import { redraw } from './redraw.ts';
 
 interface Extras {
   readonly notice?: string;
@@ -35,7 +36,7 @@ export async function importInput(
     return fail({
       message: `This archive has ${documents.length} documents. Unpack it and convert each, or import it in the app.`,
     });
-  const opened = await importFile(document.name, document.bytes, options, loadPdf);
+  const opened = await importFile(document.name, document.bytes, options, loadPdf, redraw);
   if (!opened.ok) return opened;
   const { earlier = [], ...newest } = opened.value;
   const source = earlier.length === 0 && newest.kind === 'page' ? document : undefined;

@@ -1,7 +1,7 @@
-// Draws pictures for an export with Skia, which is loaded only when one has to be turned or converted.
+// Draws pictures with Skia, which is loaded only when one has to be turned, converted or cropped.
 
+import type { Redraw } from '../../shared/domain/files/redraw.ts';
 import { dataAddress } from '../../shared/publish/images.ts';
-import type { Redraw } from '../../shared/publish/pictures/fit-picture.ts';
 
 export const redraw: Redraw = async (bytes, plan) => {
   const { createCanvas, loadImage } = await import('@napi-rs/canvas');

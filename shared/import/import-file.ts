@@ -4,6 +4,7 @@
 import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
 import { readEmbeddedMeeting } from '../domain/files/embedded-meeting.ts';
+import type { Redraw } from '../domain/files/redraw.ts';
 import { message } from '../i18n/message.ts';
 import type { LoadPdf, ReadOptions } from './formats/pdf.ts';
 import { withPictures } from './formats/pictures.ts';
@@ -32,12 +33,13 @@ const READERS: Partial<Record<ImportFormat, Reader>> = {
   mhtml: { maxBytes: MAX_PAGE_BYTES, load: () => import('./formats/mhtml.ts') },
 };
 
-/** Without `loadPdf`, a PDF is opened only if it carries a meeting. */
+/** Without `loadPdf`, a PDF is opened only if it carries a meeting. Without `redraw`, cropped pictures are left out. */
 export async function importFile(
   name: string,
   bytes: Uint8Array,
   options: ImportOptions,
   loadPdf?: LoadPdf,
+  redraw?: Redraw,
 ): Promise<Result<OpenedFile, ImportProblem>> {
   const head = strFromU8(bytes.subarray(0, 2048), true);
   const refusal = refusalOf(name, head);
@@ -49,7 +51,7 @@ export async function importFile(
   const { readPages } = await reader.load();
   let pages: Page[];
   try {
-    pages = options.cache?.pages ?? (await readPages(bytes, { ...options, name, loadPdf }));
+    pages = options.cache?.pages ?? (await readPages(bytes, { ...options, name, loadPdf, redraw }));
     if (options.cache) options.cache.pages = pages;
   } catch (error) {
     if (error instanceof Refusal) return fail(importProblem(error.code, error.reason));

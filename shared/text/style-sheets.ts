@@ -33,11 +33,14 @@ export function sheetsOf(html: string): string {
 }
 
 /** `isWhole` is false if the sheets have more selectors for one tag or class than are read. */
-export function readStyles(sheets: string): { readonly styleOf: StyleOf; readonly isWhole: boolean } {
+export function readStyles(
+  sheets: string,
+  readsColors = false,
+): { readonly styleOf: StyleOf; readonly isWhole: boolean } {
   /** Declarations by selector, by the class, id or tag that the selector ends with. */
   const index = new Map<string, Map<string, Map<string, Declaration>>>();
   let [order, isWhole] = [0, true];
-  const isRare = RARE_VALUE.test(sheets);
+  const isRare = readsColors || RARE_VALUE.test(sheets);
   for (const [selectors, css] of rulesOf(sheets)) {
     const read = declarations(css, 0).filter(
       ({ name }) => READ.test(name) || (isRare && RARELY_READ.test(name)),

@@ -67,7 +67,12 @@ export function ImportReview(props: {
         isRepeat,
       };
       const { attachesOriginals } = asking.answers;
-      const options = { series: record.meta.series, timeZone: null, joining: props.siblings, attachesOriginals };
+      const options = {
+        series: record.meta.series,
+        timeZone: null,
+        joining: props.siblings,
+        attachesOriginals,
+      };
       for (const id of (await importArchive(services, [entry], options)).made) props.onImported(id);
     });
 

@@ -11,6 +11,7 @@ import type { ImportOptions } from '../../../shared/import/recognise/read-record
 import { createFinding } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { newId } from '../../platform/ids.ts';
+import { redraw } from '../../session/library/markdown-folder/read-picture.ts';
 import { loadPdfJs, startPdf } from '../../ui/pdf/start-pdf.ts';
 
 export interface ReadingJob
@@ -47,6 +48,7 @@ async function read({ key, source, base, corrections, ...rest }: ReadingJob): Pr
       source.bytes,
       { ...rest, newId, timeZone: null, corrections: made, cache },
       async (parameters) => startPdf(await loadPdfJs(), base, parameters),
+      redraw,
     );
   const result = await readWith(corrections);
   if (result.ok || corrections.length === 0) return result;

@@ -1,8 +1,9 @@
 // Draws pictures for an export with the browser's canvas.
 
 import { MAX_LOGO_ADDRESS } from '../../../shared/doc/series/layout.ts';
+import type { Redraw } from '../../../shared/domain/files/redraw.ts';
 import { bytesOfAddress, LOGO_ROOM } from '../../../shared/publish/images.ts';
-import { fitPicture, type Redraw } from '../../../shared/publish/pictures/fit-picture.ts';
+import { fitPicture } from '../../../shared/publish/pictures/fit-picture.ts';
 
 const redraw: Redraw = async (bytes, plan) => {
   const image = await createImageBitmap(new Blob([bytes as BlobPart]));

@@ -1,4 +1,5 @@
 import { readStyles, sheetsOf } from '../../text/style-sheets.ts';
+import { hasPlainColors } from '../tree/html-colors.ts';
 import { contains, isElement, textOf } from '../tree/html-text.ts';
 import { charactersOf, parseHtmlDocument, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, partsOf } from '../tree/page.ts';
@@ -10,8 +11,15 @@ import { withSemanticTags } from './styled-html.ts';
 /** An HTML file or a copied piece of one. */
 export function readHtmlPage(html: string, budget: TreeBudget): Page {
   const isStorage = isConfluenceStorage(html);
-  const { styleOf } = readStyles(sheetsOf(html));
-  const styled = parseHtmlDocument(isStorage ? storageAsHtml(html) : html, budget, styleOf);
+  const sheets = sheetsOf(html);
+  const isPlain = hasPlainColors(html, sheets);
+  const { styleOf, isWhole } = readStyles(sheets, isPlain);
+  const styled = parseHtmlDocument(
+    isStorage ? storageAsHtml(html) : html,
+    budget,
+    styleOf,
+    isPlain && isWhole,
+  );
   // Style sheets that hide all of a page wait for its script.
   const isBlank = styled.unseen.length > 0 && textOf(styled.body) === '';
   const { title, body, unseen } =

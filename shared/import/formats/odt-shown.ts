@@ -1,18 +1,23 @@
-// OpenDocument text as a word processor shows it: without comments, tracked deletions and hidden text, and with the signs of symbol fonts.
+// OpenDocument text as a word processor shows it: without comments, tracked deletions and hidden or unreadable text, and with the signs of symbol fonts.
 
 import { inFont } from '../../text/symbol-fonts.ts';
 import { isElement } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
+import { type Color, hexColor, isInvisibleOn } from '../tree/ink.ts';
 import type { Unseen } from '../tree/unseen-nodes.ts';
 
-/** The text properties of a style and of those that it is based on. */
-type PropertiesOf = (style: string | undefined) => HtmlElement['attrs'];
+/** The properties of a style and of those that it is based on: those of text, unless `kind` names others. */
+export type PropertiesOf = (style: string | undefined, kind?: RegExp) => HtmlElement['attrs'];
 
-/** What is taken out goes into `unseen`. */
+const BOX_PROPERTIES =
+  /^(?:style|loext):(?:paragraph|graphic|section|table|table-row|table-cell)-properties$/;
+
+/** What is taken out goes into `unseen`. `paper` is the colour behind `nodes`. */
 export function asShown(
   nodes: readonly HtmlNode[],
   propertiesOf: PropertiesOf,
   unseen: Unseen[],
+  paper: Color,
   look: HtmlElement['attrs'] = {},
 ): HtmlNode[] {
   return nodes.flatMap((node): HtmlNode[] => {
@@ -24,10 +29,39 @@ export function asShown(
     }
     // A second font of one family is named "Symbol1".
     const font = (look['style:font-name'] ?? '').replace(/(?<=[a-z])\d+$/, '').toLowerCase();
-    if (node.type === 'text') return [{ ...node, text: inFont(node.text, font) }];
-    const own = { ...look, ...propertiesOf(node.attrs['text:style-name']) };
-    return [{ ...node, children: asShown(node.children, propertiesOf, unseen, own) }];
+    if (node.type === 'text') {
+      if (node.text.trim() === '' || !isInvisibleOn(inkOf(look), backgroundOf(look, paper)))
+        return [{ ...node, text: inFont(node.text, font) }];
+      unseen.push({ kind: 'hidden', line: null, text: node.text });
+      return [{ ...node, text: ' ' }];
+    }
+    const style = node.attrs['text:style-name'] ?? node.attrs['table:style-name'];
+    // A frame or shape may lie on anything, and a note is printed elsewhere.
+    if (/^draw:(?!a$)|^text:note$/.test(node.tag))
+      return [{ ...node, children: asShown(node.children, propertiesOf, unseen, null, withoutColors(look)) }];
+    const behind = backgroundOf(propertiesOf(style, BOX_PROPERTIES), paper);
+    const own = { ...look, ...propertiesOf(style) };
+    return [{ ...node, children: asShown(node.children, propertiesOf, unseen, behind, own) }];
   });
+}
+
+function withoutColors({ 'fo:color': _, 'fo:background-color': __, ...look }: HtmlElement['attrs']) {
+  return look;
+}
+
+/** Automatic text turns white on a dark background, and an outline or a shadow shows in any colour. */
+function inkOf(look: HtmlElement['attrs']): Color {
+  const isDrawn = look['style:text-outline'] === 'true' || (look['fo:text-shadow'] ?? 'none') !== 'none';
+  return isDrawn || look['style:use-window-font-color'] === 'true' ? null : hexColor(look['fo:color']);
+}
+
+/** The colour that these properties fill an area with, or else the one `around` it. */
+export function backgroundOf(properties: HtmlElement['attrs'], around: Color): Color {
+  const { 'draw:fill': fill = 'none', 'fo:background-color': color = 'transparent' } = properties;
+  if (properties['xlink:href'] || !/^(?:none|solid)$/.test(fill)) return null;
+  if (fill === 'solid' && (properties['draw:opacity'] ?? '100%') !== '100%') return null;
+  if (fill === 'solid') return hexColor(properties['draw:fill-color'] ?? color);
+  return color === 'transparent' ? around : hexColor(color);
 }
 
 function kindOf({ tag, attrs, children }: HtmlElement): Unseen['kind'] | null {

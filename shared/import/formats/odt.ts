@@ -6,7 +6,6 @@ import { message } from '../../i18n/message.ts';
 import { formatNumber, LIST_LABEL } from '../../text/list-numbers.ts';
 import { marksOfCss, STYLE_TAGS } from '../../text/marks.ts';
 import { Refusal } from '../import-problem.ts';
-import type { ImportOptions } from '../recognise/read-record.ts';
 import { isElement, textOf } from '../tree/html-text.ts';
 import {
   element,
@@ -19,8 +18,10 @@ import {
 import { type Page, partsOf } from '../tree/page.ts';
 import type { Unseen } from '../tree/unseen-nodes.ts';
 import { marginFindings, unseenFindings } from './margins.ts';
-import { asShown } from './odt-shown.ts';
+import { cropOfFrame, pageColor } from './odt-frames.ts';
+import { asShown, type PropertiesOf } from './odt-shown.ts';
 import { unpackXml } from './office-package.ts';
+import type { ReadOptions } from './pdf.ts';
 import { collectPictures } from './pictures.ts';
 
 const TAGS = new Map([
@@ -41,7 +42,7 @@ interface Numbering {
   readonly level: number;
 }
 
-export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Promise<Page[]> {
+export async function readPages(bytes: Uint8Array, options: ReadOptions): Promise<Page[]> {
   const parts = unpackXml(bytes, /^(?:content|styles|META-INF\/manifest)\.xml$/);
   const xml = (name: string): string => strFromU8(parts.get(`${name}.xml`) ?? new Uint8Array());
   if (xml('META-INF/manifest').includes(':encryption-data'))
@@ -50,18 +51,30 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
   const [body] = findAll(content, /^office:text$/);
   if (!body) throw new Error('No text');
   const styles = findAll([...common, ...content], /^(?:style:style|text:(?:list|outline)-style)$/);
-  const { pictures, take } = collectPictures(bytes, newId);
+  const { pictures, findings: cropped, take } = collectPictures(bytes, options);
   const named = new Map(styles.map((style) => [style.attrs['style:name'] ?? 'Outline', style]));
   const unseen: Unseen[] = [];
-  const shown = ({ children }: HtmlElement): HtmlNode[] =>
-    asShown(children, (name) => propertiesOf(lineageIn(named, name)), unseen);
-  const nodes = createReader(named, take)(shown(body));
+  const styled: PropertiesOf = (name, kind) => propertiesOf(lineageIn(named, name), kind);
+  const layouts = findAll(common, /^style:page-layout$/).map((one) =>
+    propertiesOf([one], /-layout-properties$/),
+  );
+  const paper = pageColor(layouts, findAll([...common, body], /^draw:(?!a$|g$)/), styled);
+  const shown = ({ children }: HtmlElement): HtmlNode[] => asShown(children, styled, unseen, paper);
+  const frames: [HtmlElement, path: string, attrs: Record<string, string>][] = [];
+  const nodes = createReader(named, (...frame) => frames.push(frame))(shown(body));
+  for (const [frame, path, attrs] of frames)
+    Object.assign(attrs, await take(path, cropOfFrame(frame, styled)));
   const margins = findAll(common, /^style:(?:header|footer)(?:-left|-first)?$/);
   const findings = marginFindings(
-    margins.map((margin) => textOf(createReader(named, () => ({}))(shown(margin)))),
+    margins.map((margin) => textOf(createReader(named, () => {})(shown(margin)))),
   );
   return [
-    { title: '', parts: partsOf(nodes, 1), pictures, findings: [...findings, ...unseenFindings(unseen)] },
+    {
+      title: '',
+      parts: partsOf(nodes, 1),
+      pictures,
+      findings: [...findings, ...unseenFindings(unseen), ...cropped],
+    },
   ];
 }
 
@@ -83,15 +96,17 @@ function lineageIn(styles: Styles, name: string | undefined, depth = 0): HtmlEle
   return style ? [style, ...lineageIn(styles, style.attrs['style:parent-style-name'], depth + 1)] : [];
 }
 
-/** The text properties that these styles set. The first style wins. */
-function propertiesOf(look: readonly HtmlElement[]): HtmlElement['attrs'] {
-  const all = look.flatMap(({ children }) => findAll(children, /^style:text-properties$/));
-  return all.reduce((won, { attrs }) => Object.assign({}, attrs, won), {});
+/** The properties of one kind that these styles set, with the address of a background picture. The first style wins. */
+function propertiesOf(look: readonly HtmlElement[], kind = /^style:text-properties$/): HtmlElement['attrs'] {
+  const all = look.flatMap(({ children }) => findAll(children, kind));
+  const pictures = all.flatMap(({ children }) => findAll(children, /^style:background-image$/));
+  return [...all, ...pictures].reduce((won, { attrs }) => Object.assign({}, attrs, won), {});
 }
 
+/** `onPicture` gets the attributes of each `<img>`, to add to. */
 function createReader(
   styles: Styles,
-  takePicture: (path: string) => Record<string, string>,
+  onPicture: (frame: HtmlElement, path: string, attrs: Record<string, string>) => void,
 ): (nodes: readonly HtmlNode[]) => HtmlNode[] {
   let line = 0;
   const counters = new Map<string | undefined, number[]>();
@@ -156,7 +171,9 @@ function createReader(
           const path = paths.find((one) => previewOf(one) === 'image') ?? paths[0];
           if (path === undefined) return inner();
           const alt = textOf(findAll(children, /^svg:(?:title|desc)$/).slice(-1));
-          return element('img', [], line, { ...(alt && { alt }), ...takePicture(path) });
+          const own: Record<string, string> = alt ? { alt } : {};
+          onPicture(node, path, own);
+          return element('img', [], line, own);
         }
         case 'table:table-cell': {
           const span = (of: string): string => attrs[`table:number-${of}-spanned`] ?? '1';

@@ -2,9 +2,16 @@
 
 import { element, type HtmlNode } from '../tree/html-tree.ts';
 
+interface PdfRun {
+  readonly text: string;
+  readonly isBold: boolean;
+  readonly isStruck: boolean;
+  readonly size: number;
+}
+
 /** In points, from the top left corner of the page. */
 export interface PdfLine {
-  readonly runs: { readonly text: string; readonly isBold: boolean; readonly size: number }[];
+  readonly runs: PdfRun[];
   readonly left: number;
   readonly right: number;
   readonly y: number;
@@ -94,21 +101,25 @@ function isWrapped(line: PdfLine, next: PdfLine, edge: number, isNewPage: boolea
 }
 
 function inlineOf(lines: readonly PdfLine[], at: number, keepsBold: boolean): HtmlNode[] {
-  const runs: { text: string; isBold: boolean }[] = [];
+  const runs: { text: string; isBold: boolean; isStruck: boolean }[] = [];
   for (const line of lines) {
     for (const run of line.runs) {
       const last = runs.at(-1);
       const isSpaced = last && run === line.runs[0] && !/\S-$/.test(last.text.slice(-2));
       const text = last ? `${isSpaced ? ' ' : ''}${run.text}` : run.text;
-      if (last?.isBold === run.isBold) last.text += text;
-      else runs.push({ text, isBold: run.isBold });
+      if (last?.isBold === run.isBold && last.isStruck === run.isStruck) last.text += text;
+      else runs.push({ ...run, text });
     }
   }
-  return runs.map((run, index): HtmlNode => {
-    const node: HtmlNode = {
-      type: 'text',
-      text: index === 0 ? `${run.text} `.replace(BULLET, '').replace(/ $/, '') : run.text,
-    };
-    return run.isBold && keepsBold ? element('b', [node], at) : node;
+  return runs.flatMap((run, index): HtmlNode[] => {
+    const text = index === 0 ? `${run.text} `.replace(BULLET, '').replace(/ $/, '') : run.text;
+    // The space before struck words is not struck.
+    const nodes: HtmlNode[] = run.isStruck
+      ? [
+          { type: 'text', text: text.startsWith(' ') ? ' ' : '' },
+          element('s', [{ type: 'text', text: text.trimStart() }], at),
+        ]
+      : [{ type: 'text', text }];
+    return run.isBold && keepsBold ? [element('b', nodes, at)] : nodes;
   });
 }

@@ -1,12 +1,12 @@
-// A page of a tagged PDF as HTML: its headings, paragraphs, lists, tables, links and bold words.
+// A page of a tagged PDF as HTML: its headings, paragraphs, lists, tables, links, and bold and struck words.
 
 import type {
   PDFPageProxy,
   StructTreeContent,
   StructTreeNode,
-  TextContent,
   TextItem,
 } from 'pdfjs-dist/types/src/display/api.js';
+import type { ShownItem } from './pdf-shown.ts';
 
 export interface TaggedPage {
   readonly html: string;
@@ -37,7 +37,7 @@ const escaped = (text: string): string =>
 /** `items` are read with `includeMarkedContent`. `null` for a page without tags. */
 export async function readTags(
   page: PDFPageProxy,
-  items: TextContent['items'],
+  items: readonly ShownItem[],
   isBold: (font: string) => boolean,
 ): Promise<TaggedPage | null> {
   const tree: StructTreeNode | null = await page.getStructTree();
@@ -54,7 +54,8 @@ export async function readTags(
     const id = open.findLast(Boolean) ?? '';
     const text = id ? escaped(item.str) : item.str;
     const style = isBold(item.fontName) ? 'strong' : item.height < SMALL_POINTS && 'small';
-    const shown = id && text.trim() && style ? `<${style}>${text}</${style}>` : text;
+    const words = id && item.isStruck ? text.replace(/\S(?:.*\S)?/, '<s>$&</s>') : text;
+    const shown = id && text.trim() && style ? `<${style}>${words}</${style}>` : words;
     const end = early.has(item) ? '\r' : item.hasEOL ? '\n' : '';
     texts.set(id, `${texts.get(id) ?? ''}${shown}${end}`);
   }
@@ -88,12 +89,16 @@ export async function readTags(
       : inner;
     return `<${name}>${words.replace(/^(<wbr>)?\s+/, '$1').trimEnd()}</${name}>`;
   };
-  const html = write(tree).replace(WRAPPED_IN_WORD, '$1').replaceAll('\n', ' ').replaceAll('\r', '<br>');
+  const html = write(tree)
+    .replace(/<\/s>([ \n]*)<s>/g, '$1')
+    .replace(WRAPPED_IN_WORD, '$1')
+    .replaceAll('\n', ' ')
+    .replaceAll('\r', '<br>');
   return { html, margin: (texts.get('') ?? '').replace(/\s+/g, ' ').trim() };
 }
 
 /** Where somebody broke the line: the next word would have had room, or is a label. */
-function earlyBreaks(items: TextContent['items']): ReadonlySet<TextItem> {
+function earlyBreaks(items: readonly ShownItem[]): ReadonlySet<TextItem> {
   const pieces = items.filter((item) => 'str' in item);
   const rightOf = ({ transform, width }: TextItem): number => transform[4] + width;
   const edge = pieces.reduce((most, piece) => Math.max(most, rightOf(piece)), 0);

@@ -2,6 +2,7 @@
 
 import type { PDFDocumentProxy, PDFPageProxy, TextContent } from 'pdfjs-dist/types/src/display/api.js';
 import { canKeepSource } from '../../domain/files/import-source.ts';
+import type { Redraw } from '../../domain/files/redraw.ts';
 import { message } from '../../i18n/message.ts';
 import { Refusal } from '../import-problem.ts';
 import type { ImportOptions } from '../recognise/read-record.ts';
@@ -10,7 +11,11 @@ import { TooComplex } from '../tree/html-tree.ts';
 import { type Page, partsOf } from '../tree/page.ts';
 import type { Unseen } from '../tree/unseen-nodes.ts';
 import { marginFindings, unseenFindings } from './margins.ts';
+import { readDrawing } from './pdf-drawing.ts';
+import { type FormAnnotation, fieldsOf, isTyped, linesOf, type Piece, withFields } from './pdf-lines.ts';
 import { type PdfLine, paragraphsOf, splitMargins } from './pdf-paragraphs.ts';
+import { apply } from './pdf-shapes.ts';
+import { asShown } from './pdf-shown.ts';
 import { withinSizeLimit } from './pdf-size.ts';
 import { readTags, type TaggedPage } from './pdf-tags.ts';
 import { isOwnPdf, readOwnPdf } from './quorum/own-pdf.ts';
@@ -23,6 +28,7 @@ export type LoadPdf = (
 export interface ReadOptions extends ImportOptions {
   readonly name: string;
   readonly loadPdf: LoadPdf | undefined;
+  readonly redraw: Redraw | undefined;
 }
 
 /** Decodes no picture and installs no font, but tells the names of fonts. */
@@ -37,34 +43,52 @@ const TEXT_ONLY = {
 const ON_PAGE = /^(?:FreeText|Link|Widget|Popup)$/;
 const MOST_PAGES = 500;
 const MOST_CHARACTERS = 2_000_000;
+/** Placing a field takes a pass over its page, so each counts as this many characters. */
+const FIELD_COST = 200;
+const tooMuchText = (): Error => new TooComplex('characters', MOST_CHARACTERS);
+
+interface PdfText {
+  readonly pages: PdfLine[][];
+  readonly tagged: TaggedPage[];
+  readonly unseen: Unseen[];
+  /** The words of the text boxes. */
+  readonly boxes: string[];
+  /** How many pages have no text of their own. */
+  blank: number;
+}
 
 export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOptions): Promise<Page[]> {
   if (!loadPdf) throw new Refusal('no-meeting', message('import.error.pdf'));
   const task = await loadPdf({ ...TEXT_ONLY, data: withinSizeLimit(bytes) });
-  const { pages, tagged, comments } = await task.promise
+  const read = await task.promise
     .then(readLines, (error: Error) => {
       throw error.name === 'PasswordException'
         ? new Refusal('encrypted', message('import.error.password'))
         : error;
     })
     .finally(() => task.destroy());
-  // Comments that were deleted stay in the file, so every PDF is cleaned.
-  const cleaned = canKeepSource(bytes)
-    ? await import('../../domain/files/pdf-comments.ts')
-        .then(({ cleanPdf }) => cleanPdf(bytes))
-        .catch(() => null)
-    : null;
-  const page = pageOf(name, pages, tagged);
-  if (pages.every((lines) => lines.length === 0) && !(cleaned && canKeepSource(cleaned)))
+  // Comments that were deleted stay in the file, so every PDF is cleaned. Hidden text cannot be taken out of it.
+  const cleaned =
+    canKeepSource(bytes) && !read.unseen.some(({ kind }) => kind === 'hidden')
+      ? await import('../../domain/files/pdf-comments.ts')
+          .then(({ cleanPdf }) => cleanPdf(bytes))
+          .catch(() => null)
+      : null;
+  const page = pageOf(name, read);
+  if (read.pages.every((lines) => lines.length === 0) && !(cleaned && canKeepSource(cleaned)))
     throw new Refusal('no-meeting', message('import.error.noText'));
-  return [{ ...page, findings: [...(page.findings ?? []), ...unseenFindings(comments)], cleaned }];
+  const boxes = read.boxes.map((text) =>
+    createFinding('leftover', null, text, message('import.finding.textBox')),
+  );
+  return [
+    { ...page, findings: [...(page.findings ?? []), ...boxes, ...unseenFindings(read.unseen)], cleaned },
+  ];
 }
 
-function pageOf(name: string, pages: PdfLine[][], tagged: TaggedPage[]): Page {
+function pageOf(name: string, { pages, tagged, blank }: PdfText): Page {
   if (tagged.length > 0 && tagged.length === pages.length) return readOwnPdf(tagged);
-  const blank = pages.filter((lines) => lines.length === 0).length;
   const told = (reason: ReturnType<typeof message>) => createFinding('pdf', null, '', reason);
-  if (blank === pages.length)
+  if (pages.every((lines) => lines.length === 0))
     return {
       title: name.replace(/\.pdf$/i, ''),
       parts: [],
@@ -80,14 +104,11 @@ function pageOf(name: string, pages: PdfLine[][], tagged: TaggedPage[]): Page {
 }
 
 /** Reads the tags only of Quorum's own PDFs. The attached pages of a pack have none. */
-async function readLines(
-  pdf: PDFDocumentProxy,
-): Promise<{ pages: PdfLine[][]; tagged: TaggedPage[]; comments: Unseen[] }> {
+async function readLines(pdf: PDFDocumentProxy): Promise<PdfText> {
   if (pdf.numPages > MOST_PAGES)
     throw new Refusal('too-large', message('import.error.tooManyPages', { limit: MOST_PAGES }));
-  const pages: PdfLine[][] = [];
-  const tagged: TaggedPage[] = [];
-  const comments: Unseen[] = [];
+  const read: PdfText = { pages: [], tagged: [], unseen: [], boxes: [], blank: 0 };
+  const layers = await pdf.getOptionalContentConfig();
   const isOwn = isOwnPdf({ ...(await pdf.getMetadata()).info });
   let characters = 0;
   for (let number = 1; number <= pdf.numPages; number += 1) {
@@ -99,40 +120,51 @@ async function readLines(
       if (characters > MOST_CHARACTERS) {
         // pdf.js does not end while a stream waits for its reader.
         await reader.cancel(new Error('Too much text'));
-        throw new TooComplex('characters', MOST_CHARACTERS);
+        throw tooMuchText();
       }
       items.push(...chunk.value.items);
     }
-    pages.push(await linesOf(page, items));
-    const tags = isOwn && (await readTags(page, items, (font) => isBoldFont(page, font)));
-    if (tags) tagged.push(tags);
-    for (const { subtype, contentsObj } of await page.getAnnotations())
-      if (contentsObj?.str && !ON_PAGE.test(subtype))
-        comments.push({ kind: 'comment', line: null, text: contentsObj.str });
+    const annotations: FormAnnotation[] = await page.getAnnotations();
+    for (const { contentsObj } of annotations.filter(isComment))
+      read.unseen.push({ kind: 'comment', line: null, text: contentsObj?.str ?? '' });
+    for (const { contentsObj } of annotations.filter(isTextBox)) read.boxes.push(contentsObj?.str ?? '');
+    const view = page.getViewport({ scale: 1 });
+    // Drawing a page also tells the names of its fonts.
+    const drawing = await readDrawing(page, (layer) => layers.isVisible(layer));
+    const shown = asShown(items, drawing, annotations, view.transform);
+    const fields = fieldsOf(annotations, drawing.paints, view.transform);
+    for (const { text } of fields) characters += text.length + FIELD_COST;
+    if (characters > MOST_CHARACTERS) throw tooMuchText();
+    for (const text of [...shown.hidden, ...fields.flatMap((field) => (field.isHidden ? field.text : []))])
+      read.unseen.push({ kind: 'hidden', line: null, text });
+    const pieces = shown.items.flatMap((item): Piece[] => {
+      if (!('str' in item) || item.str.trim() === '') return [];
+      const { str: text, transform, width, height: size, fontName, isStruck = false } = item;
+      const [left, y] = apply(transform[4], transform[5], view.transform);
+      return [{ text, left, y, width, size, isBold: isBoldFont(page, fontName), isStruck }];
+    });
+    if (pieces.length === 0) read.blank += 1;
+    const filled = fields.filter(({ isHidden }) => !isHidden);
+    read.pages.push(linesOf(withFields(pieces, filled), view.width));
+    const tags = isOwn && (await readTags(page, shown.items, (font) => isBoldFont(page, font)));
+    if (tags) read.tagged.push(tags);
     page.cleanup();
   }
-  return { pages, tagged, comments };
+  return read;
+}
+
+/** Text that was put onto the page afterwards. It may be a remark, so it is reported and not imported. */
+function isTextBox(annotation: FormAnnotation): boolean {
+  const { subtype, it, contentsObj } = annotation;
+  return (
+    subtype === 'FreeText' && it !== 'FreeTextCallout' && !isTyped(annotation) && Boolean(contentsObj?.str)
+  );
+}
+
+function isComment({ subtype, it, contentsObj }: FormAnnotation): boolean {
+  return Boolean(contentsObj?.str) && (it === 'FreeTextCallout' || !ON_PAGE.test(subtype));
 }
 
 function isBoldFont({ commonObjs }: PDFPageProxy, font: string): boolean {
   return commonObjs.has(font) && /bold|black|heavy|demi|cmbx|-600-/i.test(commonObjs.get(font)?.name ?? '');
-}
-
-async function linesOf(page: PDFPageProxy, items: TextContent['items']): Promise<PdfLine[]> {
-  const pieces = items.filter((item) => 'str' in item).filter(({ str }) => str.trim() !== '');
-  // Only drawing a page tells the names of its fonts.
-  if (pieces.some(({ fontName }) => !page.commonObjs.has(fontName))) await page.getOperatorList();
-  const view = page.getViewport({ scale: 1 });
-  const lines: PdfLine[] = [];
-  for (const { str, transform, width, height: size, fontName } of pieces) {
-    const [left = 0, y = 0] = view.convertToViewportPoint(transform[4], transform[5]);
-    const isBold = isBoldFont(page, fontName);
-    const [line, run, right] = [lines.at(-1), { text: str, isBold, size }, left + width];
-    if (line && Math.abs(line.y - y) < Math.max(size, line.size) * 0.6) {
-      const gap = (left - line.right) / size;
-      line.runs.push(gap > 0.12 || gap < -1 ? { ...run, text: ` ${str}` } : run);
-      Object.assign(line, { right }, size > line.size && { size, y });
-    } else lines.push({ runs: [run], left, right, y, size, pageWidth: view.width });
-  }
-  return lines;
 }

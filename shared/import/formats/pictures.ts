@@ -6,33 +6,44 @@ import { withoutCameraData } from '../../domain/files/camera-data.ts';
 import { mediaType, previewOf } from '../../domain/files/file-kinds.ts';
 import { MAX_FILE_SIZE } from '../../domain/files/file-pieces.ts';
 import { filesInTexts } from '../../domain/files/text-files.ts';
-import type { AttachmentId, NewId } from '../../domain/ids.ts';
+import type { AttachmentId } from '../../domain/ids.ts';
 import type { Attachment } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { message } from '../../i18n/message.ts';
 import type { ImportedMeeting, ImportResult } from '../import-page.ts';
 import { countRecord } from '../report/count-record.ts';
-import { createFinding } from '../report/fidelity-report.ts';
+import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { PICTURE, type Picture } from '../tree/page.ts';
+import { type CropOf, cropPicture } from './crop-picture.ts';
+import type { ReadOptions } from './pdf.ts';
 import { zipDirectory } from './unzip.ts';
 
 const MOST_PICTURES = 200;
 const MAX_PICTURE_BYTES = 2 * MAX_FILE_SIZE;
 
-/** `take` gives the attributes for the `<img>` of a part of the package; none if it cannot be kept. */
-export function collectPictures(bytes: Uint8Array, newId: NewId) {
+/**
+ * `take` gives the attributes for the `<img>` of a part of the package; none if it cannot be kept. `findings` tells of the
+ * pictures that the document crops, since it still holds what was cut off.
+ */
+export function collectPictures(bytes: Uint8Array, { newId, redraw }: Pick<ReadOptions, 'newId' | 'redraw'>) {
   const entries = zipDirectory(bytes);
   const pictures: Picture[] = [];
+  const findings: Finding[] = [];
   let total = 0;
-  const take = (path: string): Record<string, string> => {
+  const take = async (path: string, crop?: CropOf): Promise<Record<string, string>> => {
+    if (crop) findings.push(createFinding('unseen', null, '', message('import.finding.cropped')));
     const entry = previewOf(path) === 'image' ? entries.get(path) : undefined;
     const room = Math.min(MAX_FILE_SIZE, MAX_PICTURE_BYTES - total);
     if (!entry || entry.size > room || pictures.length >= MOST_PICTURES) return {};
     total += entry.size;
     try {
       const [id, file] = [newId() as AttachmentId, entry.read()];
-      const content = withoutCameraData(file) ?? file;
-      const name = `image${pictures.length + 1}${path.slice(path.lastIndexOf('.'))}`;
+      const shown = crop
+        ? await cropPicture(file, crop, redraw)
+        : { content: withoutCameraData(file) ?? file, ending: path.slice(path.lastIndexOf('.')) };
+      if (!shown || shown.content.length > room) return {};
+      const { content, ending } = shown;
+      const name = `image${pictures.length + 1}${ending}`;
       pictures.push({ id, name, bytes: content, sha256: bytesToHex(sha256(content)) });
       return { [PICTURE]: id };
     } catch {
@@ -40,7 +51,7 @@ export function collectPictures(bytes: Uint8Array, newId: NewId) {
       return {};
     }
   };
-  return { pictures, take };
+  return { pictures, findings, take };
 }
 
 /** A picture that is in no text, such as a letterhead, stays in the original only. */

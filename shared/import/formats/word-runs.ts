@@ -4,38 +4,52 @@ import { decodeXML } from 'entities/decode';
 import { escapeUTF8 } from 'entities/escape';
 import { inFont } from '../../text/symbol-fonts.ts';
 import type { Unseen } from '../tree/unseen-nodes.ts';
+import { type Colors, isUnreadable, type WordColors } from './word-colors.ts';
 import { elementsBy, readValue } from './word-numbers.ts';
 
-/** Cuts before the start and after the end of each paragraph, run and tracked deletion. Text boxes nest them. */
-const BOUNDS = /(?=<w:(?:p|r|del|moveFrom)(?:\s[^<>]*)?(?<!\/)>)|(?<=<\/w:(?:p|r|del|moveFrom)>)/;
+const TAGS = 'p|r|del|moveFrom|tbl|tc|txbxContent';
+const START = new RegExp(`^<w:(${TAGS})(?:\\s[^<>]*)?(?<!/)>`);
+const END = new RegExp(`</w:(?:${TAGS})>$`);
+/** Cuts before the start and after the end of each table, cell, text box, paragraph, run and tracked deletion. Text boxes nest them. */
+const BOUNDS = new RegExp(`(?=<w:(?:${TAGS})(?:\\s[^<>]*)?(?<!/)>)|(?<=</w:(?:${TAGS})>)`);
+const TEXT = /<w:t(?: [^<>]*)?>\s*[^<\s][^<]*/g;
 const HOLDS_MORE = /<w:(?:drawing|pict|object|footnoteReference|endnoteReference)\b/;
 const DEEPEST_STYLE = 10;
 
-/** One XML part without its hidden runs and tracked deletions, which `unseen` lists. */
-export function asShown(xml: string, lookOfStyle: LookOfStyle): { xml: string; unseen: Unseen[] } {
+/** One XML part without its hidden or unreadable runs and its tracked deletions, which `unseen` lists. */
+export function asShown(
+  xml: string,
+  lookOfStyle: LookOfStyle,
+  colors: WordColors,
+): { xml: string; unseen: Unseen[] } {
   const kept: string[] = [];
   const dropped: { kind: Unseen['kind']; xml: string }[] = [];
-  const open: (Look & { readonly gone?: Unseen['kind'] | undefined })[] = [];
+  const open: (Look & { readonly colors: Colors; readonly gone?: Unseen['kind'] | undefined })[] = [];
   let isAdjacent = false;
   for (const piece of xml.split(BOUNDS)) {
-    const tag = /^<w:(p|r|del|moveFrom)(?:\s[^<>]*)?(?<!\/)>/.exec(piece)?.[1];
+    const tag = START.exec(piece)?.[1];
     if (tag) {
-      const own = piece.split(/<w:[rp]PrChange\b/, 1)[0] ?? '';
+      const own = piece.split(/<w:(?:r|p|tc|tbl)PrChange\b/, 1)[0] ?? '';
       const style = lookOfStyle(readValue(own, `${tag}Style`));
       const look = { ...open.at(-1), ...style, ...(tag === 'r' && lookOf(own)) };
       const isHidden = tag === 'r' && look.isHidden;
       open.push({
         ...look,
-        gone: look.gone ?? (tag.length > 1 ? 'deletion' : isHidden ? 'hidden' : undefined),
+        colors: colors.inside(tag, own, open.at(-1)?.colors ?? colors.page),
+        gone:
+          look.gone ?? (tag === 'del' || tag === 'moveFrom' ? 'deletion' : isHidden ? 'hidden' : undefined),
       });
     }
-    const { gone, font = '' } = open.at(-1) ?? {};
+    const { font = '', ...look } = open.at(-1) ?? { colors: colors.page };
+    // Such a run keeps its line breaks and pictures, and still parts the words around it.
+    const blanked = isUnreadable(look.colors) ? piece.replace(TEXT, '<w:t xml:space="preserve"> ') : piece;
+    const gone = look.gone ?? (blanked === piece ? undefined : 'hidden');
     const last = dropped.at(-1);
-    if (!gone) kept.push(withSigns(piece, font));
-    else if (isAdjacent && last?.kind === gone) last.xml += piece;
-    else dropped.push({ kind: gone, xml: piece });
+    if (!look.gone) kept.push(withSigns(blanked, font));
+    if (isAdjacent && last && last.kind === gone) last.xml += piece;
+    else if (gone) dropped.push({ kind: gone, xml: piece });
     isAdjacent = gone !== undefined || (isAdjacent && !/<w:t[ >]|<\/w:p>/.test(piece));
-    if (/<\/w:(?:p|r|del|moveFrom)>$/.test(piece)) open.pop();
+    if (END.test(piece)) open.pop();
   }
   const unseen = dropped.flatMap(({ kind, xml }): Unseen[] => {
     const text = wordsOf(xml);

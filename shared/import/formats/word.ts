@@ -3,16 +3,18 @@
 import { strFromU8, strToU8 } from 'fflate';
 import mammoth from 'mammoth';
 import { saysConfidential } from '../confidential-copy.ts';
-import type { ImportOptions } from '../recognise/read-record.ts';
 import { MAX_NODES } from '../tree/html-tree.ts';
 import type { Page } from '../tree/page.ts';
 import type { Unseen } from '../tree/unseen-nodes.ts';
 import { readHtmlPage } from './html-page.ts';
 import { marginFindings, unseenFindings } from './margins.ts';
 import { packXml, textOfHtml, unpackXml } from './office-package.ts';
+import type { ReadOptions } from './pdf.ts';
 import { collectPictures } from './pictures.ts';
 import { isOwnExport, OWN_STYLES, withoutRepeats } from './quorum/own-export.ts';
 import { zipDirectory } from './unzip.ts';
+import { readColors } from './word-colors.ts';
+import { markCrops } from './word-crops.ts';
 import { labelsAsAttributes, withLabels } from './word-numbers.ts';
 import { asShown, readLooks, wordsOf } from './word-runs.ts';
 
@@ -29,12 +31,13 @@ const STYLES = [
 /** A body paragraph in the footer's style. Quorum's own exports start with one, whose date is not the meeting's. */
 const MARGIN_LINE = /<footer>.*?<\/footer>/gs;
 
-export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Promise<Page[]> {
-  const { pictures, take } = collectPictures(bytes, newId);
+export async function readPages(bytes: Uint8Array, options: ReadOptions): Promise<Page[]> {
+  const { pictures, findings: cropped, take } = collectPictures(bytes, options);
   const parts = unpackXml(bytes);
   const xml = (name: string): string => strFromU8(parts.get(`word/${name}.xml`) ?? new Uint8Array());
   const styles = xml('styles');
   const lookOfStyle = readLooks(styles);
+  const colors = readColors(parts);
   const unseen = [...parts].flatMap(([name, part]): Unseen[] => {
     if (/^word\/comments\d*\.xml$/.test(name))
       return strFromU8(part)
@@ -42,7 +45,7 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
         .slice(1)
         .map((one) => ({ kind: 'comment', line: null, text: wordsOf(one) }));
     if (!/^word\/(?:document|footnotes|endnotes|header|footer)\d*\.xml$/.test(name)) return [];
-    const shown = asShown(strFromU8(part), lookOfStyle);
+    const shown = asShown(strFromU8(part), lookOfStyle, colors);
     parts.set(name, strToU8(shown.xml));
     return shown.unseen;
   });
@@ -50,6 +53,7 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
     parts.set('word/document.xml', strToU8(withLabels(xml('document'), xml('numbering'), styles)));
   // mammoth tells only the content of a picture, so that is its path.
   for (const path of zipDirectory(bytes).keys()) if (!parts.has(path)) parts.set(path, strToU8(path));
+  const crops = markCrops(parts);
   const archive = packXml(parts);
   // Its Node build reads the first, its browser build the second.
   const input = { buffer: archive, arrayBuffer: archive };
@@ -58,10 +62,11 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
     styleMap: isOwn ? [...STYLES, ...OWN_STYLES] : STYLES,
     includeEmbeddedStyleMap: false,
     externalFileAccess: false,
-    convertImage: mammoth.images.imgElement(async (image) => ({
-      src: '',
-      ...take(await image.read('utf8').catch(() => '')),
-    })),
+    convertImage: mammoth.images.imgElement(async (image) => {
+      const name = await image.read('utf8').catch(() => '');
+      const { path = name, crop } = crops.get(name) ?? {};
+      return { src: '', ...(await take(path, crop && (() => crop))) };
+    }),
   });
   const { html: value, findings: repeats } = isOwn
     ? withoutRepeats(converted.value, true)
@@ -81,7 +86,7 @@ export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Pr
       pictures,
       isOwn,
       isConfidential,
-      findings: [...repeats, ...findings, ...unseenFindings(unseen)],
+      findings: [...repeats, ...findings, ...unseenFindings(unseen), ...cropped],
     },
   ];
 }

@@ -62,14 +62,15 @@ const SPAN = /^(?:col|row)span$|-(?:spanned|repeated)$/;
 
 const INLINE_STYLE = readStyles('').styleOf;
 
-/** `styleOf` knows the page's style sheets. */
+/** `styleOf` knows the page's style sheets. `knowsColors`: nothing else gives the page a colour. */
 export function parseHtmlDocument(
   html: string,
   budget: TreeBudget,
   styleOf: StyleOf = INLINE_STYLE,
+  knowsColors = false,
 ): { title: string; body: HtmlNode[]; unseen: Unseen[] } {
   const document = parse(html, { treeAdapter: limited(budget), sourceCodeLocationInfo: true });
-  const unseen = removeUnseen(document, styleOf);
+  const unseen = removeUnseen(document, styleOf, knowsColors);
   return { title: titleOf(document)?.replace(/\s+/g, ' ').trim() ?? '', body: convert(document, 1), unseen };
 }
 

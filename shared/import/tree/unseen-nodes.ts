@@ -1,8 +1,10 @@
-// Takes out of parsed HTML what a reader does not see, by the rules of a paste (text/unseen-html.ts), and tells what that was.
+// Takes out of parsed HTML what a reader does not see, by the rules of a paste (text/unseen-html.ts) and by its colours, and tells what that was.
 
 import { type DefaultTreeAdapterTypes as Parsed, defaultTreeAdapter as tree } from 'parse5';
 import type { StyleOf } from '../../text/style-sheets.ts';
 import { type Ink, inkOf, PLAIN_INK, type UnseenKind, unseenAs } from '../../text/unseen-html.ts';
+import { colorsOf, type HtmlColors, PAGE_COLORS } from './html-colors.ts';
+import { isInvisibleOn } from './ink.ts';
 
 export interface Unseen {
   readonly kind: UnseenKind;
@@ -20,16 +22,17 @@ const FOR_PROGRAMS = /^(?:\[(?:if|endif)|\?|(?:Start|End)Fragment)/;
 export const attributesOf = ({ attrs }: Parsed.Element): Record<string, string> =>
   Object.fromEntries(attrs.map(({ name, value }) => [name, value]));
 
-export function removeUnseen(root: Parsed.ParentNode, styleOf: StyleOf): Unseen[] {
+export function removeUnseen(root: Parsed.ParentNode, styleOf: StyleOf, knowsColors = false): Unseen[] {
   const unseen: Unseen[] = [];
   const found = (kind: UnseenKind, node: Parsed.ChildNode, text = wordsOf(node)): void => {
     if (/[\p{L}\p{N}]/u.test(text))
       unseen.push({ kind, line: node.sourceCodeLocation?.startLine ?? null, text });
   };
-  const visit = (parent: Parsed.ParentNode, ink: Ink): void => {
+  const visit = (parent: Parsed.ParentNode, ink: Ink, colors: HtmlColors): void => {
+    const isClear = (ink.isClear || isInvisibleOn(colors.ink, colors.paper)) && !ink.isPainted;
     parent.childNodes = parent.childNodes.filter((node) => {
       if (tree.isCommentNode(node) && !FOR_PROGRAMS.test(node.data)) found('comment', node, node.data);
-      if (tree.isTextNode(node) && (ink.isInvisible || ink.hasNoSize || (ink.isClear && !ink.isPainted))) {
+      if (tree.isTextNode(node) && (ink.isInvisible || ink.hasNoSize || isClear)) {
         found('hidden', node);
         node.value = ' ';
       }
@@ -39,11 +42,16 @@ export function removeUnseen(root: Parsed.ParentNode, styleOf: StyleOf): Unseen[
       const style = /^(?:html|body)$/.test(tag) ? '' : styleOf(tag, attrs, (one) => matches(node, one));
       const kind = unseenAs(tag, attrs, style);
       if (kind) found(kind, node);
-      else visit(node, inkOf(tag, attrs, style, ink));
+      else {
+        const own = knowsColors
+          ? colorsOf(tag, attrs, style, colors)
+          : colorsOf(tag, attrs, attrs.style ?? '');
+        visit(node, inkOf(tag, attrs, style, ink), own);
+      }
       return !kind;
     });
   };
-  visit(root, PLAIN_INK);
+  visit(root, PLAIN_INK, PAGE_COLORS);
   return unseen;
 }
 

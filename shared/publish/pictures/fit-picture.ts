@@ -1,31 +1,13 @@
 // Pictures as they go into an export: upright, without metadata, and of a type that every format can hold.
 
+import { MAX_PIXELS, type Matrix, type Redraw } from '../../domain/files/redraw.ts';
 import { stripMetadata } from '../../domain/files/strip-metadata.ts';
 import { dataAddress, readPicture } from '../images.ts';
-
-type Matrix = readonly [a: number, b: number, c: number, d: number, e: number, f: number];
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Drawing extends Size {
-  /** A canvas transform from the picture's pixels to the drawing's. */
-  readonly transform: Matrix;
-  /** JPEG is drawn on white. */
-  readonly type: 'image/jpeg' | 'image/png';
-}
-
-/** Decodes a picture, draws it as `plan` says and encodes it as a `data:` address. Rejects where it cannot. */
-export type Redraw = (bytes: Uint8Array, plan: (size: Size) => Drawing) => Promise<string>;
 
 /** Pixels: 17 cm at 240 dots per inch. */
 const WIDEST = 1600;
 /** Bytes up to which a picture is not scaled down. */
 const SMALL = 500_000;
-/** Drawing takes four bytes for each. */
-const MAX_PIXELS = 250e6;
 
 /** By EXIF orientation, for a square of side 1. */
 const UPRIGHT: readonly Matrix[] = [

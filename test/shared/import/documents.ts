@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { loadPdf } from '../../../electron/cli/load-pdf.ts';
+import { redraw } from '../../../electron/cli/redraw.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import { importFile } from '../../../shared/import/import-file.ts';
@@ -20,7 +21,7 @@ export async function importDocument(
   options: Partial<ImportOptions> = {},
 ): Promise<OpenedFile> {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-  const result = await importFile(name, bytes, { ...importOptions(), ...options }, loadPdf);
+  const result = await importFile(name, bytes, { ...importOptions(), ...options }, loadPdf, redraw);
   if (!result.ok) throw new Error(`${result.error.code}: ${result.error.message}`);
   return result.value;
 }

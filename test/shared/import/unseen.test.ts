@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { describeImport } from '../../../electron/cli/describe-import.ts';
+import { readColors } from '../../../shared/import/formats/word-colors.ts';
 import { asShown, readLooks, wordsOf } from '../../../shared/import/formats/word-runs.ts';
 import { keptSource } from '../../../shared/import/kept-source.ts';
 import { isUnseen } from '../../../shared/import/report/fidelity-report.ts';
@@ -240,7 +241,7 @@ test('each run of a Word document is either shown or reported, in its order', ()
           `<w:p><w:pPr><w:rPr><w:del w:id="2"/></w:rPr></w:pPr>${runs.map((kind, x) => forms[kind](`${kind}${y}.${x};`)).join('')}</w:p><w:p/>`,
       )
       .join('');
-    const { xml, unseen } = asShown(body, readLooks(''));
+    const { xml, unseen } = asShown(body, readLooks(''), readColors(new Map()));
     const words = (text: string, kind = /\w+\.\d+;/g): string[] => text.match(kind) ?? [];
     expect(words(wordsOf(xml))).toEqual(words(body, /(?:shown|inserted)[\d.]+;/g));
     expect(words(unseen.map(({ text }) => text).join())).toEqual(words(body, /(?:hidden|moved)[\d.]+;/g));

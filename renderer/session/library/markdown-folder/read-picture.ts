@@ -1,11 +1,12 @@
 import { previewOf } from '../../../../shared/domain/files/file-kinds.ts';
+import type { Redraw } from '../../../../shared/domain/files/redraw.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { dataAddress } from '../../../../shared/publish/images.ts';
-import { fitPicture, type Redraw } from '../../../../shared/publish/pictures/fit-picture.ts';
+import { fitPicture } from '../../../../shared/publish/pictures/fit-picture.ts';
 import type { MeetingShelf } from '../../../storage/files/meeting-files.ts';
 
 /** A worker has no canvas element. */
-const redraw: Redraw = async (bytes, plan) => {
+export const redraw: Redraw = async (bytes, plan) => {
   const image = await createImageBitmap(new Blob([bytes as BlobPart]));
   const { width, height, transform, type } = plan(image);
   const context = new OffscreenCanvas(width, height).getContext('2d') as OffscreenCanvasRenderingContext2D;
