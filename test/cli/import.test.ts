@@ -80,3 +80,11 @@ test('reopens a web page with its pictures', async () => {
   const printed = [...attachments.values()].map((bytes) => stripMetadata(bytes)?.bytes);
   for (const bytes of opened.attachments.values()) expect(printed).toContainEqual(bytes);
 });
+
+test('a Quorum file has the original only with --original, and its size either way', async () => {
+  const notes = '# Harbour sync\n\n## Roof\n\nTiles are loose.\n';
+  const { record } = (await convert('o.md', notes, 'o.quorum')).opened;
+  expect([record.attachments, record.meta.importedSize]).toEqual([[], notes.length]);
+  const { opened } = await convert('o.md', notes, 'o.quorum', '--original');
+  expect(opened.record.attachments).toMatchObject([{ name: 'o.md', sha256: record.meta.importedHash }]);
+});

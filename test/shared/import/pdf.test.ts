@@ -140,3 +140,18 @@ test.each([
     ).toEqual(['/Ink', '/FreeText']);
   },
 );
+
+test.each([
+  ['a callout', true],
+  ['a comment that was deleted from its page', false],
+])('%s is not in the attached PDF', async (_, isOnPage) => {
+  const pdf = await PDFDocument.load(pdfFile([HEAD]));
+  const callout = { Subtype: 'FreeText', IT: 'FreeTextCallout', Rect: [0, 0, 9, 9], Contents: PDFString.of('ZZ') };
+  const ref = pdf.context.register(pdf.context.obj(callout));
+  if (isOnPage) pdf.getPage(0).node.addAnnot(ref);
+  const file = await pdf.save();
+  const kept = await PDFDocument.load(keptSource(await importDocument('a.pdf', file), file) ?? file);
+  const plain = Buffer.from(await kept.save({ useObjectStreams: false })).toString('latin1');
+  expect(plain).toContain('Library friends');
+  expect(plain).not.toContain('(ZZ)');
+});

@@ -155,3 +155,16 @@ test.each([0, 1])('the embedded meeting is found in a pack with %i papers', asyn
   const { bytes } = await packOf(count ? [await paper(1)] : [], { embed: true });
   expect(unzipped(readEmbeddedMeeting(bytes) ?? new Uint8Array())['meeting.json']).toContain('2026-03-10');
 });
+
+test('a pack leaves out the comments of its papers, and keeps their marks without text', async () => {
+  const commented = await paper(1, (source) => {
+    for (const kind of [{ Subtype: 'Text' }, { Subtype: 'FreeText', IT: 'FreeTextCallout' }, { Subtype: 'Ink' }]) {
+      const annotation = source.context.obj({ ...kind, Rect: [0, 0, 9, 9], Contents: PDFString.of('ZZ remark') });
+      source.getPage(0).node.addAnnot(source.context.register(annotation));
+    }
+  });
+  const { bytes, pdf } = await packOf([commented]);
+  const plain = await (await PDFDocument.load(bytes)).save({ useObjectStreams: false });
+  expect(Buffer.from(plain).includes('ZZ remark')).toBe(false);
+  expect((await (await pdf.getPage(2)).getAnnotations()).map(({ subtype }) => subtype)).toEqual(['Ink']);
+});

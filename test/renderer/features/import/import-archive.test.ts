@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { expect, test } from 'vitest';
 import {
@@ -21,6 +22,7 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { publicationOf } from '../../../../shared/publish/published.ts';
 import { documentBytes, importDocument } from '../../../shared/import/documents.ts';
 import { countingIds, NOW } from '../../../shared/import/import-fixture.ts';
+import { pdfFile } from '../../../shared/import/office-files.ts';
 import { startDesk, weekly } from '../../session/series/desk.ts';
 import { testPage } from '../../session/test-session.ts';
 
@@ -335,3 +337,22 @@ test.each([[[8]], [[8, 15]]])(
     expect(await tasks()).toHaveLength(1);
   },
 );
+
+test.each([
+  ['a document is not attached unasked', 'a.md', undefined, 0],
+  ['a document is attached on request', 'a.md', true, 1],
+  ['a scan is attached unasked', 'a.pdf', undefined, 1],
+  ['a scan is not attached if the user declines', 'a.pdf', false, 0],
+])('%s, and its meeting is known by the file', async (_, name, attachesOriginals, count) => {
+  const bytes = name === 'a.pdf' ? pdfFile(['7 7 77 77 re f']) : Buffer.from('# Sync\n\n## Roof\n\nTiles are loose.');
+  const value = await importDocument(name, bytes);
+  const entries = archiveEntries([{ source: { name, bytes }, result: { ok: true, value } }]);
+  const library = await openLibrary({ indexedDB: new IDBFactory(), IDBKeyRange, newId: countingIds(), now: () => NOW });
+  const services = { library, newId: countingIds('m'), now: () => NOW, ownZone: 'UTC' } as Services;
+  const { made } = await importArchive(services, entries, { series: '', timeZone: null, attachesOriginals });
+  const [record] = await Promise.all(made.map((id) => READ));
+  expect(record?.attachments).toHaveLength(count);
+  expect(await listMeetings(library)).toMatchObject([
+    { original: `${bytes.length}/${createHash('sha256').update(bytes).digest('hex')}` },
+  ]);
+});
