@@ -99,9 +99,9 @@ test('a decision that is struck out is no decision', async () => {
 });
 
 test('a box hides exactly the words under it', async () => {
-  const words = ['101', '202', '303', '404', '505', '606'];
+  const words = ['1001', '2002', '3003', '4004', '5005', '6006'];
   const check = fc.asyncProperty(fc.subarray(words, { maxLength: 5 }), async (covered) => {
-    const boxes = covered.map((word) => `${71 + words.indexOf(word) * 19.46} 597 18.7 12 re f`);
+    const boxes = covered.map((word) => `${71 + words.indexOf(word) * 25.02} 597 24.2 12 re f`);
     const { text, hidden } = await read(`${pdfLine(words.join(' '), 192, 10)} ${boxes.join(' ')}`);
     expect([text, hidden.join(' ')]).toEqual([words.filter((word) => !covered.includes(word)).join(' '), covered.join(' ')]);
   });

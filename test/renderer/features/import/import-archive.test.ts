@@ -350,8 +350,7 @@ test.each([
   const library = await openLibrary({ indexedDB: new IDBFactory(), IDBKeyRange, newId: countingIds(), now: () => NOW });
   const services = { library, newId: countingIds('m'), now: () => NOW, ownZone: 'UTC' } as Services;
   const { made } = await importArchive(services, entries, { series: '', timeZone: null, attachesOriginals });
-  const [record] = await Promise.all(made.map((id) => READ));
-  expect(record?.attachments).toHaveLength(count);
+  expect((await library.read(made[0] as MeetingId))?.attachments).toHaveLength(count);
   expect(await listMeetings(library)).toMatchObject([
     { original: `${bytes.length}/${createHash('sha256').update(bytes).digest('hex')}` },
   ]);
