@@ -13,7 +13,8 @@ import { importDocument, summaryOf } from './documents.ts';
 import { allItems } from './import-fixture.ts';
 import { pdfFile, pdfLine } from './office-files.ts';
 
-const HEAD = pdfLine('Harbour sync', 72, 20) + pdfLine('Roof', 110, 14) + pdfLine('Tiles are loose on the roof.', 130);
+const HEAD =
+  pdfLine('Harbour sync', 72, 20) + pdfLine('Roof', 110, 14) + pdfLine('Tiles are loose on the roof.', 130);
 /** Its baseline is at 600. At this size a digit is 5.56 points wide and a space 2.78, so 222 is from 91.5 to 108. */
 const LINE = pdfLine('111 222 333', 192, 10);
 const OVER_222 = '90 597 19.5 12 re';
@@ -26,7 +27,10 @@ async function read(content: string, edit: (pdf: PDFDocument) => object | undefi
   const { node } = pdf.getPage(0);
   const name = (key: string) => pdf.context.obj(key);
   if (content.includes('/Photo'))
-    node.setXObject(name('Photo'), (await pdf.embedPng(new Uint8Array(await createCanvas(2, 2).encode('png')))).ref);
+    node.setXObject(
+      name('Photo'),
+      (await pdf.embedPng(new Uint8Array(await createCanvas(2, 2).encode('png')))).ref,
+    );
   node.setExtGState(name('Faint'), pdf.context.obj({ ca: 0.3 }));
   const annotation = edit(pdf);
   if (annotation) node.addAnnot(pdf.context.register(pdf.context.obj({ ...annotation })));
@@ -59,7 +63,11 @@ test.each([
   ['under a black highlight', LINE, { Subtype: 'Highlight', ...QUAD, C: [0, 0, 0] }],
   ['marked for redaction', LINE, { Subtype: 'Redact', ...QUAD }],
 ])('text %s is listed as hidden, and the PDF cannot be attached', async (_, content, annotation) => {
-  expect(await read(content, () => annotation)).toMatchObject({ text: '111 333', hidden: ['222'], canAttach: false });
+  expect(await read(content, () => annotation)).toMatchObject({
+    text: '111 333',
+    hidden: ['222'],
+    canAttach: false,
+  });
 });
 
 test.each([
@@ -103,7 +111,10 @@ test('a box hides exactly the words under it', async () => {
   const check = fc.asyncProperty(fc.subarray(words, { maxLength: 5 }), async (covered) => {
     const boxes = covered.map((word) => `${71 + words.indexOf(word) * 25.02} 597 24.2 12 re f`);
     const { text, hidden } = await read(`${pdfLine(words.join(' '), 192, 10)} ${boxes.join(' ')}`);
-    expect([text, hidden.join(' ')]).toEqual([words.filter((word) => !covered.includes(word)).join(' '), covered.join(' ')]);
+    expect([text, hidden.join(' ')]).toEqual([
+      words.filter((word) => !covered.includes(word)).join(' '),
+      covered.join(' '),
+    ]);
   });
   await fc.assert(check, { seed: 1, numRuns: 10 });
 });

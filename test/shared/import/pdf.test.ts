@@ -146,7 +146,12 @@ test.each([
   ['a comment that was deleted from its page', false],
 ])('%s is not in the attached PDF', async (_, isOnPage) => {
   const pdf = await PDFDocument.load(pdfFile([HEAD]));
-  const callout = { Subtype: 'FreeText', IT: 'FreeTextCallout', Rect: [0, 0, 9, 9], Contents: PDFString.of('ZZ') };
+  const callout = {
+    Subtype: 'FreeText',
+    IT: 'FreeTextCallout',
+    Rect: [0, 0, 9, 9],
+    Contents: PDFString.of('ZZ'),
+  };
   const ref = pdf.context.register(pdf.context.obj(callout));
   if (isOnPage) pdf.getPage(0).node.addAnnot(ref);
   const file = await pdf.save();

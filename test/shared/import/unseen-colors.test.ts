@@ -24,7 +24,9 @@ function word(body: string): File {
   };
   const entries = Object.entries(parts).map(([name, xml]) => [
     `word/${name}.xml`,
-    strToU8(`<w:${name} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${xml}</w:${name}>`),
+    strToU8(
+      `<w:${name} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${xml}</w:${name}>`,
+    ),
   ]);
   const theme = strToU8('<a:lt1><a:sysClr val="window" lastClr="FFFFFF"/></a:lt1>');
   return ['a.docx', zipSync({ ...Object.fromEntries(entries), 'word/theme/theme1.xml': theme })];
@@ -61,7 +63,10 @@ test.each([
   ['white text in OpenDocument', odt('fo:color="#ffffff"')],
   ['black on black in OpenDocument', odt('fo:color="#000000" fo:background-color="#000000"')],
   ['white text in a web page', html('<p style="color:#FFF">ZZ')],
-  ['black on black by a class', html('<p><span class=c>ZZ', '<style>.c{color:#000;background-color:#000}</style>')],
+  [
+    'black on black by a class',
+    html('<p><span class=c>ZZ', '<style>.c{color:#000;background-color:#000}</style>'),
+  ],
   ['text highlighted in black in a web page', html('<p><span style="background:black">ZZ')],
   ['text that sets one colour twice', html('<p style="color: rgb(0, 0, 0); background: black">ZZ', SHEET)],
 ])('%s is listed as hidden, and not imported', async (_, file) => {

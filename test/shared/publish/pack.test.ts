@@ -158,8 +158,16 @@ test.each([0, 1])('the embedded meeting is found in a pack with %i papers', asyn
 
 test('a pack leaves out the comments of its papers, and keeps their marks without text', async () => {
   const commented = await paper(1, (source) => {
-    for (const kind of [{ Subtype: 'Text' }, { Subtype: 'FreeText', IT: 'FreeTextCallout' }, { Subtype: 'Ink' }]) {
-      const annotation = source.context.obj({ ...kind, Rect: [0, 0, 9, 9], Contents: PDFString.of('ZZ remark') });
+    for (const kind of [
+      { Subtype: 'Text' },
+      { Subtype: 'FreeText', IT: 'FreeTextCallout' },
+      { Subtype: 'Ink' },
+    ]) {
+      const annotation = source.context.obj({
+        ...kind,
+        Rect: [0, 0, 9, 9],
+        Contents: PDFString.of('ZZ remark'),
+      });
       source.getPage(0).node.addAnnot(source.context.register(annotation));
     }
   });

@@ -344,10 +344,16 @@ test.each([
   ['a scan is attached unasked', 'a.pdf', undefined, 1],
   ['a scan is not attached if the user declines', 'a.pdf', false, 0],
 ])('%s, and its meeting is known by the file', async (_, name, attachesOriginals, count) => {
-  const bytes = name === 'a.pdf' ? pdfFile(['7 7 77 77 re f']) : Buffer.from('# Sync\n\n## Roof\n\nTiles are loose.');
+  const bytes =
+    name === 'a.pdf' ? pdfFile(['7 7 77 77 re f']) : Buffer.from('# Sync\n\n## Roof\n\nTiles are loose.');
   const value = await importDocument(name, bytes);
   const entries = archiveEntries([{ source: { name, bytes }, result: { ok: true, value } }]);
-  const library = await openLibrary({ indexedDB: new IDBFactory(), IDBKeyRange, newId: countingIds(), now: () => NOW });
+  const library = await openLibrary({
+    indexedDB: new IDBFactory(),
+    IDBKeyRange,
+    newId: countingIds(),
+    now: () => NOW,
+  });
   const services = { library, newId: countingIds('m'), now: () => NOW, ownZone: 'UTC' } as Services;
   const { made } = await importArchive(services, entries, { series: '', timeZone: null, attachesOriginals });
   expect((await library.read(made[0] as MeetingId))?.attachments).toHaveLength(count);
