@@ -3,7 +3,7 @@
 import { inFont } from '../../text/symbol-fonts.ts';
 import { isElement } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
-import { type Color, hexColor, isInvisibleOn } from '../tree/ink.ts';
+import { BLACK, type Color, hexColor, isBlack, isInvisibleOn } from '../tree/ink.ts';
 import type { Unseen } from '../tree/unseen-nodes.ts';
 
 /** The properties of a style and of those that it is based on: those of text, unless `kind` names others. */
@@ -30,7 +30,7 @@ export function asShown(
     // A second font of one family is named "Symbol1".
     const font = (look['style:font-name'] ?? '').replace(/(?<=[a-z])\d+$/, '').toLowerCase();
     if (node.type === 'text') {
-      if (node.text.trim() === '' || !isInvisibleOn(inkOf(look), backgroundOf(look, paper)))
+      if (node.text.trim() === '' || !isInvisibleOn(inkOf(look, paper), backgroundOf(look, paper)))
         return [{ ...node, text: inFont(node.text, font) }];
       unseen.push({ kind: 'hidden', line: null, text: node.text });
       return [{ ...node, text: ' ' }];
@@ -49,10 +49,12 @@ function withoutColors({ 'fo:color': _, 'fo:background-color': __, ...look }: Ht
   return look;
 }
 
-/** Automatic text turns white on a dark background, and an outline or a shadow shows in any colour. */
-function inkOf(look: HtmlElement['attrs']): Color {
+/** Automatic text turns white in a dark paragraph or cell, but counts as blacked out under a black highlighter. */
+function inkOf(look: HtmlElement['attrs'], paper: Color): Color {
   const isDrawn = look['style:text-outline'] === 'true' || (look['fo:text-shadow'] ?? 'none') !== 'none';
-  return isDrawn || look['style:use-window-font-color'] === 'true' ? null : hexColor(look['fo:color']);
+  if (isDrawn) return null;
+  const own = look['style:use-window-font-color'] === 'true' ? null : hexColor(look['fo:color']);
+  return own ?? (isBlack(backgroundOf(look, null)) && !isBlack(paper) ? BLACK : null);
 }
 
 /** The colour that these properties fill an area with, or else the one `around` it. */

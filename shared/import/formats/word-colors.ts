@@ -1,11 +1,11 @@
 // The colour of a Word document's text and of what lies behind it. Where that takes a layout to know, as in a text box, it is unknown.
 
 import { strFromU8 } from 'fflate';
-import { BANNER_WIDTH, BLACK, type Color, hexColor, isInvisibleOn, WHITE } from '../tree/ink.ts';
+import { BANNER_WIDTH, BLACK, type Color, hexColor, isBlack, isInvisibleOn, WHITE } from '../tree/ink.ts';
 import { elementsBy, readValue } from './word-numbers.ts';
 
 export interface Colors {
-  /** Automatic text is black, or white on dark shading. It ignores a highlight. */
+  /** Automatic text is black, or white in a dark paragraph or cell. */
   readonly ink: Color | 'auto';
   readonly paper: Color;
   readonly highlight?: Color | undefined;
@@ -44,7 +44,9 @@ export function isUnreadable({ ink, paper, highlight, shading, hasEffect }: Colo
   const behind = shading === undefined ? paper : shading;
   if (hasEffect) return false;
   if (ink !== 'auto') return isInvisibleOn(ink, highlight ?? behind);
-  return isInvisibleOn(isInvisibleOn(BLACK, behind) ? WHITE : BLACK, highlight ?? null);
+  // Google Docs and LibreOffice save a black highlighter as the run's shading.
+  const marker = highlight ?? (isBlack(shading ?? null) ? BLACK : null);
+  return isInvisibleOn(isInvisibleOn(BLACK, paper) ? WHITE : BLACK, marker);
 }
 
 export function readColors(parts: ReadonlyMap<string, Uint8Array>): WordColors {

@@ -60,6 +60,8 @@ test.each([
   ['text in the colour of its cell in Word', word(cell(line('<w:color w:val="1F3864"/>'), shade('1F3864')))],
   ['white text after a dark cell', word(cell(line('', '', 'Head'), shade('000000')) + line(WHITE))],
   ['white text in a document with a logo', word(behind(50) + line(WHITE))],
+  ['automatic text shaded in black in Word', word(line(shade('000000')))],
+  ['automatic text highlighted in black in OpenDocument', odt('fo:background-color="#000000"')],
   ['white text in OpenDocument', odt('fo:color="#ffffff"')],
   ['black on black in OpenDocument', odt('fo:color="#000000" fo:background-color="#000000"')],
   ['white text in a web page', html('<p style="color:#FFF">ZZ')],
