@@ -21,6 +21,7 @@ import { readMeeting } from './read-meeting.ts';
 import { readRows } from './rows.ts';
 import { entityOf, movedLinesOf, rootOf, runOf } from './schema.ts';
 import { itemText } from './texts.ts';
+import { unreadEdits } from './unread-edits.ts';
 
 export interface Destination {
   readonly item: ItemId;
@@ -46,13 +47,20 @@ export function noteDestination(doc: Y.Doc, { segments }: Line, to: Destination 
   for (const { id } of segments) if (movedLinesOf(doc).get(id) !== to) movedLinesOf(doc).set(id, to);
 }
 
+/** A sentence that a non-reader added to an older line is a doubt by itself (unread-edits.ts), so the rest of that line is printed. */
+function wholeLateLines(text: SharedText, wereKept = false): readonly LateLine[] {
+  const late = lateLines(text, wereKept);
+  const isUnread = text.doc && late.some(({ first }) => first) ? unreadEdits(text.doc) : null;
+  return isUnread ? late.filter(({ first }) => !first || !isUnread(first)) : late;
+}
+
 /** The stray lines of a public text that belong with a confidential item, by their index. */
 export function withheldLines(text: SharedText): ReadonlyMap<number, ItemId> {
   const { doc } = text;
   const place = doc && text.length > 0 && placeOfText(text);
   if (!doc || !place) return new Map();
   const strays = [
-    ...lateLines(text).map(({ line, item }) => [line, item] as const),
+    ...wholeLateLines(text).map(({ line, item }) => [line, item] as const),
     ...repairStrays(doc, text),
     ...cutStrays(text).map(({ line, item }) => [line, item] as const),
   ];
@@ -72,7 +80,7 @@ function wholeStrays(doc: Y.Doc, text: SharedText): readonly number[] {
 /** By line, what was begun late for a confidential item. */
 function secretLateLines(doc: Y.Doc, text: SharedText): ReadonlyMap<number, readonly LateLine[]> {
   const { items } = findSecrets(readRows(doc));
-  const late = lateLines(text).filter(({ item }) => items.has(item));
+  const late = wholeLateLines(text).filter(({ item }) => items.has(item));
   return Map.groupBy(late, ({ line }) => line);
 }
 
@@ -159,7 +167,7 @@ function repairStrays(doc: Y.Doc, text: SharedText): ReadonlyMap<number, ItemId>
 export function keptLateLines(text: SharedText): ReadonlyMap<number, readonly LateLine[]> {
   const { doc } = text;
   const place = doc && movedLinesOf(doc).size > 0 && placeOfText(text);
-  const kept = place ? lateLines(text, true) : [];
+  const kept = place ? wholeLateLines(text, true) : [];
   if (!doc || !place || kept.length === 0) return new Map();
   const [{ items }, withheld] = [findSecrets(readRows(doc)), withheldLines(text)];
   const secret = kept.filter(

@@ -28,6 +28,7 @@ import { action, NOW, para } from '../../../shared/publish/sample-record.ts';
 import { append, splice } from '../../../shared/text/edit.ts';
 
 const [NEWS, PAY, NEXT] = ITEMS;
+const MINUTES = defaultPublishOptions('minutes', NOW);
 type Writer = ReturnType<typeof noteTaker>;
 const said = (writer: Writer, item = PAY) => writer.words(item).flatMap((line) => line.trim() || []);
 
@@ -79,9 +80,11 @@ test.each([true, false])(
       0,
     ]);
     expect(JSON.stringify(readRecord(ana.doc))).toMatch(/Keys too.*Fete in May/);
-    expect(findFindings(ana.text(NEWS))[1]?.title).toContain('during a closed session');
+    expect(findFindings(ana.text(NEWS))[0]?.title).toContain('during a closed session');
     expect(ana.print()).not.toMatch(/Keys|Fete/);
-    for (const line of [0, 1]) keepLineHere(ana.text(NEWS), line);
+    expect(ana.print()).toContain('Rota agreed.');
+    const doubts = [...doubtsIn(readRecord(ana.doc), MINUTES), ...lateDoubts(ana.doc)];
+    for (const doubt of doubts) answerDoubt(ana.doc, doubt, true);
     expect(ana.print()).toMatch(/Keys too.*Fete in May/s);
   },
 );
@@ -101,7 +104,7 @@ test.each([true, false])(
     const found = readRecord(ana.doc).answers?.map(({ line, range = [] }) => line.slice(...range));
     expect(found?.sort()).toEqual(['Ask the lawyer', 'Replacing Lee', 'without Kim']);
     expect(ana.print()).toContain('New Rota agreed');
-    const doubts = () => doubtsIn(readRecord(ana.doc), defaultPublishOptions('minutes', NOW));
+    const doubts = () => doubtsIn(readRecord(ana.doc), MINUTES);
     for (const print of [null, true, false]) {
       if (print !== null) for (const doubt of doubts()) answerDoubt(ana.doc, doubt, print);
       expect(doubts().map((doubt) => doubt.print)).toEqual([print, print]);
