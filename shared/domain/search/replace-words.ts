@@ -18,8 +18,8 @@ import {
   isWithinWord,
 } from './find-words.ts';
 
-/** From the least doubtful to the most. Replacing many never changes the last two. */
-const DOUBTS = ['none', 'spelling', 'part', 'code', 'address', 'number'] as const;
+/** From the least doubtful to the most. Replacing many never changes the last three. `name` is a part of a word, looked for with a capital: "Jo" in "Joshua". */
+const DOUBTS = ['none', 'spelling', 'part', 'code', 'name', 'address', 'number'] as const;
 type Doubt = (typeof DOUBTS)[number];
 
 export interface Match extends Found {
@@ -60,6 +60,7 @@ export function matchesIn(runs: readonly Run[], isCode: boolean, find: Finder, w
       none: true,
       spelling: !isSpelledAs(old, query.words),
       part: isPart(line, found),
+      name: isPart(line, found) && hasCapital(query.words),
       code: isCode || own.some(({ formats }) => 'code' in formats),
       address:
         breaksLink(runs, own) ||
@@ -91,7 +92,7 @@ export function outcomeAmong(matches: readonly Match[]): (match: Match) => keyof
   const least = leastDoubt(matches);
   return ({ doubt }) => {
     if (doubt === 'address') return 'linked';
-    if (doubt === least && doubt !== 'number') return 'replaced';
+    if (doubt === least && doubt !== 'name' && doubt !== 'number') return 'replaced';
     return doubt === 'code' ? 'code' : 'similar';
   };
 }
@@ -111,8 +112,8 @@ function leastDoubt(matches: readonly Match[]): Doubt | undefined {
   return DOUBTS.find((least) => matches.some(({ doubt }) => doubt === least));
 }
 
-/** An address that is no link, as in a title. */
-const ADDRESS = /(?<![\w.+-])(?:https?:\/\/|www\.|[\w.+-]+@(?=[\w-]+\.\w))\S+/gi;
+/** An address or a path that is no link, as in a title. */
+const ADDRESS = /(?<![\w.+-])(?:https?:\/\/|www\.|\/[\w.-]+\/|[\w.+-]+@(?=[\w-]+\.\w))\S+/gi;
 /** Somebody who looks for "example.org" means addresses. */
 const JOINED_WORDS = /\w[.@/]\w/;
 /** A place where one word goes on in another: "Ann-Marie", "ann.pdf", "can't", or "@Ann", which names a person. */

@@ -37,6 +37,8 @@ describe.each(Object.entries(ALL))('%s', (_, replace) => {
     ['quorum', 'Quorum', 'QUORUM, quorum', 'Quorum, Quorum'],
     ['IS', 'Isaac', 'IS: Is it? It is', 'Isaac: Is it? It is'],
     ['Andrea', 'Maria', 'Andrea and Andreas', 'Maria and Andreas'],
+    ['Jo', 'Joe', 'Joshua', 'Joshua'],
+    ['AGM', 'meeting', 'AGM (/minutes/AGM/2021), EGM/AGM', 'meeting (/minutes/AGM/2021), EGM/meeting'],
     ['Will', 'Bill', 'Will will ask', 'Bill will ask'],
     ['Ann', 'Anne', 'Ann, Anne, Annual, Ann’s, Ann-Marie', 'Anne, Anne, Annual, Anne’s, Ann-Marie'],
     ['Ann', 'Anne', 'Anne plans the Annual', 'Anne plans the Annual'],
