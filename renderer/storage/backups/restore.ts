@@ -2,7 +2,9 @@
 
 import type { Table } from 'dexie';
 import * as Y from 'yjs';
+import { closedItems } from '../../../shared/doc/closed/closed-items.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
+import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { detachFromSeries } from '../../../shared/doc/series/detach.ts';
@@ -25,6 +27,8 @@ export interface Restored extends RestoredSharing {
   readonly lostFiles: number;
   /** Where it came back as a copy. */
   readonly copyTitle?: string;
+  /** The copy has closed items, whose sessions are backups of their own. */
+  readonly lacksSessions?: true;
 }
 
 /** For a meeting that is already here. */
@@ -59,7 +63,14 @@ export async function restoreMeeting(
     }
     return restoreSharing();
   });
-  return { id, lostFiles, ...sharing, ...(renamed && { copyTitle: renamed.title }) };
+  const lacksSessions = renamed && closedItems(readMeeting(documentOf(archive))).length > 0;
+  return {
+    id,
+    lostFiles,
+    ...sharing,
+    ...(renamed && { copyTitle: renamed.title }),
+    ...(lacksSessions && { lacksSessions }),
+  };
 }
 
 export function restoredTables(db: LibraryDb): readonly Table[] {

@@ -21,9 +21,10 @@ export function restoreReport(outcomes: readonly RestoreOutcome[], canHost: bool
 function notesOn(outcome: RestoreOutcome): readonly string[] {
   const title = backupTitle(outcome.entry);
   if (!outcome.ok) return [t('desktop.restore.failed', { title, reason: errorText(outcome.error) })];
-  const { lostFiles, lostKeys, copyTitle } = outcome.value;
+  const { lostFiles, lostKeys, copyTitle, lacksSessions } = outcome.value;
   return [
     ...(copyTitle ? [t('desktop.restore.copyNamed', { title: copyTitle })] : []),
+    ...(lacksSessions ? [t('desktop.restore.copyLacksSessions')] : []),
     ...(lostKeys ? [t('desktop.restore.lostKeys', { title })] : []),
     ...(lostFiles > 0 ? [t('desktop.restore.lostFiles', { title, count: lostFiles })] : []),
   ];
